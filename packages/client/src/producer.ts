@@ -448,7 +448,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     };
     this.#producerIdRequest = this.#brokers.call(methods.Data.InitProducerId, request, options, (_error, response) => {
       if (response !== undefined && isAuthorizationError(response.error))
-        return this.#host.handle({ type: 'producer-id-refused' });
+        return this.#host.handle({ type: 'producer-id-denied' });
       if (response?.error !== Errors.NONE) return this.#initProducerId();
       const identity = { producerId: response.producerId as ProducerId };
       this.#host.handle({ type: 'producer-id', identity });

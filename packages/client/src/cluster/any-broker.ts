@@ -3,7 +3,7 @@ import { call, type Method, type messages, methods, type Sendable } from '@molda
 import type { ClientPorts } from '../client-ports.ts';
 
 export interface AnyBrokerOptions {
-  /** Where to begin, and where to return to when all that was learnt is gone. */
+  /** The addresses to try first, and to fall back to when no known broker responds. */
   readonly bootstrap: readonly string[];
   readonly requestTimeoutMs: number;
   readonly retryBackoffMs: number;
@@ -11,33 +11,39 @@ export interface AnyBrokerOptions {
 }
 
 export interface BrokerCallOptions<Response> {
-  /** For everything, retries included. */
+  /** The timeout of the whole call, including retries. */
   readonly timeoutMs: number;
-  /** Ask the next broker as well when one is silent for so long. Only for calls that change nothing. */
+  /**
+   * Also sends the request to the next broker if there is no response within this time. Use it only for read-only
+   * requests.
+   */
   readonly hedgeAfterMs?: number;
-  /** Each time begin with another broker: the favourite may be cut off from the rest, and answer at once what was true. */
+  /**
+   * Starts each call at a different broker. The preferred broker may be cut off from its peers, and respond with stale
+   * data.
+   */
   readonly roundRobin?: boolean;
-  /** The answer says that it may be another one later: ask again while there is time. */
+  /** Returns true if the response is a transient failure, so that the request is retried until the timeout. */
   readonly again?: (response: Response) => boolean;
-  /** Only this broker, and only once. An attempt that ends during the DNS lookup does not count. */
+  /** Sends the request once, to this broker only. An attempt that ends during the DNS lookup is retried. */
   readonly address?: string;
 }
 
-/** `repeated`: an earlier attempt broke off, and may have done what was asked. */
+/** `repeated` is true if an earlier attempt was interrupted, and so may have taken effect. */
 export type CallDone<Response> = (
   error: MoldauError | undefined,
   response: Response | undefined,
   repeated: boolean,
 ) => void;
 
-/** Unary calls that any broker can answer: one that is gone costs no more than the time to notice. */
+/** Sends unary requests that any broker can serve, and fails over to the next broker when one is unavailable. */
 export class AnyBroker {
   readonly #ports: ClientPorts;
   readonly #options: AnyBrokerOptions;
   #known: readonly string[] = [];
-  /** Answered last, so it is asked first. */
-  #favourite: string | undefined;
-  #turn = 0;
+  /** The broker that responded last. It is tried first. */
+  #preferred: string | undefined;
+  #nextIndex = 0;
   #principal: string | undefined;
   readonly #closing = new AbortController();
 
@@ -46,12 +52,12 @@ export class AnyBroker {
     this.#options = options;
   }
 
-  /** Aborts when nobody waits for answers any more. */
+  /** Aborts when the client closes. */
   get closing(): AbortSignal {
     return this.#closing.signal;
   }
 
-  /** Of this client, from the last Metadata response. */
+  /** This client's principal, from the last Metadata response. */
   get principal(): string | undefined {
     return this.#principal;
   }
@@ -60,8 +66,8 @@ export class AnyBroker {
     this.#closing.abort(invalidCall('the client is closed'));
   }
 
-  /** Brokers that are up, as far as somebody said. */
-  learn(addresses: readonly string[]): void {
+  /** Records the live brokers from a Metadata response. */
+  setLiveBrokers(addresses: readonly string[]): void {
     this.#known = addresses;
   }
 
@@ -81,32 +87,32 @@ export class AnyBroker {
     const addresses = address === undefined ? any : () => [address];
     const attempt = (target: string, timeoutMs: number, ended: (error?: StreamEnd, response?: Response) => void) =>
       call(this.#ports.transport, target, method, request, { ...this.#ports, timeoutMs }, (error, response) => {
-        if (error === undefined) this.#favourite = target;
-        else if (this.#favourite === target) this.#favourite = undefined;
+        if (error === undefined) this.#preferred = target;
+        else if (this.#preferred === target) this.#preferred = undefined;
         if (error === undefined && method.path === methods.Admin.Metadata.path)
           this.#principal = (response as messages.client.MetadataResponse).principal;
         ended(error, response);
       });
-    const hasMetBrokers = () => this.#known.length > 0;
-    return new BrokerCall({ ...this.#options, ...options, hasMetBrokers }, this.#ports, addresses, attempt, done);
+    const knowsBrokers = () => this.#known.length > 0;
+    return new BrokerCall({ ...this.#options, ...options, knowsBrokers }, this.#ports, addresses, attempt, done);
   }
 
   #roundRobinAddresses(): string[] {
     const all = this.#addresses().toSorted();
-    const first = this.#turn++ % all.length;
+    const first = this.#nextIndex++ % all.length;
     return [...all.slice(first), ...all.slice(0, first)];
   }
 
   #addresses(): string[] {
-    const favourite = this.#favourite === undefined ? [] : [this.#favourite];
-    return [...new Set([...favourite, ...this.#known, ...this.#options.bootstrap])];
+    const preferred = this.#preferred === undefined ? [] : [this.#preferred];
+    return [...new Set([...preferred, ...this.#known, ...this.#options.bootstrap])];
   }
 }
 
-export const LOOK_AT_CLUSTER =
+export const UNAVAILABLE_HINT =
   'does the cluster run with a majority of its controllers, and is this one of its client ports? Name several brokers: one may be down';
 
-const LOOK_AT_LOGIN =
+const AUTHENTICATION_HINT =
   'look at security.protocol, sasl.mechanism, username and password; the command line takes them from --config FILE or --user NAME';
 
 type Attempt<Response> = (
@@ -116,11 +122,11 @@ type Attempt<Response> = (
 ) => { cancel(): void };
 
 interface Call<Response> extends AnyBrokerOptions, BrokerCallOptions<Response> {
-  /** So one that lacks a method is of an older version, and not something else. */
-  readonly hasMetBrokers: () => boolean;
+  /** If brokers are known, a server that lacks a method is an older broker rather than another kind of server. */
+  readonly knowsBrokers: () => boolean;
 }
 
-/** One call: round after round through the addresses until there is an answer to keep or the time is over. */
+/** One call. It cycles through the addresses until it gets a final response or times out. */
 class BrokerCall<Response> {
   readonly #options: Call<Response>;
   readonly #ports: ClientPorts;
@@ -128,17 +134,17 @@ class BrokerCall<Response> {
   readonly #attempt: Attempt<Response>;
   readonly #done: CallDone<Response>;
   readonly #deadline: Instant;
-  readonly #open = new Set<{ cancel(): void }>();
+  readonly #inFlight = new Set<{ cancel(): void }>();
   readonly #end: Timer;
   #next: Timer | undefined;
   #round: string[] = [];
   #rounds = 0;
   #finished = false;
   #repeated = false;
-  /** A broker does not know the method. */
+  /** A broker does not implement the method. */
   #lacksMethod = false;
-  #answer: Response | undefined;
-  #problem = '';
+  #lastResponse: Response | undefined;
+  #lastFailure = '';
 
   constructor(
     options: Call<Response>,
@@ -153,77 +159,77 @@ class BrokerCall<Response> {
     this.#attempt = attempt;
     this.#done = done;
     this.#deadline = (ports.clock.now() + options.timeoutMs) as Instant;
-    this.#end = ports.timers.at(this.#deadline, () => this.#finish(this.#answer));
-    this.#ask();
+    this.#end = ports.timers.at(this.#deadline, () => this.#finish(this.#lastResponse));
+    this.#sendToNext();
   }
 
-  /** `done` is not called any more. */
+  /** Ends the call without calling `done`. */
   cancel(): void {
     this.#finished = true;
     this.#end.cancel();
     this.#next?.cancel();
-    for (const attempt of this.#open) attempt.cancel();
+    for (const attempt of this.#inFlight) attempt.cancel();
   }
 
-  #ask(): void {
+  #sendToNext(): void {
     this.#next?.cancel();
     if (this.#round.length === 0) this.#round = this.#addresses();
     const address = this.#round.shift();
     if (address === undefined || this.#finished) return;
     const left = Math.max(this.#deadline - this.#ports.clock.now(), 0);
     const attempt = this.#attempt(address, Math.min(left, this.#options.requestTimeoutMs), (error, response) => {
-      this.#open.delete(attempt);
+      this.#inFlight.delete(attempt);
       if (!this.#finished) this.#ended(address, error, response);
     });
-    this.#open.add(attempt);
+    this.#inFlight.add(attempt);
     const { hedgeAfterMs } = this.#options;
-    if (hedgeAfterMs !== undefined && this.#round.length > 0) this.#askAfter(hedgeAfterMs);
+    if (hedgeAfterMs !== undefined && this.#round.length > 0) this.#sendAfter(hedgeAfterMs);
   }
 
   #ended(address: string, error: StreamEnd | undefined, response: Response | undefined): void {
     if (error === undefined) {
       if (!this.#options.again?.(response as Response)) return this.#finish(response);
-      this.#answer = response;
+      this.#lastResponse = response;
     } else {
       if (error.kind !== 'unreachable') this.#repeated = true;
-      const why = 'message' in error ? error.message : error.kind;
-      this.#problem = why.includes(address) ? why : `${address}: ${why}`;
-      if (error.kind === 'failed' && error.refusal === 'login') return this.#refused();
+      const reason = 'message' in error ? error.message : error.kind;
+      this.#lastFailure = reason.includes(address) ? reason : `${address}: ${reason}`;
+      if (error.kind === 'failed' && error.refusal === 'login') return this.#failAuthentication();
       this.#lacksMethod ||= error.kind === 'unimplemented';
       const isResolving = error.kind === 'unreachable' && error.isResolving;
       if (error.kind === 'failed' || (this.#options.address !== undefined && !isResolving))
         return this.#finish(undefined);
     }
-    if (this.#open.size > 0) return;
-    if (this.#round.length > 0 && error !== undefined) return this.#ask();
-    if (this.#lacksMethod) return this.#finish(this.#answer);
+    if (this.#inFlight.size > 0) return;
+    if (this.#round.length > 0 && error !== undefined) return this.#sendToNext();
+    if (this.#lacksMethod) return this.#finish(this.#lastResponse);
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options;
-    this.#askAfter(Math.min(retryBackoffMs * 2 ** this.#rounds++, retryBackoffMaxMs));
+    this.#sendAfter(Math.min(retryBackoffMs * 2 ** this.#rounds++, retryBackoffMaxMs));
   }
 
-  #refused(): void {
+  #failAuthentication(): void {
     this.cancel();
     this.#done(
-      new MoldauError('SASL_AUTHENTICATION_FAILED', this.#problem, { hint: LOOK_AT_LOGIN }),
+      new MoldauError('SASL_AUTHENTICATION_FAILED', this.#lastFailure, { hint: AUTHENTICATION_HINT }),
       undefined,
       this.#repeated,
     );
   }
 
-  #askAfter(ms: number): void {
+  #sendAfter(ms: number): void {
     this.#next?.cancel();
-    this.#next = this.#ports.timers.at((this.#ports.clock.now() + ms) as Instant, () => this.#ask());
+    this.#next = this.#ports.timers.at((this.#ports.clock.now() + ms) as Instant, () => this.#sendToNext());
   }
 
   #finish(response: Response | undefined): void {
     this.cancel();
     if (response !== undefined) return this.#done(undefined, response, this.#repeated);
-    const asked = this.#options.address ?? this.#addresses().join(', ');
-    const why = this.#problem || `no answer within ${Math.round(this.#options.timeoutMs)} ms`;
-    const isOld = this.#lacksMethod && this.#options.hasMetBrokers();
+    const targets = this.#options.address ?? this.#addresses().join(', ');
+    const reason = this.#lastFailure || `no answer within ${Math.round(this.#options.timeoutMs)} ms`;
+    const isOld = this.#lacksMethod && this.#options.knowsBrokers();
     const error = isOld
-      ? new MoldauError('UNSUPPORTED_VERSION', asked, { detail: why, hint: 'upgrade the brokers to this version' })
-      : new MoldauError('BROKER_NOT_AVAILABLE', asked, { detail: why, hint: LOOK_AT_CLUSTER });
+      ? new MoldauError('UNSUPPORTED_VERSION', targets, { detail: reason, hint: 'upgrade the brokers to this version' })
+      : new MoldauError('BROKER_NOT_AVAILABLE', targets, { detail: reason, hint: UNAVAILABLE_HINT });
     this.#done(error, undefined, this.#repeated);
   }
 }

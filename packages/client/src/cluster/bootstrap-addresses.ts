@@ -1,17 +1,20 @@
 import { MoldauError } from '@moldau/core';
 
 /**
- * Brokers to begin with. Blanks, a comma too many, and the `PLAINTEXT://` of a listener do not matter; anything else that
- * is no address throws INVALID_CONFIG: asking there would end with a complaint about the cluster.
+ * Parses bootstrap servers into a list of `host:port` addresses. It ignores spaces, extra commas and a `PLAINTEXT://`
+ * prefix.
+ *
+ * @param given A comma-separated string, or an array.
+ * @throws INVALID_CONFIG if there is no address, or if one is malformed.
  */
 export function bootstrapAddresses(given: string | readonly string[]): string[] {
   const parts = String(given)
     .split(',')
     .map((part) => part.trim().replace(/^PLAINTEXT:\/\//i, ''));
   const addresses = parts.filter((part) => part !== '');
-  const odd = addresses.length === 0 ? '' : addresses.find((address) => !isAddress(address));
-  if (odd === undefined) return addresses;
-  throw new MoldauError('INVALID_CONFIG', `bootstrap '${odd}'`, { hint: 'write it as HOST:PORT,HOST:PORT' });
+  const invalid = addresses.length === 0 ? '' : addresses.find((address) => !isAddress(address));
+  if (invalid === undefined) return addresses;
+  throw new MoldauError('INVALID_CONFIG', `bootstrap '${invalid}'`, { hint: 'write it as HOST:PORT,HOST:PORT' });
 }
 
 function isAddress(text: string): boolean {

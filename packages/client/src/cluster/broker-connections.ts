@@ -1,15 +1,15 @@
 import type { ClientConfiguration, Instant } from '@moldau/core';
 
 export interface Connected {
-  /** Names one stream for ever: what a former one still says is told apart. */
+  /** The stream's id. Ids are never reused, so late messages of an earlier stream can be ignored. */
   readonly connection: number;
   readonly node: number;
   readonly address: string;
 }
 
 export interface BrokerLinkState extends Connected {
-  /** When the oldest request without an answer was sent. */
-  readonly waitsSince: Instant | undefined;
+  /** When the oldest in-flight request was sent, or when throttling ends if that is later. */
+  readonly waitingSince: Instant | undefined;
 }
 
 export interface BrokerConnectionsOptions<Link> {
@@ -17,22 +17,24 @@ export interface BrokerConnectionsOptions<Link> {
   readonly make: (connected: Connected) => Link;
   readonly connect: (connection: number, address: string) => void;
   readonly disconnect: (connection: number) => void;
-  /** What was asked on it has no answer, and will get none. */
+  /** The stream has ended, so its in-flight requests will get no response. */
   readonly lost: (link: Link) => void;
   /** False when all its open requests were retried at another leader or given up, so no response on it matters. */
   readonly isAwaited: (link: Link) => boolean;
   readonly wakeAt: (at: Instant) => void;
 }
 
-/** A connection that held for so long has worked, also where no answer was wanted. */
-const PROVEN_MS = 10_000;
+/**
+ * A failure this long after the last backoff resets the failure count. With `acks=0` no response would ever reset it.
+ */
+const BACKOFF_RESET_MS = 10_000;
 /**
  * A connection on which no response is awaited is closed after this much more silence. It may be deep in TCP's retransmission
  * backoff, and would hold up all requests until `request.timeout.ms` if that broker became a leader again.
  */
 const UNAWAITED_MS = 3000;
 
-/** One connection to each broker, made when it is needed, and after a failure not before a pause. */
+/** Keeps one connection per broker. It connects on demand, with exponential backoff after failures. */
 export class BrokerConnections<Link extends BrokerLinkState> {
   readonly #options: BrokerConnectionsOptions<Link>;
   readonly #links = new Map<number, Link>();
@@ -47,18 +49,21 @@ export class BrokerConnections<Link extends BrokerLinkState> {
     return this.#links.values();
   }
 
-  /** Undefined for one that is over. */
+  /** Undefined if the connection has ended. */
   get(connection: number): Link | undefined {
     for (const link of this.#links.values()) if (link.connection === connection) return link;
     return undefined;
   }
 
-  /** The connection to a broker. Undefined while nobody knows its address, or right after a failure. */
+  /**
+   * Returns the connection to a broker, and opens it if needed. Undefined if the address is unknown, or during the
+   * backoff.
+   */
   to(node: number, address: string | undefined, now: Instant): Link | undefined {
     if (address === undefined) return undefined;
-    const present = this.#links.get(node);
-    if (present?.address === address) return present;
-    if (present !== undefined) this.#hangUp(present, now);
+    const existing = this.#links.get(node);
+    if (existing?.address === address) return existing;
+    if (existing !== undefined) this.#disconnect(existing, now);
     const until = this.#failures.get(node)?.until;
     if (until !== undefined && now < until) {
       this.#options.wakeAt(until);
@@ -70,46 +75,49 @@ export class BrokerConnections<Link extends BrokerLinkState> {
     return link;
   }
 
-  worked({ node }: Link): void {
+  markHealthy({ node }: Link): void {
     this.#failures.delete(node);
   }
 
-  /** Its stream has ended; `broken` unless both sides were done. */
+  /** Called when the stream has ended. `broken` is false only if both sides closed it normally. */
   ended(link: Link, broken: boolean, now: Instant): void {
     this.#links.delete(link.node);
-    if (broken || link.waitsSince !== undefined) this.#failed(link, now);
+    if (broken || link.waitingSince !== undefined) this.#failed(link, now);
     this.#options.lost(link);
   }
 
-  /** True when a broker keeps silent for so long that it may lead no more. One that says nothing at all is hung up on. */
-  areSilent(silenceMs: number, now: Instant): boolean {
+  /**
+   * Returns true if a broker has been silent for so long that it may no longer be the leader. Closes the connections
+   * that stay silent for another `request.timeout.ms`.
+   */
+  checkSilence(silenceMs: number, now: Instant): boolean {
     const { configuration, isAwaited, wakeAt } = this.#options;
     let silent = false;
     for (const link of [...this.#links.values()]) {
-      const since = link.waitsSince;
+      const since = link.waitingSince;
       if (since === undefined) continue;
       const silentAt = (since + silenceMs) as Instant;
       const timeoutMs = configuration['request.timeout.ms'];
       const isUnawaited = now >= silentAt && !isAwaited(link);
       const deadAt = (silentAt + (isUnawaited ? Math.min(UNAWAITED_MS, timeoutMs) : timeoutMs)) as Instant;
-      if (now >= deadAt) this.#hangUp(link, now);
+      if (now >= deadAt) this.#disconnect(link, now);
       else wakeAt(now >= silentAt ? deadAt : silentAt);
       silent ||= now >= silentAt;
     }
     return silent;
   }
 
-  #hangUp(link: Link, now: Instant): void {
+  #disconnect(link: Link, now: Instant): void {
     this.#options.disconnect(link.connection);
     this.ended(link, true, now);
   }
 
   #failed({ node }: Link, now: Instant): void {
     const { configuration } = this.#options;
-    const former = this.#failures.get(node);
-    const count = former !== undefined && now < former.until + PROVEN_MS ? former.count + 1 : 1;
-    const pause = configuration['reconnect.backoff.ms'] * 2 ** (count - 1);
-    const until = (now + Math.min(pause, configuration['reconnect.backoff.max.ms'])) as Instant;
+    const previous = this.#failures.get(node);
+    const count = previous !== undefined && now < previous.until + BACKOFF_RESET_MS ? previous.count + 1 : 1;
+    const backoffMs = configuration['reconnect.backoff.ms'] * 2 ** (count - 1);
+    const until = (now + Math.min(backoffMs, configuration['reconnect.backoff.max.ms'])) as Instant;
     this.#failures.set(node, { count, until });
   }
 }

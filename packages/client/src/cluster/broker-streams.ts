@@ -1,33 +1,33 @@
 import type { StreamEnd, Transport } from '@moldau/core';
 import { type Method, openStream, type Sendable, type TypedStream } from '@moldau/rpc';
 
-/** What a machine hears of the streams it asked for. */
-export type StreamNews<Response> =
-  | { readonly type: 'answered'; readonly connection: number; readonly message: Response }
-  | { readonly type: 'clogged' | 'drained'; readonly connection: number }
+/** The events that a state machine receives about its streams. */
+export type StreamEvent<Response> =
+  | { readonly type: 'response'; readonly connection: number; readonly message: Response }
+  | { readonly type: 'backpressure' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd };
 
-/** Opens and feeds the streams of one method that a machine asks for by number, and tells it what they say. */
+/** Runs the streams of one method for a state machine, which refers to them by id, and reports their events to it. */
 export class BrokerStreams<Request, Response> {
   readonly #transport: Transport;
   readonly #method: Method<Request, Response>;
-  readonly #tell: (news: StreamNews<Response>) => void;
+  readonly #emit: (event: StreamEvent<Response>) => void;
   readonly #streams = new Map<number, TypedStream<Request>>();
   #closed: (() => void) | undefined;
 
-  constructor(transport: Transport, method: Method<Request, Response>, tell: (news: StreamNews<Response>) => void) {
+  constructor(transport: Transport, method: Method<Request, Response>, emit: (event: StreamEvent<Response>) => void) {
     this.#transport = transport;
     this.#method = method;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
   connect(connection: number, address: string): void {
     const stream = openStream(this.#transport, address, this.#method, 'data', {
-      message: (message) => this.#tell({ type: 'answered', connection, message }),
-      drained: () => this.#tell({ type: 'drained', connection }),
+      message: (message) => this.#emit({ type: 'response', connection, message }),
+      drained: () => this.#emit({ type: 'drained', connection }),
       closed: (end) => {
         this.#streams.delete(connection);
-        this.#tell({ type: 'closed', connection, end });
+        this.#emit({ type: 'closed', connection, end });
         if (this.#streams.size === 0) this.#closed?.();
       },
     });
@@ -35,14 +35,14 @@ export class BrokerStreams<Request, Response> {
   }
 
   send(connection: number, message: Sendable<Request>): void {
-    if (this.#streams.get(connection)?.send(message) === false) this.#tell({ type: 'clogged', connection });
+    if (this.#streams.get(connection)?.send(message) === false) this.#emit({ type: 'backpressure', connection });
   }
 
   disconnect(connection: number): void {
     this.#streams.get(connection)?.cancel();
   }
 
-  /** Lets the brokers finish what they have; `done` when all streams are over. */
+  /** Half-closes all streams so that the brokers can finish their requests. Calls `done` when all have ended. */
   close(done: () => void): void {
     this.#closed = done;
     for (const stream of this.#streams.values()) stream.end();

@@ -4,11 +4,14 @@ import type { AnyBroker, BrokerCallOptions } from './any-broker.ts';
 
 export interface BrokerCallResult<Response> {
   readonly response: Response;
-  /** An earlier attempt broke off, and may have done what was asked. */
+  /** An earlier attempt was interrupted, and may have taken effect. */
   readonly repeated: boolean;
 }
 
-/** A call of any broker as a promise; rejects with a MoldauError, also when the client is closed, or as the signal says. */
+/**
+ * `AnyBroker.call` as a promise. It rejects with a MoldauError, also when the client closes, or with the signal's
+ * reason.
+ */
 export function callBroker<Request, Response>(
   brokers: AnyBroker,
   method: Method<Request, Response>,
@@ -16,31 +19,30 @@ export function callBroker<Request, Response>(
   { signal, ...options }: BrokerCallOptions<Response> & { readonly signal?: AbortSignal | undefined },
 ): Promise<BrokerCallResult<Response>> {
   return new Promise((resolve, reject) => {
-    refuseUnsendable(method, request);
+    checkEncodable(method, request);
     const signals = signal === undefined ? [brokers.closing] : [brokers.closing, signal];
-    for (const one of signals) one.throwIfAborted();
-    const deafen = () => {
-      for (const one of signals) one.removeEventListener('abort', abort);
+    for (const each of signals) each.throwIfAborted();
+    const removeListeners = () => {
+      for (const each of signals) each.removeEventListener('abort', abort);
     };
     const abort = () => {
-      deafen();
+      removeListeners();
       call.cancel();
       reject(signals.find(({ aborted }) => aborted)?.reason);
     };
     const call = brokers.call(method, request, options, (error, response, repeated) => {
-      deafen();
+      removeListeners();
       if (error === undefined) resolve({ response: response as Response, repeated });
       else reject(error);
     });
-    for (const one of signals) one.addEventListener('abort', abort);
+    for (const each of signals) each.addEventListener('abort', abort);
   });
 }
 
-/** Throws for a number too wide for its field, before anything is opened that would have to be closed again. */
-function refuseUnsendable<Request>(
-  { path, request: codec }: Method<Request, unknown>,
-  request: Sendable<Request>,
-): void {
+/**
+ * Throws if a number does not fit its field. This runs before a stream is opened, so nothing needs to be cleaned up.
+ */
+function checkEncodable<Request>({ path, request: codec }: Method<Request, unknown>, request: Sendable<Request>): void {
   try {
     codec.encode(request);
   } catch (cause) {

@@ -3,60 +3,66 @@ import type { messages } from '@moldau/rpc';
 import { permissionHint } from '../required-permission.ts';
 
 export interface PartitionView {
-  /** -1: none */
+  /** The leader's broker id, or -1 if there is none. */
   readonly leader: number;
   readonly leaderEpoch: number;
 }
 
 export interface TopicView {
-  /** 16 bytes; a topic deleted and made again has another. */
+  /** The 16-byte topic id. A topic that is deleted and created again gets a new one. */
   readonly id: Buffer;
-  /** By number. Empty when there is no such topic. */
+  /** Indexed by partition number. Empty if the topic does not exist. */
   readonly partitions: readonly PartitionView[];
-  /** This user may not know whether there is one. It has no partitions then. */
-  readonly isRefused?: true;
+  /** The principal is not authorized to describe the topic. `partitions` is empty then. */
+  readonly isUnauthorized?: true;
 }
 
-/** What a client knows of the cluster. Immutable. */
+/** An immutable snapshot of the cluster metadata that a client knows. */
 export interface ClusterView {
   readonly clusterId: string;
-  /** How far in the metadata log the broker was that said so. */
+  /** The metadata log offset of the broker that sent this snapshot. */
   readonly offset: number;
   /** `host:port` by broker id. */
   readonly brokers: ReadonlyMap<number, string>;
-  /** Those somebody here asked for. */
+  /** The topics that this client has requested. */
   readonly topics: ReadonlyMap<string, TopicView>;
-  /** Of this client. */
+  /** This client's principal. */
   readonly principal?: string;
 }
 
-export const NOTHING_KNOWN: ClusterView = { clusterId: '', offset: -1, brokers: new Map(), topics: new Map() };
+export const EMPTY_VIEW: ClusterView = { clusterId: '', offset: -1, brokers: new Map(), topics: new Map() };
 
-/** The view with an answer in it. Of a broker that lags behind what is known only news is taken. */
-export function updatedView(view: ClusterView, answer: messages.client.MetadataResponse): ClusterView {
-  const before = answer.clusterId === view.clusterId ? view : NOTHING_KNOWN;
-  const lags = answer.metadataOffset < before.offset;
+/** Merges a Metadata response into the view. A response with an older offset only adds topics that the view lacks. */
+export function updatedView(view: ClusterView, response: messages.client.MetadataResponse): ClusterView {
+  const before = response.clusterId === view.clusterId ? view : EMPTY_VIEW;
+  const isStale = response.metadataOffset < before.offset;
   const topics = new Map(before.topics);
-  for (const topic of answer.topics) {
-    if (lags && before.topics.has(topic.name)) continue;
+  for (const topic of response.topics) {
+    if (isStale && before.topics.has(topic.name)) continue;
     topics.set(topic.name, topicView(topic));
   }
-  if (lags) return { ...before, topics };
-  const reachable = answer.brokers.filter(({ port }) => port > 0);
+  if (isStale) return { ...before, topics };
+  const reachable = response.brokers.filter(({ port }) => port > 0);
   const brokers = new Map(reachable.map(({ id, host, port }) => [id, addressOf(host, port)]));
-  return { clusterId: answer.clusterId, offset: answer.metadataOffset, brokers, topics, principal: answer.principal };
+  return {
+    clusterId: response.clusterId,
+    offset: response.metadataOffset,
+    brokers,
+    topics,
+    principal: response.principal,
+  };
 }
 
 function topicView({ error, id, partitions }: messages.client.Topic): TopicView {
   const missing = error === Errors.UNKNOWN_TOPIC_OR_PARTITION || error === Errors.INVALID_TOPIC_EXCEPTION;
   const inOrder = missing ? [] : partitions.toSorted((a, b) => a.partition - b.partition);
-  if (error === Errors.TOPIC_AUTHORIZATION_FAILED) return { id: Buffer.from(id), partitions: [], isRefused: true };
+  if (error === Errors.TOPIC_AUTHORIZATION_FAILED) return { id: Buffer.from(id), partitions: [], isUnauthorized: true };
   return { id: Buffer.from(id), partitions: inOrder.map(({ leader, leaderEpoch }) => ({ leader, leaderEpoch })) };
 }
 
-/** Why a topic has no partitions in the view, to a client that would read or write it. */
+/** The error for reading or writing a topic that has no partitions in the view. */
 export function unusableTopic(view: ClusterView, name: string, operation: 'READ' | 'WRITE'): MoldauError {
-  if (view.topics.get(name)?.isRefused)
+  if (view.topics.get(name)?.isUnauthorized)
     return new MoldauError(
       'TOPIC_AUTHORIZATION_FAILED',
       name,

@@ -5,15 +5,17 @@ import { permissionHint } from '../required-permission.ts';
 import { callBroker } from './call-broker.ts';
 import { addressOf } from './cluster-view.ts';
 
-const IMPATIENCE_MS = 500;
+const HEDGE_AFTER_MS = 500;
 
-/** Errors that say: another broker coordinates it now, or will soon. */
-const elsewhere: readonly number[] = [Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE];
+/** Errors after which the client must look up the coordinator again. */
+const coordinatorMovedErrors: readonly number[] = [Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE];
 
-/** The broker that keeps a group, or the transactions of a producer. It changes as leaders do. */
+/**
+ * Finds and calls the coordinator of a group or transactional id. It moves with the leader of its internal partition.
+ */
 export class Coordinator {
   readonly kind: 'group' | 'transactional id';
-  /** Of the group, or the transactional id. */
+  /** The group id or transactional id. */
   readonly name: string;
   readonly #parts: ClientParts;
   #address: Promise<string> | undefined;
@@ -27,7 +29,7 @@ export class Coordinator {
     this.#parts = parts;
   }
 
-  /** Of this client. */
+  /** This client's principal. */
   get principal(): string | undefined {
     return this.#parts.brokers.principal;
   }
@@ -37,7 +39,7 @@ export class Coordinator {
     return this.#hasTooFewBrokers;
   }
 
-  /** Rejects with a MoldauError. */
+  /** The cached address, or the result of a new FindCoordinator request. Rejects with a MoldauError. */
   address(): Promise<string> {
     this.#address ??= this.#find().catch((error) => {
       this.forget();
@@ -46,17 +48,17 @@ export class Coordinator {
     return this.#address;
   }
 
-  /** It is gone, or no coordinator any more. */
+  /** Drops the cached address, because that broker is unavailable or no longer the coordinator. */
   forget(): void {
     this.#address = undefined;
   }
 
-  isElsewhere(error: number): boolean {
-    return elsewhere.includes(error);
+  hasMoved(error: number): boolean {
+    return coordinatorMovedErrors.includes(error);
   }
 
-  /** Asks it once; who asks again finds the new one. */
-  async ask<Request, Response extends { readonly error: number }>(
+  /** Sends one request. If the coordinator has moved or is unavailable, the next call looks it up again. */
+  async call<Request, Response extends { readonly error: number }>(
     method: Method<Request, Response>,
     request: Sendable<Request>,
     timeoutMs: number,
@@ -64,7 +66,7 @@ export class Coordinator {
     const address = await this.address();
     try {
       const { response } = await callBroker(this.#parts.brokers, method, request, { address, timeoutMs });
-      if (this.isElsewhere(response.error)) this.forget();
+      if (this.hasMoved(response.error)) this.forget();
       return response;
     } catch (error) {
       this.forget();
@@ -77,11 +79,11 @@ export class Coordinator {
     this.#hasTooFewBrokers = false;
     const { response } = await callBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, {
       timeoutMs: configuration['default.api.timeout.ms'],
-      hedgeAfterMs: IMPATIENCE_MS,
-      roundRobin: true, // the one that answered last may be cut off, and name a coordinator that is gone
+      hedgeAfterMs: HEDGE_AFTER_MS,
+      roundRobin: true, // The preferred broker may be cut off, and name a stale coordinator.
       again: ({ coordinators }) => errorInfo(coordinators[0]?.error ?? Errors.COORDINATOR_NOT_AVAILABLE).retriable,
     });
-    // Brokers of a version before transactions know none.
+    // Brokers from before transactions return no coordinator for a transactional id.
     const { error, host, port, message, tooFewBrokers } =
       response.coordinators[0] ?? messages.client.Coordinator.create({ error: Errors.UNSUPPORTED_VERSION });
     if (error === Errors.INVALID_GROUP_ID || error === Errors.INVALID_REQUEST)
@@ -106,7 +108,7 @@ export class Coordinator {
     const { brokers } = this.#parts;
     const others = brokers.addresses.filter((address) => address !== failed);
     const successors = others.map(async (address) => {
-      const options = { address, timeoutMs: IMPATIENCE_MS };
+      const options = { address, timeoutMs: HEDGE_AFTER_MS };
       const { response } = await callBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, options);
       const [found] = response.coordinators;
       const named = found?.error === Errors.NONE ? addressOf(found.host, found.port) : failed;

@@ -12,7 +12,7 @@ const errors: ReadonlySet<number> = new Set<ErrorCode>([
   Errors.UNKNOWN_LEADER_EPOCH,
 ]);
 
-/** Whether an answer says that a partition is led elsewhere, or not yet by the broker that was asked. */
+/** Whether the error means that the client's or the broker's metadata about the partition's leader is out of date. */
 export function isStaleMetadataError(error: number): boolean {
   return errors.has(error);
 }

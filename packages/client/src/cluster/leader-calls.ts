@@ -4,30 +4,30 @@ import type { ClientPorts } from '../client-ports.ts';
 import type { TopicPartition } from '../record.ts';
 import type { AnyBroker } from './any-broker.ts';
 import { callBroker } from './call-broker.ts';
-import { type ClusterView, NOTHING_KNOWN, updatedView } from './cluster-view.ts';
+import { type ClusterView, EMPTY_VIEW, updatedView } from './cluster-view.ts';
 
 export interface LeaderCallOptions {
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
 }
 
-interface Answer extends TopicPartition {
+interface PartitionResult extends TopicPartition {
   readonly error: number;
 }
 
-/** Asks one leader about some of its partitions; the answers come in the same order. */
-type Ask<Question, Reply> = (questions: readonly Question[], address: string, timeoutMs: number) => Promise<Reply[]>;
+/** Sends a request about some partitions to their leader. The results are in the same order. */
+type SendToLeader<Query, Reply> = (queries: readonly Query[], address: string, timeoutMs: number) => Promise<Reply[]>;
 
-const PAUSE_MS = 50;
-const IMPATIENCE_MS = 100;
-/** A topic that exists may be news to some of the brokers: it is missing when none has known it for so long. */
-const MISSING_TOPIC_PATIENCE_MS = 2000;
+const RETRY_BACKOFF_MS = 50;
+const HEDGE_AFTER_MS = 100;
+/** Metadata reaches brokers with a delay, so a topic counts as missing only when none has known it for this long. */
+const MISSING_TOPIC_GRACE_MS = 2000;
 
-/** Questions about partitions that only their leaders can answer. */
+/** Sends requests that only partition leaders can serve, such as ListOffsets. */
 export class LeaderCalls {
   readonly #ports: ClientPorts;
   readonly #brokers: AnyBroker;
-  /** By their topics; each only while it is on its way. */
+  /** In-flight Metadata requests, keyed by their topics. */
   readonly #views = new Map<
     string,
     { readonly signal: AbortSignal | undefined; readonly view: Promise<ClusterView> }
@@ -42,81 +42,85 @@ export class LeaderCalls {
     return this.#ports.clock.wall();
   }
 
-  /** Of this client. */
+  /** This client's principal. */
   get principal(): string | undefined {
     return this.#brokers.principal;
   }
 
-  /** Answers in the order asked. What may pass is asked about again while there is time. */
-  async call<Question extends TopicPartition, Request, Reply extends Answer>(
+  /** Returns one result per query, in order. Partitions with retriable errors are retried until the timeout. */
+  async call<Query extends TopicPartition, Request, Reply extends PartitionResult>(
     method: Method<Request, { partitions: Reply[] }>,
-    questions: readonly Question[],
-    toRequest: (questions: readonly Question[]) => Sendable<Request>,
+    queries: readonly Query[],
+    toRequest: (queries: readonly Query[]) => Sendable<Request>,
     { timeoutMs, signal }: LeaderCallOptions,
-  ): Promise<(Reply | Answer)[]> {
-    const askLeader: Ask<Question, Reply> = async (asked, address, leftMs) => {
+  ): Promise<(Reply | PartitionResult)[]> {
+    const sendToLeader: SendToLeader<Query, Reply> = async (leaderQueries, address, leftMs) => {
       const options = { address, timeoutMs: leftMs, signal };
-      const { response } = await callBroker(this.#brokers, method, toRequest(asked), options);
+      const { response } = await callBroker(this.#brokers, method, toRequest(leaderQueries), options);
       return response.partitions;
     };
     const { clock } = this.#ports;
     const begin = clock.now();
-    const answers = new Map<Question, Reply | Answer>();
-    /** When somebody last knew the partition. */
-    const knownAt = new Map<Question, Instant>();
-    for (let open = questions; ; await this.#pause()) {
+    const results = new Map<Query, Reply | PartitionResult>();
+    /** When a broker last knew each partition. */
+    const knownAt = new Map<Query, Instant>();
+    for (let remaining = queries; ; await this.#backOff()) {
       const leftMs = Math.max(begin + timeoutMs - clock.now(), 1);
-      const round = this.#round(open, askLeader, { timeoutMs: leftMs, signal });
-      // What an earlier round found out says more than that the time is over.
-      const found = answers.size === 0 ? await round : await round.catch(unlessGone);
+      const round = this.#round(remaining, sendToLeader, { timeoutMs: leftMs, signal });
+      // The errors of an earlier round are more informative than a timeout.
+      const found = results.size === 0 ? await round : await round.catch(ignoreUnavailable);
       const now = clock.now();
-      for (const [question, answer] of found) {
-        answers.set(question, answer);
-        if (answer.error !== Errors.UNKNOWN_TOPIC_OR_PARTITION) knownAt.set(question, now);
+      for (const [query, result] of found) {
+        results.set(query, result);
+        if (result.error !== Errors.UNKNOWN_TOPIC_OR_PARTITION) knownAt.set(query, now);
       }
       const elapsedMs = now - begin;
-      open = open.filter((question) => mayPass(answers.get(question)!.error, now - (knownAt.get(question) ?? begin)));
-      if (open.length === 0 || elapsedMs + PAUSE_MS >= timeoutMs) return questions.map((asked) => answers.get(asked)!);
+      remaining = remaining.filter((query) =>
+        shouldRetry(results.get(query)!.error, now - (knownAt.get(query) ?? begin)),
+      );
+      if (remaining.length === 0 || elapsedMs + RETRY_BACKOFF_MS >= timeoutMs)
+        return queries.map((query) => results.get(query)!);
     }
   }
 
-  async #round<Question extends TopicPartition, Reply extends Answer>(
-    questions: readonly Question[],
-    ask: Ask<Question, Reply>,
+  async #round<Query extends TopicPartition, Reply extends PartitionResult>(
+    queries: readonly Query[],
+    send: SendToLeader<Query, Reply>,
     options: LeaderCallOptions,
-  ): Promise<(readonly [Question, Reply | Answer])[]> {
-    const view = await this.#viewOf([...new Set(questions.map(({ topic }) => topic))], options);
-    const byLeader = Map.groupBy(questions, (question) => leaderAddress(view, question));
-    const calls = [...byLeader].map(async ([address, asked]) => {
-      const replies = address === undefined ? [] : await ask(asked, address, options.timeoutMs).catch(unlessGone);
-      return asked.map((question, index) => {
+  ): Promise<(readonly [Query, Reply | PartitionResult])[]> {
+    const view = await this.#viewOf([...new Set(queries.map(({ topic }) => topic))], options);
+    const byLeader = Map.groupBy(queries, (query) => leaderAddress(view, query));
+    const calls = [...byLeader].map(async ([address, leaderQueries]) => {
+      const replies =
+        address === undefined ? [] : await send(leaderQueries, address, options.timeoutMs).catch(ignoreUnavailable);
+      return leaderQueries.map((query, index) => {
         const reply: Reply | undefined = replies[index];
-        // A leader that the others name may be the last to hear of its topic.
-        const isUnheard = reply === undefined || reply.error === Errors.UNKNOWN_TOPIC_OR_PARTITION;
-        return [question, isUnheard ? noAnswer(view, question) : reply] as const;
+        // A new leader may be the last broker to learn about its topic.
+        const isUnknown = reply === undefined || reply.error === Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        return [query, isUnknown ? resultWithoutLeader(view, query) : reply] as const;
       });
     });
     return (await Promise.all(calls)).flat();
   }
 
-  /** Who asks while the same is being asked shares the answer: a consumer looks for each of its partitions by itself. */
+  /** Concurrent callers share one Metadata request, because a consumer looks up each of its partitions separately. */
   #viewOf(topics: readonly string[], options: LeaderCallOptions): Promise<ClusterView> {
     const key = topics.join();
-    const asked = this.#views.get(key);
-    if (asked !== undefined && asked.signal === options.signal) return asked.view;
+    const pending = this.#views.get(key);
+    if (pending !== undefined && pending.signal === options.signal) return pending.view;
     const request = { topics, topicIds: [], allTopics: false, createMissing: false, internal: false };
-    // The broker that answered last may be cut off, and name a leader that is gone.
-    const askAround = { ...options, hedgeAfterMs: IMPATIENCE_MS, roundRobin: true };
-    const view = callBroker(this.#brokers, methods.Admin.Metadata, request, askAround)
-      .then(({ response }) => updatedView(NOTHING_KNOWN, response))
+    // The preferred broker may be cut off, and name a stale leader.
+    const metadataOptions = { ...options, hedgeAfterMs: HEDGE_AFTER_MS, roundRobin: true };
+    const view = callBroker(this.#brokers, methods.Admin.Metadata, request, metadataOptions)
+      .then(({ response }) => updatedView(EMPTY_VIEW, response))
       .finally(() => this.#views.delete(key));
     this.#views.set(key, { signal: options.signal, view });
     return view;
   }
 
-  #pause(): Promise<void> {
+  #backOff(): Promise<void> {
     const { clock, timers } = this.#ports;
-    return new Promise((resolve) => timers.at((clock.now() + PAUSE_MS) as Instant, resolve));
+    return new Promise((resolve) => timers.at((clock.now() + RETRY_BACKOFF_MS) as Instant, resolve));
   }
 }
 
@@ -124,19 +128,19 @@ function leaderAddress(view: ClusterView, { topic, partition }: TopicPartition):
   return view.brokers.get(view.topics.get(topic)?.partitions[partition]?.leader ?? -1);
 }
 
-function noAnswer(view: ClusterView, { topic, partition }: TopicPartition): Answer {
-  if (view.topics.get(topic)?.isRefused) return { topic, partition, error: Errors.TOPIC_AUTHORIZATION_FAILED };
+function resultWithoutLeader(view: ClusterView, { topic, partition }: TopicPartition): PartitionResult {
+  if (view.topics.get(topic)?.isUnauthorized) return { topic, partition, error: Errors.TOPIC_AUTHORIZATION_FAILED };
   const known = view.topics.get(topic)?.partitions[partition] !== undefined;
   return { topic, partition, error: known ? Errors.LEADER_NOT_AVAILABLE : Errors.UNKNOWN_TOPIC_OR_PARTITION };
 }
 
-/** The leader has gone: the next round finds another. */
-function unlessGone(error: unknown): [] {
+/** Ignores an unavailable leader, because the next round looks for a new one. */
+function ignoreUnavailable(error: unknown): [] {
   if (error instanceof MoldauError && error.error === 'BROKER_NOT_AVAILABLE') return [];
   throw error;
 }
 
-function mayPass(error: number, missingMs: number): boolean {
-  if (error === Errors.UNKNOWN_TOPIC_OR_PARTITION && missingMs >= MISSING_TOPIC_PATIENCE_MS) return false;
+function shouldRetry(error: number, missingMs: number): boolean {
+  if (error === Errors.UNKNOWN_TOPIC_OR_PARTITION && missingMs >= MISSING_TOPIC_GRACE_MS) return false;
   return errorInfo(error).retriable;
 }

@@ -1,25 +1,27 @@
 import type { Instant } from '@moldau/core';
 
-const PAUSE_MIN_MS = 20;
-/** A search adds at most this part to the time without a leader, and does not wear out the brokers when that is long. */
-const PART_OF_SEARCH = 0.1;
+const BACKOFF_MIN_MS = 20;
+/**
+ * The backoff as a fraction of the time without a leader: short outages end quickly, and long ones cause few requests.
+ */
+const BACKOFF_FRACTION = 0.1;
 
-/** Paces questions for a leader that is gone. */
+/** Paces Metadata requests while a leader is missing. */
 export class LeaderSearch {
-  readonly #pauseMaxMs: number;
+  readonly #backoffMaxMs: number;
   #since: Instant | undefined;
   #nextAt = 0 as Instant;
 
-  constructor(pauseMaxMs: number) {
-    this.#pauseMaxMs = pauseMaxMs;
+  constructor(backoffMaxMs: number) {
+    this.#backoffMaxMs = backoffMaxMs;
   }
 
-  /** True when it is time to ask. The first question is due at once. */
+  /** Whether to send a Metadata request now. The first one is due at once. */
   isDue(now: Instant): boolean {
     if (this.#since !== undefined && now < this.#nextAt) return false;
     this.#since ??= now;
-    const pause = Math.min(Math.max((now - this.#since) * PART_OF_SEARCH, PAUSE_MIN_MS), this.#pauseMaxMs);
-    this.#nextAt = (now + pause) as Instant;
+    const backoffMs = Math.min(Math.max((now - this.#since) * BACKOFF_FRACTION, BACKOFF_MIN_MS), this.#backoffMaxMs);
+    this.#nextAt = (now + backoffMs) as Instant;
     return true;
   }
 

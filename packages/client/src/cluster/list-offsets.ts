@@ -5,28 +5,35 @@ import { partitionError } from '../admin/admin-responses.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { LeaderCallOptions, LeaderCalls } from './leader-calls.ts';
 
-type Place = Exclude<StartingPoint, { readonly offset: number }>;
+type OffsetSpec = Exclude<StartingPoint, { readonly offset: number }>;
 
-const NOWHERE = { offset: -1, timestamp: -1, leaderEpoch: -1 };
+const NOT_FOUND = { offset: -1, timestamp: -1, leaderEpoch: -1 };
 
-/** Offsets of places and times, by the leaders of the partitions; in the order asked. */
+/** Sends ListOffsets to the partitions' leaders. The results are in the order of the queries. */
 export async function listOffsets(
   leaders: LeaderCalls,
-  questions: readonly (TopicPartition & { readonly at: Place })[],
+  queries: readonly (TopicPartition & { readonly at: OffsetSpec })[],
   readCommitted: boolean,
   options: LeaderCallOptions,
 ): Promise<OffsetResult[]> {
   const now = leaders.wall;
-  const toRequest = (asked: typeof questions) => ({
+  const toRequest = (leaderQueries: typeof queries) => ({
     readCommitted,
-    partitions: asked.map(({ topic, partition, at }) => ({ topic, partition, timestamp: timestampOf(at, now) })),
+    partitions: leaderQueries.map(({ topic, partition, at }) => ({
+      topic,
+      partition,
+      timestamp: timestampOf(at, now),
+    })),
   });
-  const answers = await leaders.call(methods.Admin.ListOffsets, questions, toRequest, options);
-  return answers.map((answer) => ({ ...NOWHERE, ...answer, error: partitionError(answer, leaders) }));
+  const results = await leaders.call(methods.Admin.ListOffsets, queries, toRequest, options);
+  return results.map((result) => ({ ...NOT_FOUND, ...result, error: partitionError(result, leaders) }));
 }
 
-/** Times below zero are places. Throws INVALID_TIMESTAMP for seconds and the like. */
-function timestampOf(at: Place, now: Timestamp): number {
+/**
+ * ListOffsets uses -1 for the log end and -2 for the log start. Throws INVALID_TIMESTAMP for a time that is not in
+ * milliseconds.
+ */
+function timestampOf(at: OffsetSpec, now: Timestamp): number {
   if (at === 'end') return -1;
   if (at === 'beginning') return -2;
   const hint = mistakenTime(at.timestamp, now);

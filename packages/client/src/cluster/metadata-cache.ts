@@ -2,10 +2,10 @@ import type { Instant, MoldauError, Timer } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from './any-broker.ts';
-import { type ClusterView, NOTHING_KNOWN, updatedView } from './cluster-view.ts';
+import { type ClusterView, EMPTY_VIEW, updatedView } from './cluster-view.ts';
 
-/** A broker that has not answered by then may be the very one whose silence made somebody ask. */
-const IMPATIENCE_MS = 100;
+/** A broker that has not responded by then may be the failed one that prompted the refresh, so another is tried too. */
+const HEDGE_AFTER_MS = 100;
 
 /** Keeps one view of the cluster for all producers and consumers of a client. */
 export class MetadataCache {
@@ -14,11 +14,11 @@ export class MetadataCache {
   readonly #options: { readonly maxAgeMs: number; readonly timeoutMs: number };
   readonly #listeners = new Map<(view: ClusterView) => void, (error: MoldauError) => void>();
   readonly #topics = new Set<string>();
-  #view = NOTHING_KNOWN;
-  #asking: { cancel(): void } | undefined;
-  /** Asked again during a call: its answer may be older than the reason. */
-  #askAgain = false;
-  #aging: Timer | undefined;
+  #view = EMPTY_VIEW;
+  #inFlight: { cancel(): void } | undefined;
+  /** `refresh` was called during a request, whose response may predate the reason for the refresh. */
+  #needsRefresh = false;
+  #refreshTimer: Timer | undefined;
   #closed = false;
 
   constructor(
@@ -35,21 +35,27 @@ export class MetadataCache {
     return this.#view;
   }
 
-  /** Called with each new view; `refused` when the client cannot log in any more, which no waiting mends. The returned function ends it. */
-  listen(listener: (view: ClusterView) => void, refused: (error: MoldauError) => void = () => {}): () => void {
-    this.#listeners.set(listener, refused);
+  /**
+   * Calls `listener` with each new view, and `onAuthenticationError` when authentication fails, which a retry cannot
+   * fix. Returns the function that unsubscribes.
+   */
+  listen(
+    listener: (view: ClusterView) => void,
+    onAuthenticationError: (error: MoldauError) => void = () => {},
+  ): () => void {
+    this.#listeners.set(listener, onAuthenticationError);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Asks now, for these topics too from now on. */
+  /** Requests metadata now. These topics are also included in all later requests. */
   refresh(topics: Iterable<string> = []): void {
     for (const topic of topics) this.#topics.add(topic);
     if (this.#closed) return;
-    if (this.#asking !== undefined) {
-      this.#askAgain = true;
+    if (this.#inFlight !== undefined) {
+      this.#needsRefresh = true;
       return;
     }
-    this.#askAgain = false;
+    this.#needsRefresh = false;
     const { timeoutMs } = this.#options;
     const request = {
       topics: [...this.#topics],
@@ -58,32 +64,33 @@ export class MetadataCache {
       createMissing: false,
       internal: false,
     };
-    const options = { timeoutMs, hedgeAfterMs: IMPATIENCE_MS, roundRobin: true };
-    this.#asking = this.#brokers.call(methods.Admin.Metadata, request, options, (error, answer) => {
-      this.#asking = undefined;
-      this.#renewLater();
-      if (answer !== undefined) this.#take(updatedView(this.#view, answer));
-      if (error?.error === 'SASL_AUTHENTICATION_FAILED') for (const refused of this.#listeners.values()) refused(error);
-      if (this.#askAgain) this.refresh();
+    const options = { timeoutMs, hedgeAfterMs: HEDGE_AFTER_MS, roundRobin: true };
+    this.#inFlight = this.#brokers.call(methods.Admin.Metadata, request, options, (error, response) => {
+      this.#inFlight = undefined;
+      this.#scheduleRefresh();
+      if (response !== undefined) this.#update(updatedView(this.#view, response));
+      if (error?.error === 'SASL_AUTHENTICATION_FAILED')
+        for (const onAuthenticationError of this.#listeners.values()) onAuthenticationError(error);
+      if (this.#needsRefresh) this.refresh();
     });
   }
 
   close(): void {
     this.#closed = true;
-    this.#asking?.cancel();
-    this.#aging?.cancel();
+    this.#inFlight?.cancel();
+    this.#refreshTimer?.cancel();
   }
 
-  #take(view: ClusterView): void {
+  #update(view: ClusterView): void {
     this.#view = view;
-    this.#brokers.learn([...view.brokers.values()]);
+    this.#brokers.setLiveBrokers([...view.brokers.values()]);
     for (const listener of this.#listeners.keys()) listener(view);
   }
 
-  /** After a failure too: nobody else may ask. */
-  #renewLater(): void {
-    this.#aging?.cancel();
-    const renewAt = (this.#ports.clock.now() + this.#options.maxAgeMs) as Instant;
-    this.#aging = this.#ports.timers.at(renewAt, () => this.refresh());
+  /** Schedules the periodic refresh. This also runs after a failure, because no caller may trigger another one. */
+  #scheduleRefresh(): void {
+    this.#refreshTimer?.cancel();
+    const refreshAt = (this.#ports.clock.now() + this.#options.maxAgeMs) as Instant;
+    this.#refreshTimer = this.#ports.timers.at(refreshAt, () => this.refresh());
   }
 }

@@ -5,53 +5,55 @@ import type { GroupPartition } from './group/held-partition.ts';
 import { PartitionReader } from './partition-reader.ts';
 
 export interface AssignmentOptions {
-  /** All partitions of these. */
+  /** Topics of which the consumer reads all partitions. */
   readonly topics: readonly string[];
   readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint })[];
-  /** Topics whose partitions a group gives out. */
+  /** Topics whose partitions a group assigns. */
   readonly shared?: readonly string[];
   readonly from: StartingPoint | undefined;
 }
 
 interface Topic {
-  /** By partition. */
+  /** By partition number. */
   readonly readers: Map<number, PartitionReader>;
-  /** By the user, who wants to know when it does not exist. */
+  /** The application named the topic, so it gets an error if the topic does not exist. */
   readonly isNamed: boolean;
   /** How many partitions it had when this consumer first saw it. */
   partitionsBefore: number;
   id: Buffer | undefined;
   missingSince: Instant | undefined;
-  /** The user has been told that it does not exist. */
-  told: boolean;
+  /** The missing topic has been reported to the application. */
+  isReported: boolean;
 }
 
-/** A topic made a moment ago may be news to the broker that was asked. */
-const MISSING_TOPIC_PATIENCE_MS = 2000;
+/** Metadata reaches brokers with a delay, so a topic counts as missing only after this long. */
+const MISSING_TOPIC_GRACE_MS = 2000;
 
-/** The partitions of a consumer, given one by one or as whole topics that may grow. */
+/**
+ * The partitions that a consumer reads: individual ones, whole topics that may grow, or those that its group assigns.
+ */
 export class Assignment {
   readonly #options: AssignmentOptions;
   readonly #from: StartingPoint;
-  /** Where to begin: nobody has said it. */
-  readonly #mustBeTold: boolean;
-  /** Where to go on when an offset is gone. */
-  readonly refuge: 'beginning' | 'end';
+  /** There is no `from` and `auto.offset.reset` is `none`, so a partition without a committed offset needs a seek. */
+  readonly #needsExplicitStart: boolean;
+  /** Where to continue after OFFSET_OUT_OF_RANGE. */
+  readonly resetTo: 'beginning' | 'end';
   readonly #topics = new Map<string, Topic>();
   #readers: PartitionReader[] = [];
-  #turn = 0;
-  /** All, later ones too. */
+  #nextIndex = 0;
+  /** All partitions are paused, including those added later. */
   isPaused = false;
 
   constructor(options: AssignmentOptions, reset: ClientConfiguration['auto.offset.reset']) {
     this.#options = options;
     this.#from = options.from ?? (reset === 'earliest' ? 'beginning' : 'end');
-    this.#mustBeTold = options.from === undefined && reset === 'none';
-    this.refuge = reset === 'earliest' || options.from === 'beginning' ? 'beginning' : 'end';
+    this.#needsExplicitStart = options.from === undefined && reset === 'none';
+    this.resetTo = reset === 'earliest' || options.from === 'beginning' ? 'beginning' : 'end';
     for (const { topic } of options.partitions) this.#add(topic);
     for (const topic of [...options.topics, ...(options.shared ?? [])]) this.#add(topic);
-    for (const place of options.partitions)
-      if (this.get(place) === undefined) this.#include(place, place.from ?? this.#from);
+    for (const topicPartition of options.partitions)
+      if (this.get(topicPartition) === undefined) this.#include(topicPartition, topicPartition.from ?? this.#from);
   }
 
   [Symbol.iterator](): IterableIterator<PartitionReader> {
@@ -63,11 +65,15 @@ export class Assignment {
   }
 
   get lacksTopics(): boolean {
-    for (const { id, told, isNamed } of this.#topics.values()) if (id === undefined && isNamed && !told) return true;
+    for (const { id, isReported, isNamed } of this.#topics.values())
+      if (id === undefined && isNamed && !isReported) return true;
     return false;
   }
 
-  /** Members of a group that have seen a topic wait when it is deleted, and get the next one of its name. */
+  /**
+   * Whether the consumer waits for this topic to be created again if it is deleted. Group members do, once they have
+   * seen it.
+   */
   awaits(topic: string): boolean {
     return this.#options.shared !== undefined && this.#topics.get(topic)?.id !== undefined;
   }
@@ -76,43 +82,50 @@ export class Assignment {
     return this.#topics.get(topic)?.readers.get(partition);
   }
 
-  /** Also of a topic whose partitions are not known yet. */
-  obtain(place: TopicPartition): PartitionReader | undefined {
-    const present = this.get(place);
-    if (present !== undefined || !this.#options.topics.includes(place.topic)) return present;
-    return this.#include(place, this.#from);
+  /**
+   * Like `get`, but creates the reader if the partition belongs to a whole topic whose metadata has not arrived yet.
+   */
+  getOrCreate(topicPartition: TopicPartition): PartitionReader | undefined {
+    const existing = this.get(topicPartition);
+    if (existing !== undefined || !this.#options.topics.includes(topicPartition.topic)) return existing;
+    return this.#include(topicPartition, this.#from);
   }
 
-  /** From the group. Without `from`: as for whole topics. */
-  add(place: GroupPartition, from?: StartingPoint): void {
-    if (!this.#topics.has(place.topic)) this.#add(place.topic, false);
-    if (this.get(place) !== undefined) return;
-    const isNew = place.partition >= this.#topics.get(place.topic)!.partitionsBefore;
-    const reader = this.#include(place, from ?? (isNew ? 'beginning' : this.#from));
+  /** Adds a partition that the group has assigned. Without `from` it starts as a partition of a whole topic would. */
+  add(topicPartition: GroupPartition, from?: StartingPoint): void {
+    if (!this.#topics.has(topicPartition.topic)) this.#add(topicPartition.topic, false);
+    if (this.get(topicPartition) !== undefined) return;
+    const isNew = topicPartition.partition >= this.#topics.get(topicPartition.topic)!.partitionsBefore;
+    const reader = this.#include(topicPartition, from ?? (isNew ? 'beginning' : this.#from));
     reader.isWithheld = true;
-    if (from !== undefined) reader.topicId = place.topicId;
-    reader.isStuck = from === undefined && !isNew && this.#mustBeTold;
+    if (from !== undefined) reader.topicId = topicPartition.topicId;
+    reader.isStuck = from === undefined && !isNew && this.#needsExplicitStart;
   }
 
-  remove(places: readonly TopicPartition[]): void {
-    for (const { topic, partition } of places) this.#topics.get(topic)?.readers.delete(partition);
+  remove(partitions: readonly TopicPartition[]): void {
+    for (const { topic, partition } of partitions) this.#topics.get(topic)?.readers.delete(partition);
     this.#readers = this.#readers.filter((reader) => this.get(reader) === reader);
   }
 
-  select(places: readonly TopicPartition[] | undefined): readonly PartitionReader[] {
-    return places === undefined ? this.#readers : places.flatMap((place) => this.get(place) ?? []);
+  select(partitions: readonly TopicPartition[] | undefined): readonly PartitionReader[] {
+    return partitions === undefined
+      ? this.#readers
+      : partitions.flatMap((topicPartition) => this.get(topicPartition) ?? []);
   }
 
-  /** Visits all until one answers false, each time beginning with another: a busy one does not keep the others waiting. */
-  inTurn(visit: (reader: PartitionReader) => boolean): void {
+  /**
+   * Visits the readers until `visit` returns false. Each call starts at the next reader, so a busy one cannot starve
+   * the others.
+   */
+  visitRoundRobin(visit: (reader: PartitionReader) => boolean): void {
     const { length } = this.#readers;
-    const first = this.#turn++;
+    const first = this.#nextIndex++;
     for (let index = 0; index < length; index++) if (!visit(this.#readers[(first + index) % length]!)) return;
   }
 
   /**
-   * Takes note of leaders and new partitions, as of `seenAt`. Answers topics that are missing for so long that it must be true,
-   * once.
+   * Applies the leaders and new partitions of a view received at `seenAt`. Returns, once each, the topics that have
+   * been missing for the whole grace period.
    */
   update(view: ClusterView, seenAt: Instant): string[] {
     const missing: string[] = [];
@@ -121,9 +134,9 @@ export class Assignment {
       if (seen === undefined) continue;
       if (seen.partitions.length === 0) {
         topic.missingSince ??= seenAt;
-        const isSure = seenAt - topic.missingSince >= MISSING_TOPIC_PATIENCE_MS;
-        if (topic.isNamed && !topic.told && isSure && !this.awaits(name)) {
-          topic.told = true;
+        const isMissing = seenAt - topic.missingSince >= MISSING_TOPIC_GRACE_MS;
+        if (topic.isNamed && !topic.isReported && isMissing && !this.awaits(name)) {
+          topic.isReported = true;
           missing.push(name);
         }
         continue;
@@ -131,22 +144,27 @@ export class Assignment {
       this.#found(name, topic, seen.id, seen.partitions.length);
       for (const reader of topic.readers.values()) {
         const partition = seen.partitions[reader.partition];
-        if (partition !== undefined) reader.lead(partition.leader, partition.leaderEpoch);
+        if (partition !== undefined) reader.setLeader(partition.leader, partition.leaderEpoch);
       }
     }
     return missing;
   }
 
   #add(topic: string, isNamed = true): void {
-    const none = { partitionsBefore: Number.POSITIVE_INFINITY, id: undefined, missingSince: undefined, told: false };
+    const none = {
+      partitionsBefore: Number.POSITIVE_INFINITY,
+      id: undefined,
+      missingSince: undefined,
+      isReported: false,
+    };
     this.#topics.set(topic, { readers: new Map(), isNamed, ...none });
   }
 
-  #include(place: TopicPartition, from: StartingPoint): PartitionReader {
-    const reader = new PartitionReader(place, from);
+  #include(topicPartition: TopicPartition, from: StartingPoint): PartitionReader {
+    const reader = new PartitionReader(topicPartition, from);
     reader.isPaused = this.isPaused;
     this.#readers.push(reader);
-    this.#topics.get(place.topic)!.readers.set(place.partition, reader);
+    this.#topics.get(topicPartition.topic)!.readers.set(topicPartition.partition, reader);
     return reader;
   }
 
@@ -154,7 +172,7 @@ export class Assignment {
     const isNew = topic.id === undefined;
     const isWhole = this.#options.topics.includes(name);
     if (!isNew && !topic.id?.equals(id)) {
-      // Another topic of the same name: this consumer has read nothing of it, and it may have fewer partitions.
+      // The topic was created again. The consumer has read nothing of the new one, which may have fewer partitions.
       topic.partitionsBefore = 0;
       for (const reader of topic.readers.values()) {
         reader.leaderEpoch = -1;
@@ -166,9 +184,9 @@ export class Assignment {
     if (isNew) topic.partitionsBefore = partitions;
     topic.id = id;
     topic.missingSince = undefined;
-    topic.told = false;
+    topic.isReported = false;
     if (!isWhole) return;
-    // What is in a partition that came later was written after this consumer began.
+    // A partition that was added later contains only records written after this consumer started.
     const from = isNew ? this.#from : 'beginning';
     for (let partition = 0; partition < partitions; partition++) {
       if (!topic.readers.has(partition)) this.#include({ topic: name, partition }, from);

@@ -3,9 +3,9 @@ import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { callBroker } from '../cluster/call-broker.ts';
 
-/** A topic made a moment ago may be news to the broker that was asked. */
-const MISSING_TOPIC_PATIENCE_MS = 2000;
-const PAUSE_MS = 100;
+/** Metadata reaches brokers with a delay, so a topic counts as missing only after this long. */
+const MISSING_TOPIC_GRACE_MS = 2000;
+const RETRY_BACKOFF_MS = 100;
 
 /** The topics that a consumer reads. */
 export interface Subscription {
@@ -13,7 +13,7 @@ export interface Subscription {
   readonly pattern: string;
 }
 
-/** Throws a MoldauError if the topic does not exist, and warns if it is unsuitable. Unreachable brokers are not its concern. */
+/** Throws a MoldauError if the topic does not exist, and warns if it is unsuitable. It ignores unreachable brokers. */
 export async function checkDeadLetterTopic(
   parts: ClientParts & { readonly subscription: Subscription },
   topic: string,
@@ -63,17 +63,17 @@ async function checkExists(
   const { clock, timers } = ports;
   const request = { topics: [topic], topicIds: [], allTopics: false, createMissing: false, internal: false };
   const options = { timeoutMs: configuration['default.api.timeout.ms'], signal };
-  const sureAt = clock.now() + MISSING_TOPIC_PATIENCE_MS;
+  const missingAt = clock.now() + MISSING_TOPIC_GRACE_MS;
   while (!signal.aborted) {
-    const answer = await callBroker(brokers, methods.Admin.Metadata, request, options).catch(() => undefined);
-    const error = answer?.response.topics[0]?.error;
+    const result = await callBroker(brokers, methods.Admin.Metadata, request, options).catch(() => undefined);
+    const error = result?.response.topics[0]?.error;
     if (error === Errors.INVALID_TOPIC_EXCEPTION)
       throw new MoldauError('INVALID_TOPIC_EXCEPTION', `deadLetterTopic '${topic}'`);
     if (error !== Errors.UNKNOWN_TOPIC_OR_PARTITION) return;
-    if (clock.now() >= sureAt) {
+    if (clock.now() >= missingAt) {
       const hint = `create it: moldau topics create ${topic}`;
       throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `deadLetterTopic '${topic}'`, { hint });
     }
-    await new Promise<void>((resolve) => timers.at((clock.now() + PAUSE_MS) as Instant, resolve));
+    await new Promise<void>((resolve) => timers.at((clock.now() + RETRY_BACKOFF_MS) as Instant, resolve));
   }
 }

@@ -20,8 +20,8 @@ export interface AssignedPartition extends GroupPartition {
 
 export type ConsumerInput =
   | { readonly type: 'metadata'; readonly view: ClusterView }
-  | { readonly type: 'answered'; readonly connection: number; readonly message: messages.client.FetchResponse }
-  | { readonly type: 'clogged' | 'drained'; readonly connection: number }
+  | { readonly type: 'response'; readonly connection: number; readonly message: messages.client.FetchResponse }
+  | { readonly type: 'backpressure' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
   /** The result of a `locate` effect. The offset is -1 if no record is at or after the timestamp. */
   | ({ readonly type: 'located'; readonly seek: number; readonly offset: number } & TopicPartition)

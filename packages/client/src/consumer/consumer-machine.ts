@@ -10,7 +10,7 @@ import {
 import type { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
-import { NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
+import { EMPTY_VIEW, unusableTopic } from '../cluster/cluster-view.ts';
 import { isStaleMetadataError } from '../cluster/is-stale-metadata-error.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
@@ -20,23 +20,23 @@ import type { AssignedPartition, ConsumerEffect, ConsumerInput } from './consume
 import { FetchLink } from './fetch-link.ts';
 import type { PartitionReader } from './partition-reader.ts';
 
-type Answer = messages.client.PartitionRecords;
+type PartitionResponse = messages.client.PartitionRecords;
 
-/** Long polls on one stream at once. They merge again when they end; a partition that finds none free waits for one. */
-const POLLS_MAX = 8;
-/** A leader silent for so long after the wait that was allowed to it may be none any more. */
+/** The maximum number of concurrent fetches per stream. Further partitions wait, and then share the next fetch. */
+const FETCHES_MAX = 8;
+/** After this much silence beyond `fetch.max.wait.ms`, the consumer refreshes its metadata. */
 const SILENCE_MS = 1000;
-const SEEK_PAUSE_MS = 20;
-/** Then the leader is asked again where to read from: replicas come and go. */
-const NEARBY_MS = 5 * 60_000;
+const NOT_LEADER_BACKOFF_MS = 20;
+/** How long a preferred read replica is used before the consumer checks with the leader again (KIP-392). */
+const PREFERRED_REPLICA_TTL_MS = 5 * 60_000;
 
-/** A consumer without its streams: keeps a bounded number of fetched bytes for each partition and follows the leaders. */
+/** The consumer's state machine, which does no I/O. It fetches from the leaders into a bounded buffer per partition. */
 export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   readonly assignment: Assignment;
   readonly #configuration: ClientConfiguration;
   readonly #links: BrokerConnections<FetchLink>;
   readonly #search: LeaderSearch;
-  #view = NOTHING_KNOWN;
+  #view = EMPTY_VIEW;
   #viewedAt = 0 as Instant;
   #correlation = 0;
   #effects: ConsumerEffect[] = [];
@@ -53,30 +53,33 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
       disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),
       lost: ({ requests }) => {
-        for (const [correlation, { readers }] of requests) for (const reader of readers) reader.answered(correlation);
+        for (const [correlation, { readers }] of requests) for (const reader of readers) reader.endFetch(correlation);
       },
       isAwaited: (link) => link.isAwaited,
       wakeAt: (at) => this.#wakeAt(at),
     });
   }
 
-  /** The hot path beside `handle`: give a `taken` next. At most `full`, and of each partition at most `roomOf` it. */
-  take(full: number, roomOf?: (partition: TopicPartition) => number): ConsumerRecord[] {
+  /**
+   * The hot path, which bypasses `handle`. Returns up to `maxRecords` records, and up to `roomOf` per partition. The
+   * caller must pass a `taken` input afterward.
+   */
+  take(maxRecords: number, roomOf?: (partition: TopicPartition) => number): ConsumerRecord[] {
     const records: ConsumerRecord[] = [];
-    this.assignment.inTurn((reader) => {
+    this.assignment.visitRoundRobin((reader) => {
       try {
-        const room = roomOf?.(reader) ?? full;
-        if (room > 0) reader.take(Math.min(full, records.length + room), records);
+        const room = roomOf?.(reader) ?? maxRecords;
+        if (room > 0) reader.take(Math.min(maxRecords, records.length + room), records);
       } catch (error) {
         if (!(error instanceof MoldauError)) throw error;
         this.#fail(reader, error);
       }
-      return records.length < full;
+      return records.length < maxRecords;
     });
     return records;
   }
 
-  /** Partitions of which nobody can say whether there are more records: their leader is gone, or silent. */
+  /** The partitions that may have more records, but whose leader is missing or silent. */
   unserved(now: Instant): PartitionReader[] {
     const isSilent = ({ servedAt }: PartitionReader) => now - servedAt > this.#silenceMs;
     return [...this.assignment].filter((reader) => !reader.isPaused && reader.buffer.isEmpty && isSilent(reader));
@@ -85,7 +88,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   handle(input: ConsumerInput, now: Instant): void {
     this.#now = now;
     this.#deadline = undefined;
-    this.#take(input);
+    this.#apply(input);
     this.#drain();
   }
 
@@ -99,14 +102,14 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     return this.#deadline;
   }
 
-  #take(input: ConsumerInput): void {
+  #apply(input: ConsumerInput): void {
     switch (input.type) {
       case 'metadata':
         this.#view = input.view;
         this.#viewedAt = this.#now;
         return this.#update();
       case 'seek':
-        return this.assignment.obtain(input)?.seek(input.to);
+        return this.assignment.getOrCreate(input)?.seek(input.to);
       case 'pause':
       case 'resume':
         if (input.partitions === undefined) this.assignment.isPaused = input.type === 'pause';
@@ -134,15 +137,15 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         else reader.located(input.offset as Offset);
         return;
       }
-      case 'answered':
-      case 'clogged':
+      case 'response':
+      case 'backpressure':
       case 'drained':
       case 'closed': {
         const link = this.#links.get(input.connection);
         if (link === undefined) return;
-        if (input.type === 'answered') this.#answered(link, input.message);
+        if (input.type === 'response') this.#onResponse(link, input.message);
         else if (input.type === 'closed') this.#links.ended(link, input.end.kind !== 'ok', this.#now);
-        else link.clogged = input.type === 'clogged';
+        else link.isBackpressured = input.type === 'backpressure';
       }
     }
   }
@@ -164,53 +167,54 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     }
   }
 
-  /** Asks for whatever there is room for, and finds out when something else is due. */
+  /** Fetches all partitions that have buffer space, and computes the next deadline. */
   #drain(): void {
-    let seeks = this.#links.areSilent(this.#silenceMs, this.#now) || this.assignment.lacksTopics;
-    const hungry = new Map<FetchLink, PartitionReader[]>();
+    let needsMetadata = this.#links.checkSilence(this.#silenceMs, this.#now) || this.assignment.lacksTopics;
+    const fetchable = new Map<FetchLink, PartitionReader[]>();
     for (const reader of this.assignment) {
-      if (reader.goal !== undefined) this.#locate(reader);
-      this.#checkNearby(reader);
-      seeks ||= reader.seeksLeader;
-      if (!reader.isHungry(this.#configuration['max.partition.fetch.bytes'])) continue;
-      if (reader.pausedUntil > this.#now) {
-        this.#wakeAt(reader.pausedUntil);
+      if (reader.pendingReset !== undefined) this.#locate(reader);
+      this.#checkPreferredReplica(reader);
+      needsMetadata ||= reader.needsLeader;
+      if (!reader.isFetchable(this.#configuration['max.partition.fetch.bytes'])) continue;
+      if (reader.backoffUntil > this.#now) {
+        this.#wakeAt(reader.backoffUntil);
         continue;
       }
       if (this.#view.topics.get(reader.topic)?.partitions[reader.partition] === undefined) {
-        seeks = true; // deleted, or not there yet: it has no id to ask by
+        needsMetadata = true; // A fetch needs the topic id, and the topic is deleted or not known yet.
         continue;
       }
       if (reader.hasStaleLeader(this.#now)) {
-        seeks = true;
+        needsMetadata = true;
         continue;
       }
-      const { node } = reader.nearby ?? { node: reader.leader };
+      const { node } = reader.preferredReplica ?? { node: reader.leader };
       const link = this.#links.to(node, this.#view.brokers.get(node), this.#now);
-      if (link === undefined) seeks = true;
+      if (link === undefined) needsMetadata = true;
       else if (link.throttledUntil > this.#now) this.#wakeAt(link.throttledUntil);
-      else if (hungry.has(link)) hungry.get(link)!.push(reader);
-      else hungry.set(link, [reader]);
+      else if (fetchable.has(link)) fetchable.get(link)!.push(reader);
+      else fetchable.set(link, [reader]);
     }
-    for (const [link, readers] of hungry)
-      if (!link.clogged && link.requests.size < POLLS_MAX) this.#fetch(link, readers);
-    if (!seeks) return this.#search.found();
+    for (const [link, readers] of fetchable)
+      if (!link.isBackpressured && link.requests.size < FETCHES_MAX) this.#fetch(link, readers);
+    if (!needsMetadata) return this.#search.found();
     const { topics } = this.assignment;
     if (this.#search.isDue(this.#now)) this.#effects.push({ type: 'refresh-metadata', topics });
     this.#wakeAt(this.#search.nextAt);
   }
 
-  /** After a while the leader is asked whether the replica nearby is still the best. One that is gone or silent is not. */
-  #checkNearby(reader: PartitionReader): void {
-    const { nearby, servedAt } = reader;
-    if (nearby === undefined) return;
-    if (this.#now - servedAt > this.#silenceMs || !this.#view.brokers.has(nearby.node)) this.#stayWithLeader(reader);
-    else if (this.#now >= nearby.until) reader.leaveNearby();
+  /** Returns to the leader when the preferred read replica has expired, is silent, or has left the cluster. */
+  #checkPreferredReplica(reader: PartitionReader): void {
+    const { preferredReplica, servedAt } = reader;
+    if (preferredReplica === undefined) return;
+    if (this.#now - servedAt > this.#silenceMs || !this.#view.brokers.has(preferredReplica.node))
+      this.#fallBackToLeader(reader);
+    else if (this.#now >= preferredReplica.until) reader.clearPreferredReplica();
   }
 
-  #stayWithLeader(reader: PartitionReader): void {
-    reader.staysWithLeaderUntil = (this.#now + NEARBY_MS) as Instant;
-    reader.leaveNearby();
+  #fallBackToLeader(reader: PartitionReader): void {
+    reader.leaderOnlyUntil = (this.#now + PREFERRED_REPLICA_TTL_MS) as Instant;
+    reader.clearPreferredReplica();
   }
 
   get #silenceMs(): number {
@@ -220,8 +224,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   #locate(reader: PartitionReader): void {
     if (reader.isLocating || reader.isStuck) return;
     reader.isLocating = true;
-    const { topic, partition, seeks: seek, goal } = reader;
-    this.#effects.push({ type: 'locate', topic, partition, seek, at: goal! });
+    const { topic, partition, seeks: seek, pendingReset } = reader;
+    this.#effects.push({ type: 'locate', topic, partition, seek, at: pendingReset! });
   }
 
   #notLocated(reader: PartitionReader, error: MoldauError): void {
@@ -237,7 +241,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     const configuration = this.#configuration;
     const correlation = ++this.#correlation;
     const partitions = readers.map((reader) => {
-      reader.asked(correlation);
+      reader.startFetch(correlation);
       return {
         topicId: this.#view.topics.get(reader.topic)!.id,
         partition: reader.partition,
@@ -255,55 +259,56 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       minBytes: configuration['fetch.min.bytes'],
       maxBytes: configuration['fetch.max.bytes'],
       readCommitted: configuration['isolation.level'] === 'read_committed',
-      rack: readers.some(({ staysWithLeaderUntil }) => staysWithLeaderUntil > this.#now)
-        ? ''
-        : configuration['client.rack'],
+      rack: readers.some(({ leaderOnlyUntil }) => leaderOnlyUntil > this.#now) ? '' : configuration['client.rack'],
       partitions,
       client: clientName(configuration),
     };
     this.#effects.push({ type: 'send', connection: link.connection, message });
   }
 
-  #answered(link: FetchLink, { correlation, partitions, throttle }: messages.client.FetchResponse): void {
+  #onResponse(link: FetchLink, { correlation, partitions, throttle }: messages.client.FetchResponse): void {
     if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
     const request = link.requests.get(correlation);
     if (request === undefined) return;
     link.requests.delete(correlation);
-    this.#links.worked(link);
-    const answers = new Map(partitions.map((answer) => [keyOf(answer), answer]));
-    let news = false;
+    this.#links.markHealthy(link);
+    const responses = new Map(partitions.map((response) => [keyOf(response), response]));
+    let hasRecords = false;
     for (const [index, reader] of request.readers.entries()) {
-      const answer = answers.get(request.keys[index]!);
-      if (!reader.answered(correlation) || answer === undefined) continue;
-      if (answer.error === Errors.NONE)
-        reader.served(Math.max(this.#now, link.throttledUntil) as Instant, this.#endOf(answer));
-      if (answer.error !== Errors.NONE && reader.nearby !== undefined) this.#stayWithLeader(reader);
-      else if (answer.error !== Errors.NONE) this.#refused(reader, answer);
-      else if (answer.preferredReadReplica >= 0)
-        reader.nearby = { node: answer.preferredReadReplica, until: (this.#now + NEARBY_MS) as Instant };
-      else if (answer.divergingEndOffset >= 0) this.#truncated(reader, answer);
-      else news = reader.receive(answer.records, answer.aborted) || news;
+      const response = responses.get(request.keys[index]!);
+      if (!reader.endFetch(correlation) || response === undefined) continue;
+      if (response.error === Errors.NONE)
+        reader.served(Math.max(this.#now, link.throttledUntil) as Instant, this.#endOf(response));
+      if (response.error !== Errors.NONE && reader.preferredReplica !== undefined) this.#fallBackToLeader(reader);
+      else if (response.error !== Errors.NONE) this.#onPartitionError(reader, response);
+      else if (response.preferredReadReplica >= 0)
+        reader.preferredReplica = {
+          node: response.preferredReadReplica,
+          until: (this.#now + PREFERRED_REPLICA_TTL_MS) as Instant,
+        };
+      else if (response.divergingEndOffset >= 0) this.#onTruncation(reader, response);
+      else hasRecords = reader.receive(response.records, response.aborted) || hasRecords;
     }
-    if (news) this.#effects.push({ type: 'records' });
+    if (hasRecords) this.#effects.push({ type: 'records' });
   }
 
-  /** Of what this consumer may see. */
-  #endOf({ highWatermark, lastStableOffset }: Answer): Offset {
+  /** The end of the readable log: the last stable offset with `read_committed`, and otherwise the high watermark. */
+  #endOf({ highWatermark, lastStableOffset }: PartitionResponse): Offset {
     const isStable = this.#configuration['isolation.level'] === 'read_committed' && lastStableOffset >= 0;
     return (isStable ? lastStableOffset : highWatermark) as Offset;
   }
 
-  #refused(reader: PartitionReader, { error, leader, leaderEpoch }: Answer): void {
+  #onPartitionError(reader: PartitionReader, { error, leader, leaderEpoch }: PartitionResponse): void {
     const { name, retriable } = errorInfo(error);
     reader.failures++;
     if (isStaleMetadataError(error)) {
-      reader.seeksLeader = true;
-      this.#pause(reader, SEEK_PAUSE_MS * reader.failures);
-      if (leader >= 0) reader.lead(leader, leaderEpoch);
-    } else if (error === Errors.OFFSET_OUT_OF_RANGE && reader.buffer.isEmpty) this.#outOfRange(reader);
-    else if (error === Errors.CORRUPT_MESSAGE) this.#damaged(reader);
+      reader.needsLeader = true;
+      this.#backOff(reader, NOT_LEADER_BACKOFF_MS * reader.failures);
+      if (leader >= 0) reader.setLeader(leader, leaderEpoch);
+    } else if (error === Errors.OFFSET_OUT_OF_RANGE && reader.buffer.isEmpty) this.#onOutOfRange(reader);
+    else if (error === Errors.CORRUPT_MESSAGE) this.#onCorruptRecord(reader);
     else if (retriable || error === Errors.OFFSET_OUT_OF_RANGE)
-      this.#pause(reader, this.#configuration['retry.backoff.ms'] * reader.failures);
+      this.#backOff(reader, this.#configuration['retry.backoff.ms'] * reader.failures);
     else
       this.#fail(
         reader,
@@ -315,15 +320,15 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       );
   }
 
-  /** Brokers answer so when nobody has a sound copy: it will not get better. */
-  #damaged(reader: PartitionReader): void {
+  /** A broker responds with CORRUPT_MESSAGE only when no replica has a valid copy, so a retry cannot help. */
+  #onCorruptRecord(reader: PartitionReader): void {
     const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition} is damaged on its only replica`;
     this.#fail(reader, new MoldauError('CORRUPT_MESSAGE', what, { hint: 'seek to an offset behind it' }));
   }
 
-  #outOfRange(reader: PartitionReader): void {
+  #onOutOfRange(reader: PartitionReader): void {
     const policy = this.#configuration['auto.offset.reset'];
-    if (policy !== 'none') return reader.seek(this.assignment.refuge);
+    if (policy !== 'none') return reader.seek(this.assignment.resetTo);
     const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition}`;
     this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'seek, or set auto.offset.reset' }));
   }
@@ -336,8 +341,11 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     );
   }
 
-  /** Records that were read are gone: an unclean election let a replica lead that lacked them (KIP-320). */
-  #truncated(reader: PartitionReader, { divergingEndOffset, divergingEpoch }: Answer): void {
+  /**
+   * Handles a log truncation: after an unclean election, the new leader lacks records that were already fetched
+   * (KIP-320).
+   */
+  #onTruncation(reader: PartitionReader, { divergingEndOffset, divergingEpoch }: PartitionResponse): void {
     const { position = 0 } = reader;
     const lost = position > divergingEndOffset && this.#configuration['auto.offset.reset'] === 'none';
     reader.truncated(divergingEndOffset as Offset, divergingEpoch);
@@ -351,8 +359,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     this.#effects.push({ type: 'failed', error });
   }
 
-  #pause(reader: PartitionReader, ms: number): void {
-    reader.pausedUntil = (this.#now + Math.min(ms, this.#configuration['retry.backoff.max.ms'])) as Instant;
+  #backOff(reader: PartitionReader, ms: number): void {
+    reader.backoffUntil = (this.#now + Math.min(ms, this.#configuration['retry.backoff.max.ms'])) as Instant;
   }
 
   #wakeAt(at: Instant): void {

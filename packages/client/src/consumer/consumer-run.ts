@@ -3,14 +3,14 @@ import type { ClientParts } from '../client-parts.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { checkDeadLetterTopic, type Subscription } from './check-dead-letter-topic.ts';
 import type { DeadLetters } from './dead-letters.ts';
-import { handleCarefully } from './failed-records.ts';
+import { withFailureHandling } from './failed-records.ts';
 import type { GroupSession } from './group/group-session.ts';
 import { partitionName } from './group/held-partition.ts';
 import type { TrackedRecord } from './group/unfinished-records.ts';
 import { ParallelRun, type RunOptions, type WorkSource } from './parallel-run.ts';
 
 export type RoomOf = (partition: TopicPartition) => number;
-/** Sees records in the event-loop iteration in which the position moves behind them. */
+/** Called synchronously with the records of a poll, as soon as the position has moved past them. */
 export type OnTaken = (records: readonly ConsumerRecord[]) => void;
 
 /** What `run` needs of its consumer. */
@@ -34,10 +34,10 @@ export class ConsumerRun {
   readonly #deadLetterTopic: string | undefined;
   readonly #signals: AbortSignal[];
 
-  constructor(host: RunHost, { handle, concurrency = 1, by = 'partition', signal, ...care }: RunOptions) {
+  constructor(host: RunHost, { handle, concurrency = 1, by = 'partition', signal, ...failureOptions }: RunOptions) {
     const { configuration, ports, deadLetters, session } = host;
     this.#host = host;
-    this.#deadLetterTopic = care.deadLetterTopic;
+    this.#deadLetterTopic = failureOptions.deadLetterTopic;
     this.#signals = [host.closing, host.signal, signal].filter((one) => one !== undefined);
     // Each handler begins in the caller's async context, not in the one that the previous handler left behind.
     const inCallersContext = AsyncLocalStorage.snapshot();
@@ -45,7 +45,7 @@ export class ConsumerRun {
     const timed = session === undefined ? call : (record: ConsumerRecord) => session.call(() => call(record));
     const isEnding = () => this.#signals.some(({ aborted }) => aborted);
     this.work = new ParallelRun(this.#source(signal), {
-      handle: handleCarefully(timed, { ...care, configuration, ports, deadLetters, isEnding }),
+      handle: withFailureHandling(timed, { ...failureOptions, configuration, ports, deadLetters, isEnding }),
       concurrency,
       by,
       backlog: { records: configuration['max.poll.records'], bytes: configuration['max.partition.fetch.bytes'] },
@@ -75,7 +75,7 @@ export class ConsumerRun {
         const either = AbortSignal.any(signal === undefined ? [failing] : [failing, signal]);
         let tracked: TrackedRecord[] = [];
         await host.poll({ signal: either, roomOf }, (records) => {
-          tracked = records.map((record) => session?.track(record) ?? { record, given: undefined });
+          tracked = records.map((record) => session?.track(record) ?? { record, unfinished: undefined });
         });
         return tracked;
       },
@@ -86,7 +86,7 @@ export class ConsumerRun {
     };
   }
 
-  /** These records were fetched and are not done, so the next poll begins with them. */
+  /** Seeks back to the records that were polled but not processed, so that the next poll begins with them. */
   #rewindToUnhandled(): void {
     const firsts = new Map<string, ConsumerRecord>();
     for (const tracked of this.work.unhandled()) {

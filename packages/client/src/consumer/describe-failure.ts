@@ -27,7 +27,7 @@ function describe(thrown: unknown, depth: number): string {
   return [own, ...nested.map((inner) => describe(inner, depth + 1))].join('; caused by: ');
 }
 
-/** Errors from another realm, as under jest, are no instances of this realm's Error. */
+/** Errors from another realm, as under jest, are not instances of this realm's Error. */
 function isError(thrown: unknown): thrown is Error {
   return thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]';
 }

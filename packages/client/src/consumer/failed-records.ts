@@ -5,7 +5,7 @@ import { isUsageError } from '../usage-error.ts';
 import { type DeadLetters, isDeadLetter } from './dead-letters.ts';
 import type { RunOptions } from './parallel-run.ts';
 
-export interface Care
+export interface FailureOptions
   extends Pick<RunOptions, 'retries' | 'deadLetterTopic'>,
     Pick<ClientParts, 'configuration' | 'ports'> {
   readonly deadLetters: DeadLetters;
@@ -14,14 +14,14 @@ export interface Care
 }
 
 /**
- * Retries `handle` for a record that it failed for, and then writes a dead letter. Resolves to false when the run is ending: the
- * shutdown may have caused the failure, so the record stays uncommitted.
+ * Wraps `handle` so that it retries a failed record, and then writes a dead letter. The wrapper resolves to false when
+ * the run is ending: the shutdown may have caused the failure, so the record stays uncommitted.
  */
-export function handleCarefully(
+export function withFailureHandling(
   handle: RunOptions['handle'],
-  { retries = 0, deadLetterTopic, configuration, ports, deadLetters, isEnding }: Care,
+  { retries = 0, deadLetterTopic, configuration, ports, deadLetters, isEnding }: FailureOptions,
 ): (record: ConsumerRecord) => Promise<boolean> {
-  const pause = (failures: number) => {
+  const backOff = (failures: number) => {
     const ms = Math.min(configuration['retry.backoff.ms'] * 2 ** failures, configuration['retry.backoff.max.ms']);
     return new Promise<void>((resolve) => ports.timers.at((ports.clock.now() + ms) as Instant, resolve));
   };
@@ -36,10 +36,10 @@ export function handleCarefully(
         if (isEnding()) return false;
         if (isUsageError(error)) throw error;
         if (mayRetry) {
-          await pause(failures);
+          await backOff(failures);
           continue;
         }
-        // Another letter would come back to this handler without end.
+        // Another dead letter would return to this handler endlessly.
         if (record.topic === deadLetterTopic && isDeadLetter(record)) throw error;
         await deadLetters.send(record, deadLetterTopic!, error);
         return true;

@@ -2,9 +2,9 @@ import type { Instant } from '@moldau/core';
 import type { BrokerLinkState, Connected } from '../cluster/broker-connections.ts';
 import type { PartitionReader } from './partition-reader.ts';
 
-export interface FetchJourney {
+export interface InFlightFetch {
   readonly readers: readonly PartitionReader[];
-  /** By which the answer to each of them is found. */
+  /** For each reader, the key that identifies its partition in the response. */
   readonly keys: readonly string[];
   readonly sentAt: Instant;
 }
@@ -14,10 +14,10 @@ export class FetchLink implements BrokerLinkState {
   readonly connection: number;
   readonly node: number;
   readonly address: string;
-  /** Unanswered requests by correlation, oldest first. */
-  readonly requests = new Map<number, FetchJourney>();
-  clogged = false;
-  /** A quota makes the broker wait until then. */
+  /** In-flight requests by correlation id, oldest first. */
+  readonly requests = new Map<number, InFlightFetch>();
+  isBackpressured = false;
+  /** The broker throttles this client until then. */
   throttledUntil = 0 as Instant;
 
   constructor({ connection, node, address }: Connected) {
@@ -32,7 +32,7 @@ export class FetchLink implements BrokerLinkState {
     );
   }
 
-  get waitsSince(): Instant | undefined {
+  get waitingSince(): Instant | undefined {
     for (const { sentAt } of this.requests.values()) return Math.max(sentAt, this.throttledUntil) as Instant;
     return undefined;
   }

@@ -2,23 +2,26 @@ import type { ConsumerRecord } from '../record.ts';
 
 export interface BacklogLimits {
   readonly records: number;
-  /** Of keys and values. */
+  /** Counts keys and values. */
   readonly bytes: number;
 }
 
-/** So many times its usual share may wait of a partition while all of that is behind records in work. */
+/** A backlog may grow by this factor while all its records wait for keys that are being handled. */
 export const BLOCKED_BACKLOG_FACTOR = 20;
 
-/** What `run` has taken of one partition and not begun. It takes no more of it while that is much, and others go on. */
+/**
+ * Counts the records of one partition that `run` has polled but not started. A full backlog stops only its own
+ * partition.
+ */
 export class PartitionBacklog {
   readonly #limits: BacklogLimits;
-  /** With one strand for the whole partition more records would only wait behind the others. */
+  /** False when the partition has a single queue, in which more records would only wait behind the others. */
   readonly #mayGrow: boolean;
   #bytes = 0;
   #records = 0;
-  /** Strands that could begin a record. */
+  /** The number of queues that could start a record. */
   ready = 0;
-  /** It was asked for room and had none. */
+  /** The last call of `takeRoom` returned 0. */
   #isFull = false;
 
   constructor(limits: BacklogLimits, mayGrow: boolean) {
@@ -40,14 +43,14 @@ export class PartitionBacklog {
     this.#bytes -= bytesOf(record);
   }
 
-  /** How many records may be taken: none, or enough to be worth it. */
+  /** How many records may be polled. It is 0 until at least half the usual limit is free. */
   takeRoom(): number {
     const room = this.#room();
     this.#isFull = room === 0;
     return room;
   }
 
-  /** Whether there is room again since `takeRoom` found none. */
+  /** Returns true once when space has become available since `takeRoom` returned 0. */
   hasRegainedSpace(): boolean {
     if (!this.#isFull || this.#room() === 0) return false;
     this.#isFull = false;
@@ -56,9 +59,9 @@ export class PartitionBacklog {
 
   #room(): number {
     const { records, bytes } = this.#limits;
-    const shares = this.#mayGrow && this.ready === 0 ? BLOCKED_BACKLOG_FACTOR : 1;
-    const room = records * shares - this.#records;
-    return room >= records / 2 && bytes * shares - this.#bytes >= bytes / 2 ? room : 0;
+    const factor = this.#mayGrow && this.ready === 0 ? BLOCKED_BACKLOG_FACTOR : 1;
+    const room = records * factor - this.#records;
+    return room >= records / 2 && bytes * factor - this.#bytes >= bytes / 2 ? room : 0;
   }
 }
 

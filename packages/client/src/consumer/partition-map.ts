@@ -1,28 +1,28 @@
 import type { TopicPartition } from '../record.ts';
 
-/** Values by partition, in the order in which they came. It is asked for each record, so it builds no name to look one up. */
+/** Values by partition, in insertion order. It is queried for each record, so it avoids building a string key. */
 export class PartitionMap<Value> {
   readonly #topics = new Map<string, Map<number, Value>>();
   readonly #values = new Set<Value>();
 
   get({ topic, partition }: TopicPartition): Value | undefined {
-    return this.#topics.get(topic)?.get(Number(partition)); // code without types may give a text
+    return this.#topics.get(topic)?.get(Number(partition)); // Untyped code may pass a string.
   }
 
-  /** For a partition that has none. */
+  /** The partition must not have a value yet. */
   add({ topic, partition }: TopicPartition, value: Value): void {
     if (!this.#topics.has(topic)) this.#topics.set(topic, new Map());
     this.#topics.get(topic)!.set(Number(partition), value);
     this.#values.add(value);
   }
 
-  delete(place: TopicPartition): void {
-    const value = this.get(place);
+  delete(key: TopicPartition): void {
+    const value = this.get(key);
     if (value === undefined) return;
     this.#values.delete(value);
-    const ofTopic = this.#topics.get(place.topic)!;
-    ofTopic.delete(Number(place.partition));
-    if (ofTopic.size === 0) this.#topics.delete(place.topic);
+    const partitions = this.#topics.get(key.topic)!;
+    partitions.delete(Number(key.partition));
+    if (partitions.size === 0) this.#topics.delete(key.topic);
   }
 
   clear(): void {

@@ -6,14 +6,14 @@ import { RecordBuffer } from './record-buffer.ts';
 
 const NO_REQUEST = -1;
 
-/** Where a consumer is in one partition: what it gave, what it holds, and what it fetches next. */
+/** The consumer's state for one partition: its position, its buffered records and its next fetch. */
 export class PartitionReader implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
   readonly buffer: RecordBuffer;
-  /** Of the topic that its start was said for, where a group said it. */
+  /** The id of the topic that the group's start position refers to, if the group supplied one. */
   topicId: Buffer | undefined;
-  /** -1: none, or not known. */
+  /** The leader's broker id, or -1 if there is none or it is unknown. */
   leader = -1;
   leaderEpoch = -1;
   /**
@@ -21,30 +21,32 @@ export class PartitionReader implements TopicPartition {
    * offset that was copied from another cluster may carry an epoch that this partition never reaches.
    */
   awaitedLeader: { readonly epoch: number; readonly until: Instant } | undefined;
-  /** The leader said that it is none; since then it has not served, and nobody has named another. */
-  seeksLeader = false;
-  /** A follower in this consumer's rack, which the leader named to read from (KIP-392). */
-  nearby: { readonly node: number; readonly until: Instant } | undefined;
-  /** Until then the leader shall serve it: the one nearby did not. */
-  staysWithLeaderUntil = 0 as Instant;
-  /** After an error that may pass. */
-  pausedUntil = 0 as Instant;
+  /**
+   * The broker responded that it is not the leader. Since then no fetch has succeeded, and no other leader is known.
+   */
+  needsLeader = false;
+  /** The preferred read replica: a follower in this consumer's rack, chosen by the leader (KIP-392). */
+  preferredReplica: { readonly node: number; readonly until: Instant } | undefined;
+  /** The consumer fetches only from the leader until then, because the preferred replica has failed. */
+  leaderOnlyUntil = 0 as Instant;
+  /** The end of the backoff after a retriable error. */
+  backoffUntil = 0 as Instant;
   failures = 0;
-  /** When a leader last had an answer for it, with records or without. */
+  /** When a fetch last succeeded, with or without records. */
   servedAt = Number.NEGATIVE_INFINITY as Instant;
-  /** Offset after the last record, as of then. */
+  /** The end of the readable log at that time. */
   end: Offset | undefined;
-  /** By the user. */
+  /** The application has paused the partition. */
   isPaused = false;
-  /** Its group has not given it out yet, or wants it back. */
+  /** The group is still assigning the partition, or is revoking it. */
   isWithheld = false;
-  /** The user has been told, and must seek. */
+  /** An error was reported to the application, and the partition needs a seek to continue. */
   isStuck = false;
-  /** To be looked up; undefined when the position is known. */
-  goal: Exclude<StartingPoint, { readonly offset: number }> | undefined;
-  /** Counts seeks: what was looked up for a former one is void. */
+  /** The position to look up with ListOffsets. Undefined when the position is known. */
+  pendingReset: Exclude<StartingPoint, { readonly offset: number }> | undefined;
+  /** Counts seeks, so that the result of a lookup for an earlier one is ignored. */
   seeks = 0;
-  /** A look-up is under way. */
+  /** A ListOffsets lookup is in flight. */
   isLocating = false;
   #position = 0 as Offset;
   #fetchOffset = 0 as Offset;
@@ -58,16 +60,16 @@ export class PartitionReader implements TopicPartition {
     this.seek(from);
   }
 
-  /** Of the next record to give; undefined while it is looked up. */
+  /** The offset of the next record to deliver. Undefined while it is being looked up. */
   get position(): Offset | undefined {
-    return this.goal === undefined ? this.#position : undefined;
+    return this.pendingReset === undefined ? this.#position : undefined;
   }
 
   get fetchOffset(): Offset {
     return this.#fetchOffset;
   }
 
-  /** Leader epoch of the last batch fetched, -1 after a seek: the leader compares it, and so finds a truncated log. */
+  /** The leader epoch of the last fetched batch, or -1 after a seek. The leader uses it to detect log truncation. */
   get lastEpoch(): number {
     return this.#lastEpoch;
   }
@@ -77,7 +79,7 @@ export class PartitionReader implements TopicPartition {
    * lower, because Kafka's consumers would take a lower one for a log truncation.
    */
   leaderEpochBefore(offset: number): number {
-    return this.goal === undefined && offset <= this.#fetchOffset ? this.#lastEpoch : -1;
+    return this.pendingReset === undefined && offset <= this.#fetchOffset ? this.#lastEpoch : -1;
   }
 
   hasStaleLeader(now: Instant): boolean {
@@ -89,10 +91,10 @@ export class PartitionReader implements TopicPartition {
     this.seeks++;
     this.isLocating = false;
     this.isStuck = false;
-    this.goal = undefined;
+    this.pendingReset = undefined;
     if (typeof to === 'object' && 'offset' in to) this.#goTo(Math.trunc(to.offset) as Offset, -1);
     else {
-      this.goal = to;
+      this.pendingReset = to;
       this.#request = NO_REQUEST;
       this.buffer.clear();
     }
@@ -100,37 +102,37 @@ export class PartitionReader implements TopicPartition {
 
   located(offset: Offset): void {
     this.isLocating = false;
-    this.goal = undefined;
+    this.pendingReset = undefined;
     this.#goTo(offset, -1);
   }
 
-  /** The log was cut off and goes on differently from there. */
+  /** The leader's log diverges from the fetched records at this offset. */
   truncated(end: Offset, epoch: number): void {
     this.#goTo(Math.min(this.#position, end) as Offset, epoch);
   }
 
-  lead(leader: number, leaderEpoch: number): void {
+  setLeader(leader: number, leaderEpoch: number): void {
     if (leaderEpoch < this.leaderEpoch || (leader === this.leader && leaderEpoch === this.leaderEpoch)) return;
     this.leader = leader;
     this.leaderEpoch = leaderEpoch;
-    this.pausedUntil = 0 as Instant;
-    this.seeksLeader = false;
-    this.leaveNearby();
+    this.backoffUntil = 0 as Instant;
+    this.needsLeader = false;
+    this.clearPreferredReplica();
   }
 
-  /** Asks the leader again, whatever the other one still answers. */
-  leaveNearby(): void {
-    this.nearby = undefined;
+  /** Returns to the leader, and ignores the response to any in-flight fetch. */
+  clearPreferredReplica(): void {
+    this.preferredReplica = undefined;
     this.#request = NO_REQUEST;
   }
 
-  /** Ready for another fetch, but for the pause and the leader. */
-  isHungry(bufferBytes: number): boolean {
-    const settled = this.goal === undefined && !this.isStuck && this.#request === NO_REQUEST;
+  /** Whether the partition needs another fetch. The caller checks the backoff and the leader. */
+  isFetchable(bufferBytes: number): boolean {
+    const settled = this.pendingReset === undefined && !this.isStuck && this.#request === NO_REQUEST;
     return settled && this.buffer.bytes < bufferBytes;
   }
 
-  asked(request: number): void {
+  startFetch(request: number): void {
     this.#request = request;
   }
 
@@ -138,8 +140,8 @@ export class PartitionReader implements TopicPartition {
     return this.#request === request;
   }
 
-  /** False for an answer to a request that is void since. */
-  answered(request: number): boolean {
+  /** Returns false if the fetch has become obsolete, for example through a seek. */
+  endFetch(request: number): boolean {
     if (this.#request !== request) return false;
     this.#request = NO_REQUEST;
     return true;
@@ -148,10 +150,10 @@ export class PartitionReader implements TopicPartition {
   served(now: Instant, end: Offset): void {
     this.servedAt = now;
     this.end = end;
-    this.seeksLeader = false;
+    this.needsLeader = false;
   }
 
-  /** Takes the whole batches of an answer; true when there are any. */
+  /** Buffers the complete batches of a response. Returns true if there are any. */
   receive(records: Buffer, aborted: readonly messages.client.AbortedTransaction[]): boolean {
     let end = 0;
     while (end + HEADER_BYTES <= records.length && end + batchBytes(records, end) <= records.length) {
@@ -165,10 +167,10 @@ export class PartitionReader implements TopicPartition {
     return end > 0;
   }
 
-  /** Moves records to `into` until that holds `full`. Throws CORRUPT_MESSAGE. */
-  take(full: number, into: ConsumerRecord[]): void {
+  /** Moves records to `into` until it has `maxRecords`. Throws CORRUPT_MESSAGE. */
+  take(maxRecords: number, into: ConsumerRecord[]): void {
     if (this.isPaused || this.isWithheld || this.isStuck || this.buffer.isEmpty) return;
-    this.#position = this.buffer.take(this.#position, full, into);
+    this.#position = this.buffer.take(this.#position, maxRecords, into);
   }
 
   #goTo(offset: Offset, epoch: number): void {

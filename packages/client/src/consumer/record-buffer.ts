@@ -17,26 +17,26 @@ interface Chunk {
   readonly aborted: AbortedBatches | undefined;
 }
 
-/** What is a smaller part of the memory it came in is copied out of that. */
-const PART_MIN = 1 / 32;
+/** Batches that fill less than this fraction of their response's memory are copied out of it. */
+const COPY_BELOW_FRACTION = 1 / 32;
 
-/** Fetched batches of one partition, unpacked one at a time when somebody takes their records. */
+/** The fetched batches of one partition. Each is decoded only when its records are taken. */
 export class RecordBuffer {
-  readonly #place: TopicPartition;
+  readonly #partition: TopicPartition;
   readonly #chunks: Chunk[] = [];
   /** Where the next batch begins in the first chunk. */
   #at = 0;
   #bytes = 0;
-  /** Of the batch unpacked last. */
+  /** The records of the last decoded batch. */
   #records: ConsumerRecord[] = [];
   #next = 0;
   #end = 0;
 
-  constructor(place: TopicPartition) {
-    this.#place = place;
+  constructor(partition: TopicPartition) {
+    this.#partition = partition;
   }
 
-  /** Fetched and not yet unpacked. */
+  /** The size of the batches that are not decoded yet. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -45,9 +45,9 @@ export class RecordBuffer {
     return this.#bytes === 0 && this.#next === this.#records.length;
   }
 
-  /** Whole batches, the next ones of the log, and which of them nobody should see. */
+  /** Appends the next complete batches of the log. `aborted` identifies those of aborted transactions. */
   add(batches: Buffer, aborted?: AbortedBatches): void {
-    const bytes = batches.length < batches.buffer.byteLength * PART_MIN ? alone(batches) : batches;
+    const bytes = batches.length < batches.buffer.byteLength * COPY_BELOW_FRACTION ? copyOf(batches) : batches;
     this.#chunks.push({ bytes, aborted });
     this.#bytes += batches.length;
   }
@@ -58,33 +58,36 @@ export class RecordBuffer {
     this.#at = this.#bytes = this.#next = this.#end = 0;
   }
 
-  /** Moves records from `position` on to `into` until that holds `full`; answers where to go on. Throws as `decompress` does. */
-  take(position: Offset, full: number, into: ConsumerRecord[]): Offset {
+  /**
+   * Moves the records from `position` on to `into`, until it has `maxRecords`. Returns the new position. Throws
+   * CORRUPT_MESSAGE or UNSUPPORTED_COMPRESSION_TYPE.
+   */
+  take(position: Offset, maxRecords: number, into: ConsumerRecord[]): Offset {
     const before = into.length;
     let next = position;
     for (;;) {
       while (this.#next < this.#records.length) {
-        if (into.length >= full) return next;
+        if (into.length >= maxRecords) return next;
         const record = this.#records[this.#next++]!;
-        // A batch may begin before the offset asked for.
+        // A batch may begin before the fetch offset.
         if (record.offset < next) continue;
         into.push(record);
         next = (record.offset + 1) as Offset;
       }
-      // What compaction took from the end of a batch left no record.
+      // Compaction may have removed the last records of the batch.
       next = Math.max(next, this.#end) as Offset;
-      if (into.length >= full || this.#bytes === 0) return next;
+      if (into.length >= maxRecords || this.#bytes === 0) return next;
       try {
-        this.#unpack();
+        this.#decodeNextBatch();
       } catch (error) {
         if (into.length === before) throw error;
-        return next; // what was moved counts, and the next call throws
+        return next; // Deliver the records before the bad batch. The next call throws.
       }
     }
   }
 
-  #unpack(): void {
-    const { topic, partition } = this.#place;
+  #decodeNextBatch(): void {
+    const { topic, partition } = this.#partition;
     const [{ bytes: chunk, aborted }] = this.#chunks as [Chunk];
     const at = this.#at;
     const fault = checkBatch(chunk, at, chunk.length);
@@ -100,9 +103,9 @@ export class RecordBuffer {
     this.#at = 0;
   }
 
-  /** Brokers do not look inside: what a producer compressed badly is found here, and must be named to be passed by. */
+  /** Decodes a batch. If it is malformed, the error names the next offset, so that the application can seek past it. */
   #decode(chunk: Buffer, at: number): ConsumerRecord[] {
-    const { topic, partition } = this.#place;
+    const { topic, partition } = this.#partition;
     const leaderEpoch = leaderEpochOf(chunk, at);
     const end = nextOffset(chunk, at);
     let lowest = baseOffset(chunk, at);
@@ -116,7 +119,7 @@ export class RecordBuffer {
         return { topic, partition, offset, timestamp, leaderEpoch, key, value, headers };
       });
     } catch (cause) {
-      // Nothing is wrong with the records.
+      // The records are valid, but this client lacks the codec.
       if (cause instanceof MoldauError && cause.error === 'UNSUPPORTED_COMPRESSION_TYPE') throw cause;
       const what = `${topic}-${partition} at offset ${baseOffset(chunk, at)} (${(cause as Error).message})`;
       const hint = `the next offset that may be read is ${nextOffset(chunk, at)}`;
@@ -125,9 +128,9 @@ export class RecordBuffer {
   }
 }
 
-/** Keys and values are views of what was fetched: who keeps a few would keep all that came with them. */
-function alone(batches: Buffer): Buffer {
-  const copy = Buffer.allocUnsafeSlow(batches.length); // not from the pool, which is shared too
+/** Keys and values are views of the response, so an application that keeps a few would otherwise retain all of it. */
+function copyOf(batches: Buffer): Buffer {
+  const copy = Buffer.allocUnsafeSlow(batches.length); // Node's buffer pool is shared too.
   batches.copy(copy);
   return copy;
 }

@@ -7,32 +7,48 @@ import { Cluster, type ClusterOptions } from '../cluster.ts';
 import { SetupDiagnosis } from './setup-diagnosis.ts';
 import { systemClock, systemRandom, systemTimers } from './system-ports.ts';
 
+/** Options for {@link connect}. Producers and consumers inherit the client settings given here. */
 export interface ConnectOptions extends ClusterOptions, CallOptions {
-  /** For OAUTHBEARER: a token, or what gives one. A function is asked for each login, so it should keep a token while that is fresh. */
+  /**
+   * The token for SASL/OAUTHBEARER, or a function that returns one. The function is called for each authentication, so
+   * it should cache the token while that is valid.
+   */
   readonly token?: string | (() => string | Promise<string>);
 }
 
 /**
- * Resolves when a broker has answered; throws BROKER_NOT_AVAILABLE when none does within `timeoutMs`, or else
- * `default.api.timeout.ms`, and INVALID_CONFIG for addresses that are none and for a TLS handshake that is refused. A login that is
- * missing or refused is SASL_AUTHENTICATION_FAILED. The SDK connects only to Moldau: at an Apache Kafka broker it throws
- * BROKER_NOT_AVAILABLE at once.
+ * Connects to a Moldau cluster. The SDK cannot connect to Apache Kafka.
+ *
+ * @param options The bootstrap servers, the security options and other client settings.
+ * @returns The client, once a broker has responded.
+ * @throws BROKER_NOT_AVAILABLE if no broker responds within `timeoutMs` (default `default.api.timeout.ms`, 1 minute),
+ *   or at once if the server is an Apache Kafka broker.
+ * @throws INVALID_CONFIG for an unknown or invalid option, a malformed address, or a rejected TLS handshake.
+ * @throws SASL_AUTHENTICATION_FAILED if credentials are missing or rejected.
+ * @example
+ * ```ts
+ * import { connect } from 'moldau';
+ *
+ * const client = await connect({ bootstrap: '127.0.0.1:9092' });
+ * await client.producer().send({ topic: 'orders', value: 'tea' });
+ * await client.close();
+ * ```
  */
 export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   checkAreOptions(options, "connect({ bootstrap: '127.0.0.1:9092' })");
   const { signal, timeoutMs, bootstrap, token, ...given } = options;
   const servers = bootstrap ?? given.bootstrapServers;
   const clusterOptions = servers === undefined ? given : { ...given, bootstrapServers: bootstrapAddresses(servers) };
-  // Loaded here so that whoever brings other ports does not load a network.
+  // Imported lazily, so that a client with other I/O ports, as in the simulator, loads no networking code.
   const { NetworkTransport, dial } = await import('@moldau/rpc/grpc');
-  const refused = new AbortController();
+  const fatal = new AbortController();
   const configuration = clientConfiguration(clusterOptions, ['bootstrap', 'timeoutMs', 'signal', 'token']);
   const attempt = clientAuthenticator(configuration, { token, random: systemRandom, clock: systemClock, readFile });
   const time = { clock: systemClock, timers: systemTimers };
-  const secure = await tlsOf(configuration, (error) => refused.abort(error));
+  const secure = await tlsOf(configuration, (error) => fatal.abort(error));
   const warn = (message: string) => process.emitWarning(message, 'MoldauWarning');
   const logger = { warn: (message: string, fields?: object) => warn(`${message} ${JSON.stringify(fields)}`) };
-  const failed = (error: MoldauError) => refused.abort(error);
+  const failed = (error: MoldauError) => fatal.abort(error);
   const diagnosis = new SetupDiagnosis({
     bootstrap: configuration['bootstrap.servers'],
     hasCertificate: (configuration['ssl.keystore.location'] ?? configuration['ssl.keystore.key']) !== null,
@@ -55,7 +71,7 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
     await cluster.admin.metadata({
       topics: [],
       ...(timeoutMs !== undefined && { timeoutMs }),
-      signal: signal ? AbortSignal.any([signal, refused.signal]) : refused.signal,
+      signal: signal ? AbortSignal.any([signal, fatal.signal]) : fatal.signal,
     });
     return cluster;
   } catch (error) {
@@ -66,9 +82,9 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   }
 }
 
-/** Undefined for a client without TLS, which does not load it. */
-async function tlsOf(configuration: ClientConfiguration, refused: (error: MoldauError) => void) {
+/** Undefined for a client without TLS, which then does not load the TLS module. */
+async function tlsOf(configuration: ClientConfiguration, onRejected: (error: MoldauError) => void) {
   if (!hasTls(configuration['security.protocol'])) return undefined;
   const { clientTls } = await import('@moldau/security/tls');
-  return clientTls(configuration, refused);
+  return clientTls(configuration, onRejected);
 }

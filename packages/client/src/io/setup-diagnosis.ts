@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { MoldauError } from '@moldau/core';
 import type { SetupFailure } from '@moldau/rpc/grpc';
-import { LOOK_AT_CLUSTER } from '../cluster/any-broker.ts';
+import { UNAVAILABLE_HINT } from '../cluster/any-broker.ts';
 
 export interface SetupDiagnosisOptions {
   readonly bootstrap: readonly string[];
@@ -9,11 +9,11 @@ export interface SetupDiagnosisOptions {
   readonly secure: ((socket: Socket, address: string) => Promise<Socket>) | undefined;
   /** Whether the client presents a certificate in its TLS handshakes. */
   readonly hasCertificate: boolean;
-  /** Called when waiting cannot help. */
+  /** Called for a failure that a retry cannot fix. */
   readonly failed: (error: MoldauError) => void;
 }
 
-const LOOK_AT_CERTIFICATE =
+const CERTIFICATE_HINT =
   "the broker may not trust the client certificate: check ssl.keystore.location against the broker's truststore, and see the broker's log";
 const PROBE_TIMEOUT_MS = 5000;
 const CORRELATION_ID = '6d6f6c64';
@@ -59,7 +59,7 @@ export class SetupDiagnosis {
     if (closed)
       return new MoldauError(error.error, what, {
         detail: `${closed.address} closed the connection after the TLS handshake`,
-        hint: this.#options.hasCertificate ? `${LOOK_AT_CERTIFICATE}. Otherwise, ${LOOK_AT_CLUSTER}` : LOOK_AT_CLUSTER,
+        hint: this.#options.hasCertificate ? `${CERTIFICATE_HINT}. Otherwise, ${UNAVAILABLE_HINT}` : UNAVAILABLE_HINT,
       });
     if (failures.length === 0 || failures.some(({ step }) => step !== 'dns')) return error;
     return new MoldauError(error.error, what, { detail, hint: 'check the host name and the name servers' });

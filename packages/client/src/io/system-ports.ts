@@ -1,9 +1,9 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { type Clock, type Instant, type Random, type Timer, type Timers, uuidFromBytes } from '@moldau/core';
 
-/** What setTimeout takes; it would run a longer one at once. */
-const LONGEST_MS = 2 ** 31 - 1;
-const CHANCES = 2 ** 47;
+/** The longest delay that setTimeout accepts. It would run a longer one at once. */
+const TIMEOUT_MAX_MS = 2 ** 31 - 1;
+const RANDOM_RANGE = 2 ** 47;
 
 export const systemClock: Clock = {
   now: () => performance.now() as Instant,
@@ -11,13 +11,13 @@ export const systemClock: Clock = {
 };
 
 export const systemRandom: Random = {
-  next: () => randomInt(CHANCES) / CHANCES,
+  next: () => randomInt(RANDOM_RANGE) / RANDOM_RANGE,
   integer: (bound) => randomInt(bound),
   bytes: (length) => randomBytes(length),
   uuid: () => uuidFromBytes(randomBytes(16)),
 };
 
-/** Deadlines over setTimeout, and over setImmediate when they are now: setTimeout(0) waits a whole millisecond. */
+/** Uses setTimeout, or setImmediate for a deadline that has passed, because setTimeout(0) waits a whole millisecond. */
 export const systemTimers: Timers = {
   at(deadline, callback) {
     let cancel = () => {};
@@ -27,7 +27,7 @@ export const systemTimers: Timers = {
         const immediate = setImmediate(callback);
         cancel = () => clearImmediate(immediate);
       } else {
-        const timeout = setTimeout(ms > LONGEST_MS ? wait : callback, Math.min(Math.ceil(ms), LONGEST_MS));
+        const timeout = setTimeout(ms > TIMEOUT_MAX_MS ? wait : callback, Math.min(Math.ceil(ms), TIMEOUT_MAX_MS));
         cancel = () => clearTimeout(timeout);
       }
     };

@@ -4,29 +4,29 @@ import type { Listener } from './pending-record.ts';
 /** `Promise.all` for the records of one `sendMany`, without a promise for each. */
 export class AllSent {
   readonly #outcome = Promise.withResolvers<RecordMetadata[]>();
-  readonly #places: (RecordMetadata | undefined)[] = [];
-  /** Records that are not settled, and one until `end`. */
+  readonly #results: (RecordMetadata | undefined)[] = [];
+  /** The number of unsettled records, plus one until `end` is called. */
   #open = 1;
 
-  /** Answers the token of one more record. */
+  /** Registers one more record, and returns its listener token. */
   expect(): number {
     this.#open++;
-    return this.#places.push(undefined) - 1;
+    return this.#results.push(undefined) - 1;
   }
 
   readonly listener: Listener<number> = (error, at, index) => {
     if (error !== undefined) return this.#outcome.reject(error);
-    this.#places[index] = at;
+    this.#results[index] = at;
     this.#settleOne();
   };
 
-  /** There are no more records. */
+  /** Called after the last record. */
   end(): Promise<RecordMetadata[]> {
     this.#settleOne();
     return this.#outcome.promise;
   }
 
   #settleOne(): void {
-    if (--this.#open === 0) this.#outcome.resolve(this.#places as RecordMetadata[]);
+    if (--this.#open === 0) this.#outcome.resolve(this.#results as RecordMetadata[]);
   }
 }

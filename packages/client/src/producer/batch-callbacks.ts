@@ -2,32 +2,32 @@ import type { Instant, Timestamp } from '@moldau/core';
 import type { AnyProducerRecord } from '../record.ts';
 import type { Listener, PendingRecord } from './pending-record.ts';
 
-/** What is the same for records that follow each other. */
-export interface Note {
-  /** So many records. */
+/** The data shared by consecutive records. */
+export interface CallbackGroup {
+  /** The number of records. */
   length: number;
   readonly listener: Listener | undefined;
-  /** Of each, where there is a listener. */
+  /** The timestamp of each record. It is exact only if there is a listener. */
   readonly timestamp: Timestamp;
-  /** Of the first; the others came within a millisecond. */
-  readonly takenAt: Instant;
-  /** The partition that they named, if any, or the record itself. */
+  /** When the first record was accepted. The others followed within a millisecond. */
+  readonly acceptedAt: Instant;
+  /** The partition that the records specified, if any, or the record itself if a custom partitioner needs it. */
   readonly origin: number | undefined | AnyProducerRecord;
 }
 
 /**
- * What a producer remembers of records beside their bytes. Records that are alike share a note: an object for each, alive until
- * its acknowledgement, would cost the collector more than all else costs the producer.
+ * The listeners and tokens of a batch's records. Consecutive similar records share one entry, because an object per
+ * record that lives until the acknowledgement would make garbage collection the producer's largest cost.
  */
 export class BatchCallbacks {
-  /** Records. */
+  /** The number of records. */
   length = 0;
-  readonly #notes: Note[] = [];
-  /** Of the records with a listener, in their order. */
+  readonly #groups: CallbackGroup[] = [];
+  /** The tokens of the records that have a listener, in order. */
   readonly #tokens: unknown[] = [];
-  #last: Note | undefined;
+  #last: CallbackGroup | undefined;
 
-  add({ record, listener, token, timestamp, takenAt }: PendingRecord, keepsRecord = false): void {
+  add({ record, listener, token, timestamp, acceptedAt }: PendingRecord, keepsRecord = false): void {
     this.length++;
     if (listener !== undefined) this.#tokens.push(token);
     const origin = keepsRecord ? record : record.partition;
@@ -36,21 +36,21 @@ export class BatchCallbacks {
       last !== undefined &&
       last.listener === listener &&
       last.origin === origin &&
-      takenAt - last.takenAt < 1 &&
+      acceptedAt - last.acceptedAt < 1 &&
       (listener === undefined || last.timestamp === timestamp);
     if (isAlike) last.length++;
     else {
-      this.#last = { length: 1, listener, timestamp, takenAt, origin };
-      this.#notes.push(this.#last);
+      this.#last = { length: 1, listener, timestamp, acceptedAt, origin };
+      this.#groups.push(this.#last);
     }
   }
 
-  /** Once for each record, in order. */
-  forEach(visit: (note: Note, index: number, token: unknown) => void): void {
+  /** Calls `visit` once for each record, in order. */
+  forEach(visit: (group: CallbackGroup, index: number, token: unknown) => void): void {
     let index = 0;
-    let heard = 0;
-    for (const note of this.#notes)
-      for (const end = index + note.length; index < end; index++)
-        visit(note, index, note.listener === undefined ? undefined : this.#tokens[heard++]);
+    let tokenIndex = 0;
+    for (const group of this.#groups)
+      for (const end = index + group.length; index < end; index++)
+        visit(group, index, group.listener === undefined ? undefined : this.#tokens[tokenIndex++]);
   }
 }

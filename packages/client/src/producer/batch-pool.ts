@@ -1,19 +1,22 @@
 import type { Instant } from '@moldau/core';
 import type { BatchMemory } from '@moldau/records';
 
-/** Sizes double from here. They lie an eighth above the powers of two: a full batch may be a little larger than was counted. */
+/**
+ * Pooled sizes double from here. They are an eighth above the powers of two, because a full batch may exceed its
+ * estimate.
+ */
 const POOLED_BYTES_MIN = 4608;
 const POOLED_BYTES_MAX = 1024 * POOLED_BYTES_MIN;
-/** What nobody has asked for so long is left to the collector. */
+/** A pool that is unused for this long releases its buffers to the garbage collector. */
 const IDLE_MS = 1000;
 
 /**
- * The memory of acknowledged batches, for the next ones. V8 counts the bytes of new buffers, and marks its whole heap
- * whenever they add up to some dozen megabytes.
+ * Reuses the buffers of acknowledged batches. V8 counts the bytes of new buffers, and marks its whole heap whenever
+ * they add up to some dozen megabytes.
  */
 export class BatchPool implements BatchMemory {
   readonly #bytesMax: number;
-  /** By their size. */
+  /** Free buffers by size. */
   readonly #free = new Map<number, Buffer[]>();
   #bytes = 0;
   #wasUsed = false;
@@ -23,7 +26,7 @@ export class BatchPool implements BatchMemory {
     this.#bytesMax = bytesMax;
   }
 
-  /** Of the memory that waits to be used again. */
+  /** The total size of the free buffers. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -47,7 +50,7 @@ export class BatchPool implements BatchMemory {
     this.#bytes += size;
   }
 
-  /** Lets go of all when nobody needs it. Answers when to look again; undefined while it has nothing. */
+  /** Releases all buffers if the pool is idle. Returns when to check again, or undefined if the pool is empty. */
   review(now: Instant): Instant | undefined {
     if (now >= this.#reviewAt) {
       if (!this.#wasUsed) {

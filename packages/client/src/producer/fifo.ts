@@ -1,6 +1,6 @@
 const COMPACTED_FROM = 1024;
 
-/** First in, first out, at constant cost however long it gets. */
+/** A queue whose operations take amortized constant time, unlike `Array.shift`. */
 export class Fifo<Item> {
   #items: Item[] = [];
   #first = 0;

@@ -1,60 +1,64 @@
 import type { Instant, ProducerId } from '@moldau/core';
 import { HEADER_BYTES } from '@moldau/records';
-import type { Generation, PendingRecord } from './pending-record.ts';
+import type { FlushGroup, PendingRecord } from './pending-record.ts';
 import { ProducerBatch, type ProducerBatchOptions, type Sequence } from './producer-batch.ts';
 
 const SEQUENCES = 2 ** 31;
 /** Kafka's epochs are 16 bits wide. */
 export const EPOCH_MAX = 32_767;
-/** Among the records of a batch. A larger one would not be read back exactly, and a batch that is split is read back. */
-const TIME_DISTANCE_MAX = 2 ** 50;
+/**
+ * The largest timestamp delta within a batch. A larger one would not decode exactly, and splitting a batch decodes it.
+ */
+const TIMESTAMP_DELTA_MAX = 2 ** 50;
 
 export interface PartitionQueueOptions extends ProducerBatchOptions {
   readonly batchBytes: number;
-  /** While no more batches may go the last one grows to this size: a backlog travels in fewer of them. */
+  /** While the partition cannot send, its last batch grows to this size, so that a backlog needs fewer batches. */
   readonly backlogBatchBytes: number;
   readonly lingerMs: number;
-  /** Batches on their way at once at most. */
+  /** The maximum number of in-flight batches. */
   readonly inFlightMax: number;
   readonly idempotent: boolean;
 }
 
-/** Under which a producer numbers its batches. */
+/** The producer id and epoch that sequence numbers belong to. */
 export interface ProducerIdentity {
   readonly producerId: ProducerId;
-  /** Of a transaction. Else each partition begins a new epoch where it needs one. */
+  /** Set for a transactional producer. Otherwise each partition bumps its own epoch when needed. */
   readonly epoch?: number;
 }
 
 /**
- * The batches of one partition, in order, those waiting and those on their way. With idempotence their sequence numbers
- * have no gap but after a batch that failed; then a new epoch begins with 0, once nothing is on its way (KIP-360).
+ * The waiting and in-flight batches of one partition, in order. With idempotence, only a failed batch leaves a gap in
+ * the sequence numbers. The queue then bumps the epoch and restarts at sequence 0, once nothing is in flight (KIP-360).
  */
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
-  /** -1: none, or not known. */
+  /** The leader's broker id, or -1 if there is none or it is unknown. */
   leader = -1;
   leaderEpoch = -1;
-  /** The leader said that it is none; nobody has named another since. */
-  seeksLeader = false;
-  /** After an error that may pass. */
-  pausedUntil = 0 as Instant;
+  /** The broker responded that it is not the leader, and no other leader is known yet. */
+  needsLeader = false;
+  /** The end of the backoff after a retriable error. */
+  backoffUntil = 0 as Instant;
   readonly #options: PartitionQueueOptions;
   readonly #waiting: ProducerBatch[] = [];
   readonly #inFlight: ProducerBatch[] = [];
-  /** Ordinals of batches acknowledged before an older one: that one's request may wait for other partitions. */
+  /**
+   * Ordinals of batches that were acknowledged before an older one, whose request may still wait for other partitions.
+   */
   #ahead: number[] = [];
   #records = 0;
-  /** Of the batch that went last. */
+  /** The size of the last batch sent. */
   #sentBytes = 0;
   #identity: { readonly producerId: ProducerId; readonly epoch: number } | undefined;
   #nextSequence = 0;
-  /** The next number is not the one the broker expects, or nobody knows. */
+  /** The next sequence number may not be the one that the broker expects. */
   #gap = false;
   /**
-   * One until the first acknowledgement and after trouble: a broker that does not know the producer would accept the second
-   * batch after it refused the first.
+   * The in-flight limit. It is 1 until the first acknowledgement and after a retry, because a broker that does not know
+   * the producer would accept the second batch after rejecting the first.
    */
   #window = 1;
 
@@ -65,14 +69,17 @@ export class PartitionQueue {
     if (!options.idempotent) this.#window = options.inFlightMax;
   }
 
-  /** Takes note of a leader, unless a newer one is known. What the former one has not answered goes to the new one. */
-  lead(leader: number, leaderEpoch: number): void {
+  /**
+   * Sets the leader, unless a newer one is known. With idempotence, in-flight batches are sent again to the new leader.
+   */
+  setLeader(leader: number, leaderEpoch: number): void {
     if (leaderEpoch < this.leaderEpoch || (leader === this.leader && leaderEpoch === this.leaderEpoch)) return;
     this.leader = leader;
     this.leaderEpoch = leaderEpoch;
-    this.pausedUntil = 0 as Instant;
-    this.seeksLeader = false;
-    // Without sequence numbers the former leader may yet write them, and nobody would notice.
+    this.backoffUntil = 0 as Instant;
+    this.needsLeader = false;
+    // Without sequence numbers a retry could create duplicates, because the previous leader may still write the
+    // batches.
     if (this.#options.idempotent && leader >= 0) for (const batch of [...this.#inFlight]) this.retry(batch);
   }
 
@@ -84,7 +91,7 @@ export class PartitionQueue {
     return this.#inFlight;
   }
 
-  /** Batches not on their way; the first is the next to go. */
+  /** The batches that are not in flight, in sending order. */
   get waiting(): readonly ProducerBatch[] {
     return this.#waiting;
   }
@@ -95,15 +102,15 @@ export class PartitionQueue {
     return waiting.ordinal < inFlight.ordinal ? waiting : inFlight;
   }
 
-  /** True when something can go now that could not before, or when a batch begins to linger. */
+  /** Returns true if a batch has become ready to send, or a new batch has started to linger. */
   append(record: PendingRecord): boolean {
     const last = this.#waiting.at(-1);
     const ordinal = this.#records++;
     const { batchBytes, backlogBatchBytes } = this.#options;
-    // A complete batch that still waits has found no room on its connection.
+    // If a complete batch is still waiting, its connection has no capacity.
     const isBacklog = !this.#hasRoom || this.#waiting.length > 1;
     const bytesMax = isBacklog ? backlogBatchBytes : batchBytes;
-    if (last !== undefined && isOpen(last, record, batchBytes) && last.bytes + record.bytes <= bytesMax) {
+    if (last !== undefined && canAppend(last, record, batchBytes) && last.bytes + record.bytes <= bytesMax) {
       last.add(record);
       return last.bytes >= batchBytes && bytesMax === batchBytes;
     }
@@ -112,8 +119,8 @@ export class PartitionQueue {
     return true;
   }
 
-  /** When the next batch may go: not before an answer, where undefined. A batch of a former generation does not linger. */
-  dueAt(generation: Generation): Instant | undefined {
+  /** When the next batch may be sent, or undefined if it must wait for a response. A flushed batch does not linger. */
+  dueAt(flushGroup: FlushGroup): Instant | undefined {
     const next = this.#waiting[0];
     if (next === undefined || !this.#hasRoom) return undefined;
     if (this.#gap && next.sequence === undefined && this.#inFlight.length > 0) return undefined;
@@ -121,26 +128,27 @@ export class PartitionQueue {
       this.#waiting.length > 1 ||
       next.bytes >= this.#options.batchBytes ||
       next.attempts > 0 ||
-      next.generation !== generation;
-    if (complete) return this.pausedUntil;
-    // While others are on their way it fills.
+      next.flushGroup !== flushGroup;
+    if (complete) return this.backoffUntil;
+    // An incomplete batch keeps filling while others are in flight.
     if (this.#inFlight.length > 0) return undefined;
-    return Math.max(this.pausedUntil, next.takenAt + this.#options.lingerMs) as Instant;
+    return Math.max(this.backoffUntil, next.acceptedAt + this.#options.lingerMs) as Instant;
   }
 
   /**
-   * A broker recognises the newest batches only. So no more of them may follow the oldest that has no answer, or that one
-   * would be taken for lost when it goes again.
+   * A broker remembers only the last five batches. If more followed the oldest unacknowledged one, a retry of that
+   * batch would not be recognized as a duplicate.
    */
   get #hasRoom(): boolean {
     const isNew = this.#waiting[0]?.sequence === undefined;
     return this.#inFlight.length + (isNew ? this.#ahead.length : 0) < this.#window;
   }
 
-  /** Sends the next batch on its way. `identity` is for those that have no number yet. */
+  /** Marks the next batch as in flight. If it has no sequence number yet, it gets one under `identity`. */
   take(identity: ProducerIdentity): ProducerBatch {
     const batch = this.#waiting.shift()!;
-    if (this.#options.idempotent && batch.sequence === undefined) batch.number(this.#number(batch, identity));
+    if (this.#options.idempotent && batch.sequence === undefined)
+      batch.setSequence(this.#assignSequence(batch, identity));
     batch.attempts++;
     this.#sentBytes = batch.bytes;
     this.#inFlight.push(batch);
@@ -150,43 +158,46 @@ export class PartitionQueue {
   acknowledged(batch: ProducerBatch): void {
     this.#remove(batch);
     if (this.#options.idempotent) this.#noteAhead(batch);
-    this.seeksLeader = false;
+    this.needsLeader = false;
     const retries = this.#options.idempotent && this.#waiting[0]?.sequence !== undefined;
     this.#window = retries ? 1 : this.#options.inFlightMax;
   }
 
-  /** It goes again, in its old place and with its old number. */
+  /** Queues the batch for a retry, at its original position and with its original sequence number. */
   retry(batch: ProducerBatch): void {
     this.#remove(batch);
     this.#insert(batch);
     if (this.#options.idempotent) this.#window = 1;
   }
 
-  /** The batch is not in the log, so nothing after it is: they are numbered anew. Only for `oldest`. */
+  /**
+   * Gives the batch and all later ones new sequence numbers, because none of them is in the log. Call it only for
+   * `oldest`.
+   */
   renumber(batch: ProducerBatch): void {
-    batch.number(undefined);
+    batch.setSequence(undefined);
     this.#leaveGap();
     this.retry(batch);
   }
 
-  /** Gives up on a batch, or puts others with its records in its place. */
+  /** Drops a failed batch, or replaces it with the parts that it was split into. */
   remove(batch: ProducerBatch, instead: readonly ProducerBatch[] = []): void {
     this.#remove(batch);
     if (batch.sequence !== undefined) this.#leaveGap();
     for (const part of instead) this.#insert(part);
   }
 
-  /** The log begins anew, or another producer id does: no number given so far counts. */
+  /** Discards all sequence numbers, because the topic was created again. */
   restart(): void {
     for (const batch of [...this.#inFlight]) this.retry(batch);
-    for (const batch of this.#waiting) batch.number(undefined);
+    for (const batch of this.#waiting) batch.setSequence(undefined);
     this.#leaveGap();
   }
 
-  /** Answers all its records, in order; none of them is on its way any more. */
+  /** Removes all batches, and returns their records in order. */
   clear(): PendingRecord[] {
     const batches = [...this.#waiting.splice(0), ...this.#inFlight.splice(0)];
-    return batches.sort((a, b) => a.ordinal - b.ordinal).flatMap((batch) => batch.takeApart());
+    return batches.sort((a, b) => a.ordinal - b.ordinal).flatMap((batch) => batch.toRecords());
   }
 
   #remove(batch: ProducerBatch): void {
@@ -198,7 +209,7 @@ export class PartitionQueue {
     }
   }
 
-  /** Whatever has no number yet gets one of a new epoch, and brokers remember each epoch by itself. */
+  /** Batches without a sequence number will start a new epoch, for which the broker's five-batch window starts over. */
   #leaveGap(): void {
     this.#gap = true;
     this.#ahead = [];
@@ -215,19 +226,19 @@ export class PartitionQueue {
     this.#waiting.splice(after < 0 ? this.#waiting.length : after, 0, batch);
   }
 
-  #number(batch: ProducerBatch, { producerId, epoch: given }: ProducerIdentity): Sequence {
+  #assignSequence(batch: ProducerBatch, { producerId, epoch: given }: ProducerIdentity): Sequence {
     const isAnother = this.#identity?.producerId !== producerId || this.#identity.epoch !== given;
     if (given !== undefined && isAnother) {
       this.#identity = { producerId, epoch: given };
       this.#nextSequence = 0;
       this.#window = 1;
     } else if (given === undefined && (this.#gap || this.#identity === undefined)) {
-      const { producerId: former, epoch } = this.#identity ?? { producerId, epoch: -1 };
-      this.#identity = epoch < EPOCH_MAX ? { producerId: former, epoch: epoch + 1 } : { producerId, epoch: 0 };
+      const { producerId: previous, epoch } = this.#identity ?? { producerId, epoch: -1 };
+      this.#identity = epoch < EPOCH_MAX ? { producerId: previous, epoch: epoch + 1 } : { producerId, epoch: 0 };
       this.#nextSequence = 0;
       this.#gap = false;
       this.#window = 1;
-      for (const later of this.#waiting) later.number(undefined);
+      for (const later of this.#waiting) later.setSequence(undefined);
     }
     const first = this.#nextSequence;
     this.#nextSequence = (first + batch.length) % SEQUENCES;
@@ -235,9 +246,12 @@ export class PartitionQueue {
   }
 }
 
-/** Whether a record may join: batches that have travelled stay as they are, and what is larger than a batch goes alone. */
-function isOpen(batch: ProducerBatch, { generation, bytes, timestamp }: PendingRecord, batchBytes: number): boolean {
+/**
+ * Whether the record may join the batch. A batch that was sent never changes, and a record above `batch.size` is sent
+ * alone.
+ */
+function canAppend(batch: ProducerBatch, { flushGroup, bytes, timestamp }: PendingRecord, batchBytes: number): boolean {
   const isAlone = bytes > batchBytes || (batch.length === 1 && batch.bytes - HEADER_BYTES > batchBytes);
-  const isNear = Math.abs(timestamp - batch.baseTimestamp) <= TIME_DISTANCE_MAX;
-  return !isAlone && isNear && batch.attempts === 0 && batch.generation === generation;
+  const isNear = Math.abs(timestamp - batch.baseTimestamp) <= TIMESTAMP_DELTA_MAX;
+  return !isAlone && isNear && batch.attempts === 0 && batch.flushGroup === flushGroup;
 }

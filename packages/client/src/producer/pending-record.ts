@@ -1,35 +1,35 @@
-import { Buffer } from 'node:buffer'; // the global one is a getter
+import { Buffer } from 'node:buffer'; // The global `Buffer` is a getter, which is slower.
 import type { Instant, MoldauError, Timestamp } from '@moldau/core';
 import type { AnyProducerRecord, RecordMetadata } from '../record.ts';
 
-/** Length, attributes, deltas and lengths of key, value and headers; a few bytes more or less do not matter. */
+/** An estimate for the length, attributes, deltas, and the lengths of key, value and headers. */
 const RECORD_OVERHEAD_BYTES = 10;
 const HEADER_OVERHEAD_BYTES = 3;
 
-/** Records taken before a call of `flush`, or between two of them. */
-export interface Generation {
+/** The records accepted between two calls of `flush`. `open` counts those that are not settled. */
+export interface FlushGroup {
   open: number;
 }
 
-/** Hears once what became of a record. One may serve many: `token` is what it was given with this one. */
+/** Called once with a record's outcome. One listener may serve many records, which it distinguishes by `token`. */
 export type Listener<Token = unknown> = (
   error: MoldauError | undefined,
   at: RecordMetadata | undefined,
   token: Token,
 ) => void;
 
-/** A record that was taken and is in no batch yet. */
+/** A record that the producer has accepted, and that is in no batch yet. */
 export interface PendingRecord {
   readonly record: AnyProducerRecord;
   readonly listener: Listener | undefined;
   readonly token: unknown;
   readonly timestamp: Timestamp;
   readonly bytes: number;
-  readonly takenAt: Instant;
-  readonly generation: Generation;
+  readonly acceptedAt: Instant;
+  readonly flushGroup: FlushGroup;
 }
 
-/** About what a record takes in a batch; NaN when it cannot be sent, as code without types may have it. */
+/** Estimates the record's size in a batch. The result is NaN if a field has the wrong type. */
 export function sizeOf({ topic, key, value, headers }: AnyProducerRecord): number {
   if (typeof topic !== 'string' || value === undefined) return Number.NaN;
   const bytes = RECORD_OVERHEAD_BYTES + lengthOf(key) + lengthOf(value);
@@ -48,6 +48,7 @@ function sizeOfHeaders(headers: NonNullable<AnyProducerRecord['headers']>): numb
 export function lengthOf(content: AnyProducerRecord['key']): number {
   if (typeof content === 'string') return Buffer.byteLength(content);
   if (content === null || content === undefined) return 0;
-  const isBytes = ArrayBuffer.isView(content) && content.BYTES_PER_ELEMENT === 1; // a test runner has classes of its own
+  // `instanceof` fails across realms, as under jest.
+  const isBytes = ArrayBuffer.isView(content) && content.BYTES_PER_ELEMENT === 1;
   return isBytes ? content.length : Number.NaN;
 }

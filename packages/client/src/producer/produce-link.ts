@@ -3,17 +3,17 @@ import type { BrokerLinkState, Connected } from '../cluster/broker-connections.t
 import type { PartitionQueue } from './partition-queue.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 
-/** One batch on one journey. */
-export interface Shipment {
+/** One attempt to send a batch. */
+export interface BatchAttempt {
   readonly partition: PartitionQueue;
   readonly batch: ProducerBatch;
-  /** Which journey of the batch this is. */
+  /** The value of `batch.attempts` when it was sent. */
   readonly attempt: number;
   readonly bytes: number;
 }
 
-export interface ProduceJourney {
-  readonly shipments: readonly Shipment[];
+export interface InFlightProduce {
+  readonly batches: readonly BatchAttempt[];
   readonly sentAt: Instant;
 }
 
@@ -22,26 +22,26 @@ export interface ProduceLinkLimits {
   readonly requestBytesMax: number;
 }
 
-/** The requests on one stream to a leader. A stream that ends takes its link with it. */
+/** The Produce requests on one stream to a leader. The link is discarded when its stream ends. */
 export class ProduceLink implements BrokerLinkState {
   readonly connection: number;
   readonly node: number;
   readonly address: string;
-  /** Unanswered requests by correlation, oldest first. */
-  readonly requests = new Map<number, ProduceJourney>();
-  /** The stream asked for a pause. */
-  clogged = false;
-  /** A quota makes the broker wait until then. */
+  /** In-flight requests by correlation id, oldest first. */
+  readonly requests = new Map<number, InFlightProduce>();
+  /** The stream's send buffer is full. */
+  isBackpressured = false;
+  /** The broker throttles this client until then. */
   throttledUntil = 0 as Instant;
   readonly #limits: ProduceLinkLimits;
-  readonly #send: (link: ProduceLink, shipments: Shipment[]) => void;
-  #draft: Shipment[] = [];
+  readonly #send: (link: ProduceLink, batches: BatchAttempt[]) => void;
+  #draft: BatchAttempt[] = [];
   #draftBytes = 0;
 
   constructor(
     { connection, node, address }: Connected,
     limits: ProduceLinkLimits,
-    send: (link: ProduceLink, shipments: Shipment[]) => void,
+    send: (link: ProduceLink, batches: BatchAttempt[]) => void,
   ) {
     this.connection = connection;
     this.node = node;
@@ -50,28 +50,31 @@ export class ProduceLink implements BrokerLinkState {
     this.#send = send;
   }
 
-  get waitsSince(): Instant | undefined {
+  get waitingSince(): Instant | undefined {
     for (const { sentAt } of this.requests.values()) return Math.max(sentAt, this.throttledUntil) as Instant;
     return undefined;
   }
 
-  /** Whether another batch of this size may go now. */
-  takes(bytes: number): boolean {
+  /**
+   * Whether a batch of this size can be sent now. First sends the request being built if the batch would not fit into
+   * it.
+   */
+  canSend(bytes: number): boolean {
     if (this.#draft.length > 0 && this.#draftBytes + bytes > this.#limits.requestBytesMax) this.flush();
-    return !this.clogged && this.requests.size < this.#limits.requestsMax;
+    return !this.isBackpressured && this.requests.size < this.#limits.requestsMax;
   }
 
-  add(shipment: Shipment): void {
-    this.#draft.push(shipment);
-    this.#draftBytes += shipment.bytes;
+  add(sent: BatchAttempt): void {
+    this.#draft.push(sent);
+    this.#draftBytes += sent.bytes;
   }
 
-  /** Sends what was added. */
+  /** Sends the added batches as one request. */
   flush(): void {
     if (this.#draft.length === 0) return;
-    const shipments = this.#draft;
+    const batches = this.#draft;
     this.#draft = [];
     this.#draftBytes = 0;
-    this.#send(this, shipments);
+    this.#send(this, batches);
   }
 }

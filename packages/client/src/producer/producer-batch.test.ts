@@ -6,13 +6,13 @@ import { BatchPool } from './batch-pool.ts';
 import { type PendingRecord, sizeOf } from './pending-record.ts';
 import { ProducerBatch } from './producer-batch.ts';
 
-const generation = { open: 0 };
+const flushGroup = { open: 0 };
 const sequence = { producerId: 7 as ProducerId, epoch: 3, first: 0 };
 
 function taken(fields: Omit<ProducerRecord, 'topic'>, more: Partial<PendingRecord> = {}): PendingRecord {
   const record = { topic: 'web', ...fields };
-  const times = { timestamp: 0 as Timestamp, takenAt: 0 as Instant };
-  return { record, listener: undefined, token: undefined, bytes: sizeOf(record), generation, ...times, ...more };
+  const times = { timestamp: 0 as Timestamp, acceptedAt: 0 as Instant };
+  return { record, listener: undefined, token: undefined, bytes: sizeOf(record), flushGroup, ...times, ...more };
 }
 
 function batchOf([first, ...others]: PendingRecord[], memory = new BatchPool(2 ** 20), keepsRecords = false) {
@@ -23,19 +23,19 @@ function batchOf([first, ...others]: PendingRecord[], memory = new BatchPool(2 *
 
 test.each([true, false])('a batch says whether it is part of a transaction: %s', (transactional) => {
   const batch = batchOf([taken({ value: 'a' })]);
-  batch.number(sequence);
+  batch.setSequence(sequence);
   const encoded = batch.encode('none', transactional);
   expect([isTransactional(encoded), producerEpochOf(encoded)]).toEqual([transactional, 3]);
 });
 
 test('what has travelled stays as it is when the batch is numbered anew', () => {
   const batch = batchOf([taken({ value: 'a' })]);
-  batch.number(sequence);
+  batch.setSequence(sequence);
   const first = batch.encode('none', false);
   const before = Buffer.from(first);
-  batch.number({ ...sequence, epoch: 4 });
+  batch.setSequence({ ...sequence, epoch: 4 });
   expect(producerEpochOf(batch.encode('none', false))).toBe(4);
-  batch.takeApart();
+  batch.toRecords();
   expect(first).toEqual(before);
 });
 
@@ -47,14 +47,14 @@ test.each([
   const batch = batchOf([taken({ value: 'a'.repeat(8000) })], pool);
   const sent = batch.encode('none', false);
   batch.attempts = attempts;
-  batch.arrived();
+  batch.releaseMemory();
   batchOf([taken({ value: 'b'.repeat(8000) })], pool);
   expect(String(decodeBatch(sent)[0]!.value)).toBe(letter.repeat(8000));
 });
 
 test('a batch that is taken apart gives each record its content, time, partition and listener', () => {
   const listener = () => {};
-  const at = (ms: number) => ({ timestamp: ms as Timestamp, takenAt: ms as Instant });
+  const at = (ms: number) => ({ timestamp: ms as Timestamp, acceptedAt: ms as Instant });
   const blank = { key: null, value: null, headers: [] };
   const records = [
     taken({ key: Buffer.from('k'), value: Buffer.from('ü'), headers: [['ä', Buffer.from('h')]] }),
@@ -65,14 +65,14 @@ test('a batch that is taken apart gives each record its content, time, partition
     taken(blank, at(5)),
     taken(blank, { listener, token: 'three', ...at(5) }),
   ];
-  expect(batchOf(records).takeApart()).toEqual(records);
-  const halves = batchOf(records).halves();
+  expect(batchOf(records).toRecords()).toEqual(records);
+  const halves = batchOf(records).split();
   expect(halves.map(({ ordinal }) => ordinal)).toEqual([0, 3]);
-  expect(halves.flatMap((half) => half.takeApart())).toEqual(records);
+  expect(halves.flatMap((half) => half.toRecords())).toEqual(records);
 });
 
 test("a partitioner of the user's sees the very record again", () => {
   const records = [taken({ key: 'k', value: 'a' }), taken({ key: 'k', value: 'b' })];
-  const [, second] = batchOf(records, undefined, true).halves();
-  expect(second!.takeApart()[0]!.record).toBe(records[1]!.record);
+  const [, second] = batchOf(records, undefined, true).split();
+  expect(second!.toRecords()[0]!.record).toBe(records[1]!.record);
 });

@@ -2,9 +2,9 @@ import type { Instant, MoldauError, ProducerId, Timestamp } from '@moldau/core';
 import { BatchBuilder, type BatchMemory, type Compression, decodeBatch, HEADER_BYTES } from '@moldau/records';
 import type { AnyProducerRecord } from '../record.ts';
 import { BatchCallbacks } from './batch-callbacks.ts';
-import { type Generation, type PendingRecord, sizeOf } from './pending-record.ts';
+import { type FlushGroup, type PendingRecord, sizeOf } from './pending-record.ts';
 
-/** What tells a broker who sends and what comes next (KIP-98). */
+/** The producer id, epoch and base sequence with which a broker detects duplicates and gaps (KIP-98). */
 export interface Sequence {
   readonly producerId: ProducerId;
   readonly epoch: number;
@@ -13,37 +13,42 @@ export interface Sequence {
 
 export interface ProducerBatchOptions {
   readonly memory: BatchMemory;
-  /** A partitioner of the user's may have to see them again, as they were given. */
+  /** Keeps the original record objects, because a custom partitioner may have to see them again. */
   readonly keepsRecords: boolean;
 }
 
-/** Records of one partition that travel together. Each is written into it at once, so that its objects die young. */
+/**
+ * A record batch for one partition. Each record is encoded at once, so that its objects can be garbage-collected early.
+ */
 export class ProducerBatch {
-  /** Place of its first record among all of the partition: batches keep this order whatever happens to them. */
+  /**
+   * The index of its first record among all records of the partition. Batches keep this order through retries and
+   * splits.
+   */
   readonly ordinal: number;
-  readonly notes = new BatchCallbacks();
-  readonly generation: Generation;
-  readonly takenAt: Instant;
-  /** The times of its records are written as distances from this one. */
+  readonly callbacks = new BatchCallbacks();
+  readonly flushGroup: FlushGroup;
+  readonly acceptedAt: Instant;
+  /** Record timestamps are encoded as deltas from this one. */
   readonly baseTimestamp: Timestamp;
-  /** As `sizeOf` counts its records, and the header. */
+  /** The estimated size: the header plus `sizeOf` each record. */
   bytes = HEADER_BYTES;
-  /** From its first journey on, unless a broker said that it never came. */
+  /** Set when the batch is first sent, and cleared if the broker reports that it never arrived. */
   sequence: Sequence | undefined;
-  /** Journeys so far. An answer to an earlier one is void. */
+  /** How often the batch was sent. A response to an earlier attempt is ignored. */
   attempts = 0;
-  /** Why it was sent again last. */
-  problem: MoldauError | undefined;
+  /** The reason for the last retry or delay. */
+  lastError: MoldauError | undefined;
   readonly #topic: string;
   readonly #options: ProducerBatchOptions;
   readonly #builder: BatchBuilder;
   #encoded: Buffer | undefined;
 
-  /** `expectedBytes`: what it will probably grow to. */
+  /** `expectedBytes` is the size to allocate up front. */
   constructor(ordinal: number, first: PendingRecord, options: ProducerBatchOptions, expectedBytes = 0) {
     this.ordinal = ordinal;
-    this.generation = first.generation;
-    this.takenAt = first.takenAt;
+    this.flushGroup = first.flushGroup;
+    this.acceptedAt = first.acceptedAt;
     this.baseTimestamp = first.timestamp;
     this.#topic = first.record.topic;
     this.#options = options;
@@ -52,23 +57,23 @@ export class ProducerBatch {
     this.add(first);
   }
 
-  /** Records in it. */
+  /** The number of records. */
   get length(): number {
-    return this.notes.length;
+    return this.callbacks.length;
   }
 
   add(taken: PendingRecord): void {
     this.#builder.add(taken.record, taken.timestamp, this.length);
-    this.notes.add(taken, this.#options.keepsRecords);
+    this.callbacks.add(taken, this.#options.keepsRecords);
     this.bytes += taken.bytes;
   }
 
-  number(sequence: Sequence | undefined): void {
+  setSequence(sequence: Sequence | undefined): void {
     this.sequence = sequence;
     this.#encoded = undefined;
   }
 
-  /** The batch as it travels; the same bytes each time until it is numbered anew. */
+  /** The encoded batch. It is cached until the sequence changes. */
   encode(compression: Compression, transactional: boolean): Buffer {
     const { sequence } = this;
     this.#encoded ??= this.#builder.seal({
@@ -84,39 +89,39 @@ export class ProducerBatch {
   }
 
   /**
-   * A broker has acknowledged it. After a single journey no socket reads its memory any more, and another batch may have that.
-   * An earlier journey may still wait in a connection that stands still.
+   * Returns the memory of an acknowledged batch to the pool, but only if it was sent once. After a retry, the earlier
+   * attempt may still be queued in a stalled socket.
    */
-  arrived(): void {
+  releaseMemory(): void {
     if (this.attempts === 1) this.#builder.release();
   }
 
-  /** Its records, for other batches. */
-  takeApart(): PendingRecord[] {
+  /** Decodes the records, so that they can be put into other batches. */
+  toRecords(): PendingRecord[] {
     const contents = decodeBatch(this.#builder.seal({}));
     const records: PendingRecord[] = [];
     let bytesLeft = this.bytes - HEADER_BYTES;
-    this.notes.forEach(({ listener, takenAt, origin }, index, token) => {
+    this.callbacks.forEach(({ listener, acceptedAt, origin }, index, token) => {
       const { key, value, headers, timestamp } = contents[index]!;
-      const likeness = {
+      const decoded = {
         topic: this.#topic,
         key,
         value,
         headers,
         ...(origin !== undefined && { partition: origin as number }),
       };
-      const record = this.#options.keepsRecords ? (origin as AnyProducerRecord) : likeness;
-      // The sum must be what the buffer has counted, though a record was changed after that.
-      const bytes = index === contents.length - 1 ? bytesLeft : sizeOf(likeness);
+      const record = this.#options.keepsRecords ? (origin as AnyProducerRecord) : decoded;
+      // The sizes must add up to what the accumulator counted, even if the application has changed a record since.
+      const bytes = index === contents.length - 1 ? bytesLeft : sizeOf(decoded);
       bytesLeft -= bytes;
-      records.push({ record, listener, token, timestamp, bytes, takenAt, generation: this.generation });
+      records.push({ record, listener, token, timestamp, bytes, acceptedAt, flushGroup: this.flushGroup });
     });
     return records;
   }
 
-  /** For a batch that is too large, or that hides a record the broker refuses: in the end it stands alone. */
-  halves(): ProducerBatch[] {
-    const records = this.takeApart();
+  /** Splits a batch that is too large or contains an invalid record. Repeated splitting isolates that record. */
+  split(): ProducerBatch[] {
+    const records = this.toRecords();
     const middle = records.length >> 1;
     const part = (from: number, to: number) => {
       const batch = new ProducerBatch(this.ordinal + from, records[from]!, this.#options);

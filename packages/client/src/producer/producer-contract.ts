@@ -47,9 +47,9 @@ export interface PendingPartition {
 export type ProducerInput =
   | { readonly type: 'metadata'; readonly view: ClusterView }
   | { readonly type: 'producer-id'; readonly identity: ProducerIdentity }
-  | { readonly type: 'producer-id-refused' }
-  | { readonly type: 'answered'; readonly connection: number; readonly message: messages.client.ProduceResponse }
-  | { readonly type: 'clogged' | 'drained'; readonly connection: number }
+  | { readonly type: 'producer-id-denied' }
+  | { readonly type: 'response'; readonly connection: number; readonly message: messages.client.ProduceResponse }
+  | { readonly type: 'backpressure' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
   /** A batch has become ready to send. */
   | { readonly type: 'ready' }

@@ -15,7 +15,7 @@ import {
 import { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
-import { type ClusterView, NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
+import { type ClusterView, EMPTY_VIEW, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import type { AnyProducerRecord } from '../record.ts';
 import { permissionHint } from '../required-permission.ts';
@@ -23,7 +23,7 @@ import { batchActionFor } from './batch-action.ts';
 import { BatchPool } from './batch-pool.ts';
 import { EPOCH_MAX, type PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
 import type { Listener } from './pending-record.ts';
-import { ProduceLink, type Shipment } from './produce-link.ts';
+import { type BatchAttempt, ProduceLink } from './produce-link.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type {
   Partitioner,
@@ -34,7 +34,7 @@ import type {
 } from './producer-contract.ts';
 import { RecordAccumulator } from './record-accumulator.ts';
 import { RecordSettler } from './record-settler.ts';
-import { LOOK_FOR_CAUSE, StallDetector } from './stall-detector.ts';
+import { DIAGNOSIS_HINT, StallDetector } from './stall-detector.ts';
 
 export interface ProducerMachineOptions {
   readonly configuration: ClientConfiguration;
@@ -43,32 +43,32 @@ export interface ProducerMachineOptions {
 }
 
 const ACKS = { all: -1, '1': 1, '0': 0 } as const;
-/** A leader silent for so long may be none any more. */
+/** After this much silence from a leader, the producer refreshes its metadata. */
 const SILENCE_MS = 1000;
 const BACKLOG_GROWTH = 16;
-/** Before the same leader is asked again after it said that it is none: it may not have heard yet. */
-const SEEK_PAUSE_MS = 20;
+/** The backoff before retrying at a broker that responded that it is not the leader. Its metadata may be behind. */
+const NOT_LEADER_BACKOFF_MS = 20;
 
 /**
- * A producer without its streams: takes records, fills batches while others are on their way, sends them to the leaders and
- * sends again what did not arrive. With idempotence nothing is doubled or reordered by that.
+ * The producer's state machine, which does no I/O. It batches records, sends the batches to the leaders and retries
+ * them. With idempotence, retries neither duplicate nor reorder records.
  */
 export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   readonly #configuration: ClientConfiguration;
-  readonly #intake: RecordAccumulator;
+  readonly #accumulator: RecordAccumulator;
   readonly #settler: RecordSettler;
   readonly #links: BrokerConnections<ProduceLink>;
   readonly #search: LeaderSearch;
   readonly #pool: BatchPool;
   readonly #stalls = new StallDetector();
-  #view = NOTHING_KNOWN;
-  /** Undefined while batches cannot be numbered. */
+  #view = EMPTY_VIEW;
+  /** Undefined while the producer waits for a producer id. */
   #identity: ProducerIdentity | undefined;
-  /** What it sends is part of transactions, whose identity comes from outside. */
+  /** Empty unless the producer is transactional. In that case `Transactions` supplies the producer id and epoch. */
   readonly #transactionalId: string;
-  #asksProducerId = false;
-  /** A broker broke off since the last look at the cluster. That is how a former leader refuses records with acks=0. */
-  #isCutOff = false;
+  #isRequestingProducerId = false;
+  /** A stream broke since the last `#drain`. With `acks=0`, that is how a previous leader rejects records. */
+  #hasBrokenStream = false;
   #correlation = 0;
   #effects: ProducerEffect[] = [];
   #deadline: Instant | undefined;
@@ -82,26 +82,27 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     const requestsMax = configuration['max.in.flight.requests.per.connection'];
     const limits = { requestsMax, requestBytesMax: configuration['max.request.size'] };
     const batchBytes = Math.min(configuration['batch.size'], limits.requestBytesMax);
-    const send = (link: ProduceLink, shipments: Shipment[]) => this.#send(link, shipments);
+    const send = (link: ProduceLink, batches: BatchAttempt[]) => this.#send(link, batches);
     this.#links = new BrokerConnections({
       configuration,
       make: (connected) => new ProduceLink(connected, limits, send),
       connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
       disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),
-      lost: (link) => this.#lost(link),
-      isAwaited: ({ requests }) => [...requests.values()].some(({ shipments }) => shipments.some(isUnderWay)),
+      lost: (link) => this.#retryInFlight(link),
+      isAwaited: ({ requests }) => [...requests.values()].some(({ batches }) => batches.some(isCurrentAttempt)),
       wakeAt: (at) => this.#wakeAt(at),
     });
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
-    // A batch may have twice the memory that it fills.
+    // A batch's buffer may be twice as large as its content.
     this.#pool = new BatchPool(2 * configuration['buffer.memory']);
-    this.#intake = new RecordAccumulator({
+    this.#accumulator = new RecordAccumulator({
       configuration,
       partitioner,
       random,
       partitions: {
         batchBytes,
-        // What is too large for its topic could not be split: a transaction would fail, and with acks=0 nobody hears.
+        // A batch too large for its topic cannot be split in a transaction, and with `acks=0` its rejection goes
+        // unnoticed.
         backlogBatchBytes:
           this.#transactionalId === '' && configuration.acks !== '0'
             ? Math.max(batchBytes, Math.min(batchBytes * BACKLOG_GROWTH, limits.requestBytesMax / 4))
@@ -112,12 +113,12 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
         memory: this.#pool,
         keepsRecords: typeof partitioner === 'function',
       },
-      refuse: (record, error) => this.#settler.refuse(record, error, this.#now),
+      reject: (record, error) => this.#settler.reject(record, error, this.#now),
     });
-    this.#settler = new RecordSettler(this.#intake);
+    this.#settler = new RecordSettler(this.#accumulator);
   }
 
-  /** The hot path beside `handle`. True: give a `ready` next. */
+  /** The hot path, which bypasses `handle`. If it returns true, the caller must pass a `ready` input next. */
   append(
     record: AnyProducerRecord,
     listener: Listener | undefined,
@@ -127,7 +128,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   ): boolean {
     this.#settler.stats.taken(now);
     this.#now = now;
-    return this.#intake.take(record, listener, token, now, wall);
+    return this.#accumulator.append(record, listener, token, now, wall);
   }
 
   get stats(): ProducerMetrics {
@@ -135,24 +136,24 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   }
 
   get pending(): PendingPartition[] {
-    return [...this.#intake.busy].flatMap(({ topic, partition, leader, leaderEpoch, inFlight, oldest }) =>
-      oldest ? [{ topic, partition, leader, leaderEpoch, inFlight: inFlight.length, error: oldest.problem }] : [],
+    return [...this.#accumulator.busy].flatMap(({ topic, partition, leader, leaderEpoch, inFlight, oldest }) =>
+      oldest ? [{ topic, partition, leader, leaderEpoch, inFlight: inFlight.length, error: oldest.lastError }] : [],
     );
   }
 
-  /** Records held are over `buffer.memory`. */
+  /** Whether the pending records have used up `buffer.memory`. */
   get isFull(): boolean {
-    return this.#intake.isFull;
+    return this.#accumulator.isFull;
   }
 
   handle(input: ProducerInput, now: Instant): void {
     this.#now = now;
     this.#deadline = undefined;
-    this.#take(input);
+    this.#apply(input);
     this.#drain();
-    // `ready` comes from within a call of the user, who is not called back before it returns.
-    if (input.type !== 'ready') this.#effects = this.#effects.concat(this.#settler.news());
-    else if (this.#settler.hasNews) this.#wakeAt(now);
+    // `ready` arrives during a call by the application, whose callbacks must not run before that call returns.
+    if (input.type !== 'ready') this.#effects = this.#effects.concat(this.#settler.takeEffects());
+    else if (this.#settler.hasResults) this.#wakeAt(now);
   }
 
   takeEffects(): ProducerEffect[] {
@@ -165,89 +166,90 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     return this.#deadline;
   }
 
-  #take(input: ProducerInput): void {
+  #apply(input: ProducerInput): void {
     switch (input.type) {
       case 'metadata':
         this.#view = input.view;
-        return this.#intake.update(input.view, this.#now);
+        return this.#accumulator.update(input.view, this.#now);
       case 'producer-id':
-        this.#asksProducerId = false;
+        this.#isRequestingProducerId = false;
         this.#identity = input.identity;
         return;
-      case 'producer-id-refused':
-        this.#asksProducerId = false; // later records deserve another look
-        for (const topic of this.#intake.topics.values())
-          this.#settler.failTopic(topic, mayWriteNowhere(topic.name, this.#view), this.#now);
+      case 'producer-id-denied':
+        this.#isRequestingProducerId = false; // Later records request an id again.
+        for (const topic of this.#accumulator.topics.values())
+          this.#settler.failTopic(topic, writeDenied(topic.name, this.#view), this.#now);
         return;
       case 'flush':
         return this.#settler.flush();
       case 'abandon':
-        for (const topic of this.#intake.topics.values())
+        for (const topic of this.#accumulator.topics.values())
           this.#settler.failTopic(
             topic,
             input.error ?? new MoldauError('REQUEST_TIMED_OUT', `${topic.name}: producer closed`),
             this.#now,
           );
         return;
-      case 'answered':
-      case 'clogged':
+      case 'response':
+      case 'backpressure':
       case 'drained':
       case 'closed': {
         const link = this.#links.get(input.connection);
         if (link === undefined) return;
-        if (input.type === 'answered') this.#answered(link, input.message);
-        else if (input.type === 'closed') this.#ended(link, input.end.kind);
-        else link.clogged = input.type === 'clogged';
+        if (input.type === 'response') this.#onResponse(link, input.message);
+        else if (input.type === 'closed') this.#onStreamEnded(link, input.end.kind);
+        else link.isBackpressured = input.type === 'backpressure';
       }
     }
   }
 
-  /** Sends whatever can go, and finds out when something else is due. */
+  /** Sends all ready batches, and computes the next deadline. */
   #drain(): void {
-    this.#intake.admit(this.#now, this.#wakeAt);
-    for (const topic of this.#intake.missingTopics(this.#now, this.#wakeAt)) {
-      topic.missingSince = undefined; // later records deserve another look
+    this.#accumulator.admit(this.#now, this.#wakeAt);
+    for (const topic of this.#accumulator.missingTopics(this.#now, this.#wakeAt)) {
+      topic.missingSince = undefined; // Later records get their own grace period.
       this.#settler.failTopic(topic, unusableTopic(this.#view, topic.name, 'WRITE'), this.#now);
     }
-    this.#askProducerId();
-    let seeks = this.#isCutOff || this.#links.areSilent(SILENCE_MS, this.#now) || this.#intake.seeksTopics;
-    this.#isCutOff = false;
-    for (const partition of this.#intake.busy) seeks = this.#drainPartition(partition) || seeks;
+    this.#requestProducerId();
+    let needsMetadata =
+      this.#hasBrokenStream || this.#links.checkSilence(SILENCE_MS, this.#now) || this.#accumulator.needsTopicMetadata;
+    this.#hasBrokenStream = false;
+    for (const partition of this.#accumulator.busy) needsMetadata = this.#drainPartition(partition) || needsMetadata;
     for (const link of this.#links) link.flush();
     const reviewAt = this.#pool.review(this.#now);
     if (reviewAt !== undefined) this.#wakeAt(reviewAt);
-    if (!seeks) return this.#search.found();
-    const topics = [...this.#intake.topics.keys()];
+    if (!needsMetadata) return this.#search.found();
+    const topics = [...this.#accumulator.topics.keys()];
     if (this.#search.isDue(this.#now)) this.#effects.push({ type: 'refresh-metadata', topics });
     this.#wakeAt(this.#search.nextAt);
   }
 
-  /** True when it has no leader to send to. */
+  /** Returns true if the partition needs a metadata refresh to find its leader. */
   #drainPartition(partition: PartitionQueue): boolean {
     this.#failOverdue(partition);
-    this.#tellStall(partition);
-    const { busy, generation } = this.#intake;
+    this.#reportStall(partition);
+    const { busy, flushGroup } = this.#accumulator;
     if (partition.isEmpty) busy.delete(partition);
-    let due = partition.dueAt(generation);
+    let due = partition.dueAt(flushGroup);
     if (due === undefined || this.#identity === undefined) return false;
     if (due > this.#now) {
       this.#wakeAt(due);
-      return partition.seeksLeader;
+      return partition.needsLeader;
     }
     const address = this.#view.brokers.get(partition.leader);
     const link = this.#links.to(partition.leader, address, this.#now);
     if (link === undefined) return true;
     if (link.throttledUntil > this.#now) {
-      partition.oldest!.problem ??= throttled(partition);
+      partition.oldest!.lastError ??= throttled(partition);
       this.#wakeAt(link.throttledUntil);
       return false;
     }
-    while (due !== undefined && due <= this.#now && link.takes(partition.waiting[0]!.bytes)) {
+    while (due !== undefined && due <= this.#now && link.canSend(partition.waiting[0]!.bytes)) {
       const batch: ProducerBatch = partition.take(this.#identity);
       if (batch.attempts > 1) this.#settler.stats.retries++;
       link.add({ partition, batch, attempt: batch.attempts, bytes: batch.bytes });
-      due = partition.dueAt(generation);
-      if (spendsProducerId(batch, this.#identity)) {
+      due = partition.dueAt(flushGroup);
+      if (exhaustsProducerId(batch, this.#identity)) {
         this.#identity = undefined;
         break;
       }
@@ -256,11 +258,11 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     return false;
   }
 
-  #send(link: ProduceLink, shipments: readonly Shipment[]): void {
+  #send(link: ProduceLink, batches: readonly BatchAttempt[]): void {
     const correlation = ++this.#correlation;
     const acks = ACKS[this.#configuration.acks];
-    const partitions = shipments.map(({ partition, batch }) => ({
-      topicId: this.#intake.topics.get(partition.topic)!.id,
+    const partitions = batches.map(({ partition, batch }) => ({
+      topicId: this.#accumulator.topics.get(partition.topic)!.id,
       partition: partition.partition,
       records: batch.encode(this.#configuration['compression.type'], this.#transactionalId !== ''),
     }));
@@ -269,92 +271,91 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     const message = { correlation, acks, timeoutMs, partitions, transactionalId: this.#transactionalId, client };
     this.#effects.push({ type: 'send', connection: link.connection, message });
     if (acks !== 0) {
-      link.requests.set(correlation, { shipments, sentAt: this.#now });
+      link.requests.set(correlation, { batches, sentAt: this.#now });
       return this.#wakeAt((this.#now + SILENCE_MS) as Instant);
     }
-    for (const { partition, batch } of shipments)
-      this.#settler.acknowledged(partition, batch, NO_OFFSET, -1, this.#now);
-    this.#wakeAt(this.#now); // no answer will come to send the next ones
+    for (const { partition, batch } of batches) this.#settler.acknowledged(partition, batch, NO_OFFSET, -1, this.#now);
+    this.#wakeAt(this.#now); // No response will arrive to trigger the next send.
   }
 
-  #answered(link: ProduceLink, { correlation, partitions, throttle }: messages.client.ProduceResponse): void {
+  #onResponse(link: ProduceLink, { correlation, partitions, throttle }: messages.client.ProduceResponse): void {
     if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
     const request = link.requests.get(correlation);
     if (request === undefined) return;
     link.requests.delete(correlation);
-    this.#links.worked(link);
-    for (const [index, shipment] of request.shipments.entries())
-      if (isUnderWay(shipment)) this.#judge(shipment, partitions[index] ?? NO_ANSWER);
+    this.#links.markHealthy(link);
+    for (const [index, sent] of request.batches.entries())
+      if (isCurrentAttempt(sent)) this.#completeBatch(sent, partitions[index] ?? MISSING_ACK);
   }
 
-  #ended(link: ProduceLink, end: StreamEnd['kind']): void {
+  #onStreamEnded(link: ProduceLink, end: StreamEnd['kind']): void {
     const broken = end !== 'ok';
-    this.#isCutOff ||= broken;
+    this.#hasBrokenStream ||= broken;
     if (end === 'unreachable')
-      for (const { shipments } of link.requests.values())
-        for (const { partition, batch } of shipments) batch.problem = outOfReach(partition, link);
+      for (const { batches } of link.requests.values())
+        for (const { partition, batch } of batches) batch.lastError = unreachable(partition, link);
     this.#links.ended(link, broken, this.#now);
   }
 
-  #judge({ partition, batch }: Shipment, ack: messages.client.PartitionAck): void {
+  #completeBatch({ partition, batch }: BatchAttempt, ack: messages.client.PartitionAck): void {
     const first = partition.oldest === batch;
-    const verdict = batchActionFor(ack.error, { first, records: batch.length });
-    if (verdict === 'acknowledged') {
+    const action = batchActionFor(ack.error, { first, records: batch.length });
+    if (action === 'acknowledged') {
       this.#stalls.acknowledged(partition, this.#now);
-      batch.arrived();
+      batch.releaseMemory();
       return this.#settler.acknowledged(partition, batch, ack.baseOffset as Offset, ack.logAppendTime, this.#now);
     }
-    batch.problem = problemOf(partition, ack);
-    // A transaction has one epoch, in which no number is free again: it fails as a whole.
-    if (this.#transactionalId !== '' && (verdict === 'split' || verdict === 'renumber'))
-      return this.#settler.fail(partition, batch, batch.problem, this.#now);
-    if (verdict === 'split') return partition.remove(batch, batch.halves());
-    if (verdict === 'renumber') return partition.renumber(batch);
-    if (verdict === 'failed' || batch.attempts > this.#configuration.retries)
-      return this.#settler.fail(partition, batch, batch.problem, this.#now);
+    batch.lastError = ackError(partition, ack);
+    // A transaction cannot bump its epoch to reuse sequence numbers, so it fails as a whole.
+    if (this.#transactionalId !== '' && (action === 'split' || action === 'renumber'))
+      return this.#settler.fail(partition, batch, batch.lastError, this.#now);
+    if (action === 'split') return partition.remove(batch, batch.split());
+    if (action === 'renumber') return partition.renumber(batch);
+    if (action === 'failed' || batch.attempts > this.#configuration.retries)
+      return this.#settler.fail(partition, batch, batch.lastError, this.#now);
     partition.retry(batch);
-    if (verdict === 'seek-leader') {
-      partition.seeksLeader = true;
-      this.#pause(partition, SEEK_PAUSE_MS * batch.attempts);
-      if (ack.leader >= 0) partition.lead(ack.leader, ack.leaderEpoch);
-    } else if (first) this.#pause(partition, this.#configuration['retry.backoff.ms'] * 2 ** (batch.attempts - 1));
+    if (action === 'find-leader') {
+      partition.needsLeader = true;
+      this.#backOff(partition, NOT_LEADER_BACKOFF_MS * batch.attempts);
+      if (ack.leader >= 0) partition.setLeader(ack.leader, ack.leaderEpoch);
+    } else if (first) this.#backOff(partition, this.#configuration['retry.backoff.ms'] * 2 ** (batch.attempts - 1));
   }
 
-  #pause(partition: PartitionQueue, ms: number): void {
-    partition.pausedUntil = (this.#now + Math.min(ms, this.#configuration['retry.backoff.max.ms'])) as Instant;
+  #backOff(partition: PartitionQueue, ms: number): void {
+    partition.backoffUntil = (this.#now + Math.min(ms, this.#configuration['retry.backoff.max.ms'])) as Instant;
   }
 
-  /** Nobody knows how much of what was on its way has arrived: all of it goes again. */
-  #lost({ requests }: ProduceLink): void {
-    for (const { shipments } of requests.values())
-      for (const shipment of shipments) if (isUnderWay(shipment)) shipment.partition.retry(shipment.batch);
+  /** Retries all in-flight batches of a closed stream, because it is unknown which of them arrived. */
+  #retryInFlight({ requests }: ProduceLink): void {
+    for (const { batches } of requests.values())
+      for (const sent of batches) if (isCurrentAttempt(sent)) sent.partition.retry(sent.batch);
   }
 
-  #askProducerId(): void {
-    if (this.#identity !== undefined || this.#asksProducerId || this.#intake.busy.size === 0) return;
+  #requestProducerId(): void {
+    if (this.#identity !== undefined || this.#isRequestingProducerId || this.#accumulator.busy.size === 0) return;
     if (this.#transactionalId !== '') return;
-    this.#asksProducerId = true;
+    this.#isRequestingProducerId = true;
     this.#effects.push({ type: 'init-producer-id' });
   }
 
   #failOverdue(partition: PartitionQueue): void {
     const timeoutMs = this.#configuration['delivery.timeout.ms'];
     for (let batch = partition.oldest; batch !== undefined; batch = partition.oldest) {
-      const overdueAt = (batch.takenAt + timeoutMs) as Instant;
+      const overdueAt = (batch.acceptedAt + timeoutMs) as Instant;
       if (this.#now < overdueAt) return this.#wakeAt(overdueAt);
-      const { problem } = batch;
-      const why = problem === undefined ? 'no answer' : problem.error;
-      const what = `${partition.topic}-${partition.partition}: not acknowledged within ${timeoutMs} ms, last ${why}`;
-      const hint = problem?.hint ?? LOOK_FOR_CAUSE;
-      const error = new MoldauError('REQUEST_TIMED_OUT', what, { hint, cause: problem });
+      const { lastError } = batch;
+      const reason = lastError === undefined ? 'no answer' : lastError.error;
+      const what = `${partition.topic}-${partition.partition}: not acknowledged within ${timeoutMs} ms, last ${reason}`;
+      const hint = lastError?.hint ?? DIAGNOSIS_HINT;
+      const error = new MoldauError('REQUEST_TIMED_OUT', what, { hint, cause: lastError });
       this.#settler.fail(partition, batch, error, this.#now);
     }
   }
 
-  #tellStall(partition: PartitionQueue): void {
-    const news = this.#stalls.review(partition, this.#now);
-    if (news instanceof MoldauError) this.#effects.push({ type: 'stalled', error: news });
-    else if (news !== undefined) this.#wakeAt(news);
+  #reportStall(partition: PartitionQueue): void {
+    const stall = this.#stalls.review(partition, this.#now);
+    if (stall instanceof MoldauError) this.#effects.push({ type: 'stalled', error: stall });
+    else if (stall !== undefined) this.#wakeAt(stall);
   }
 
   #wakeAt = (at: Instant): void => {
@@ -362,33 +363,33 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   };
 }
 
-const NO_ANSWER = messages.client.PartitionAck.create({ error: Errors.NETWORK_EXCEPTION, leader: -1 });
+const MISSING_ACK = messages.client.PartitionAck.create({ error: Errors.NETWORK_EXCEPTION, leader: -1 });
 
-/** Neither recalled nor given up meanwhile. */
-function isUnderWay({ partition, batch, attempt }: Shipment): boolean {
+/** Whether this attempt still counts: its batch has been neither retried nor failed since. */
+function isCurrentAttempt({ partition, batch, attempt }: BatchAttempt): boolean {
   return batch.attempts === attempt && partition.inFlight.includes(batch);
 }
 
-/** Epochs of an id are numbered to 32767; whoever begins the last of them needs another id for what follows. */
-function spendsProducerId({ sequence }: ProducerBatch, { producerId }: ProducerIdentity): boolean {
+/** Whether this batch starts the last epoch (32767) of the producer id, so that the next bump needs a new id. */
+function exhaustsProducerId({ sequence }: ProducerBatch, { producerId }: ProducerIdentity): boolean {
   return sequence?.first === 0 && sequence.epoch === EPOCH_MAX && sequence.producerId === producerId;
 }
 
-function problemOf(
+function ackError(
   { topic, partition, leader }: PartitionQueue,
   { error, message }: messages.client.PartitionAck,
 ): MoldauError {
   const { name, meaning } = errorInfo(error);
   const reason = message === meaning ? '' : message;
   const what = `${topic}-${partition}${reason && ` (${reason})`}`;
-  // What a full disk had taken in waits in the log. The reason tells that from too few replicas.
+  // A broker with a full disk also sends NOT_ENOUGH_REPLICAS_AFTER_APPEND. Only then does the error carry a reason.
   const waitsForDisk = error === Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND && reason !== '';
   const isDisk = error === Errors.KAFKA_STORAGE_ERROR || waitsForDisk;
   return new MoldauError(name, what, isDisk ? { hint: `make room on the disk of broker ${leader}` } : {});
 }
 
-/** Who may write to any topic is given a producer id. */
-function mayWriteNowhere(topic: string, view: ClusterView): MoldauError {
+/** The error for a denied InitProducerId request. WRITE permission on any topic would have been enough. */
+function writeDenied(topic: string, view: ClusterView): MoldauError {
   const needed = permissionHint(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic], view);
   return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);
 }
@@ -398,7 +399,7 @@ function throttled({ topic, partition }: PartitionQueue): MoldauError {
   return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `${topic}-${partition}`, { hint });
 }
 
-function outOfReach({ topic, partition }: PartitionQueue, { node, address }: ProduceLink): MoldauError {
+function unreachable({ topic, partition }: PartitionQueue, { node, address }: ProduceLink): MoldauError {
   const hint = 'start it, or let its advertised.listeners name an address that clients reach';
   return new MoldauError('BROKER_NOT_AVAILABLE', `${topic}-${partition} (broker ${node} at ${address})`, { hint });
 }

@@ -1,14 +1,14 @@
 import type { Instant } from '@moldau/core';
 import type { ProducerMetrics } from './producer-contract.ts';
 
-/** Counts what became of records. */
+/** Maintains the producer's metrics. */
 export class ProducerStats implements ProducerMetrics {
   records = 0;
   acknowledged = 0;
   failed = 0;
   retries = 0;
   longestGapMs = 0;
-  /** Of the last acknowledgement, or of the first record after a time without any. */
+  /** The time of the last acknowledgement, or of the first record after an idle period. */
   #waitingSince: Instant | undefined;
 
   taken(now: Instant): void {

@@ -7,10 +7,10 @@ import {
   type Timestamp,
 } from '@moldau/core';
 import { HEADER_BYTES } from '@moldau/records';
-import { type ClusterView, NOTHING_KNOWN } from '../cluster/cluster-view.ts';
+import { type ClusterView, EMPTY_VIEW } from '../cluster/cluster-view.ts';
 import type { AnyProducerRecord } from '../record.ts';
 import type { PartitionQueue, PartitionQueueOptions } from './partition-queue.ts';
-import { type Generation, type Listener, type PendingRecord, sizeOf } from './pending-record.ts';
+import { type FlushGroup, type Listener, type PendingRecord, sizeOf } from './pending-record.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type { Partitioner } from './producer-contract.ts';
 import { RecordPartitioner } from './record-partitioner.ts';
@@ -22,24 +22,24 @@ export interface RecordAccumulatorOptions {
   readonly partitions: PartitionQueueOptions;
   readonly partitioner: 'default' | 'round-robin' | Partitioner;
   readonly random: Random;
-  readonly refuse: (record: PendingRecord, error: MoldauError) => void;
+  readonly reject: (record: PendingRecord, error: MoldauError) => void;
 }
 
-/** A topic or partition made a moment ago may be news to the broker that was asked. */
-const MISSING_TOPIC_PATIENCE_MS = 2000;
+/** Metadata reaches brokers with a delay, so a topic or partition counts as missing only after this long. */
+const MISSING_TOPIC_GRACE_MS = 2000;
 
-/** Takes records and finds them a partition, as soon as the topic is known and the buffer has room. */
+/** Accepts records, and appends each to a partition's batches once its topic is known and the buffer has space. */
 export class RecordAccumulator {
   readonly topics = new Map<string, TopicQueue>();
-  /** Partitions with batches. */
+  /** The partitions that have batches. */
   readonly busy = new Set<PartitionQueue>();
-  generation: Generation = { open: 0 };
+  flushGroup: FlushGroup = { open: 0 };
   readonly #options: RecordAccumulatorOptions;
-  /** Of records in batches, and of all that are not settled. */
-  #placedBytes = 0;
+  /** `#batchedBytes` counts the records in batches, and `#bytes` all unsettled records. */
+  #batchedBytes = 0;
   #bytes = 0;
   #wasFull = false;
-  #view = NOTHING_KNOWN;
+  #view = EMPTY_VIEW;
   #updatedAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: RecordAccumulatorOptions) {
@@ -50,15 +50,15 @@ export class RecordAccumulator {
     return this.#bytes >= this.#options.configuration['buffer.memory'];
   }
 
-  /** True once each time when the buffer is half empty after it was full. */
+  /** Returns true once each time that a full buffer has become half empty. */
   findRoom(): boolean {
     if (!this.#wasFull || this.#bytes > this.#options.configuration['buffer.memory'] / 2) return false;
     this.#wasFull = false;
     return true;
   }
 
-  /** True when there is something to do at once, or a new deadline. */
-  take(
+  /** Returns true if the state machine has work to do at once, or a new deadline. */
+  append(
     record: AnyProducerRecord,
     listener: Listener | undefined,
     token: unknown,
@@ -68,15 +68,15 @@ export class RecordAccumulator {
     const given = record.timestamp ?? wall;
     const timestamp = (typeof given === 'bigint' ? Number.NaN : Math.trunc(given)) as Timestamp;
     const size = sizeOf(record);
-    const fault = validateRecord(record, size, timestamp, wall);
-    const bytes = fault === undefined ? size : 0;
-    const { generation } = this;
-    const taken = { record, listener, token, timestamp, bytes, takenAt: now, generation };
-    generation.open++;
+    const error = validateRecord(record, size, timestamp, wall);
+    const bytes = error === undefined ? size : 0;
+    const { flushGroup } = this;
+    const pending = { record, listener, token, timestamp, bytes, acceptedAt: now, flushGroup };
+    flushGroup.open++;
     this.#bytes += bytes;
     if (this.isFull) this.#wasFull = true;
-    if (fault !== undefined) {
-      this.#options.refuse(taken, fault);
+    if (error !== undefined) {
+      this.#options.reject(pending, error);
       return true;
     }
     const topic = this.topics.get(record.topic) ?? this.#addTopic(record.topic, now);
@@ -84,32 +84,32 @@ export class RecordAccumulator {
     if (bytes > sizeMax) {
       const hint = `raise max.request.size (${sizeMax}), and max.message.bytes of the topic`;
       const what = `a record of ${bytes} bytes for ${topic.name}`;
-      this.#options.refuse(taken, new MoldauError('MESSAGE_TOO_LARGE', what, { hint }));
+      this.#options.reject(pending, new MoldauError('MESSAGE_TOO_LARGE', what, { hint }));
       return true;
     }
-    if (topic.anteroom.length === 0 && this.#hasPlaceIn(topic)) return this.#place(topic, taken);
-    topic.anteroom.push(taken);
-    return topic.anteroom.length === 1;
+    if (topic.blocked.length === 0 && this.#canBatch(topic)) return this.#addToBatch(topic, pending);
+    topic.blocked.push(pending);
+    return topic.blocked.length === 1;
   }
 
-  /** Lets records in that waited for their topic or for room, and refuses those that waited too long. */
+  /** Batches the records that waited for metadata or buffer space, and rejects those that exceeded `max.block.ms`. */
   admit(now: Instant, wakeAt: (at: Instant) => void): void {
-    const { configuration, refuse } = this.#options;
+    const { configuration, reject } = this.#options;
     const maxBlockMs = configuration['max.block.ms'];
     for (const topic of this.topics.values()) {
-      const { anteroom } = topic;
-      while (anteroom.length > 0 && this.#hasPlaceIn(topic)) this.#place(topic, anteroom.shift()!);
-      while (anteroom.first !== undefined && now >= anteroom.first.takenAt + maxBlockMs)
-        refuse(anteroom.shift()!, blockedTooLong(topic, maxBlockMs));
-      if (anteroom.first !== undefined) wakeAt((anteroom.first.takenAt + maxBlockMs) as Instant);
-      this.#refuseEarly(topic, now, wakeAt);
+      const { blocked } = topic;
+      while (blocked.length > 0 && this.#canBatch(topic)) this.#addToBatch(topic, blocked.shift()!);
+      while (blocked.first !== undefined && now >= blocked.first.acceptedAt + maxBlockMs)
+        reject(blocked.shift()!, blockedTooLong(topic, maxBlockMs));
+      if (blocked.first !== undefined) wakeAt((blocked.first.acceptedAt + maxBlockMs) as Instant);
+      this.#rejectUnknownPartitions(topic, now, wakeAt);
     }
   }
 
-  /** Records wait for a topic or partition that nobody has told of yet. */
-  get seeksTopics(): boolean {
-    for (const { anteroom, early, partitions } of this.topics.values())
-      if (early.length > 0 || (anteroom.length > 0 && partitions.length === 0)) return true;
+  /** Whether any record waits for a topic or partition that the metadata lacks. */
+  get needsTopicMetadata(): boolean {
+    for (const { blocked, awaitingPartition, partitions } of this.topics.values())
+      if (awaitingPartition.length > 0 || (blocked.length > 0 && partitions.length === 0)) return true;
     return false;
   }
 
@@ -117,67 +117,78 @@ export class RecordAccumulator {
     this.#view = view;
     this.#updatedAt = now;
     for (const topic of this.topics.values()) {
-      for (const { bytes } of topic.update(view.topics.get(topic.name), now)) this.#placedBytes -= bytes;
-      for (let { length } = topic.early; length > 0; length--) this.#place(topic, topic.early.shift()!);
+      for (const { bytes } of topic.update(view.topics.get(topic.name), now)) this.#batchedBytes -= bytes;
+      for (let { length } = topic.awaitingPartition; length > 0; length--)
+        this.#addToBatch(topic, topic.awaitingPartition.shift()!);
     }
   }
 
-  /** Topics that brokers have denied for so long that it must be true. */
+  /** The topics that brokers have reported as missing for the whole grace period. */
   missingTopics(now: Instant, wakeAt: (at: Instant) => void): TopicQueue[] {
     return [...this.topics.values()].filter(({ missingSince }) => {
       if (missingSince === undefined) return false;
-      const sureAt = (missingSince + MISSING_TOPIC_PATIENCE_MS) as Instant;
-      if (now < sureAt) wakeAt(sureAt);
-      return now >= sureAt;
+      const missingAt = (missingSince + MISSING_TOPIC_GRACE_MS) as Instant;
+      if (now < missingAt) wakeAt(missingAt);
+      return now >= missingAt;
     });
   }
 
-  /** A record that is in no batch is off the hands of the producer. */
-  release({ bytes, generation }: PendingRecord): void {
-    generation.open--;
+  /** Frees the buffer space of a settled record that is in no batch. */
+  release({ bytes, flushGroup }: PendingRecord): void {
+    flushGroup.open--;
     this.#bytes -= bytes;
   }
 
-  /** So are all records of a batch. */
-  releaseBatch({ bytes, generation, length }: ProducerBatch): void {
-    generation.open -= length;
+  /** Frees the buffer space of a settled batch. */
+  releaseBatch({ bytes, flushGroup, length }: ProducerBatch): void {
+    flushGroup.open -= length;
     this.#bytes -= bytes - HEADER_BYTES;
-    this.#placedBytes -= bytes - HEADER_BYTES;
+    this.#batchedBytes -= bytes - HEADER_BYTES;
   }
 
-  #hasPlaceIn({ partitions }: TopicQueue): boolean {
-    return partitions.length > 0 && this.#placedBytes < this.#options.configuration['buffer.memory'];
+  #canBatch({ partitions }: TopicQueue): boolean {
+    return partitions.length > 0 && this.#batchedBytes < this.#options.configuration['buffer.memory'];
   }
 
-  /** Gives up on partitions that brokers deny, or say nothing about for too long. */
-  #refuseEarly({ name, early, partitions }: TopicQueue, now: Instant, wakeAt: (at: Instant) => void): void {
+  /**
+   * Rejects records whose partition is still missing: after the grace period if newer metadata lacks it, else after
+   * `max.block.ms`.
+   */
+  #rejectUnknownPartitions(
+    { name, awaitingPartition, partitions }: TopicQueue,
+    now: Instant,
+    wakeAt: (at: Instant) => void,
+  ): void {
     const maxBlockMs = this.#options.configuration['max.block.ms'];
-    for (let { first } = early; first !== undefined; first = early.first) {
-      const denied = this.#updatedAt > first.takenAt;
-      const patienceMs = denied ? Math.min(MISSING_TOPIC_PATIENCE_MS, maxBlockMs) : maxBlockMs;
-      if (now < first.takenAt + patienceMs) return wakeAt((first.takenAt + patienceMs) as Instant);
-      this.#options.refuse(early.shift()!, unknownPartition(name, first.record.partition, partitions.length));
+    for (let { first } = awaitingPartition; first !== undefined; first = awaitingPartition.first) {
+      const isConfirmed = this.#updatedAt > first.acceptedAt;
+      const waitMs = isConfirmed ? Math.min(MISSING_TOPIC_GRACE_MS, maxBlockMs) : maxBlockMs;
+      if (now < first.acceptedAt + waitMs) return wakeAt((first.acceptedAt + waitMs) as Instant);
+      this.#options.reject(
+        awaitingPartition.shift()!,
+        unknownPartition(name, first.record.partition, partitions.length),
+      );
     }
   }
 
-  #place({ name, partitions, partitioner, early }: TopicQueue, taken: PendingRecord): boolean {
-    const { refuse } = this.#options;
+  #addToBatch({ name, partitions, partitioner, awaitingPartition }: TopicQueue, pending: PendingRecord): boolean {
+    const { reject } = this.#options;
     let index: number;
     try {
-      index = partitioner.choose(taken, partitions);
+      index = partitioner.choose(pending, partitions);
     } catch (cause) {
-      refuse(taken, invalidCall(`the partitioner of ${name} threw`, { cause }));
+      reject(pending, invalidCall(`the partitioner of ${name} threw`, { cause }));
       return true;
     }
     const partition = partitions[index];
     if (partition === undefined) {
-      if (taken.record.partition === undefined) refuse(taken, unknownPartition(name, index, partitions.length));
-      else early.push(taken);
+      if (pending.record.partition === undefined) reject(pending, unknownPartition(name, index, partitions.length));
+      else awaitingPartition.push(pending);
       return true;
     }
-    this.#placedBytes += taken.bytes;
+    this.#batchedBytes += pending.bytes;
     if (partition.isEmpty) this.busy.add(partition);
-    return partition.append(taken);
+    return partition.append(pending);
   }
 
   #addTopic(name: string, now: Instant): TopicQueue {

@@ -6,12 +6,12 @@ import type { Partitioner } from './producer-contract.ts';
 import { withBuffers } from './with-buffers.ts';
 
 const INT_MAX = 0x7fffffff;
-/** For keys that are text: a buffer for each costs more than the hash. */
+/** A scratch buffer for string keys. Allocating one per key would cost more than the hash. */
 const keyBytes = Buffer.alloc(1024);
-/** Of UTF-8, for one unit of a string. */
+/** The maximum number of UTF-8 bytes per UTF-16 code unit. */
 const UNIT_BYTES_MAX = 3;
 
-/** Chooses partitions of one topic for records that name none. */
+/** Chooses the partition for the records of one topic. */
 export class RecordPartitioner {
   readonly #choice: 'default' | 'round-robin' | Partitioner;
   readonly #random: Random;
@@ -25,7 +25,7 @@ export class RecordPartitioner {
     this.#batchBytes = batchBytes;
   }
 
-  /** Any number may come back where the caller's own function is asked. */
+  /** The result may be out of range if the record or a custom partitioner supplied it. */
   choose({ record, bytes }: PendingRecord, partitions: readonly PartitionQueue[]): number {
     if (record.partition !== undefined) return record.partition;
     if (typeof this.#choice === 'function') return this.#choice(withBuffers(record), partitions.length);
@@ -38,7 +38,7 @@ export class RecordPartitioner {
     return this.#sticky(bytes, partitions);
   }
 
-  /** Full batches cost less, so records stay together until one is full (KIP-480, KIP-794). */
+  /** Sticky partitioning: records without a key stay on one partition until they fill a batch (KIP-480, KIP-794). */
   #sticky(bytes: number, partitions: readonly PartitionQueue[]): number {
     if (partitions[this.#current] === undefined || this.#bytes >= this.#batchBytes) {
       this.#current = this.#leastBusy(partitions);
@@ -48,7 +48,10 @@ export class RecordPartitioner {
     return this.#current;
   }
 
-  /** The better of two that chance picks: a slow leader gets less, and producers do not all run to the same one. */
+  /**
+   * Picks the less loaded of two random partitions. A slow leader gets less, and producers do not all pick the same
+   * one.
+   */
   #leastBusy(partitions: readonly PartitionQueue[]): number {
     const [one, other] = [this.#random.integer(partitions.length), this.#random.integer(partitions.length)];
     return load(partitions[one]!) <= load(partitions[other]!) ? one : other;

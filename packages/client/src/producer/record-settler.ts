@@ -1,41 +1,41 @@
 import { type Instant, type MoldauError, NO_OFFSET, type Offset, type Timestamp } from '@moldau/core';
 import { BatchCallbacks } from './batch-callbacks.ts';
 import type { PartitionQueue } from './partition-queue.ts';
-import type { Generation, PendingRecord } from './pending-record.ts';
+import type { FlushGroup, PendingRecord } from './pending-record.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type { ProducerEffect, Settled } from './producer-contract.ts';
 import { ProducerStats } from './producer-stats.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import type { TopicQueue } from './topic-queue.ts';
 
-/** Takes records off the producer's hands and keeps the news of them until it may be told. */
+/** Settles acknowledged and failed records, and holds their results until the application may be called back. */
 export class RecordSettler {
   readonly stats = new ProducerStats();
-  readonly #intake: RecordAccumulator;
-  #news: Settled[] = [];
-  readonly #flushes: Generation[] = [];
+  readonly #accumulator: RecordAccumulator;
+  #results: Settled[] = [];
+  readonly #flushes: FlushGroup[] = [];
 
-  constructor(intake: RecordAccumulator) {
-    this.#intake = intake;
+  constructor(accumulator: RecordAccumulator) {
+    this.#accumulator = accumulator;
   }
 
-  get hasNews(): boolean {
-    return this.#news.length > 0;
+  get hasResults(): boolean {
+    return this.#results.length > 0;
   }
 
-  /** Everything taken so far belongs together; `news` tells when all of it is settled. */
+  /** Closes the current flush group. `takeEffects` reports when all its records are settled. */
   flush(): void {
-    this.#flushes.push(this.#intake.generation);
-    this.#intake.generation = { open: 0 };
+    this.#flushes.push(this.#accumulator.flushGroup);
+    this.#accumulator.flushGroup = { open: 0 };
   }
 
   acknowledged(partition: PartitionQueue, batch: ProducerBatch, baseOffset: Offset, appendTime: number, now: Instant) {
     partition.acknowledged(batch);
     this.stats.settled(batch.length, true, now);
-    this.#intake.releaseBatch(batch);
-    this.#news.push({
+    this.#accumulator.releaseBatch(batch);
+    this.#results.push({
       type: 'settled',
-      records: batch.notes,
+      records: batch.callbacks,
       error: undefined,
       topic: partition.topic,
       partition: partition.partition,
@@ -46,23 +46,27 @@ export class RecordSettler {
 
   fail(partition: PartitionQueue, batch: ProducerBatch, error: MoldauError, now: Instant): void {
     partition.remove(batch);
-    this.#intake.releaseBatch(batch);
-    this.#failed(batch.notes, partition.topic, partition.partition, error, now);
+    this.#accumulator.releaseBatch(batch);
+    this.#failed(batch.callbacks, partition.topic, partition.partition, error, now);
   }
 
-  /** For a record that never came into a batch. */
-  refuse(record: PendingRecord, error: MoldauError, now: Instant): void {
-    this.#intake.release(record);
-    const notes = new BatchCallbacks();
-    notes.add(record);
-    this.#failed(notes, record.record.topic, record.record.partition ?? -1, error, now);
+  /** Fails a record that is in no batch. */
+  reject(record: PendingRecord, error: MoldauError, now: Instant): void {
+    this.#accumulator.release(record);
+    const callbacks = new BatchCallbacks();
+    callbacks.add(record);
+    this.#failed(callbacks, record.record.topic, record.record.partition ?? -1, error, now);
   }
 
-  /** One piece of news for all that wait, and one for each batch. */
-  failTopic({ name, early, anteroom, partitions }: TopicQueue, error: MoldauError, now: Instant): void {
+  /** Fails all records of a topic, with one result for the unbatched records and one for each batch. */
+  failTopic({ name, awaitingPartition, blocked, partitions }: TopicQueue, error: MoldauError, now: Instant): void {
     const waiting = new BatchCallbacks();
-    for (let record = early.shift() ?? anteroom.shift(); record; record = early.shift() ?? anteroom.shift()) {
-      this.#intake.release(record);
+    for (
+      let record = awaitingPartition.shift() ?? blocked.shift();
+      record;
+      record = awaitingPartition.shift() ?? blocked.shift()
+    ) {
+      this.#accumulator.release(record);
       waiting.add(record);
     }
     if (waiting.length > 0) this.#failed(waiting, name, -1, error, now);
@@ -71,21 +75,21 @@ export class RecordSettler {
         this.fail(partition, batch, error, now);
   }
 
-  /** What users hear, in order. */
-  news(): ProducerEffect[] {
-    const effects: ProducerEffect[] = this.#news;
-    this.#news = [];
+  /** The effects to report to the application, in order. */
+  takeEffects(): ProducerEffect[] {
+    const effects: ProducerEffect[] = this.#results;
+    this.#results = [];
     while (this.#flushes[0]?.open === 0) {
       this.#flushes.shift();
       effects.push({ type: 'flushed' });
     }
-    if (this.#intake.findRoom()) effects.push({ type: 'room' });
+    if (this.#accumulator.findRoom()) effects.push({ type: 'room' });
     return effects;
   }
 
   #failed(records: BatchCallbacks, topic: string, partition: number, error: MoldauError, now: Instant): void {
     this.stats.settled(records.length, false, now);
-    const nowhere = { baseOffset: NO_OFFSET, appendTime: undefined };
-    this.#news.push({ type: 'settled', records, error, topic, partition, ...nowhere });
+    const noPosition = { baseOffset: NO_OFFSET, appendTime: undefined };
+    this.#results.push({ type: 'settled', records, error, topic, partition, ...noPosition });
   }
 }

@@ -1,37 +1,37 @@
 import { type ErrorName, type Instant, MoldauError } from '@moldau/core';
 import type { PartitionQueue } from './partition-queue.ts';
 
-/** What to do where the error does not say it. */
-export const LOOK_FOR_CAUSE = 'moldau doctor or the logs of the brokers may say why';
-/** Longer than an election should take. */
-const PATIENCE_MS = 3000;
-/** A disk that takes nothing for so long is not just slow, and waits for somebody to see to it. */
-const DISK_PATIENCE_MS = 1000;
+/** The hint for errors that have none of their own. */
+export const DIAGNOSIS_HINT = 'moldau doctor or the logs of the brokers may say why';
+/** Longer than a leader election should take. */
+const STALL_MS = 3000;
+/** A storage error that lasts this long needs an operator, so it is reported sooner. */
+const DISK_STALL_MS = 1000;
 
-/** Finds partitions whose records stand still, though none is given up yet: whoever waits may be able to help. */
+/** Detects partitions that make no progress, so that the application learns the cause before the records time out. */
 export class StallDetector {
-  readonly #quietSince = new Map<PartitionQueue, Instant>();
-  /** The last cause that was told, until the next acknowledgement. */
-  readonly #told = new Map<PartitionQueue, ErrorName>();
+  readonly #lastAcknowledgedAt = new Map<PartitionQueue, Instant>();
+  /** The last cause reported for each partition since its last acknowledgement. */
+  readonly #reported = new Map<PartitionQueue, ErrorName>();
 
   acknowledged(partition: PartitionQueue, now: Instant): void {
-    this.#quietSince.set(partition, now);
-    this.#told.delete(partition);
+    this.#lastAcknowledgedAt.set(partition, now);
+    this.#reported.delete(partition);
   }
 
-  /** What to tell, once for each cause, or when to ask again. */
+  /** Returns the error to report (once per cause), or the time at which to check again. */
   review(partition: PartitionQueue, now: Instant): MoldauError | Instant | undefined {
     const { oldest } = partition;
     if (oldest === undefined) return undefined;
-    const { problem, takenAt } = oldest;
-    const cause = problem?.error ?? 'REQUEST_TIMED_OUT';
-    if (this.#told.get(partition) === cause) return undefined;
-    const patienceMs = cause === 'KAFKA_STORAGE_ERROR' ? DISK_PATIENCE_MS : PATIENCE_MS;
-    const since = Math.max(takenAt, this.#quietSince.get(partition) ?? 0);
-    if (now < since + patienceMs) return (since + patienceMs) as Instant;
-    this.#told.set(partition, cause);
-    if (problem?.hint !== undefined) return problem;
+    const { lastError, acceptedAt } = oldest;
+    const cause = lastError?.error ?? 'REQUEST_TIMED_OUT';
+    if (this.#reported.get(partition) === cause) return undefined;
+    const stallMs = cause === 'KAFKA_STORAGE_ERROR' ? DISK_STALL_MS : STALL_MS;
+    const since = Math.max(acceptedAt, this.#lastAcknowledgedAt.get(partition) ?? 0);
+    if (now < since + stallMs) return (since + stallMs) as Instant;
+    this.#reported.set(partition, cause);
+    if (lastError?.hint !== undefined) return lastError;
     const what = `${partition.topic}-${partition.partition}`;
-    return new MoldauError(cause, what, { hint: LOOK_FOR_CAUSE, cause: problem });
+    return new MoldauError(cause, what, { hint: DIAGNOSIS_HINT, cause: lastError });
   }
 }

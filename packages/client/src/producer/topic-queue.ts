@@ -5,15 +5,16 @@ import { PartitionQueue, type PartitionQueueOptions } from './partition-queue.ts
 import type { PendingRecord } from './pending-record.ts';
 import type { RecordPartitioner } from './record-partitioner.ts';
 
-/** The partitions of one topic, and the records that cannot go to one yet: the topic or room for them is missing. */
+/** The partition queues of one topic, and its records that are not in a batch yet. */
 export class TopicQueue {
   readonly name: string;
   readonly partitioner: RecordPartitioner;
   readonly partitions: PartitionQueue[] = [];
-  readonly anteroom = new Fifo<PendingRecord>();
-  /** Records for partitions nobody has told of yet: added a moment ago, or named by mistake. */
-  readonly early = new Fifo<PendingRecord>();
-  /** Since when brokers say that there is no such topic. */
+  /** Records that wait for the topic's metadata or for buffer space. */
+  readonly blocked = new Fifo<PendingRecord>();
+  /** Records for partitions that the metadata lacks. Those were either just added, or specified by mistake. */
+  readonly awaitingPartition = new Fifo<PendingRecord>();
+  /** When brokers first reported that the topic does not exist. */
   missingSince: Instant | undefined;
   id: Buffer = Buffer.alloc(0);
   readonly #options: PartitionQueueOptions;
@@ -24,7 +25,10 @@ export class TopicQueue {
     this.#options = options;
   }
 
-  /** Answers records that had a partition and wait for another: the topic was made anew with fewer. */
+  /**
+   * Applies new metadata. Returns the records that need another partition, because the topic was created again with
+   * fewer.
+   */
   update(view: TopicView | undefined, now: Instant): PendingRecord[] {
     if (view === undefined) return [];
     if (view.partitions.length === 0) {
@@ -32,26 +36,26 @@ export class TopicQueue {
       return [];
     }
     this.missingSince = undefined;
-    const another = !view.id.equals(this.id);
+    const isNewTopic = !view.id.equals(this.id);
     this.id = view.id;
-    const displaced = another ? this.#displace(view.partitions.length) : [];
+    const displaced = isNewTopic ? this.#displace(view.partitions.length) : [];
     for (const [index, { leader, leaderEpoch }] of view.partitions.entries()) {
       this.partitions[index] ??= new PartitionQueue(this.name, index, this.#options);
       const partition = this.partitions[index];
-      if (another) {
+      if (isNewTopic) {
         partition.leaderEpoch = -1;
         partition.restart();
       }
-      partition.lead(leader, leaderEpoch);
+      partition.setLeader(leader, leaderEpoch);
     }
     return displaced;
   }
 
   #displace(partitionsLeft: number): PendingRecord[] {
     const displaced = this.partitions.splice(partitionsLeft).flatMap((partition) => partition.clear());
-    const takenLater = this.anteroom.length;
-    for (const record of displaced.sort((a, b) => a.takenAt - b.takenAt)) this.anteroom.push(record);
-    for (let moved = 0; moved < takenLater; moved++) this.anteroom.push(this.anteroom.shift()!);
+    const alreadyBlocked = this.blocked.length;
+    for (const record of displaced.sort((a, b) => a.acceptedAt - b.acceptedAt)) this.blocked.push(record);
+    for (let moved = 0; moved < alreadyBlocked; moved++) this.blocked.push(this.blocked.shift()!);
     return displaced;
   }
 }

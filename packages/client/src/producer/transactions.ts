@@ -19,25 +19,25 @@ export interface TransactionalProducer {
   identify(identity: Identity): void;
   enqueue(record: AnyProducerRecord): Promise<RecordMetadata>;
   flush(): Promise<void>;
-  /** Fails all records that are not acknowledged. */
+  /** Fails all unacknowledged records. */
   abandon(error: MoldauError): void;
 }
 
-interface Answer {
+interface CoordinatorResponse {
   readonly error: number;
 }
 
-/** With these the producer is over: another one has its transactional id. */
-const fencing: readonly number[] = [
+/** These errors mean that another producer has taken over the transactional id. */
+const fencingErrors: readonly number[] = [
   Errors.PRODUCER_FENCED,
   Errors.INVALID_PRODUCER_EPOCH,
   Errors.INVALID_PRODUCER_ID_MAPPING,
 ];
 
-/** Of the time to close: the rest is for the abort. */
-const SHARE_OF_WORK = 0.9;
+/** The fraction of the close timeout that the transaction's function may use. The rest is reserved for the abort. */
+const WORK_FRACTION = 0.9;
 
-/** The transactions of one producer, one after the other. */
+/** Runs the transactions of one producer, one at a time. */
 export class Transactions {
   readonly #parts: ClientParts;
   readonly #producer: TransactionalProducer;
@@ -46,14 +46,16 @@ export class Transactions {
   #last: Promise<unknown> = Promise.resolve();
   #open: OpenTransaction | undefined;
   #hasCommitted = false;
-  /** An end of which nobody knows whether it was decided. Never asked for otherwise than before. */
+  /**
+   * An EndTxn request with an unknown outcome. It must be retried with the same decision before the next transaction.
+   */
   #undecided: { readonly commit: boolean; requests: number } | undefined;
-  #over: MoldauError | undefined;
-  /** Why none begins any more. */
+  #fenced: MoldauError | undefined;
+  /** Set when closing has run out of time. No transaction begins after that. */
   #closed: MoldauError | undefined;
-  /** Ends the work at hand with an error. */
+  /** Rejects the transaction whose function is running. */
   #interrupt: (error: MoldauError) => void = () => {};
-  /** The transaction whose function runs the code that asks. */
+  /** The transaction from whose function the current code was called. */
   readonly #within = new AsyncLocalStorage<OpenTransaction>();
 
   constructor(transactionalId: string, parts: ClientParts, producer: TransactionalProducer) {
@@ -94,7 +96,10 @@ export class Transactions {
     return run;
   }
 
-  /** Resolves when nothing is open or waits, at the latest after `timeoutMs`. What is open shortly before is aborted. */
+  /**
+   * Resolves when no transaction is open or queued, or after `timeoutMs`. One that is open shortly before that is
+   * aborted.
+   */
   async close(timeoutMs: number): Promise<void> {
     const { clock, timers } = this.#parts.ports;
     const now = clock.now();
@@ -102,13 +107,13 @@ export class Transactions {
       this.#closed = new MoldauError('TRANSACTION_ABORTABLE', 'the producer was closed before the transaction ended');
       this.#interrupt(this.#closed);
     };
-    const later = Promise.withResolvers<void>();
+    const timedOut = Promise.withResolvers<void>();
     const running = [
-      timers.at((now + timeoutMs * SHARE_OF_WORK) as Instant, end),
-      timers.at((now + timeoutMs) as Instant, later.resolve),
+      timers.at((now + timeoutMs * WORK_FRACTION) as Instant, end),
+      timers.at((now + timeoutMs) as Instant, timedOut.resolve),
     ];
     if (this.#isWithinOpen) end();
-    await Promise.race([this.#last, later.promise]);
+    await Promise.race([this.#last, timedOut.promise]);
     for (const timer of running) timer.cancel();
   }
 
@@ -126,7 +131,7 @@ export class Transactions {
     this.#open = transaction;
     let result: Result;
     try {
-      result = await this.#inTime(scope, () => this.#within.run(transaction, () => work(transaction)));
+      result = await this.#runWithTimeout(scope, () => this.#within.run(transaction, () => work(transaction)));
       transaction.end();
       await this.#producer.flush();
       if (transaction.failure !== undefined) throw transaction.failure;
@@ -145,24 +150,27 @@ export class Transactions {
   }
 
   async #begin(): Promise<void> {
-    const reason = this.#over ?? this.#closed;
+    const reason = this.#fenced ?? this.#closed;
     if (reason !== undefined) throw reason;
     if (this.#undecided !== undefined)
-      await this.#end(this.#undecided.commit).catch((error) => this.#forgiveTimeout(error));
+      await this.#end(this.#undecided.commit).catch((error) => this.#abortIfTimedOut(error));
     if (this.#identity === undefined) {
       const { configuration } = this.#parts;
       const transactionTimeoutMs = configuration['transaction.timeout.ms'];
       const transactionalId = this.#coordinator.name;
       const request = { transactionalId, transactionTimeoutMs, producerId: NO_PRODUCER, producerEpoch: -1 };
-      const answer = await this.#ask('the start of the producer', (timeoutMs) =>
-        this.#coordinator.ask(methods.Data.InitProducerId, request, timeoutMs),
+      const response = await this.#callWithRetries('the start of the producer', (timeoutMs) =>
+        this.#coordinator.call(methods.Data.InitProducerId, request, timeoutMs),
       );
-      this.#goOnAs(answer);
+      this.#setIdentity(response);
     }
   }
 
-  /** The coordinator aborts what takes longer. One within another would wait for the outer one, and that for it. */
-  #inTime<Result>(scope: TransactionScope, work: () => Promise<Result> | Result): Promise<Result> {
+  /**
+   * Runs the transaction's function, and rejects after `transaction.timeout.ms`, when the coordinator aborts the
+   * transaction.
+   */
+  #runWithTimeout<Result>(scope: TransactionScope, work: () => Promise<Result> | Result): Promise<Result> {
     const { configuration, ports } = this.#parts;
     const until = (ports.clock.now() + configuration['transaction.timeout.ms']) as Instant;
     return new Promise((resolve, reject) => {
@@ -172,7 +180,7 @@ export class Transactions {
       };
       this.#interrupt = interrupt;
       const timer = ports.timers.at(until, () =>
-        interrupt(this.#problem('its function', Errors.TRANSACTION_ABORTABLE)),
+        interrupt(this.#toError('its function', Errors.TRANSACTION_ABORTABLE)),
       );
       scope
         .run(work)
@@ -186,24 +194,25 @@ export class Transactions {
       if (transaction.hasBegun) await this.#end(true);
     } catch (error) {
       const isAborted = (error as MoldauError).error === 'TRANSACTION_ABORTABLE';
-      // A successor may have begun after an earlier request was heard: then the transaction counts.
-      const isRefused = this.#over !== undefined && this.#undecided?.requests === 1;
+      // If the request was retried, an earlier attempt may have committed the transaction before the producer was
+      // fenced.
+      const isRejected = this.#fenced !== undefined && this.#undecided?.requests === 1;
       if (isAborted) await this.#end(false).catch(() => {});
-      const how = isAborted || isRefused ? 'aborted' : 'unknown';
+      const how = isAborted || isRejected ? 'aborted' : 'unknown';
       for (const handedOver of transaction.handedOver) handedOver.ended(how);
-      throw how === 'unknown' && this.#over === undefined ? this.#unanswered(error) : error;
+      throw how === 'unknown' && this.#fenced === undefined ? this.#unknownOutcome(error) : error;
     }
     for (const handedOver of transaction.handedOver) handedOver.ended('committed');
   }
 
-  /** The answer tells whether the producer is over, or only this transaction. */
+  /** Aborts the transaction. Throws only if the response shows that the producer is fenced. */
   async #abort(transaction: OpenTransaction, cause: unknown): Promise<void> {
     this.#producer.abandon(new MoldauError('TRANSACTION_ABORTABLE', 'the transaction was aborted', { cause }));
     try {
       if (transaction.hasBegun) await this.#end(false);
     } catch (error) {
-      if (this.#over !== undefined) throw error;
-      // Tried again before the next one; the coordinator aborts it at its timeout anyway.
+      if (this.#fenced !== undefined) throw error;
+      // The abort is retried before the next transaction. The coordinator also aborts it at its timeout.
     } finally {
       for (const handedOver of transaction.handedOver) handedOver.ended('aborted');
     }
@@ -214,12 +223,12 @@ export class Transactions {
     const request = { transactionalId: this.#coordinator.name, producerId, producerEpoch, commit };
     const undecided = { commit, requests: 0 };
     this.#undecided = undecided;
-    const answer = await this.#ask(commit ? 'the commit' : 'the abort', (timeoutMs) => {
+    const response = await this.#callWithRetries(commit ? 'the commit' : 'the abort', (timeoutMs) => {
       undecided.requests++;
-      return this.#coordinator.ask(methods.Transactions.End, request, timeoutMs);
+      return this.#coordinator.call(methods.Transactions.End, request, timeoutMs);
     });
     this.#undecided = undefined;
-    this.#goOnAs(answer);
+    this.#setIdentity(response);
   }
 
   async #commitOffsets(handedOver: HandedOver, transaction: OpenTransaction): Promise<void> {
@@ -240,66 +249,71 @@ export class Transactions {
       offsets,
     };
     transaction.hasBegun = true;
-    await this.#ask(`the offsets of group ${group}`, async (timeoutMs) => {
-      const { error, partitions } = await coordinator.ask(methods.Transactions.CommitOffsets, request, timeoutMs);
+    await this.#callWithRetries(`the offsets of group ${group}`, async (timeoutMs) => {
+      const { error, partitions } = await coordinator.call(methods.Transactions.CommitOffsets, request, timeoutMs);
       const { error: failed, topic } = partitions.find((partition) => partition.error !== Errors.NONE) ?? {
         error,
         topic: '',
       };
       if (isAuthorizationError(failed))
-        throw this.#problem('the offsets', failed, [
+        throw this.#toError('the offsets', failed, [
           ['READ', 'group', group],
           ['READ', 'topic', topic],
         ]);
-      if (coordinator.isElsewhere(failed)) coordinator.forget();
-      // Also after a transaction that took too long: the abort tells whether the producer is over.
-      return { error: fencing.includes(failed) ? Errors.TRANSACTION_ABORTABLE : failed };
+      if (coordinator.hasMoved(failed)) coordinator.forget();
+      // These errors also follow a transaction timeout. The abort will show whether the producer is really fenced.
+      return { error: fencingErrors.includes(failed) ? Errors.TRANSACTION_ABORTABLE : failed };
     });
   }
 
-  /** Asks again what may pass, until the time is over. */
-  async #ask<Response extends Answer>(what: string, ask: (timeoutMs: number) => Promise<Response>): Promise<Response> {
+  /** Sends a request, and retries retriable errors until `default.api.timeout.ms` expires. */
+  async #callWithRetries<Response extends CoordinatorResponse>(
+    what: string,
+    send: (timeoutMs: number) => Promise<Response>,
+  ): Promise<Response> {
     const { configuration, ports } = this.#parts;
     const deadline = ports.clock.now() + configuration['default.api.timeout.ms'];
     const timeoutMs = configuration['request.timeout.ms'];
-    for (let pause = configuration['retry.backoff.ms'] / 4; ; pause *= 2) {
-      const answer = await ask(timeoutMs).catch((error: MoldauError) => error);
-      if (!(answer instanceof MoldauError) && answer.error === Errors.NONE) return answer;
-      const error = answer instanceof MoldauError ? answer : this.#problem(what, answer.error);
-      const mayPass = error.retriable || error.error === 'BROKER_NOT_AVAILABLE';
-      if (!mayPass || ports.clock.now() >= deadline) throw error;
-      const until = (ports.clock.now() + Math.min(pause, configuration['retry.backoff.max.ms'])) as Instant;
+    for (let backoffMs = configuration['retry.backoff.ms'] / 4; ; backoffMs *= 2) {
+      const response = await send(timeoutMs).catch((error: MoldauError) => error);
+      if (!(response instanceof MoldauError) && response.error === Errors.NONE) return response;
+      const error = response instanceof MoldauError ? response : this.#toError(what, response.error);
+      const isRetriable = error.retriable || error.error === 'BROKER_NOT_AVAILABLE';
+      if (!isRetriable || ports.clock.now() >= deadline) throw error;
+      const until = (ports.clock.now() + Math.min(backoffMs, configuration['retry.backoff.max.ms'])) as Instant;
       await new Promise<void>((resolve) => ports.timers.at(until, resolve));
     }
   }
 
-  #problem(what: string, code: number, needs: readonly AuthorizationDetail[] = []): MoldauError {
+  #toError(what: string, code: number, permissions: readonly AuthorizationDetail[] = []): MoldauError {
     const { name } = errorInfo(code);
     const id = this.#coordinator.name;
-    const cure = {
+    const options = {
       ...hintFor(code),
       // bounded: a few permissions
-      ...permissionHint(code, ['WRITE', 'transactional id', id], ...needs, this.#coordinator),
+      ...permissionHint(code, ['WRITE', 'transactional id', id], ...permissions, this.#coordinator),
     };
-    if (!fencing.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, cure);
+    if (!fencingErrors.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, options);
     const hint = 'make a new producer to go on; each that works at the same time needs a transactionalId of its own';
-    this.#over = new MoldauError('PRODUCER_FENCED', `transactional id ${id}`, { hint });
-    return this.#over;
+    this.#fenced = new MoldauError('PRODUCER_FENCED', `transactional id ${id}`, { hint });
+    return this.#fenced;
   }
 
-  #unanswered(cause: unknown): MoldauError {
+  #unknownOutcome(cause: unknown): MoldauError {
     const what = `whether the last transaction of ${this.#coordinator.name} counts`;
     const hint = 'all of it is there or nothing: look before you send it again';
     return new MoldauError('REQUEST_TIMED_OUT', what, { hint, cause });
   }
 
-  /** The transaction before had been aborted meanwhile: whoever began it was told that its end was not known. */
-  async #forgiveTimeout(error: unknown): Promise<void> {
+  /**
+   * Completes the abort if the previous transaction has timed out meanwhile. Its caller already got an unknown outcome.
+   */
+  async #abortIfTimedOut(error: unknown): Promise<void> {
     if ((error as MoldauError).error !== 'TRANSACTION_ABORTABLE') throw error;
     await this.#end(false);
   }
 
-  #goOnAs({ producerId, producerEpoch }: { readonly producerId: number; readonly producerEpoch: number }): void {
+  #setIdentity({ producerId, producerEpoch }: { readonly producerId: number; readonly producerEpoch: number }): void {
     this.#identity = { producerId: producerId as ProducerId, epoch: producerEpoch };
     this.#producer.identify(this.#identity);
   }

@@ -3,7 +3,7 @@ import type { AnyProducerRecord } from '../record.ts';
 import { describeRecord, RECORD_FIELDS } from './misspelled-fields.ts';
 import { lengthOf } from './pending-record.ts';
 
-/** Of a record without a time, as copies of such a record have it. */
+/** The timestamp of a record that has none. A consumed record that is sent on may carry it. */
 const NO_TIMESTAMP = -1;
 const CONTENT = 'pass a string, a Buffer, a Uint8Array or null';
 const PAIRS = 'pass an array of [name, value] pairs';
@@ -11,8 +11,8 @@ const PAIRS = 'pass an array of [name, value] pairs';
 type WrongField = readonly [problem: string, hint: string];
 
 /**
- * Why a record that code without types made cannot be meant; undefined for a sound one. `bytes` are NaN where a field is of
- * a wrong kind, `timestamp` is the record's own or now.
+ * Returns the error for a malformed record, as untyped code can pass, or undefined for a valid one. `bytes` is NaN if a
+ * field has the wrong type. `timestamp` is the record's own or the current time.
  */
 export function validateRecord(
   record: AnyProducerRecord,
@@ -20,9 +20,9 @@ export function validateRecord(
   timestamp: Timestamp,
   now: Timestamp,
 ): MoldauError | undefined {
-  const isSound = Number.isFinite(bytes + timestamp);
-  if (isSound && record.timestamp === undefined) return undefined;
-  if (!isSound) {
+  const isValid = Number.isFinite(bytes + timestamp);
+  if (isValid && record.timestamp === undefined) return undefined;
+  if (!isValid) {
     const [problem, hint] = wrongField(record);
     return invalidCall(`${describeRecord(record.topic)}: ${problem}`, { hint });
   }

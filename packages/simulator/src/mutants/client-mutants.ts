@@ -22,8 +22,8 @@ export const clientMutants: readonly Mutant[] = [
     edits: [
       {
         file: reader,
-        from: '    this.leaveNearby();\n  }',
-        to: '    this.leaveNearby();\n    this.buffer.clear();\n  }',
+        from: '    this.clearPreferredReplica();\n  }',
+        to: '    this.clearPreferredReplica();\n    this.buffer.clear();\n  }',
       },
     ],
   },

@@ -5,37 +5,37 @@ import type { Coordinator } from '../../cluster/coordinator.ts';
 import { permissionHint } from '../../required-permission.ts';
 import { type GroupPartition, partitionName } from './held-partition.ts';
 
-export interface CommittedQuestion {
+export interface CommittedQuery {
   readonly partitions: readonly GroupPartition[];
-  /** Empty, and an epoch below zero: asks from outside the group. */
+  /** An empty id and a negative epoch query the offsets from outside the group. */
   readonly member: { readonly id: string; readonly epoch: number };
 }
 
 /**
- * The offsets at which a group goes on, by partition name; a partition without one is not there. Asks again while the answer
- * may change; `isWanted` says for how long. Rejects with a MoldauError.
+ * Fetches a group's committed offsets, keyed by partition name. Partitions without one are omitted. It retries
+ * transient errors while `isWanted` returns true, and rejects with a MoldauError.
  */
 export async function committedOffsets(
   parts: ClientParts,
   coordinator: Coordinator,
-  question: () => CommittedQuestion,
+  query: () => CommittedQuery,
   isWanted: () => boolean,
 ): Promise<Map<string, messages.client.CommittedOffset>> {
   const { ports, configuration } = parts;
-  for (let pause = configuration['retry.backoff.ms']; ; pause *= 2) {
-    const outcome = await ask(parts, coordinator, question()).catch((error: MoldauError) => error);
+  for (let backoffMs = configuration['retry.backoff.ms']; ; backoffMs *= 2) {
+    const outcome = await fetchOnce(parts, coordinator, query()).catch((error: MoldauError) => error);
     if (!(outcome instanceof MoldauError)) return outcome;
-    if (!mayPass(outcome) || !isWanted()) throw outcome;
+    if (!isTransient(outcome) || !isWanted()) throw outcome;
     const { clock, timers } = ports;
-    const until = (clock.now() + Math.min(pause, configuration['retry.backoff.max.ms'])) as Instant;
+    const until = (clock.now() + Math.min(backoffMs, configuration['retry.backoff.max.ms'])) as Instant;
     await new Promise<void>((resolve) => timers.at(until, resolve));
   }
 }
 
-async function ask(
+async function fetchOnce(
   { configuration }: ClientParts,
   coordinator: Coordinator,
-  { partitions, member }: CommittedQuestion,
+  { partitions, member }: CommittedQuery,
 ): Promise<Map<string, messages.client.CommittedOffset>> {
   const request = {
     group: coordinator.name,
@@ -44,7 +44,7 @@ async function ask(
     topics: partitions.map(({ topic, topicId, partition }) => ({ topic, topicId, partitions: [partition] })),
   };
   const timeoutMs = configuration['request.timeout.ms'];
-  const { error, offsets } = await coordinator.ask(methods.Membership.Committed, request, timeoutMs);
+  const { error, offsets } = await coordinator.call(methods.Membership.Committed, request, timeoutMs);
   if (error !== Errors.NONE)
     throw new MoldauError(
       errorInfo(error).name,
@@ -65,7 +65,7 @@ function isCommitted({ offset }: messages.client.CommittedOffset): boolean {
   return offset >= 0;
 }
 
-/** A member whose epoch has just changed may ask before the group knows it, or the other way round. */
-function mayPass({ error, retriable }: MoldauError): boolean {
+/** Just after an epoch change, the member and the coordinator may briefly disagree about the epoch. */
+function isTransient({ error, retriable }: MoldauError): boolean {
   return retriable || ['BROKER_NOT_AVAILABLE', 'STALE_MEMBER_EPOCH', 'UNKNOWN_MEMBER_ID'].includes(error);
 }

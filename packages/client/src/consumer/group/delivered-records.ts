@@ -42,7 +42,7 @@ export class DeliveredRecords {
   readonly #failed = new Map<string, FailedRange>();
   #from = Number.POSITIVE_INFINITY;
   #to = -1;
-  /** The application has committed everything below this offset, by itself or in a transaction. */
+  /** The application has committed everything below this offset, directly or in a transaction. */
   #committedTo = -1;
 
   constructor(assignment: DeliveredRecords['assignment']) {
@@ -91,8 +91,8 @@ export class DeliveredRecords {
     return this.#failed.values().some(({ to }) => to <= offset);
   }
 
-  /** `commit()` covers the records that merely happened to be in hand when a transaction failed. */
-  forgiveImplicitFailures(): void {
+  /** `commit()` also covers the records that merely happened to be in the last poll when a transaction failed. */
+  clearImplicitFailures(): void {
     if (!this.#failed.values().some(({ isExplicit }) => isExplicit)) this.#failed.clear();
   }
 

@@ -12,15 +12,15 @@ export type OffsetError = messages.client.MemberOffsetError;
 const { MemberRequest, MemberSubscription } = messages.client;
 
 export interface MemberOptions {
-  /** Undefined for a consumer that only keeps its offsets in the group, and is no member. */
+  /** Undefined for a consumer that only commits offsets to the group, without joining it. */
   readonly subscription: { readonly topics: readonly string[]; readonly pattern: string } | undefined;
-  /** All that it has, and what it was told to take. */
+  /** The partitions that the member owns, including those that it is still taking over or revoking. */
   readonly held: () => Iterable<GroupPartition>;
-  /** The partitions that it shall have from now on. */
+  /** Called with each new assignment. */
   readonly assigned: (partitions: readonly GroupPartition[]) => void;
-  /** Others may have its partitions by now. It joins again by itself. */
+  /** The member was fenced, so others may own its partitions. It rejoins automatically. */
   readonly lost: () => void;
-  /** It is out of the group until it is told to join again. */
+  /** A fatal error has occurred. The member stays out of the group until `join` is called again. */
   readonly failed: (error: MoldauError) => void;
 }
 
@@ -32,40 +32,41 @@ interface Commit {
 
 const JOINING = 0;
 const LEAVING = -1;
-/** Of a member with a fixed name: its partitions wait for it. */
-const AWAY = -2;
-/** A coordinator that has said nothing for so long stands still. */
-const ANSWER_MS = 10_000;
-const LEAVE_MS = 3000;
-/** The group has this much more time than the member takes to give partitions up. */
+/** The epoch with which a static member leaves. The coordinator keeps its partitions for it. */
+const LEAVING_STATIC = -2;
+/** Without a response for this long, the member looks up the coordinator again. */
+const RESPONSE_TIMEOUT_MS = 10_000;
+const LEAVE_TIMEOUT_MS = 3000;
+/** The rebalance timeout exceeds the member's own limit for revoking partitions by this much. */
 const REBALANCE_RESERVE_MS = 10_000;
-/** The coordinator knows nothing of the member any more, or not of its epoch: it begins again. */
+/** After these errors the member has lost its partitions, and must rejoin. */
 const lostErrors: readonly number[] = [Errors.UNKNOWN_MEMBER_ID, Errors.FENCED_MEMBER_EPOCH, Errors.GROUP_ID_NOT_FOUND];
 
 /**
- * The stream of one member to the coordinator of its group (KIP-848). Each assignment is answered at once by naming all that
- * the member has, together with what it is still taking: the coordinator gives a partition away only when it is not named.
+ * One member's stream to its group coordinator (KIP-848). The member acknowledges each assignment at once with all
+ * partitions that it owns or is taking over. The coordinator reassigns a partition only when the member no longer lists
+ * it.
  */
 export class GroupMember {
   readonly id: string;
   readonly #parts: ClientParts;
   readonly #coordinator: Coordinator;
   readonly #options: MemberOptions;
-  #isIn = false;
+  #isActive = false;
   #epoch = JOINING;
   #stream: TypedStream<MemberRequest> | undefined;
-  /** Rises with each stream: what a former one still says does not count. */
+  /** The id of the current stream. Messages from earlier streams are ignored. */
   #streams = 0;
   #failures = 0;
   #heartbeats = 0;
   #waitsForHeartbeat = false;
-  #heartbeatMs = ANSWER_MS;
-  /** Something has changed since the last heartbeat. */
-  #hasNews = false;
+  #heartbeatMs = RESPONSE_TIMEOUT_MS;
+  /** The owned partitions have changed since the last heartbeat. */
+  #hasChanges = false;
   #commits = 0;
   #commit: Commit | undefined;
   #timer: Timer | undefined;
-  #refusedSince: Instant | undefined;
+  #rejectedSince: Instant | undefined;
   #left: (() => void) | undefined;
 
   constructor(parts: ClientParts, coordinator: Coordinator, options: MemberOptions) {
@@ -75,114 +76,117 @@ export class GroupMember {
     this.#options = options;
   }
 
-  get isIn(): boolean {
-    return this.#isIn;
+  get isActive(): boolean {
+    return this.#isActive;
   }
 
-  /** Negative outside of a group. */
+  /** The member epoch. It is negative for a consumer that does not join the group. */
   get epoch(): number {
     return this.id === '' ? LEAVING : this.#epoch;
   }
 
   join(): void {
-    if (this.#isIn) return;
+    if (this.#isActive) return;
     this.#left?.();
-    this.#hangUp();
-    this.#isIn = true;
+    this.#disconnect();
+    this.#isActive = true;
     this.#epoch = JOINING;
     this.#connect();
   }
 
-  /** What the member has is another than before. */
+  /** Reports the owned partitions to the coordinator. */
   changed(): void {
-    this.#hasNews = true;
-    this.#beat();
+    this.#hasChanges = true;
+    this.#heartbeat();
   }
 
-  /** One at a time. Answers the partitions that failed; rejects when the member is out of the group or the time is up. */
+  /**
+   * Commits offsets, and returns the partitions that failed. Only one commit may be in flight. Rejects if the member is
+   * out of the group or the deadline passes.
+   */
   commit(offsets: readonly OffsetToCommit[], deadline: Instant): Promise<readonly OffsetError[]> {
     return new Promise((resolve, reject) => {
-      const timer = this.#parts.ports.timers.at(deadline, () => this.#endCommit(this.#late()));
+      const timer = this.#parts.ports.timers.at(deadline, () => this.#endCommit(this.#commitTimedOut()));
       const done: Commit['done'] = (outcome) => {
         timer.cancel();
         if (outcome instanceof MoldauError) reject(outcome);
         else resolve(outcome);
       };
-      if (!this.#isIn || this.epoch === JOINING) return done(this.#outside());
+      if (!this.#isActive || this.epoch === JOINING) return done(this.#notMember());
       this.#commit = { number: ++this.#commits, offsets, done };
       this.#sendCommit();
     });
   }
 
-  /** Resolves when the coordinator knows, or when there is none to tell. */
+  /** Leaves the group. Resolves when the coordinator has confirmed that, or cannot be reached. */
   async leave(): Promise<void> {
-    if (!this.#isIn) return;
-    this.#isIn = false;
-    this.#endCommit(this.#outside());
+    if (!this.#isActive) return;
+    this.#isActive = false;
+    this.#endCommit(this.#notMember());
     if (this.#stream !== undefined && this.id !== '') {
       const { clock, timers } = this.#parts.ports;
-      const told = new Promise<void>((resolve) => {
+      const confirmed = new Promise<void>((resolve) => {
         this.#left = resolve;
       });
       this.#timer?.cancel();
-      this.#timer = timers.at((clock.now() + LEAVE_MS) as Instant, () => this.#left?.());
-      this.#send({ memberEpoch: this.#instanceId === '' ? LEAVING : AWAY, heartbeat: ++this.#heartbeats });
-      await told;
+      this.#timer = timers.at((clock.now() + LEAVE_TIMEOUT_MS) as Instant, () => this.#left?.());
+      this.#send({ memberEpoch: this.#instanceId === '' ? LEAVING : LEAVING_STATIC, heartbeat: ++this.#heartbeats });
+      await confirmed;
     }
-    if (!this.#isIn) this.#hangUp();
+    if (!this.#isActive) this.#disconnect();
   }
 
-  /** Leaves without a word; its stream ends, so the coordinator notices soon. */
+  /** Closes the stream without a final heartbeat. The coordinator removes the member after its grace period. */
   abandon(): void {
-    this.#isIn = false;
-    this.#endCommit(this.#outside());
+    this.#isActive = false;
+    this.#endCommit(this.#notMember());
     this.#left?.();
-    this.#hangUp();
+    this.#disconnect();
   }
 
   get #instanceId(): string {
     return this.#parts.configuration['group.instance.id'] ?? '';
   }
 
-  #outside(): MoldauError {
+  #notMember(): MoldauError {
     const hint = 'what was not committed comes again, to this or another member';
     return new MoldauError('UNKNOWN_MEMBER_ID', `no member of group ${this.#coordinator.name} now`, { hint });
   }
 
-  #late(): MoldauError {
+  #commitTimedOut(): MoldauError {
     const hint = 'does the cluster run with a majority of its controllers?';
     return new MoldauError('REQUEST_TIMED_OUT', `a commit of group ${this.#coordinator.name}`, { hint });
   }
 
   #connect(): void {
     const number = ++this.#streams;
-    const isCurrent = () => this.#isIn && number === this.#streams;
+    const isCurrent = () => this.#isActive && number === this.#streams;
     this.#coordinator.address().then(
       (address) => {
         if (isCurrent()) this.#open(address, number);
       },
       (error: MoldauError) => {
         if (!isCurrent()) return;
-        const mayPass = error.retriable || error.error === 'BROKER_NOT_AVAILABLE';
-        if (mayPass && !this.#coordinator.hasTooFewBrokers) this.#connectLater();
+        const isRetriable = error.retriable || error.error === 'BROKER_NOT_AVAILABLE';
+        if (isRetriable && !this.#coordinator.hasTooFewBrokers) this.#connectLater();
         else this.#fail(error);
       },
     );
   }
 
   #connectLater(): void {
-    const { 'retry.backoff.ms': pause, 'retry.backoff.max.ms': longest } = this.#parts.configuration;
-    this.#after(Math.min(pause * 2 ** this.#failures++, longest), () => this.#connect());
+    const { 'retry.backoff.ms': backoffMs, 'retry.backoff.max.ms': backoffMaxMs } = this.#parts.configuration;
+    this.#after(Math.min(backoffMs * 2 ** this.#failures++, backoffMaxMs), () => this.#connect());
   }
 
   #open(address: string, number: number): void {
     const { configuration, ports } = this.#parts;
     this.#stream = openStream(ports.transport, address, methods.Membership.Member, 'control', {
       message: (message) => {
-        if (number === this.#streams) this.#hear(message);
+        if (number === this.#streams) this.#onResponse(message);
       },
       closed: (end) => {
-        if (number === this.#streams) this.#broken(end, address);
+        if (number === this.#streams) this.#onStreamEnded(end, address);
       },
     });
     this.#waitsForHeartbeat = false;
@@ -199,32 +203,32 @@ export class GroupMember {
     this.#sendCommit();
   }
 
-  #broken(end: StreamEnd, address: string): void {
+  #onStreamEnded(end: StreamEnd, address: string): void {
     this.#stream = undefined;
     this.#left?.();
-    if (!this.#isIn) return;
+    if (!this.#isActive) return;
     this.#coordinator.forget();
     if (end.kind !== 'unimplemented') return this.#connectLater();
     const hint = 'consumers need brokers of this version for a group: upgrade it';
     this.#fail(new MoldauError('UNSUPPORTED_VERSION', `the broker at ${address} has no groups`, { hint }));
   }
 
-  #hangUp(): void {
+  #disconnect(): void {
     this.#timer?.cancel();
     this.#streams++;
     this.#stream?.cancel();
     this.#stream = undefined;
   }
 
-  #moveOn(): void {
+  #rediscoverCoordinator(): void {
     this.#coordinator.forget();
-    this.#hangUp();
+    this.#disconnect();
     this.#connectLater();
   }
 
-  /** At once, or when the last heartbeat is answered. */
-  #beat(): void {
-    if (!this.#isIn || this.#stream === undefined || this.#waitsForHeartbeat || this.id === '') return;
+  /** Sends a heartbeat, unless one is in flight. */
+  #heartbeat(): void {
+    if (!this.#isActive || this.#stream === undefined || this.#waitsForHeartbeat || this.id === '') return;
     this.#sendHeartbeat({}, false);
   }
 
@@ -234,7 +238,7 @@ export class GroupMember {
     const topics = Array.from(Map.groupBy(held(), topicKey).values(), (partitions) => {
       return { ...partitions[0]!, partitions: partitions.map(({ partition }) => partition) };
     });
-    this.#hasNews = false;
+    this.#hasChanges = false;
     this.#waitsForHeartbeat = true;
     this.#send({
       ...fields,
@@ -248,7 +252,7 @@ export class GroupMember {
         }),
       }),
     });
-    this.#after(ANSWER_MS, () => this.#moveOn());
+    this.#after(RESPONSE_TIMEOUT_MS, () => this.#rediscoverCoordinator());
   }
 
   #send(fields: Partial<MemberRequest>): void {
@@ -259,7 +263,7 @@ export class GroupMember {
     if (this.#commit === undefined || this.epoch === JOINING) return;
     const { number, offsets } = this.#commit;
     this.#send({ commit: number, offsets: [...offsets] });
-    if (this.id === '') this.#after(ANSWER_MS, () => this.#moveOn());
+    if (this.id === '') this.#after(RESPONSE_TIMEOUT_MS, () => this.#rediscoverCoordinator());
   }
 
   #endCommit(outcome: readonly OffsetError[] | MoldauError): void {
@@ -268,60 +272,60 @@ export class GroupMember {
     commit?.done(outcome);
   }
 
-  #hear(answer: MemberResponse): void {
+  #onResponse(response: MemberResponse): void {
     this.#failures = 0;
-    if (answer.commit > 0) {
-      if (answer.commit !== this.#commit?.number) return;
+    if (response.commit > 0) {
+      if (response.commit !== this.#commit?.number) return;
       if (this.id === '') this.#timer?.cancel();
-      this.#endCommit(answer.errors);
-      if (answer.errors.some(({ error }) => this.#coordinator.isElsewhere(error))) this.#moveOn();
+      this.#endCommit(response.errors);
+      if (response.errors.some(({ error }) => this.#coordinator.hasMoved(error))) this.#rediscoverCoordinator();
       return;
     }
-    const isAnswer = answer.heartbeat > 0;
-    if (isAnswer) this.#waitsForHeartbeat = false;
-    if (!this.#isIn) {
-      if (answer.heartbeat === this.#heartbeats) this.#left?.();
+    const isHeartbeatResponse = response.heartbeat > 0;
+    if (isHeartbeatResponse) this.#waitsForHeartbeat = false;
+    if (!this.#isActive) {
+      if (response.heartbeat === this.#heartbeats) this.#left?.();
       return;
     }
-    if (answer.error !== Errors.NONE) return this.#refused(answer);
-    this.#refusedSince = undefined;
-    this.#epoch = answer.memberEpoch;
-    this.#heartbeatMs = answer.heartbeatMs;
-    if (answer.assignment !== undefined)
+    if (response.error !== Errors.NONE) return this.#onHeartbeatError(response);
+    this.#rejectedSince = undefined;
+    this.#epoch = response.memberEpoch;
+    this.#heartbeatMs = response.heartbeatMs;
+    if (response.assignment !== undefined)
       this.#options.assigned(
-        answer.assignment.topics.flatMap(({ topic, topicId, partitions }) =>
+        response.assignment.topics.flatMap(({ topic, topicId, partitions }) =>
           partitions.map((partition) => ({ topic, topicId: Buffer.from(topicId), partition })),
         ),
       );
-    if (answer.assignment !== undefined || !isAnswer || this.#hasNews) this.changed();
-    else if (!this.#waitsForHeartbeat) this.#after(this.#heartbeatMs, () => this.#beat());
+    if (response.assignment !== undefined || !isHeartbeatResponse || this.#hasChanges) this.changed();
+    else if (!this.#waitsForHeartbeat) this.#after(this.#heartbeatMs, () => this.#heartbeat());
   }
 
-  #refused({ error, message }: MemberResponse): void {
+  #onHeartbeatError({ error, message }: MemberResponse): void {
     const { name, retriable } = errorInfo(error);
     const { clock } = this.#parts.ports;
-    if (this.#coordinator.isElsewhere(error)) return this.#moveOn();
+    if (this.#coordinator.hasMoved(error)) return this.#rediscoverCoordinator();
     if (retriable && this.#waitsForHeartbeat) return;
-    if (retriable) return this.#after(this.#parts.configuration['retry.backoff.ms'], () => this.#beat());
+    if (retriable) return this.#after(this.#parts.configuration['retry.backoff.ms'], () => this.#heartbeat());
     if (lostErrors.includes(error) && this.#epoch !== JOINING) {
       this.#epoch = JOINING;
-      this.#endCommit(this.#outside());
+      this.#endCommit(this.#notMember());
       this.#options.lost();
       return this.changed();
     }
-    this.#refusedSince ??= clock.now();
-    const patienceMs = this.#parts.configuration['default.api.timeout.ms'];
-    // The coordinator has yet to notice that the one who had the name before is gone.
-    if (error === Errors.UNRELEASED_INSTANCE_ID && clock.now() - this.#refusedSince < patienceMs)
-      return this.#after(this.#parts.configuration['retry.backoff.max.ms'], () => this.#beat());
+    this.#rejectedSince ??= clock.now();
+    const timeoutMs = this.#parts.configuration['default.api.timeout.ms'];
+    // The coordinator may not have noticed yet that the previous member with this instance id is gone.
+    if (error === Errors.UNRELEASED_INSTANCE_ID && clock.now() - this.#rejectedSince < timeoutMs)
+      return this.#after(this.#parts.configuration['retry.backoff.max.ms'], () => this.#heartbeat());
     this.#fail(new MoldauError(name, `group ${this.#coordinator.name}`, { hint: hints[error] ?? message }));
   }
 
   #fail(error: MoldauError): void {
-    this.#isIn = false;
-    this.#refusedSince = undefined;
+    this.#isActive = false;
+    this.#rejectedSince = undefined;
     this.#endCommit(error);
-    this.#hangUp();
+    this.#disconnect();
     this.#options.failed(error);
   }
 

@@ -11,6 +11,7 @@ import { GroupMember } from './group-member.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
 import { type Commit, OffsetCommits } from './offset-commits.ts';
+import { PollTimer } from './poll-timer.ts';
 import { type GroupHooks, RebalanceHooks } from './rebalance-hooks.ts';
 import { RecordOrigin } from './record-origin.ts';
 import { TransactionInput } from './transaction-input.ts';
@@ -20,18 +21,18 @@ export interface GroupOptions extends GroupHooks {
   readonly group: string;
   readonly topics: readonly string[];
   readonly pattern: string;
-  /** With these it is no member, and only keeps its offsets in the group. */
+  /** If there are any, the consumer does not join the group, and only commits offsets to it. */
   readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint })[];
 }
 
 /** What the session needs of the consumer it belongs to. */
-export interface Reading {
+export interface SessionConsumer {
   handle(input: ConsumerInput): void;
   position(partition: TopicPartition): number | undefined;
   leaderEpochBefore(partition: TopicPartition, offset: number): number;
-  /** For the next `poll` to throw. */
+  /** Queues an error for the next poll to throw. */
   reportError(error: unknown): void;
-  /** A poll that waits for records should look again. */
+  /** Makes a waiting poll check for records again. */
   wake(): void;
   /** The member has left its group because the application took too long. */
   timedOut(error: MoldauError): void;
@@ -42,42 +43,40 @@ type CommittedOffsets = ReadonlyMap<string, messages.client.CommittedOffset>;
 const COMMIT_INTERVAL_MIN_MS = 10;
 const NO_ID = Buffer.alloc(0);
 
-/** The part of a consumer that belongs to a group: what it has, what of that is done, and what is committed. */
+/**
+ * The group side of a consumer: which partitions it owns, which records are processed, and which offsets are committed.
+ */
 export class GroupSession {
   readonly input: TransactionInput;
   readonly #parts: ClientParts;
   readonly #options: GroupOptions;
-  readonly #reading: Reading;
+  readonly #consumer: SessionConsumer;
   readonly #coordinator: Coordinator;
   readonly #member: GroupMember;
   readonly #held: HeldPartitions;
   readonly #commits: OffsetCommits;
-  /** Those whose records the last `poll` gave. */
-  readonly #inHand = new Set<HeldPartition>();
-  /** By partition name, for those that have not come yet. */
-  readonly #starts = new Map<string, StartingPoint>();
-  /** Where to begin without a committed offset, if not as usual. */
-  readonly #origins = new Map<string, StartingPoint>();
-  /** The names of all partitions that this member has had. */
+  /** The partitions from which the last poll delivered records that are not processed yet. */
+  readonly #lastPoll = new Set<HeldPartition>();
+  /** Seeks by partition name, for partitions whose assignment is not complete yet. */
+  readonly #pendingSeeks = new Map<string, StartingPoint>();
+  /** The `from` options of individual partitions. They apply where no offset is committed. */
+  readonly #defaultStarts = new Map<string, StartingPoint>();
+  /** The names of all partitions that this member has ever owned. */
   readonly #everHeld = new Set<string>();
   readonly #hooks: RebalanceHooks;
-  /** Since then the user has records, and has neither asked for more nor come back from a handler. */
-  #busySince: Instant | undefined;
-  /** Handlers of `run` that have not come back, but for those that the member has left its group for. */
-  #calls = { open: 0 };
-  #patience: Timer | undefined;
+  readonly #pollTimer: PollTimer;
   #commitTimer: Timer | undefined;
   #waiting: (() => void)[] = [];
-  #isOver = false;
+  #isClosed = false;
 
-  constructor(parts: ClientParts, options: GroupOptions, reading: Reading) {
+  constructor(parts: ClientParts, options: GroupOptions, consumer: SessionConsumer) {
     const { group, topics, pattern, partitions } = options;
     this.#parts = parts;
     this.#options = options;
-    this.#reading = reading;
+    this.#consumer = consumer;
     this.#coordinator = new Coordinator('group', group, parts);
     this.#held = new HeldPartitions({
-      take: (taken) => this.#take(taken),
+      take: (taken) => this.#takeOver(taken),
       release: (surplus) => this.#release(surplus),
       released: () => this.#member.changed(),
     });
@@ -88,64 +87,62 @@ export class GroupSession {
       lost: () => this.#lose(),
       failed: (error) => {
         this.#lose();
-        reading.reportError(error);
+        consumer.reportError(error);
       },
     });
-    for (const place of partitions) if (place.from !== undefined) this.#origins.set(partitionName(place), place.from);
+    for (const target of partitions)
+      if (target.from !== undefined) this.#defaultStarts.set(partitionName(target), target.from);
     this.#commits = new OffsetCommits(parts, this.#member, ({ partition, offset }) => {
       partition.committed = offset;
     });
-    this.#hooks = new RebalanceHooks(parts, reading.reportError);
+    this.#hooks = new RebalanceHooks(parts, consumer.reportError);
+    this.#pollTimer = new PollTimer(parts, {
+      isMember: () => this.#member.isActive && partitions.length === 0,
+      expired: (isRun) => this.#onPollTimeout(isRun),
+    });
     this.input = new TransactionInput({
-      ...reading,
+      ...consumer,
       held: this.#held,
       commitsAutomatically: parts.configuration['enable.auto.commit'],
-      inHand: this.#inHand,
+      lastPoll: this.#lastPoll,
       isFromLostAssignment: (held, offset) => this.#isFromLostAssignment(held, offset),
       rewind: (held, offset) => this.#rewind(held, offset),
       committed: (commit) => {
         commit.partition.committed = commit.offset;
-        this.#keep(commit);
+        this.#protectCommit(commit);
       },
     });
   }
 
-  /** It has its place in the group, and no partitions. */
+  /** Whether the member has joined the group and has no partitions. */
   get isIdle(): boolean {
-    return this.#member.isIn && this.#member.epoch > 0 && this.#held[Symbol.iterator]().next().done === true;
+    return this.#member.isActive && this.#member.epoch > 0 && this.#held[Symbol.iterator]().next().done === true;
   }
 
-  /** The user waits for records, until `answered`. */
+  /** The application waits for records, so `max.poll.interval.ms` does not apply until `pollEnded`. */
   pollStarted(): void {
-    this.#busySince = undefined;
+    this.#pollTimer.pollStarted();
     this.ensureJoined();
   }
 
   ensureJoined(): void {
-    if (!this.#member.isIn && !this.#isOver) this.#join();
+    if (!this.#member.isActive && !this.#isClosed) this.#join();
   }
 
-  /** From now on the user is at work, and shall come back in time. */
+  /** The application is processing records, and must poll again within `max.poll.interval.ms`. */
   pollEnded(): void {
-    if (this.#isOver) return;
-    this.#busySince = this.#parts.ports.clock.now();
-    this.#patience ??= this.#wakeAt(this.#busySince + this.#pollIntervalMs, () => this.#checkPatience());
+    this.#pollTimer.pollEnded();
   }
 
-  /** Calls a handler of `run`. While any is at work, one of them shall come back in time. */
-  async call(handler: () => unknown): Promise<void> {
-    const calls = this.#calls;
-    calls.open++;
-    if (this.#busySince === undefined) this.pollEnded();
-    try {
-      await handler();
-    } finally {
-      calls.open--;
-      if (calls === this.#calls) this.#busySince = calls.open > 0 ? this.#parts.ports.clock.now() : undefined;
-    }
+  /** Calls a handler of `run`. While any are running, one must return within each `max.poll.interval.ms`. */
+  call(handler: () => unknown): Promise<void> {
+    return this.#pollTimer.call(handler);
   }
 
-  /** The user has these until `finishAll`. Called in the turn in which they were taken, as `track` is. */
+  /**
+   * Tracks the records of a poll until `#finishAll`. Like `track`, it must be called synchronously after they are
+   * taken.
+   */
   markDelivered(records: readonly ConsumerRecord[]): void {
     for (let next = 0; next < records.length; ) {
       const first = records[next]!;
@@ -154,20 +151,23 @@ export class GroupSession {
         if (held !== undefined) RecordOrigin.set(records[next]!, held.delivered.generation);
       if (held === undefined) continue;
       held.deliver(first.offset, records[next - 1]!.offset);
-      held.records.give(first.offset); // they are done together, so the first stands for all
-      if (this.#inHand.has(held)) continue;
-      this.#inHand.add(held);
+      held.records.add(first.offset); // They are finished together, so the first represents all.
+      if (this.#lastPoll.has(held)) continue;
+      this.#lastPoll.add(held);
       held.records.begin();
     }
     this.input.polled();
   }
 
-  /** The application polls again. `isDone`: it has finished the records in hand, and did not leave its loop with them. */
+  /**
+   * Called when the application polls again. `isDone` is false if it left its loop, and so did not finish the last
+   * poll's records.
+   */
   settleLastPoll(isDone: boolean): void {
     if (isDone) {
       this.input.movingOn();
       this.#finishAll();
-    } else this.#takeBack();
+    } else this.#rewindLastPoll();
     this.input.rewindFailed();
   }
 
@@ -182,56 +182,62 @@ export class GroupSession {
     return this.#held.get(partition)?.delivered.rewindOffset;
   }
 
-  /** All records that were put in hand are done. */
+  /** Marks all records of the last poll as processed. */
   #finishAll(): void {
-    if (this.#inHand.size === 0) return;
-    for (const { records } of this.#inHand) records.endAll();
-    this.#inHand.clear();
+    if (this.#lastPoll.size === 0) return;
+    for (const { records } of this.#lastPoll) records.endAll();
+    this.#lastPoll.clear();
     this.#wake();
   }
 
-  /** The user has left off, and is not done with what it has in hand: that comes again. */
-  #takeBack(): void {
-    for (const held of this.#inHand) {
+  /** Rewinds to the records of the last poll, which the application has not finished. */
+  #rewindLastPoll(): void {
+    for (const held of this.#lastPoll) {
       const offset = held.records.first;
-      if (offset === undefined) continue; // the user went elsewhere meanwhile
+      if (offset === undefined) continue; // The application has called `seek` meanwhile.
       held.records.end(offset, false);
       if (held.state === 'held') this.#rewind(held, offset);
     }
-    this.#inHand.clear();
+    this.#lastPoll.clear();
     this.#wake();
   }
 
   #rewind(held: HeldPartition, offset: number): void {
     held.rewind(offset);
-    this.#reading.handle({ type: 'seek', topic: held.topic, partition: held.partition, to: { offset } });
+    this.#consumer.handle({ type: 'seek', topic: held.topic, partition: held.partition, to: { offset } });
   }
 
-  /** Nothing is committed beyond it until it has begun and ended. */
+  /** Tracks a record of `run`. No offset beyond it is committed until it is processed. */
   track(record: ConsumerRecord): TrackedRecord {
-    const given = this.#held.get(record)?.records;
-    given?.give(record.offset);
-    return { record, given };
+    const unfinished = this.#held.get(record)?.records;
+    unfinished?.add(record.offset);
+    return { record, unfinished };
   }
 
-  /** Answers how to end it. Undefined: its partition was given up, or the user has gone elsewhere in it. */
+  /**
+   * Returns the function that ends the record, or undefined if its partition was revoked or the application has called
+   * `seek`.
+   */
   begin(tracked: TrackedRecord): ((isDone: boolean) => void) | undefined {
-    const { record, given } = tracked;
-    if (given === undefined || !this.has(tracked)) return undefined;
-    given.begin();
+    const { record, unfinished } = tracked;
+    if (unfinished === undefined || !this.has(tracked)) return undefined;
+    unfinished.begin();
     return (isDone) => {
-      given.end(record.offset, isDone);
+      unfinished.end(record.offset, isDone);
       this.#wake();
     };
   }
 
-  /** Whether a tracked record is still this member's. */
-  has({ record, given }: TrackedRecord): boolean {
+  /** Whether the member still owns the record's partition, and no seek has happened since it was polled. */
+  has({ record, unfinished }: TrackedRecord): boolean {
     const held = this.#held.get(record);
-    return held?.state === 'held' && held.records === given;
+    return held?.state === 'held' && held.records === unfinished;
   }
 
-  /** False: the partition is not there yet, and will begin so when it comes. Throws where it will not come. */
+  /**
+   * Returns false if the partition's assignment is not complete, in which case the seek is applied later. Throws
+   * UNKNOWN_MEMBER_ID if the partition is not assigned.
+   */
   seek(partition: TopicPartition, to: StartingPoint): boolean {
     const held = this.#held.get(partition);
     if (held?.isAnnounced) {
@@ -241,69 +247,72 @@ export class GroupSession {
     const name = partitionName(partition);
     if (held === undefined && !this.#options.partitions.some((own) => partitionName(own) === name))
       throw notHeld(partition, 'seek in onAssigned, or when a poll has given records');
-    this.#starts.set(name, to);
+    this.#pendingSeeks.set(name, to);
     return false;
   }
 
-  /** Where the group has committed nothing it would begin somewhere else after a crash, and miss what came meanwhile. */
+  /**
+   * Commits the start position if the group has no offset yet. Otherwise a restart would reset again, and could skip
+   * records.
+   */
   located(partition: TopicPartition): void {
-    if (this.#held.get(partition)?.committed === -1) this.#commitByItself();
+    if (this.#held.get(partition)?.committed === -1) this.#autoCommit();
   }
 
-  /** All that is done, or these. */
+  /** Commits these offsets, or else all processed records and those of the last poll. */
   async commit(offsets?: readonly (TopicPartition & { readonly offset: number })[]): Promise<void> {
     if (offsets === undefined) {
-      for (const partition of this.#inHand) if (partition.state === 'gone') throw notHeld(partition);
-      for (const { delivered } of this.#inHand) delivered.forgiveImplicitFailures();
+      for (const partition of this.#lastPoll) if (partition.state === 'gone') throw notHeld(partition);
+      for (const { delivered } of this.#lastPoll) delivered.clearImplicitFailures();
       this.#finishAll();
-      return this.#commitAsTold(this.#dirty(true));
+      return this.#commitExplicitly(this.#dirty(true));
     }
-    const commits = offsets.map(({ offset, ...place }) => {
-      const partition = this.#held.get(place);
-      if (partition === undefined) throw notHeld(place);
+    const commits = offsets.map(({ offset, ...target }) => {
+      const partition = this.#held.get(target);
+      if (partition === undefined) throw notHeld(target);
       if (!Number.isSafeInteger(offset) || offset < 0)
-        throw invalidCall(`offset ${offset} of ${partitionName(place)} is not valid`, {
+        throw invalidCall(`offset ${offset} of ${partitionName(target)} is not valid`, {
           hint: 'commit that of the next record to read',
         });
-      if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(place);
+      if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(target);
       return this.#commitOf(partition, offset);
     });
-    return this.#commitAsTold(commits);
+    return this.#commitExplicitly(commits);
   }
 
   /** Offsets and copies of records do not show their assignment. This detects those that could undo another member's progress. */
   #isFromLostAssignment(held: HeldPartition, offset: number): boolean {
     if (!held.isAnnounced) return this.#everHeld.has(partitionName(held));
     const isBehind = offset < held.regainedAt;
-    if (this.#inHand.has(held)) return isBehind;
-    const hasPredecessor = this.#inHand.values().some((old) => old.state === 'gone' && this.#held.get(old) === held);
+    if (this.#lastPoll.has(held)) return isBehind;
+    const hasPredecessor = this.#lastPoll.values().some((old) => old.state === 'gone' && this.#held.get(old) === held);
     return held.state === 'taking' ? isBehind && hasPredecessor : isBehind || hasPredecessor; // onAssigned may commit
   }
 
   #commitOf(partition: HeldPartition, offset: number): Commit {
-    return { partition, offset, leaderEpoch: this.#reading.leaderEpochBefore(partition, offset) };
+    return { partition, offset, leaderEpoch: this.#consumer.leaderEpochBefore(partition, offset) };
   }
 
-  #commitAsTold(commits: readonly Commit[]): Promise<void> {
-    for (const commit of commits) this.#keep(commit);
+  #commitExplicitly(commits: readonly Commit[]): Promise<void> {
+    for (const commit of commits) this.#protectCommit(commit);
     return this.#commits.commit(commits);
   }
 
-  /** No commit that comes by itself takes back what the user has committed of the records given so far. */
-  #keep({ partition, offset }: Commit): void {
-    const doneBelow = Math.min(offset, this.#reading.position(partition) ?? -1);
+  /** Prevents an automatic commit from undoing the application's commit of records that were already delivered. */
+  #protectCommit({ partition, offset }: Commit): void {
+    const doneBelow = Math.min(offset, this.#consumer.position(partition) ?? -1);
     partition.records.doneBelow(doneBelow);
     partition.delivered.committed(doneBelow);
     if (partition.doneTo >= 0) partition.doneTo = offset;
   }
 
-  /** What a transaction shall commit, and how to go on when that has ended. */
+  /** Returns the offsets for a transaction to commit, and the callback for its outcome. */
   handOver(records?: readonly ConsumerRecord[]): HandedOver {
     const { group } = this.#options;
     const input = this.input.handOver(records);
     const ended: HandedOver['ended'] = (how) => {
       input.ended(how);
-      if (how === 'unknown') this.#leave(undecided(group));
+      if (how === 'unknown') this.#leave(unknownOutcome(group));
     };
     const { id: memberId, epoch: memberEpoch } = this.#member;
     return { ...input, group, memberId, memberEpoch, after: this.#commits.settled, ended };
@@ -320,51 +329,47 @@ export class GroupSession {
   }
 
   committed(partitions: readonly TopicPartition[], isWanted: () => boolean): Promise<CommittedOffsets> {
-    const asked = partitions.map(({ topic, partition }) => ({ topic, partition, topicId: NO_ID }));
-    const question = { partitions: asked, member: { id: '', epoch: -1 } };
-    return committedOffsets(this.#parts, this.#coordinator, () => question, isWanted);
+    const queried = partitions.map(({ topic, partition }) => ({ topic, partition, topicId: NO_ID }));
+    const query = { partitions: queried, member: { id: '', epoch: -1 } };
+    return committedOffsets(this.#parts, this.#coordinator, () => query, isWanted);
   }
 
-  /** Commits what is done, and leaves. */
+  /** Commits the processed records, and leaves the group. */
   async close(): Promise<void> {
     const held = [...this.#held].filter(({ state }) => state === 'held');
-    if (this.#member.isIn) await this.#giveUp(held);
+    if (this.#member.isActive) await this.#revoke(held);
     this.#forget();
     await this.#member.leave();
   }
 
-  /** Whatever is under way ends here, and nobody is told. */
+  /** Stops at once, without committing or calling the rebalance callbacks. */
   abandon(): void {
     this.#forget();
     this.#member.abandon();
   }
 
   #forget(): void {
-    this.#isOver = true;
-    this.#patience?.cancel();
+    this.#isClosed = true;
+    this.#pollTimer.stop();
     this.#commitTimer?.cancel();
     this.#held.lose();
     this.#wake();
   }
 
-  get #pollIntervalMs(): number {
-    return this.#parts.configuration['max.poll.interval.ms'];
-  }
-
   #join(): void {
     this.#member.join();
-    this.#commitOften();
+    this.#scheduleAutoCommit();
     const { partitions } = this.#options;
-    if (partitions.length > 0) this.#held.assign(partitions.map((place) => ({ ...place, topicId: NO_ID })));
+    if (partitions.length > 0) this.#held.assign(partitions.map((target) => ({ ...target, topicId: NO_ID })));
   }
 
-  async #take(partitions: readonly HeldPartition[]): Promise<void> {
+  async #takeOver(partitions: readonly HeldPartition[]): Promise<void> {
     const taking = () => partitions.filter(({ state }) => state === 'taking');
     const member = () => ({ id: this.#member.id, epoch: this.#member.epoch });
-    const question = () => ({ partitions: taking(), member: member() });
+    const query = () => ({ partitions: taking(), member: member() });
     let offsets: CommittedOffsets;
     try {
-      offsets = await committedOffsets(this.#parts, this.#coordinator, question, () => taking().length > 0);
+      offsets = await committedOffsets(this.#parts, this.#coordinator, query, () => taking().length > 0);
     } catch (error) {
       if (taking().length > 0) this.#leave(error);
       return;
@@ -373,48 +378,49 @@ export class GroupSession {
     for (const held of taken) {
       const name = partitionName(held);
       held.committed = offsets.get(name)?.offset ?? -1;
-      if (this.#everHeld.has(name) && !this.#starts.has(name)) held.regainedAt = held.committed;
+      if (this.#everHeld.has(name) && !this.#pendingSeeks.has(name)) held.regainedAt = held.committed;
       this.#everHeld.add(name);
       held.isAnnounced = true;
     }
-    const places = taken.map(({ topic, topicId, partition, committed }) => {
+    const assigned = taken.map(({ topic, topicId, partition, committed }) => {
       const name = partitionName({ topic, partition });
-      const from = this.#starts.get(name) ?? (committed >= 0 ? { offset: committed } : this.#origins.get(name));
-      this.#starts.delete(name);
+      const from =
+        this.#pendingSeeks.get(name) ?? (committed >= 0 ? { offset: committed } : this.#defaultStarts.get(name));
+      this.#pendingSeeks.delete(name);
       const committedEpoch = offsets.get(name)?.leaderEpoch ?? -1;
       return { topic, topicId, partition, committedEpoch, ...(from !== undefined && { from }) };
     });
-    this.#reading.handle({ type: 'assign', partitions: places });
+    this.#consumer.handle({ type: 'assign', partitions: assigned });
     await this.#hooks.callUntilSuccess(this.#options.onAssigned, taking);
     const ready = taking().filter(({ isAnnounced }) => isAnnounced);
     for (const held of ready) held.state = 'held';
-    this.#reading.handle({ type: 'give', partitions: ready });
+    this.#consumer.handle({ type: 'give', partitions: ready });
   }
 
   async #release(partitions: readonly HeldPartition[]): Promise<void> {
-    this.#reading.handle({ type: 'withhold', partitions });
+    this.#consumer.handle({ type: 'withhold', partitions });
     let timer: Timer | undefined;
     const timeIsUp = new Promise<void>((resolve) => {
-      timer = this.#wakeAt(this.#parts.ports.clock.now() + this.#pollIntervalMs, resolve);
+      timer = this.#wakeAt(this.#parts.ports.clock.now() + this.#pollTimer.intervalMs, resolve);
     });
-    await Promise.race([timeIsUp, this.#finished(partitions).then(() => this.#giveUp(partitions))]);
+    await Promise.race([timeIsUp, this.#finished(partitions).then(() => this.#revoke(partitions))]);
     timer?.cancel();
     const released = partitions.filter(({ state }) => state === 'releasing');
     this.input.leaving(released);
-    this.#reading.handle({ type: 'unassign', partitions: released });
+    this.#consumer.handle({ type: 'unassign', partitions: released });
   }
 
-  /** Resolves when no code has records of them in hand. */
+  /** Resolves when the application has finished the records that it has started in these partitions. */
   async #finished(partitions: readonly HeldPartition[]): Promise<void> {
-    while (partitions.some(({ records, state }) => records.areInWork && state !== 'gone'))
+    while (partitions.some(({ records, state }) => records.isInProgress && state !== 'gone'))
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 
-  async #giveUp(partitions: readonly HeldPartition[]): Promise<void> {
+  async #revoke(partitions: readonly HeldPartition[]): Promise<void> {
     const known = partitions.filter(({ isAnnounced, state }) => isAnnounced && state !== 'gone');
     await this.#hooks.call(this.#options.onRevoked, known);
     const commits = this.#dirty(false).filter(({ partition }) => known.includes(partition));
-    await this.#commits.commit(commits).catch(() => {}); // what is not committed comes again
+    await this.#commits.commit(commits).catch(() => {}); // Uncommitted records are delivered again.
   }
 
   #lose(): void {
@@ -422,63 +428,56 @@ export class GroupSession {
     this.#wake();
     if (lost.length === 0) return;
     this.input.leaving(lost);
-    this.#reading.handle({ type: 'unassign', partitions: lost });
+    this.#consumer.handle({ type: 'unassign', partitions: lost });
     void this.#hooks.call(
       this.#options.onLost,
       lost.filter(({ isAnnounced }) => isAnnounced),
     );
   }
 
-  /** What has been done since the last commit. `all`: also where commits do not come by themselves. */
+  /**
+   * The offsets that have changed since the last commit. With `all`, processed records count even if auto-commit is
+   * off.
+   */
   #dirty(all: boolean): Commit[] {
     const isDone = all || this.#parts.configuration['enable.auto.commit'];
     return [...this.#held].flatMap((partition) => {
       if (!partition.isAnnounced || (partition.transactions > 0 && !all)) return [];
-      const done = isDone ? (partition.records.first ?? this.#reading.position(partition) ?? -1) : -1;
+      const done = isDone ? (partition.records.first ?? this.#consumer.position(partition) ?? -1) : -1;
       const offset = Math.max(Math.min(done, partition.delivered.commitLimit(!all)), partition.doneTo);
       return offset < 0 || offset === partition.committed ? [] : this.#commitOf(partition, offset);
     });
   }
 
-  #commitOften(): void {
+  #scheduleAutoCommit(): void {
     const interval = Math.max(this.#parts.configuration['auto.commit.interval.ms'], COMMIT_INTERVAL_MIN_MS);
     this.#commitTimer?.cancel();
     this.#commitTimer = this.#wakeAt(this.#parts.ports.clock.now() + interval, () => {
-      if (!this.#member.isIn) return;
-      this.#commitByItself();
-      this.#commitOften();
+      if (!this.#member.isActive) return;
+      this.#autoCommit();
+      this.#scheduleAutoCommit();
     });
   }
 
-  #commitByItself(): void {
-    void this.#commits.commit(this.#dirty(false)).catch(() => {}); // tried again the next time
+  #autoCommit(): void {
+    void this.#commits.commit(this.#dirty(false)).catch(() => {}); // The next interval retries it.
   }
 
-  /** A consumer that takes nothing makes room for others. */
-  #checkPatience(): void {
-    this.#patience = undefined;
-    if (this.#busySince === undefined || !this.#member.isIn || this.#options.partitions.length > 0) return;
-    const deadline = this.#busySince + this.#pollIntervalMs;
-    if (this.#parts.ports.clock.now() < deadline) {
-      this.#patience = this.#wakeAt(deadline, () => this.#checkPatience());
-      return;
-    }
-    const isRun = this.#calls.open > 0;
-    const why = isRun ? 'no handler came back' : 'it took no records';
-    const what = `${why} for ${this.#pollIntervalMs} ms, so the consumer left group ${this.#options.group}`;
+  /** Leaves the group because the application has exceeded `max.poll.interval.ms`, so that other members can take over. */
+  #onPollTimeout(isRun: boolean): void {
+    const reason = isRun ? 'no handler came back' : 'it took no records';
+    const what = `${reason} for ${this.#pollTimer.intervalMs} ms, so the consumer left group ${this.#options.group}`;
     const advice = isRun ? 'give what the handler waits for a time limit' : 'take fewer at a time (maxPollRecords)';
-    this.#calls = { open: 0 };
-    this.#busySince = undefined;
     const error = new MoldauError('UNKNOWN_MEMBER_ID', what, { hint: `${advice}, or set maxPollIntervalMs higher` });
     this.#leave(error);
-    this.#reading.timedOut(error);
+    this.#consumer.timedOut(error);
   }
 
-  /** Until the next `poll`, which says why, and the one after it. */
-  #leave(problem: unknown): void {
+  /** Leaves the group. The next poll throws the error, and the one after it rejoins. */
+  #leave(error: unknown): void {
     this.#lose();
     void this.#member.leave();
-    this.#reading.reportError(problem);
+    this.#consumer.reportError(error);
   }
 
   #wake(): void {
@@ -493,7 +492,7 @@ export class GroupSession {
   }
 }
 
-function undecided(group: string): MoldauError {
+function unknownOutcome(group: string): MoldauError {
   const what = `nobody answers whether the last transaction counts, so the consumer left group ${group}`;
   return new MoldauError('REQUEST_TIMED_OUT', what, { hint: 'ask for records again: it goes on where the group is' });
 }

@@ -2,30 +2,33 @@ import type { TopicPartition } from '../../record.ts';
 import { DeliveredRecords } from './delivered-records.ts';
 import { UnfinishedRecords } from './unfinished-records.ts';
 
-/** A partition as a coordinator names it. */
+/** A partition as the group coordinator identifies it. */
 export interface GroupPartition extends TopicPartition {
-  /** Of 16 bytes. Empty: the topic that has the name now. */
+  /** The 16-byte topic id. If it is empty, the topic that currently has this name is meant. */
   readonly topicId: Buffer;
 }
 
-/** A partition from the moment a member is told to take it until it is given up. */
+/** The state of an assigned partition, from its assignment until its revocation. */
 export class HeldPartition implements GroupPartition {
   readonly topic: string;
   readonly partition: number;
   readonly topicId: Buffer;
-  /** Only while it is `held` are its records given out. */
+  /** Records are delivered only in the state `held`. */
   state: 'taking' | 'held' | 'releasing' | 'gone' = 'taking';
-  /** The user has been told that it is here. */
+  /** The committed offset is known, and `onAssigned` has been or is being called. */
   isAnnounced = false;
   records = new UnfinishedRecords();
   delivered: DeliveredRecords = new DeliveredRecords(this);
   /** If this member had the partition before: the committed offset at which it got it back, until the application seeks. */
   regainedAt = -1;
-  /** Up to here the user has said that all is done, whatever is unfinished. */
+  /** `commitLater` has marked everything below this offset as processed, even if some of it is unfinished. */
   doneTo = -1;
-  /** Where the group goes on, as far as this member knows; -1: nowhere yet. */
+  /** The group's committed offset as far as this member knows, or -1 if there is none. */
   committed = -1;
-  /** Open transactions that commit an offset of it. A plain commit that is written behind theirs would count instead. */
+  /**
+   * The number of open transactions that commit an offset of this partition. A later plain commit would override
+   * theirs.
+   */
   transactions = 0;
 
   constructor({ topic, partition, topicId }: GroupPartition) {
@@ -40,7 +43,7 @@ export class HeldPartition implements GroupPartition {
     this.regainedAt = Math.min(this.regainedAt, first); // an offset reset may have moved the position back
   }
 
-  /** What was given before counts no more. */
+  /** Forgets all records delivered before the seek. */
   seek(): void {
     this.records = new UnfinishedRecords();
     this.delivered = new DeliveredRecords(this);

@@ -3,25 +3,27 @@ import { PartitionMap } from '../partition-map.ts';
 import { type GroupPartition, HeldPartition, partitionName } from './held-partition.ts';
 
 export interface HeldPartitionsOptions {
-  /** Ends when records of them may be given out, or when one of them is not `taking` any more. */
+  /**
+   * Takes over new partitions. Resolves when their records may be delivered, or when they have left the state `taking`.
+   */
   readonly take: (partitions: readonly HeldPartition[]) => Promise<void>;
-  /** Ends when nothing here needs them any more. */
+  /** Revokes partitions. Resolves when the consumer no longer uses them. */
   readonly release: (partitions: readonly HeldPartition[]) => Promise<void>;
-  /** Some were given up. */
+  /** Called after partitions have been revoked. */
   readonly released: () => void;
 }
 
-/** Leads what a member has towards what it was told to have, one step after the other for each partition. */
+/** Reconciles the partitions that a member owns with its target assignment, one step at a time per partition. */
 export class HeldPartitions {
   readonly #options: HeldPartitionsOptions;
   readonly #held = new PartitionMap<HeldPartition>();
-  #told: ReadonlyMap<string, GroupPartition> = new Map();
+  #target: ReadonlyMap<string, GroupPartition> = new Map();
 
   constructor(options: HeldPartitionsOptions) {
     this.#options = options;
   }
 
-  /** Those that it is taking or still giving up, too. */
+  /** Includes the partitions that are being taken over or revoked. */
   [Symbol.iterator](): IterableIterator<HeldPartition> {
     return this.#held.values();
   }
@@ -31,28 +33,28 @@ export class HeldPartitions {
   }
 
   assign(partitions: readonly GroupPartition[]): void {
-    this.#told = new Map(partitions.map((partition) => [partitionName(partition), partition]));
-    this.#settle();
+    this.#target = new Map(partitions.map((partition) => [partitionName(partition), partition]));
+    this.#reconcile();
   }
 
-  /** All are gone at once, and nobody is asked. Answers those that the user knew of. */
+  /** Drops all partitions at once, without revoking them, and returns them. */
   lose(): HeldPartition[] {
     const lost = [...this.#held.values()];
-    this.#told = new Map();
+    this.#target = new Map();
     this.#held.clear();
     for (const partition of lost) partition.state = 'gone';
     return lost;
   }
 
-  #settle(): void {
+  #reconcile(): void {
     const surplus = [...this.#held.values()].filter((held) => {
-      const told = this.#told.get(partitionName(held));
-      const isWanted = told?.topicId.equals(held.topicId) === true;
+      const target = this.#target.get(partitionName(held));
+      const isWanted = target?.topicId.equals(held.topicId) === true;
       return !isWanted && (held.state === 'taking' || held.state === 'held');
     });
-    const missing = [...this.#told.values()]
-      .filter((told) => this.get(told) === undefined)
-      .map((told) => new HeldPartition(told));
+    const missing = [...this.#target.values()]
+      .filter((target) => this.get(target) === undefined)
+      .map((target) => new HeldPartition(target));
     for (const held of missing) this.#held.add(held, held);
     for (const held of surplus) held.state = 'releasing';
     if (missing.length > 0) void this.#options.take(missing);
@@ -65,7 +67,7 @@ export class HeldPartitions {
       held.state = 'gone';
       this.#held.delete(held);
     }
-    this.#settle(); // it may have been told to take one of them again
+    this.#reconcile(); // One of them may have been assigned again.
     this.#options.released();
   }
 }

@@ -16,17 +16,23 @@ interface Waiting {
   readonly done: (error?: MoldauError) => void;
 }
 
-/** A topic made a moment ago may be news to the coordinator; of a deleted one it keeps no offsets. */
-const MISSING_TOPIC_PATIENCE_MS = 2000;
+/**
+ * The coordinator may not know a new topic yet, so UNKNOWN_TOPIC_ID is retried for this long. After that the topic
+ * counts as deleted.
+ */
+const MISSING_TOPIC_GRACE_MS = 2000;
 
-/** Sends one commit at a time. What comes meanwhile travels with the next, and of two for one partition the later. */
+/**
+ * Sends one commit request at a time. Commits made meanwhile are merged into the next request, in which the latest
+ * offset wins.
+ */
 export class OffsetCommits {
   readonly #parts: ClientParts;
   readonly #member: GroupMember;
   readonly #committed: (commit: Commit) => void;
   #next = new Map<string, Commit>();
   #waiting: Waiting[] = [];
-  #isAtWork = false;
+  #isSending = false;
   #last: Promise<void> = Promise.resolve();
 
   constructor(parts: ClientParts, member: GroupMember, committed: (commit: Commit) => void) {
@@ -42,19 +48,19 @@ export class OffsetCommits {
       const names = new Set(commits.map(({ partition }) => partitionName(partition)));
       for (const commit of commits) this.#next.set(partitionName(commit.partition), commit);
       this.#waiting.push({ names, done: (error) => (error === undefined ? resolve() : reject(error)) });
-      if (!this.#isAtWork) void this.#work();
+      if (!this.#isSending) void this.#sendAll();
     });
     this.#last = outcome.catch(() => {});
     return outcome;
   }
 
-  /** Resolves when all that were asked for so far have ended, however. */
+  /** Resolves when all commits so far have succeeded or failed. */
   get settled(): Promise<void> {
     return this.#last;
   }
 
-  async #work(): Promise<void> {
-    this.#isAtWork = true;
+  async #sendAll(): Promise<void> {
+    this.#isSending = true;
     while (this.#waiting.length > 0) {
       const [commits, waiting] = [this.#next, this.#waiting];
       this.#next = new Map();
@@ -62,30 +68,30 @@ export class OffsetCommits {
       const errors = await this.#send(commits);
       for (const { names, done } of waiting) done([...errors].find(([name]) => names.has(name))?.[1]);
     }
-    this.#isAtWork = false;
+    this.#isSending = false;
   }
 
-  /** Tries again what may pass. Answers what is not committed. */
+  /** Retries transient errors. Returns the errors of the partitions that were not committed. */
   async #send(commits: Map<string, Commit>): Promise<Map<string, MoldauError>> {
     const { ports, configuration } = this.#parts;
     const begin = ports.clock.now();
     const deadline = (begin + configuration['default.api.timeout.ms']) as Instant;
     const failed = new Map<string, MoldauError>();
-    for (let pause = configuration['retry.backoff.ms']; ; pause *= 2) {
+    for (let backoffMs = configuration['retry.backoff.ms']; ; backoffMs *= 2) {
       const errors = await this.#attempt(commits, deadline);
       const now = ports.clock.now();
       const isLate = now >= deadline;
-      const isSure = now - begin >= MISSING_TOPIC_PATIENCE_MS;
+      const isGraceOver = now - begin >= MISSING_TOPIC_GRACE_MS;
       for (const [name, commit] of commits) {
         const error = errors.get(name);
-        const isGone = commit.partition.state === 'gone' || (isSure && error?.error === 'UNKNOWN_TOPIC_ID');
+        const isGone = commit.partition.state === 'gone' || (isGraceOver && error?.error === 'UNKNOWN_TOPIC_ID');
         if (error === undefined) this.#committed(commit);
-        else if (isGone || isLate || !mayCommitLater(error)) failed.set(name, error);
+        else if (isGone || isLate || !isTransient(error)) failed.set(name, error);
         else continue;
         commits.delete(name);
       }
       if (commits.size === 0) return failed;
-      await this.#sleep(Math.min(pause, configuration['retry.backoff.max.ms']));
+      await this.#sleep(Math.min(backoffMs, configuration['retry.backoff.max.ms']));
     }
   }
 
@@ -98,7 +104,7 @@ export class OffsetCommits {
     );
     try {
       const errors = await this.#member.commit(offsets, deadline);
-      return new Map(errors.map((failed) => [partitionName(failed), explained(failed, this.#parts.brokers)]));
+      return new Map(errors.map((failed) => [partitionName(failed), commitError(failed, this.#parts.brokers)]));
     } catch (error) {
       return new Map([...commits.keys()].map((name) => [name, error as MoldauError]));
     }
@@ -110,21 +116,21 @@ export class OffsetCommits {
   }
 }
 
-/** A member that is a step behind its group hears of it soon. */
-function mayCommitLater({ error, retriable }: MoldauError): boolean {
+/** STALE_MEMBER_EPOCH is transient, because the member is about to learn its new epoch. */
+function isTransient({ error, retriable }: MoldauError): boolean {
   return retriable || error === 'STALE_MEMBER_EPOCH';
 }
 
-const TAKEN = 'another member has the partition now, and begins at the last commit';
+const REASSIGNED_HINT = 'another member has the partition now, and begins at the last commit';
 
 const hints: Readonly<Record<number, string>> = {
-  [Errors.UNKNOWN_MEMBER_ID]: TAKEN,
-  [Errors.STALE_MEMBER_EPOCH]: TAKEN,
+  [Errors.UNKNOWN_MEMBER_ID]: REASSIGNED_HINT,
+  [Errors.STALE_MEMBER_EPOCH]: REASSIGNED_HINT,
   [Errors.UNKNOWN_TOPIC_ID]:
     'the topic was deleted, and its offsets with it; close the consumer, or create the topic again',
 };
 
-function explained({ error, ...partition }: OffsetError, client: Authenticated): MoldauError {
+function commitError({ error, ...partition }: OffsetError, client: Authenticated): MoldauError {
   const hint = hints[error];
   const what = `the offset of ${partitionName(partition)}`;
   return new MoldauError(

@@ -9,12 +9,12 @@ import type { HeldPartitions } from './held-partitions.ts';
 import type { Commit } from './offset-commits.ts';
 import { RecordOrigin } from './record-origin.ts';
 
-/** What the input of transactions needs of the group session. */
+/** What `TransactionInput` needs from the group session. */
 export interface InputSession {
   readonly held: HeldPartitions;
   readonly commitsAutomatically: boolean;
   /** The partitions of the last poll, until the application polls again or commits. */
-  readonly inHand: ReadonlySet<HeldPartition>;
+  readonly lastPoll: ReadonlySet<HeldPartition>;
   /** Whether this offset was reached under an earlier assignment of the partition. */
   isFromLostAssignment(held: HeldPartition, offset: number): boolean;
   position(partition: TopicPartition): number | undefined;
@@ -42,15 +42,18 @@ export class TransactionInput {
   /** A transaction has named this consumer, in `tx.commit` or in its options. */
   #isTransactional = false;
   #isBound = false;
-  /** The application has polled on from records that it did not commit. */
-  #movesOnByItself = false;
+  /** The application has polled past records that it did not commit. */
+  #advancesWithoutCommits = false;
   #mayNeedRewind = false;
   /** A partition that left the assignment with uncommitted records, which a later transaction may still process. */
   #lost: TopicPartition | undefined;
   #hasFailedSincePoll = false;
   /** Rejections for records that are all being delivered again: they are no reason for another rewind. */
   readonly #staleRejections = new WeakSet<object>();
-  /** For each pending transaction, the records in hand when it was called, and then those that its function polled. */
+  /**
+   * For each pending transaction: the records of the last poll before it was called, and those that its function
+   * polled.
+   */
   readonly #claimed = new WeakMap<Claim, Input[]>();
   /** What the calls of `tx.commit` in each transaction have covered so far. */
   readonly #covered = new WeakMap<TransactionScope, Map<DeliveredRecords, OffsetRange>>();
@@ -59,10 +62,10 @@ export class TransactionInput {
     this.#session = session;
   }
 
-  /** Called before the records in hand are marked as done. */
+  /** Called before the records of the last poll are marked as processed. */
   movingOn(): void {
-    if (this.#movesOnByItself || this.#mayNeedRewind) return;
-    this.#movesOnByItself = this.#session.inHand.size > 0;
+    if (this.#advancesWithoutCommits || this.#mayNeedRewind) return;
+    this.#advancesWithoutCommits = this.#session.lastPoll.size > 0;
   }
 
   /** These partitions are leaving the assignment. */
@@ -94,24 +97,25 @@ export class TransactionInput {
   }
 
   /**
-   * For any other transaction of the same client, which may or may not process the records in hand. A consumer that moves on
-   * without transactions, beside a producer that has committed without it, is unrelated: failures there must not stall it.
+   * For any other transaction of the same client, which may or may not process the last poll's records. A consumer that
+   * advances without transactions, beside a producer that has committed without it, is unrelated: failures there must
+   * not stall it.
    */
   claim(producerHasCommitted: boolean): Claim | undefined {
-    if (producerHasCommitted && this.#movesOnByItself && !this.#isTransactional) return undefined;
+    if (producerHasCommitted && this.#advancesWithoutCommits && !this.#isTransactional) return undefined;
     // Without input, the function may have awaited a poll that began before the transaction.
-    return this.#claim((inputs) => this.#fail(inputs.length > 0 ? inputs : this.#inHand(), false));
+    return this.#claim((inputs) => this.#fail(inputs.length > 0 ? inputs : this.#lastPollInputs(), false));
   }
 
-  /** Called when a poll has put records in hand. If the function of a transaction polled, they are part of its input. */
+  /** Called when a poll has delivered records. If the function of a transaction polled, they are part of its input. */
   polled(): void {
     const inputs = this.#callersInputs;
-    if (inputs !== undefined) this.#addHand(inputs);
+    if (inputs !== undefined) this.#addLastPoll(inputs);
   }
 
   #claim(rejected: (inputs: readonly Input[], error: unknown) => void): Claim {
     const inputs: Input[] = [];
-    this.#addHand(inputs);
+    this.#addLastPoll(inputs);
     const release = () => {
       this.#claimed.delete(claim);
       for (const { generation, range } of inputs) generation.delivered.pending.delete(range);
@@ -127,8 +131,8 @@ export class TransactionInput {
     return claim;
   }
 
-  #addHand(inputs: Input[]): void {
-    for (const input of this.#inHand()) {
+  #addLastPoll(inputs: Input[]): void {
+    for (const input of this.#lastPollInputs()) {
       input.generation.delivered.pending.add(input.range);
       inputs.push(input);
     }
@@ -140,13 +144,13 @@ export class TransactionInput {
     return claim && this.#claimed.get(claim);
   }
 
-  /** The offsets behind these records, or behind all records delivered so far. Throws where committing them is not safe. */
+  /** The offsets after these records, or after all records delivered so far. Throws if committing them is not safe. */
   handOver(records: readonly ConsumerRecord[] | undefined): Offsets {
     this.#isTransactional = true;
     const { ranges: selected, inputs, problem } = records === undefined ? this.#selectAll() : this.#select(records);
     const ranges = this.#withEarlierCalls(selected);
     const isStale = inputs.length === 0;
-    if (!isStale) for (const input of this.#inHand()) inputs.push(input);
+    if (!isStale) for (const input of this.#lastPollInputs()) inputs.push(input);
     const rejection = problem ?? skippedRecords(ranges);
     if (rejection !== undefined) {
       if (isStale) this.#staleRejections.add(rejection);
@@ -197,7 +201,7 @@ export class TransactionInput {
     for (const record of records) {
       const held = this.#session.held.get(record);
       const origin = RecordOrigin.of(record) ?? outdated(claimed.get(partitionName(record)), record);
-      const fault = held === undefined ? () => notHeld(record) : this.#faultOf(record, held, origin);
+      const fault = held === undefined ? () => notHeld(record) : this.#checkRecord(record, held, origin);
       if (fault !== undefined) problem ??= fault();
       else {
         extend(ranges, held!, record.offset);
@@ -208,7 +212,7 @@ export class TransactionInput {
   }
 
   /** Returns a function, because only the first of many errors is worth building. */
-  #faultOf(record: ConsumerRecord, held: HeldPartition, origin?: Generation): (() => MoldauError) | undefined {
+  #checkRecord(record: ConsumerRecord, held: HeldPartition, origin?: Generation): (() => MoldauError) | undefined {
     const isLost =
       origin === undefined
         ? held.state === 'taking' || this.#session.isFromLostAssignment(held, record.offset)
@@ -218,24 +222,24 @@ export class TransactionInput {
   }
 
   #selectAll(): Selection {
-    const { held: all, inHand } = this.#session;
+    const { held: all, lastPoll } = this.#session;
     const ranges = new Map<HeldPartition, MutableRange>();
     const inputs: Input[] = [];
     for (const held of all) {
       const { generation, uncommitted } = held.delivered;
       const to = this.#session.position(held) ?? held.committed;
-      if (!inHand.has(held) && (uncommitted === undefined || to === held.committed)) continue;
+      if (!lastPoll.has(held) && (uncommitted === undefined || to === held.committed)) continue;
       if (to >= 0) ranges.set(held, { from: uncommitted?.from ?? to, to });
-      // With automatic commits the earlier polls are done, whatever becomes of this transaction.
+      // With auto-commit, earlier polls count as processed whatever the outcome of this transaction.
       const from = this.#session.commitsAutomatically ? held.records.first : uncommitted?.from;
       if (from !== undefined) inputs.push({ generation, range: { from, to: held.delivered.end } });
     }
-    const lost = inHand.values().find(({ state }) => state === 'gone') ?? (this.#isBound ? this.#lost : undefined);
+    const lost = lastPoll.values().find(({ state }) => state === 'gone') ?? (this.#isBound ? this.#lost : undefined);
     return { ranges, inputs, problem: lost && assignmentLost(lost) };
   }
 
-  #inHand(): Input[] {
-    return [...this.#session.inHand].flatMap(({ records, delivered }) => {
+  #lastPollInputs(): Input[] {
+    return [...this.#session.lastPoll].flatMap(({ records, delivered }) => {
       const range = delivered.uncommittedPart({ from: records.first ?? delivered.end, to: delivered.end });
       return range === undefined ? [] : { generation: delivered.generation, range };
     });

@@ -4,54 +4,56 @@ import type { ConsumerRecord } from '../../record.ts';
 /** A record that `run` has taken. */
 export interface TrackedRecord {
   readonly record: ConsumerRecord;
-  /** In a group: the life of its partition that it belongs to. */
-  readonly given: UnfinishedRecords | undefined;
+  /**
+   * In a group, the tracker of the record's partition at the time of the poll. A seek or a new assignment replaces it.
+   */
+  readonly unfinished: UnfinishedRecords | undefined;
 }
 
-/** Records of one partition that were given out, by their offsets. They may be finished in any order. */
+/** The offsets of one partition's delivered records that are not processed yet. They may finish in any order. */
 export class UnfinishedRecords {
-  #given = new Fifo<number>();
+  #delivered = new Fifo<number>();
   readonly #finished = new Set<number>();
-  #inWork = 0;
+  #inProgress = 0;
   #doneBelow = -1;
 
-  /** The oldest one: nothing may be committed beyond it. */
+  /** The offset of the oldest unfinished record. Nothing beyond it may be committed. */
   get first(): number | undefined {
-    const { first } = this.#given;
+    const { first } = this.#delivered;
     return first === undefined ? undefined : Math.max(first, this.#doneBelow);
   }
 
-  /** Whether some code has one of them in its hands. */
-  get areInWork(): boolean {
-    return this.#inWork > 0;
+  /** Whether the application is processing any of them. */
+  get isInProgress(): boolean {
+    return this.#inProgress > 0;
   }
 
-  give(offset: number): void {
-    if (offset < this.#doneBelow) this.#doneBelow = -1; // the reader has gone back
-    this.#given.push(offset);
+  add(offset: number): void {
+    if (offset < this.#doneBelow) this.#doneBelow = -1; // The position has moved back.
+    this.#delivered.push(offset);
   }
 
   begin(): void {
-    this.#inWork++;
+    this.#inProgress++;
   }
 
-  /** Nothing works on it any more. `done`: it need not come again. */
+  /** The application has stopped processing the record. If `done` is false, it must be delivered again. */
   end(offset: number, done: boolean): void {
-    this.#inWork--;
+    this.#inProgress--;
     if (!done) return;
-    if (offset === this.#given.first) this.#given.shift();
+    if (offset === this.#delivered.first) this.#delivered.shift();
     else this.#finished.add(offset);
-    while (this.#given.first !== undefined && this.#finished.delete(this.#given.first)) this.#given.shift();
+    while (this.#delivered.first !== undefined && this.#finished.delete(this.#delivered.first)) this.#delivered.shift();
   }
 
-  /** Those that were given below this offset need not come again, also while they are in work. */
+  /** Treats the records below this offset as processed, even those that are still in progress. */
   doneBelow(offset: number): void {
     this.#doneBelow = offset;
   }
 
-  /** All that were given are done. */
+  /** Marks all delivered records as processed. */
   endAll(): void {
-    this.#inWork = 0;
-    if (this.#given.length > 0) this.#given = new Fifo();
+    this.#inProgress = 0;
+    if (this.#delivered.length > 0) this.#delivered = new Fifo();
   }
 }
