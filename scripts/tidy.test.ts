@@ -53,13 +53,13 @@ describe('a finding says the wanted form', () => {
     expect(untidy(path, "logger.warn('failed', { ...errorFields(error) });", 'reply({ ...error });')).toEqual([]);
   });
 
-  test('the page of the console imports shapes and figures only, and reads no text as markup', () => {
+  test('the page of the console imports shapes and stats only, and reads no text as markup', () => {
     const path = 'packages/console/web/pages/topics.tsx';
     expect(untidy(path, "import { h } from 'preact';", "import type { A } from '../../src/shapes/index.ts';")).toEqual(
       [],
     );
     expect(untidy(path, "import { guard } from '../../src/guard.ts';")).toEqual([
-      'the page may not import ../../src/guard.ts; allowed are shapes and figures',
+      'the page may not import ../../src/guard.ts; allowed are shapes and stats',
     ]);
     expect(untidy(path, '<p dangerouslySetInnerHTML={name} />;')).toEqual([
       'dangerouslySetInnerHTML reads text as markup: give it as a child',

@@ -112,10 +112,10 @@ function testSupport({ path, text }: SourceFile): Finding[] {
 function browser({ path, text }: SourceFile): Finding[] {
   if (!path.startsWith(WEB) || isTest(path)) return [];
   const allowed =
-    /^(?:@?preact\b|@moldau\/operations\/(?:shapes|terminal)$|packages\/console\/(?:web\/|src\/(?:shapes|figures)\b))/;
+    /^(?:@?preact\b|@moldau\/operations\/(?:shapes|terminal)$|packages\/console\/(?:web\/|src\/(?:shapes|stats)\b))/;
   const findings = importsIn(text)
     .filter(({ module }) => !allowed.test(module.startsWith('.') ? join(dirname(path), module) : module))
-    .map(({ module, line }) => `${path}:${line}: the page may not import ${module}; allowed are shapes and figures`);
+    .map(({ module, line }) => `${path}:${line}: the page may not import ${module}; allowed are shapes and stats`);
   const markup = /\b(?:dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)\b/.exec(codeIn(text));
   return markup === null ? findings : [...findings, `${path}: ${markup[0]} reads text as markup: give it as a child`];
 }

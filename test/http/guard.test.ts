@@ -1,6 +1,6 @@
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { isLocal } from '../../packages/console/src/guard.ts';
+import { isLocal } from '../../packages/console/src/request-checks.ts';
 import { HttpClient } from './http-client.ts';
 
 const TOKEN = 'the-token-of-this-test';

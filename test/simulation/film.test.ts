@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readFilm } from '../../packages/console/src/index.ts';
+import { readRecording } from '../../packages/console/src/index.ts';
 import { FilmRecorder } from '../../packages/simulator/src/film/film-recorder.ts';
 import { runSeed } from '../../packages/simulator/src/run/run-seed.ts';
 
@@ -11,7 +11,7 @@ test('a seed goes the same way filmed as not, and its film has faults, decisions
   const filmed = await runSeed(1, { until, onBegin: recorder.begin });
   expect(filmed.hash).toBe((await runSeed(1, { until })).hash);
   const film = recorder.film(filmed);
-  expect(readFilm(JSON.stringify(film))).toEqual(film);
+  expect(readRecording(JSON.stringify(film))).toEqual(film);
   const { frames, marks } = film.reels[0]!;
   expect(new Set(marks.map(({ source }) => source))).toEqual(new Set(['fault', 'decision', 'seen']));
   expect(marks.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^node \d leads the quorum/));

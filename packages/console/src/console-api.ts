@@ -3,23 +3,23 @@ import { nodeSetting } from '@moldau/metadata';
 import type { NewSession, Session } from '@moldau/operations';
 import { HttpError, invalidRequest, toHttpError } from '@moldau/operations';
 import { JSON_TYPE } from './api/long-json.ts';
-import { Pieces } from './api/pieces.ts';
 import { longText, optional, readBody } from './api/read-json.ts';
-import type { Asked, Route } from './api/route.ts';
+import type { RequestContext, Route } from './api/route.ts';
 import { routes } from './api/routes.ts';
+import { StreamedBody } from './api/streamed-body.ts';
 import type { ConsoleNode } from './console-node.ts';
+import { ConsoleUser } from './console-user.ts';
 import { connectAs } from './forwarding.ts';
-import { BODY_BYTES_MAX, calledAs, guard, headerOf } from './guard.ts';
-import { type Admitted, type Arrived, Sessions } from './sessions.ts';
-import { turnsOf, whenAborted } from './turns.ts';
-import { Visitor } from './visitor.ts';
+import { BODY_BYTES_MAX, checkRequest, headerOf, parseHost } from './request-checks.ts';
+import { type Authenticated, type IncomingRequest, Sessions } from './sessions.ts';
+import { slicerOf, whenAborted } from './time-slicer.ts';
 
-export interface HttpRequest extends Arrived {
-  /** Rejects with `tooLarge` as soon as there is more. */
+export interface HttpRequest extends IncomingRequest {
+  /** Reads the body. Rejects with `tooLarge` as soon as it exceeds `bytesMax`. */
   body(bytesMax: number): Promise<Buffer>;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string | string[]>>;
   readonly body: string | AsyncIterable<string | Uint8Array>;
@@ -27,13 +27,13 @@ export interface HttpAnswer {
 
 interface Matched {
   readonly route: Route;
-  /** Still encoded. */
+  /** Still percent-encoded. */
   readonly params: Readonly<Record<string, string>>;
 }
 
 const PREFIX = '/api/v1/';
 
-/** `api/v1` of one node, from the head of a request to its answer. */
+/** Serves `api/v1` on one node: checks, authenticates and routes each request. */
 export class ConsoleApi {
   readonly #node: ConsoleNode;
   readonly #sessions: Sessions;
@@ -43,9 +43,9 @@ export class ConsoleApi {
     this.#sessions = new Sessions(node);
   }
 
-  /** Never rejects. Undefined: the guard lets it pass, and it is not for the API. */
-  async answer(request: HttpRequest): Promise<HttpAnswer | undefined> {
-    if (turnsOf(this.#node).isOver) await turnsOf(this.#node).next();
+  /** Never rejects. Returns undefined for a request that passes the host and CSRF checks but is not for the API. */
+  async handle(request: HttpRequest): Promise<HttpResponse | undefined> {
+    if (slicerOf(this.#node).isOver) await slicerOf(this.#node).next();
     const { configuration, image } = this.#node;
     const [, path = '', search = ''] = /^([^?#]*)(?:\?([^#]*))?/.exec(request.url)!;
     const isApi = path.startsWith(PREFIX);
@@ -54,20 +54,20 @@ export class ConsoleApi {
     const recordsMax = matched?.route.takesRecords ? nodeSetting(image.configs, configuration, 'message.max.bytes') : 0;
     const bytesMax = Math.max(BODY_BYTES_MAX, recordsMax);
     try {
-      const refusal = guard(request, configuration['console.hosts'], bytesMax);
-      if (refusal !== undefined) throw refusal;
+      const rejection = checkRequest(request, configuration['console.hosts'], bytesMax);
+      if (rejection !== undefined) throw rejection;
       if (!isApi) return undefined;
       this.#checkReady();
       if (path === `${PREFIX}session`) return await this.#session(request);
       const admitted = await this.#sessions.admit(request);
       if (matched === undefined) throw noRoute(found.map(({ route }) => route.method));
-      return await this.#carryOut(request, admitted, matched, new URLSearchParams(search), bytesMax);
+      return await this.#dispatch(request, admitted, matched, new URLSearchParams(search), bytesMax);
     } catch (error) {
-      return this.#refuse(request, error);
+      return this.#errorResponse(request, error);
     }
   }
 
-  /** Rights and users of long ago must not count. */
+  /** Rejects requests until the node has caught up, so that stale ACLs and credentials are never used. */
   #checkReady(): void {
     const { access, nodeId } = this.#node;
     if ((!access.isOn && this.#sessions.access !== 'login') || this.#node.wasReady()) return;
@@ -75,7 +75,7 @@ export class ConsoleApi {
     throw new HttpError(503, 'NOT_READY', `node ${nodeId} is starting`, why, 'wait for it, or ask another node');
   }
 
-  async #session(request: HttpRequest): Promise<HttpAnswer> {
+  async #session(request: HttpRequest): Promise<HttpResponse> {
     const sessions = this.#sessions;
     if (request.method === 'GET') return json(200, this.#describe(request, await sessions.admit(request)));
     if (request.method === 'DELETE') return json(200, {}, { 'set-cookie': sessions.close(request) });
@@ -84,34 +84,34 @@ export class ConsoleApi {
     return json(200, this.#describe(request, admitted), cookie === undefined ? {} : { 'set-cookie': cookie });
   }
 
-  #describe(request: HttpRequest, admitted: Admitted): Session {
+  #describe(request: HttpRequest, admitted: Authenticated): Session {
     const { nodeId, version, configuration, access } = this.#node;
-    const visitor = this.#visitor(request, admitted);
+    const user = this.#userOf(request, admitted);
     return {
-      principal: visitor.identity.principal,
+      principal: user.identity.principal,
       access: this.#sessions.access,
       readOnly: configuration['console.read.only'],
       node: nodeId,
       version,
       faults: false,
       authorizer: access.isOn,
-      allowed: visitor.allowed('cluster'),
-      allowedOnSome: { topic: visitor.allowed('topic'), group: visitor.allowed('group') },
+      allowed: user.allowed('cluster'),
+      allowedOnSome: { topic: user.allowed('topic'), group: user.allowed('group') },
       schemaRegistry: Boolean(configuration['schema.registry.url']),
     };
   }
 
-  #visitor(request: HttpRequest, { identity }: Admitted): Visitor {
-    return new Visitor(this.#node, identity, request.remoteAddress, calledAs(request).name.replace(/[[\]]/g, ''));
+  #userOf(request: HttpRequest, { identity }: Authenticated): ConsoleUser {
+    return new ConsoleUser(this.#node, identity, request.remoteAddress, parseHost(request).name.replace(/[[\]]/g, ''));
   }
 
-  async #carryOut(
+  async #dispatch(
     request: HttpRequest,
-    admitted: Admitted,
+    admitted: Authenticated,
     { route, params: encoded }: Matched,
     query: URLSearchParams,
     bytesMax: number,
-  ): Promise<HttpAnswer> {
+  ): Promise<HttpResponse> {
     const node = this.#node;
     const changes = route.method !== 'GET' && !route.changesNothing;
     if (changes && node.configuration['console.read.only'])
@@ -122,33 +122,33 @@ export class ConsoleApi {
         'console.read.only is set',
         'use the command line',
       );
-    const visitor = this.#visitor(request, admitted);
+    const user = this.#userOf(request, admitted);
     const params = Object.fromEntries(Object.entries(encoded).map(([name, part]) => [name, nameIn(part)]));
-    if (route.needs !== 'own') visitor.demand(...route.needs, params[route.needs[1]]); // bounded: a pair
+    if (route.needs !== 'own') user.authorize(...route.needs, params[route.needs[1]]); // bounded: a pair
     const body = route.method === 'GET' ? Buffer.alloc(0) : await request.body(bytesMax);
     admitted.ended?.throwIfAborted();
     const signal = admitted.ended === undefined ? request.signal : AbortSignal.any([request.signal, admitted.ended]);
     let cluster: Cluster | undefined;
     const close = () => void cluster?.close({ timeoutMs: 0 });
-    const asked: Asked = {
-      ...{ node, visitor, params, query, body, signal },
+    const context: RequestContext = {
+      ...{ node, user, params, query, body, signal },
       get cluster() {
         if (!changes) signal.throwIfAborted();
-        cluster ??= connectAs(node, visitor);
+        cluster ??= connectAs(node, user);
         return cluster;
       },
     };
-    // A change goes on to its end when the visitor leaves: half of it is worse.
+    // A change runs to completion even if the client disconnects, so that it is not left half done.
     if (!changes) whenAborted(signal, close);
     try {
-      const answer = await route.answer(asked);
-      return answer instanceof Pieces ? await begun(request, answer) : json(200, answer);
+      const response = await route.handle(context);
+      return response instanceof StreamedBody ? await startStream(request, response) : json(200, response);
     } finally {
       if (changes) close();
     }
   }
 
-  #refuse(request: HttpRequest, error: unknown): HttpAnswer {
+  #errorResponse(request: HttpRequest, error: unknown): HttpResponse {
     const { logger, logins } = this.#node;
     const known = toHttpError(error);
     if (known === undefined && !request.signal.aborted)
@@ -160,7 +160,7 @@ export class ConsoleApi {
       known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the console has failed', '', 'the log of the node says why');
     if (status !== 401) return json(status, { error: failure }, status === 429 ? { 'retry-after': '1' } : {});
     const { access } = this.#sessions;
-    // A browser would answer a challenge with a dialog of its own.
+    // A browser would respond to a challenge with its own login dialog.
     const isBrowser = headerOf(request, 'user-agent')?.startsWith('Mozilla/');
     const challenges = access === 'login' ? [...logins!.challenges] : ['Bearer'];
     return json(status, { error: failure, access }, isBrowser ? {} : { 'www-authenticate': challenges });
@@ -169,7 +169,7 @@ export class ConsoleApi {
 
 const patterns = routes.map((route) => ({ route, parts: route.path.split('/') }));
 
-/** In the order of the table, whatever their method. */
+/** Returns the routes that match a path, in table order and regardless of method. */
 function routesOf(path: string): Matched[] {
   const given = path.split('/');
   return patterns.flatMap(({ route, parts }) => {
@@ -180,7 +180,7 @@ function routesOf(path: string): Matched[] {
   });
 }
 
-/** A `~` in front lets a name be `..`, or a word of a route. */
+/** Decodes a path segment. A leading `~` escapes a name such as `..` or a word that a route uses. */
 function nameIn(part: string): string {
   try {
     return decodeURIComponent(part).replace(/^~/, '');
@@ -203,15 +203,15 @@ function readLogin(body: Buffer): NewSession {
   throw invalidRequest('who is it?', 'give a token, or a username and a password');
 }
 
-function json(status: number, value: unknown, headers: HttpAnswer['headers'] = {}): HttpAnswer {
+function json(status: number, value: unknown, headers: HttpResponse['headers'] = {}): HttpResponse {
   return { status, headers: { ...JSON_TYPE, ...headers }, body: `${JSON.stringify(value)}\n` };
 }
 
-/** Waits for the first piece: until then a failure can still have a status. */
-async function begun(request: HttpRequest, { headers, pieces }: Pieces): Promise<HttpAnswer> {
+/** Waits for the first chunk, because until then an error can still set the response status. */
+async function startStream(request: HttpRequest, { headers, chunks }: StreamedBody): Promise<HttpResponse> {
   if (headers.etag !== undefined && headers.etag === headerOf(request, 'if-none-match'))
     return { status: 304, headers, body: '' };
-  const rest = pieces[Symbol.asyncIterator]();
+  const rest = chunks[Symbol.asyncIterator]();
   const first = await rest.next();
   async function* all() {
     if (first.done) return;

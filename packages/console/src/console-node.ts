@@ -23,47 +23,47 @@ export interface Login {
 
 export interface Logins {
   readonly isRequired: boolean;
-  /** For WWW-Authenticate. */
+  /** The values of the WWW-Authenticate header. */
   readonly challenges: readonly string[];
   logIn(
     shown: { authorization?: string; user?: string; password?: Secret; certificate?: Identity },
     from: { readonly address: string; readonly isEncrypted: boolean },
   ): Promise<{ readonly login: Login } | { readonly refused: string }>;
-  /** `ended`: its credential was changed or removed, or its token is over. */
+  /** Calls `ended` when the login's credential is changed or removed, or its token expires. */
   watch(login: Login, ended: () => void): { cancel(): void };
 }
 
-/** What all nodes say of themselves, for whomever. */
-export interface Figures {
+/** Collects the stats of all nodes, without any authorization. */
+export interface StatsSource {
   nodes(topics?: readonly string[]): Promise<ReadonlyMap<NodeId, messages.peer.NodeFigures | undefined>>;
-  groups(asked?: {
+  groups(query?: {
     groups?: readonly string[];
     partitions?: boolean;
     history?: boolean;
   }): Promise<{ readonly groups: readonly messages.peer.GroupFigures[]; readonly missing: readonly NodeId[] }>;
 }
 
-/** The node that serves the console, as far as the console may see it. */
+/** The console's view of the node that serves it. */
 export interface ConsoleNode {
   readonly nodeId: NodeId;
   readonly clusterId: string;
   readonly version: string;
   readonly configuration: Configuration;
-  /** The `--dir` of the `moldau up` that has made this node, if one has. */
+  /** The `--dir` of the `moldau up` command that created this node, if any. */
   readonly clusterDirectory: string | undefined;
   readonly image: ClusterImage;
   readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
-  /** Of the quorum; -1: none. */
+  /** The leader of the metadata quorum, or -1 if there is none. */
   leader(): number;
-  /** It has taken part since its start, so its image is not that of long ago. */
+  /** Whether the node has caught up since it started, so that its metadata image is not stale. */
   wasReady(): boolean;
   readonly access: Access;
   readonly logins: Logins | undefined;
-  readonly figures: Figures;
+  readonly figures: StatsSource;
   readonly metadataLog: MetadataReader;
-  /** What it serves to other nodes. */
+  /** The services of this node's peer port. */
   readonly peerServices: Services;
-  /** `console.token`, or the node's own. */
+  /** The value of `console.token`, or the token that the node generated. */
   token(): Promise<Secret>;
   readonly worker: ConsoleWorker;
   readonly transport: Transport;
@@ -72,6 +72,6 @@ export interface ConsoleNode {
   readonly random: Random;
   readonly offload: Offload;
   readonly logger: Logger;
-  /** Aborts when the node ends. */
+  /** Aborts when the node shuts down. */
   readonly closing: AbortSignal;
 }

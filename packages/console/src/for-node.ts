@@ -1,8 +1,8 @@
-// What a node loads with its first visitor.
+// The entry point that a node loads on the first console request.
 
 export { HttpError } from '@moldau/operations';
-export { ConsoleApi, type HttpAnswer, type HttpRequest } from './console-api.ts';
+export { ConsoleApi, type HttpRequest, type HttpResponse } from './console-api.ts';
 export type { ConsoleNode, Logins } from './console-node.ts';
 export { warmUpSdk } from './forwarding.ts';
-export { SAFETY_HEADERS, tooLarge } from './guard.ts';
+export { SECURITY_HEADERS, tooLarge } from './request-checks.ts';
 export { type ConsoleWorker, TASK_MS, type TaskName, type Tasks } from './worker-tasks.ts';

@@ -5,16 +5,19 @@ import { peerAddress } from '@moldau/metadata';
 import { HttpError } from '@moldau/operations';
 import { call, MemoryTransport, type Method, messages, methods, type Sendable } from '@moldau/rpc';
 import type { ConsoleNode } from './console-node.ts';
+import type { ConsoleUser } from './console-user.ts';
 import { perNode } from './per-node.ts';
-import { turnsOf, whenAborted } from './turns.ts';
-import type { Visitor } from './visitor.ts';
+import { slicerOf, whenAborted } from './time-slicer.ts';
 
-/** People wait at the page. */
-export const PATIENCE_MS = 10_000;
+/** Shorter than the SDK's default, because a person is waiting for the page. */
+export const REQUEST_TIMEOUT_MS = 10_000;
 
 const HERE = 'here';
 
-/** The way to the peer port of any node. That to this one has no socket, and none waits behind votes and heartbeats. */
+/**
+ * The transport to any node's peer port. Calls to this node stay in memory, and remote calls use the data connection,
+ * apart from votes and heartbeats.
+ */
 export const peersOf = perNode((node: ConsoleNode): Transport => {
   const memory = new MemoryTransport(new Map(), node);
   memory.serve(HERE, node.peerServices);
@@ -28,13 +31,13 @@ export const peersOf = perNode((node: ConsoleNode): Transport => {
   };
 });
 
-/** Of the peer port of a broker or a voter. */
+/** Returns the peer address of a broker or voter. */
 export function addressOf({ image, voters }: ConsoleNode, id: number): string | undefined {
   return peerAddress(image.brokers.get(id as NodeId)) ?? voters.find((voter) => voter.id === id)?.address;
 }
 
-/** Carries the streams of a client to the gates of brokers, each in a `Broker.Forward` that names the visitor. */
-export function forwardingAs(node: ConsoleNode, { identity, remoteAddress }: Visitor): Transport {
+/** Returns a transport that wraps each SDK stream in `Broker.Forward`, so that the broker authorizes it as the user. */
+export function forwardingAs(node: ConsoleNode, { identity, remoteAddress }: ConsoleUser): Transport {
   const { principal, roles } = identity;
   return {
     open(address, method, traffic) {
@@ -45,39 +48,41 @@ export function forwardingAs(node: ConsoleNode, { identity, remoteAddress }: Vis
   };
 }
 
-/** The SDK as the visitor. Throws an HttpError while this node knows no broker. */
-export function connectAs(node: ConsoleNode, visitor: Visitor): Cluster {
+/** Returns an SDK client that acts as the user. Throws an HttpError while this node knows no broker. */
+export function connectAs(node: ConsoleNode, user: ConsoleUser): Cluster {
   const { image, nodeId, clock, timers, random, offload } = node;
   const rank = ({ id, fenced }: { id: number; fenced: boolean }) => (fenced ? 2 : id === nodeId ? 0 : 1);
   const brokers = [...image.brokers.values()].sort((one, other) => rank(one) - rank(other));
   const bootstrap = brokers.flatMap((broker) => peerAddress(broker)?.replace(/^([^[]*:.*):/, '[$1]:') ?? []);
   if (bootstrap.length === 0)
     throw new HttpError(503, 'BROKER_NOT_AVAILABLE', `node ${nodeId} knows no broker`, '', 'start one, or wait for it');
-  const options = { bootstrap, clientId: 'moldau-console', defaultApiTimeoutMs: PATIENCE_MS };
-  return new Cluster(options, { transport: forwardingAs(node, visitor), clock, timers, random, offload });
+  const options = { bootstrap, clientId: 'moldau-console', defaultApiTimeoutMs: REQUEST_TIMEOUT_MS };
+  return new Cluster(options, { transport: forwardingAs(node, user), clock, timers, random, offload });
 }
 
-/** Makes an SDK that is never used. Its code is compiled at the first call, which is too much for the turn of a request. */
+/**
+ * Creates and closes an SDK client to compile its code, which would otherwise block the event loop during a request.
+ */
 export async function warmUpSdk(node: ConsoleNode): Promise<void> {
   const { clock, timers, random, offload } = node;
   const ports = { transport: peersOf(node), clock, timers, random, offload };
-  void new Cluster({ bootstrap: `${HERE}:1`, defaultApiTimeoutMs: PATIENCE_MS }, ports).close({ timeoutMs: 0 });
-  await turnsOf(node).next();
+  void new Cluster({ bootstrap: `${HERE}:1`, defaultApiTimeoutMs: REQUEST_TIMEOUT_MS }, ports).close({ timeoutMs: 0 });
+  await slicerOf(node).next();
   messages.peer.Forwarded.encode({ method: '', principal: HERE, roles: [], clientHost: '' });
 }
 
-/** One call of one node. Rejects with an HttpError. */
-export function askNode<Request, Response>(
+/** Makes one call to one node. Rejects with an HttpError, or with a MoldauError if the node lacks the method. */
+export function callNode<Request, Response>(
   node: ConsoleNode,
   transport: Transport,
   id: number,
   method: Method<Request, Response>,
   request: Sendable<Request>,
-  timeoutMs = PATIENCE_MS,
+  timeoutMs = REQUEST_TIMEOUT_MS,
 ): Promise<Response> {
   const { clock, timers } = node;
   return new Promise((resolve, reject) => {
-    const refuse = (why: string) =>
+    const fail = (why: string) =>
       reject(
         new HttpError(
           503,
@@ -88,26 +93,26 @@ export function askNode<Request, Response>(
         ),
       );
     const address = addressOf(node, id);
-    if (address === undefined) return refuse('its address is not known');
+    if (address === undefined) return fail('its address is not known');
     call(transport, address, method, request, { clock, timers, timeoutMs }, (end, response) => {
       if (end === undefined) resolve(response!);
-      else if (end.kind !== 'unimplemented') refuse('message' in end ? end.message : 'it is not ready');
+      else if (end.kind !== 'unimplemented') fail('message' in end ? end.message : 'it is not ready');
       else reject(new MoldauError('UNSUPPORTED_VERSION', `node ${id}`, { hint: 'upgrade it to this version' }));
     });
   });
 }
 
-/** One of Kafka's requests for which the SDK has no method, as the visitor. */
-export async function askInKafka<Name extends 'deleteRecords' | 'describeLogDirs'>(
+/** Sends, as the user, a Kafka request for which the SDK has no method. */
+export async function sendKafkaRequest<Name extends 'deleteRecords' | 'describeLogDirs'>(
   node: ConsoleNode,
-  visitor: Visitor,
+  user: ConsoleUser,
   broker: number,
   name: Name,
   request: RequestInputOf<Name>,
 ): Promise<ResponseOf<Name>> {
-  const api = apis[name as 'deleteRecords']; // the name ties request and API together, which their union hides
+  const api = apis[name as 'deleteRecords']; // the union type hides that `name` ties the request to its API
   const apiVersion = api.versions.max;
-  const asked = { apiKey: api.key, apiVersion, request: encodeRequest(api, apiVersion, request as never) };
-  const { response } = await askNode(node, forwardingAs(node, visitor), broker, methods.Broker.Ask, asked);
+  const encoded = { apiKey: api.key, apiVersion, request: encodeRequest(api, apiVersion, request as never) };
+  const { response } = await callNode(node, forwardingAs(node, user), broker, methods.Broker.Ask, encoded);
   return decodeResponse(api, apiVersion, response) as unknown as ResponseOf<Name>;
 }

@@ -3,8 +3,8 @@
 export { type Decision, decisionsIn } from './events/decision.ts';
 export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';
 export { partitionStory } from './glass/partition-story.ts';
-export { calledAs, type Guarded, guard, SAFETY_HEADERS, tooLarge } from './guard.ts';
+export { checkRequest, parseHost, type RequestHead, SECURITY_HEADERS, tooLarge } from './request-checks.ts';
 export * from './shapes/events.ts';
 export * from './shapes/faults.ts';
-export * from './shapes/film.ts';
 export * from './shapes/glass.ts';
+export * from './shapes/recording.ts';

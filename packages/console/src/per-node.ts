@@ -1,4 +1,4 @@
-/** Something that each node has once, made when it is first wanted. One process may hold several nodes. */
+/** Memoizes one value per node, created on first use. One process may run several nodes. */
 export function perNode<Node extends object, Kept>(make: (node: Node) => Kept): (node: Node) => Kept {
   const kept = new WeakMap<Node, Kept>();
   return (node) => {

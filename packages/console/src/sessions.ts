@@ -3,44 +3,49 @@ import { ANONYMOUS, type Identity, type Instant, Secret } from '@moldau/core';
 import type { NewSession, Session } from '@moldau/operations';
 import { HttpError } from '@moldau/operations';
 import type { ConsoleNode, Logins } from './console-node.ts';
-import { calledAs, type Guarded, headerOf, isLocal } from './guard.ts';
-import { pause, whenAborted } from './turns.ts';
+import { headerOf, isLocal, parseHost, type RequestHead } from './request-checks.ts';
+import { pause, whenAborted } from './time-slicer.ts';
 
-/** A request, and the connection it came on. */
-export interface Arrived extends Guarded {
+/** A request and the connection on which it arrived. */
+export interface IncomingRequest extends RequestHead {
   readonly remoteHost: string;
   /** `host:port` */
   readonly remoteAddress: string;
   readonly isEncrypted: boolean;
-  /** Whom the certificate of the connection names. */
+  /** The identity in the connection's client certificate. */
   readonly certificate: Identity | undefined;
-  /** Aborts when the answer has left, or the visitor has. */
+  /** Aborts when the response has been sent or the client disconnects. */
   readonly signal: AbortSignal;
 }
 
-export interface Admitted {
+export interface Authenticated {
   readonly identity: Identity;
-  /** Aborts with the end of the login. */
+  /** Aborts when the session ends. */
   readonly ended?: AbortSignal;
 }
 
-interface Kept extends Admitted {
+interface StoredSession extends Authenticated {
   readonly end: () => void;
   usedAt: Instant;
 }
 
-/** Of one principal, so that nobody can push out the sessions of others. Its oldest goes first. */
+/**
+ * The limit is per principal, so that one user cannot evict the sessions of others. The oldest session is evicted
+ * first.
+ */
 const SESSIONS_MAX = 100;
 const UNUSED_MS = 12 * 3_600_000;
 const WRONG_TOKEN_MS = 100;
 
-/** Who may enter: by `console.access`, or by a login as soon as the cluster has those. */
+/**
+ * Authenticates console requests: by `console.access`, or with the cluster's credentials if it requires authentication.
+ */
 export class Sessions {
   readonly access: Session['access'];
   readonly #node: ConsoleNode;
   readonly #logins: Logins | undefined;
-  /** By a digest of their cookie, so that the time of a search tells nothing. */
-  readonly #kept = new Map<string, Kept>();
+  /** Keyed by a digest of the cookie, so that lookup timing reveals nothing about it. */
+  readonly #sessions = new Map<string, StoredSession>();
 
   constructor(node: ConsoleNode) {
     this.#node = node;
@@ -48,8 +53,8 @@ export class Sessions {
     this.access = this.#logins === undefined ? (node.configuration['console.access'] as Session['access']) : 'login';
   }
 
-  /** Throws an HttpError with status 401. */
-  async admit(request: Arrived): Promise<Admitted> {
+  /** Authenticates a request. Throws an HttpError with status 401. */
+  async admit(request: IncomingRequest): Promise<Authenticated> {
     const authorization = headerOf(request, 'authorization');
     const cookie = cookieOf(request);
     if (this.#logins === undefined) {
@@ -60,19 +65,19 @@ export class Sessions {
       if (isAdmitted) return { identity: request.certificate ?? ANONYMOUS };
       throw noToken();
     }
-    const kept = authorization === undefined && cookie !== undefined ? this.#use(cookie) : undefined;
-    if (kept !== undefined) return kept;
+    const session = authorization === undefined && cookie !== undefined ? this.#use(cookie) : undefined;
+    if (session !== undefined) return session;
     const { certificate } = request;
     if (authorization === undefined && certificate === undefined)
       throw noLogin('this cluster has logins', cookie === undefined ? '' : 'the session has ended');
-    const shown = { ...(authorization !== undefined && { authorization }), ...(certificate && { certificate }) };
-    const login = await this.#logIn(request, shown);
+    const presented = { ...(authorization !== undefined && { authorization }), ...(certificate && { certificate }) };
+    const login = await this.#logIn(request, presented);
     whenAborted(request.signal, login.end);
     return login;
   }
 
-  /** `cookie` is for Set-Cookie. Throws an HttpError with status 401. */
-  async open(request: Arrived, given: NewSession): Promise<Admitted & { readonly cookie?: string }> {
+  /** Opens a session. `cookie` is the Set-Cookie value. Throws an HttpError with status 401. */
+  async open(request: IncomingRequest, given: NewSession): Promise<Authenticated & { readonly cookie?: string }> {
     if (this.#logins === undefined) {
       const identity = request.certificate ?? ANONYMOUS;
       if ('token' in given && (await this.#isToken(given.token)))
@@ -80,68 +85,68 @@ export class Sessions {
       if (this.#needsNoToken(request)) return { identity };
       throw noToken();
     }
-    const kept = await this.#logIn(
+    const session = await this.#logIn(
       request,
       'token' in given
         ? { authorization: `Bearer ${given.token}` }
         : { user: given.username, password: new Secret(given.password) },
     );
     this.close(request);
-    this.#makeRoom(kept.identity);
+    this.#evict(session.identity);
     const cookie = this.#node.random.bytes(32).toString('base64url');
     const key = digest(cookie).toString('latin1');
-    this.#kept.set(key, kept);
-    whenAborted(kept.ended!, () => this.#kept.delete(key));
-    return { identity: kept.identity, cookie: cookieLine(request, cookie) };
+    this.#sessions.set(key, session);
+    whenAborted(session.ended!, () => this.#sessions.delete(key));
+    return { identity: session.identity, cookie: cookieLine(request, cookie) };
   }
 
-  /** Answers the Set-Cookie that makes the browser forget it. */
-  close(request: Arrived): string {
+  /** Ends the session, and returns the Set-Cookie value that deletes its cookie. */
+  close(request: IncomingRequest): string {
     this.#use(cookieOf(request) ?? '')?.end();
     return `${cookieLine(request, '')}; Max-Age=0`;
   }
 
-  #needsNoToken(request: Arrived): boolean {
+  #needsNoToken(request: IncomingRequest): boolean {
     return this.access === 'open' || (this.access === 'local' && isLocal(request, request.remoteHost));
   }
 
-  async #isToken(shown: string | undefined): Promise<boolean> {
-    if (shown === undefined) return false;
-    if (isSame(shown, (await this.#node.token()).reveal())) return true;
+  async #isToken(presented: string | undefined): Promise<boolean> {
+    if (presented === undefined) return false;
+    if (isSame(presented, (await this.#node.token()).reveal())) return true;
     await pause(this.#node, WRONG_TOKEN_MS);
     return false;
   }
 
-  /** It is good on all nodes that have the token, and for as long as they have it. */
+  /** The cookie is derived from the token, so it is valid on every node that has the same token. */
   async #tokenCookie(): Promise<string> {
     const token = await this.#node.token();
     return createHmac('sha256', token.reveal()).update('cookie').digest('base64url');
   }
 
-  async #logIn(request: Arrived, shown: Parameters<Logins['logIn']>[0]): Promise<Kept> {
+  async #logIn(request: IncomingRequest, presented: Parameters<Logins['logIn']>[0]): Promise<StoredSession> {
     const logins = this.#logins!;
-    const verdict = await logins.logIn(shown, { address: request.remoteAddress, isEncrypted: request.isEncrypted });
-    if ('refused' in verdict) throw noLogin(verdict.refused);
+    const result = await logins.logIn(presented, { address: request.remoteAddress, isEncrypted: request.isEncrypted });
+    if ('refused' in result) throw noLogin(result.refused);
     const ending = new AbortController();
     const end = () => ending.abort(noLogin('the session has ended'));
-    const watch = logins.watch(verdict.login, end);
+    const watch = logins.watch(result.login, end);
     whenAborted(ending.signal, () => watch.cancel());
-    return { identity: verdict.login.identity, ended: ending.signal, end, usedAt: this.#node.clock.now() };
+    return { identity: result.login.identity, ended: ending.signal, end, usedAt: this.#node.clock.now() };
   }
 
-  #use(cookie: string): Kept | undefined {
-    const kept = this.#kept.get(digest(cookie).toString('latin1'));
-    if (kept === undefined) return undefined;
+  #use(cookie: string): StoredSession | undefined {
+    const session = this.#sessions.get(digest(cookie).toString('latin1'));
+    if (session === undefined) return undefined;
     const now = this.#node.clock.now();
-    if (now - kept.usedAt > UNUSED_MS) return void kept.end();
-    kept.usedAt = now;
-    return kept;
+    if (now - session.usedAt > UNUSED_MS) return void session.end();
+    session.usedAt = now;
+    return session;
   }
 
-  #makeRoom({ principal }: Identity): void {
+  #evict({ principal }: Identity): void {
     const now = this.#node.clock.now();
-    for (const kept of this.#kept.values()) if (now - kept.usedAt > UNUSED_MS) kept.end();
-    const own = [...this.#kept.values()].filter(({ identity }) => identity.principal === principal);
+    for (const session of this.#sessions.values()) if (now - session.usedAt > UNUSED_MS) session.end();
+    const own = [...this.#sessions.values()].filter(({ identity }) => identity.principal === principal);
     if (own.length >= SESSIONS_MAX) own[0]!.end();
   }
 }
@@ -161,18 +166,18 @@ function noLogin(what: string, why = ''): HttpError {
 }
 
 /** Browsers share cookies among the ports of a host, and a local cluster has several. */
-function cookieName(request: Arrived): string {
-  return `moldau-${calledAs(request).port}`;
+function cookieName(request: IncomingRequest): string {
+  return `moldau-${parseHost(request).port}`;
 }
 
-function cookieOf(request: Arrived): string | undefined {
+function cookieOf(request: IncomingRequest): string | undefined {
   const start = `${cookieName(request)}=`;
   const pairs = (headerOf(request, 'cookie') ?? '').split(/;\s*/);
   return pairs.find((pair) => pair.startsWith(start))?.slice(start.length);
 }
 
-/** Without a path it goes to `api/v1` alone, wherever a proxy has put that. */
-function cookieLine(request: Arrived, value: string): string {
+/** Without a Path attribute, the cookie is sent only to `api/v1`, wherever a proxy has mounted it. */
+function cookieLine(request: IncomingRequest, value: string): string {
   const isSecure = request.isEncrypted || headerOf(request, 'origin')?.startsWith('https:');
   return `${cookieName(request)}=${value}; HttpOnly; SameSite=Strict${isSecure ? '; Secure' : ''}`;
 }

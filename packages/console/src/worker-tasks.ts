@@ -1,28 +1,30 @@
 import type { ClusterLayout, PlanRequest } from '@moldau/operations';
-import type { Sifted, Sifting } from './records/sift.ts';
+import type { ScanResult, ScanTask } from './records/sift.ts';
 
-/** Work whose length a visitor or a producer decides. It is never done on the event loop of a node. */
+/** Work whose duration depends on user input or record contents. It never runs on a node's event loop. */
 export interface Tasks {
-  readonly sift: { readonly input: Sifting; readonly output: readonly Sifted[] };
+  readonly sift: { readonly input: ScanTask; readonly output: readonly ScanResult[] };
   readonly plan: {
-    /** `partitions`: the JSON of each, parted by commas. Text travels faster than thousands of objects. */
+    /**
+     * `partitions` is the comma-separated JSON of each partition. Text is faster to transfer than thousands of objects.
+     */
     readonly input: {
       readonly brokers: ClusterLayout['brokers'];
       readonly partitions: string;
-      readonly wish: PlanRequest;
+      readonly request: PlanRequest;
     };
-    /** `moves`: the JSON of each. */
+    /** `moves` has the JSON of each reassignment. */
     readonly output: { readonly moves: readonly string[]; readonly notes: readonly string[] };
   };
 }
 
 export type TaskName = keyof Tasks;
 
-/** After so long a task is broken off. One of `sift` has about a megabyte of records. */
+/** A task is aborted after this time. A `sift` task has about one megabyte of records. */
 export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, plan: 30_000 };
 
 export interface ConsoleWorker {
-  /** One task at a time. Rejects with an HttpError; the signal takes back one that has not begun. */
+  /** Runs tasks one at a time. Rejects with an HttpError. The signal cancels a task that has not started. */
   run<Name extends TaskName>(
     name: Name,
     input: Tasks[Name]['input'],

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { ask, type HttpError, type Method, toHttpError } from './api.ts';
 import { isHidden, lost, paused } from './live.ts';
 
-export interface Asked<T> {
+export interface RequestContext<T> {
   /** The last that came, even if a later try has failed. */
   readonly value: T | undefined;
   readonly error: HttpError | undefined;
@@ -38,12 +38,17 @@ lost.subscribe((since) => {
 });
 
 /** The answer of a route. Without a path nothing is asked. */
-export function useAsked<T>(path: string | undefined | false, everyMs?: number): Asked<T> {
+export function useAsked<T>(path: string | undefined | false, everyMs?: number): RequestContext<T> {
   return useAnswer(path || undefined, (signal) => ask<T>('GET', path as string, undefined, signal), { everyMs });
 }
 
 /** What a change would do, asked while its form is typed. Without a body nothing is asked. */
-export function useTried<T>(method: Method, path: string, body: object | undefined | false, again?: unknown): Asked<T> {
+export function useTried<T>(
+  method: Method,
+  path: string,
+  body: object | undefined | false,
+  again?: unknown,
+): RequestContext<T> {
   const question = body ? JSON.stringify([path, body, again]) : undefined;
   return useAnswer(question, (signal) => ask<T>(method, path, body, signal), { delayMs: TYPING_MS });
 }
@@ -53,7 +58,7 @@ export function useAnswer<T>(
   question: string | undefined,
   load: (signal: AbortSignal) => Promise<T>,
   { everyMs, delayMs = 0, keeps = false }: Manner = {},
-): Asked<T> {
+): RequestContext<T> {
   const [got, setGot] = useState<{ question?: string; value?: T | undefined; error?: HttpError }>({});
   const [tries, setTries] = useState(0);
   useEffect(() => {

@@ -3,7 +3,7 @@ import { type Signal, signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { HttpError } from './api.ts';
 import { listen, paused } from './live.ts';
-import type { Asked } from './use-asked.ts';
+import type { RequestContext } from './use-asked.ts';
 
 const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
   cluster: () => 'cluster',
@@ -16,7 +16,7 @@ const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
 
 /** The rows of one view. They outlast the page that showed them: old content stays until new is there. */
 class LiveRows<Row> {
-  readonly shown: Signal<Asked<readonly Row[]>> = signal({ value: undefined, error: undefined });
+  readonly shown: Signal<RequestContext<readonly Row[]>> = signal({ value: undefined, error: undefined });
   readonly #rows = new Map<string, Row>();
   readonly #view: string;
   readonly #keyOf: (row: Row) => string;
@@ -66,7 +66,7 @@ class LiveRows<Row> {
 const views = new Map<string, unknown>();
 
 /** The rows of a view as they change, while `isWanted`. */
-export function useLive<View extends keyof Views>(view: View, isWanted = true): Asked<readonly Views[View][]> {
+export function useLive<View extends keyof Views>(view: View, isWanted = true): RequestContext<readonly Views[View][]> {
   const rows = rowsOf(view);
   useLayoutEffect(() => (isWanted ? rows.look() : undefined), [view, isWanted]);
   return isWanted ? rows.shown.value : { value: undefined, error: undefined };

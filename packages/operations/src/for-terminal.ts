@@ -1,4 +1,4 @@
-// Every command prints users' text, and most of them need nothing else of this package.
+// A small entry point for CLI commands that only need to print user-supplied text safely.
 
-export { printable } from './words/printable.ts';
-export { shellWord } from './words/shell-word.ts';
+export { printable } from './text/printable.ts';
+export { shellWord } from './text/shell-word.ts';

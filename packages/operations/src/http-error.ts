@@ -1,7 +1,10 @@
 import { MoldauError } from '@moldau/core';
 import type { Failure } from './shapes/index.ts';
 
-/** Something is not done, and whoever asked is told what, why, and what to do. `status` is that of http. */
+/**
+ * A rejected operation, with what failed, why, and the remedy. The HTTP API responds with `status`; the CLI prints the
+ * message.
+ */
 export class HttpError extends Error {
   override readonly name = 'HttpError';
   readonly status: number;
@@ -32,7 +35,7 @@ const statuses: readonly (readonly [errors: RegExp, status: number])[] = [
   [/^REQUEST_TIMED_OUT$/, 504],
 ];
 
-/** Undefined for an error that nobody foresaw. */
+/** Converts an SDK error to an HttpError. Returns undefined for an unexpected error. */
 export function toHttpError(error: unknown): HttpError | undefined {
   if (error instanceof HttpError) return error;
   if (error instanceof SuppressedError) return toHttpError(error.suppressed);
@@ -45,7 +48,7 @@ export function toHttpError(error: unknown): HttpError | undefined {
   return new HttpError(status, code, what, why, hint ?? remedy);
 }
 
-/** What a broker says of a refusal tells more than the meaning of its code, and mostly names its subject too. */
+/** Prefers the broker's error message, which is more specific than the error code and usually names the resource. */
 function wordsOf(error: MoldauError, status: number): [what: string, why: string] {
   const { what, detail, meaning } = error.parts();
   if (detail === undefined && error.error === 'INVALID_REQUEST') return [what, ''];
@@ -54,7 +57,7 @@ function wordsOf(error: MoldauError, status: number): [what: string, why: string
   return [isNamed ? detail : `${what}: ${detail}`, ''];
 }
 
-/** For a row of an answer about many things. */
+/** Returns the `error` field for one row of a response about many resources. */
 export function rowError(error: MoldauError | HttpError | undefined): { readonly error?: Failure } {
   return error === undefined ? {} : { error: toHttpError(error)!.failure };
 }

@@ -23,17 +23,11 @@ export {
   quotaWarning,
 } from './findings/unmatchable.ts';
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
-export {
-  reassignmentProblem,
-  reassignmentWarnings,
-  rejectProblems,
-  validateReassignments,
-} from './plan/check-moves.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
 export { parseAssignments } from './plan/parse-assignments.ts';
+export { type PlanRequest, planRequest } from './plan/plan-request.ts';
 export { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from './plan/plan-reset.ts';
-export { type PlanRequest, planRequest } from './plan/plan-wish.ts';
 export {
   type AppliedThrottle,
   clearThrottle,
@@ -44,12 +38,18 @@ export {
   throttle,
   throttledTopics,
 } from './plan/throttle.ts';
+export {
+  reassignmentProblem,
+  reassignmentWarnings,
+  rejectProblems,
+  validateReassignments,
+} from './plan/validate-reassignments.ts';
 export { formatJsonRecord, fromJson, isBlank, parseJsonRecord, recordLine } from './records/json-record.ts';
-export { describeOmission, originOf, redrivenRecord, timesRedriven } from './records/sent-back.ts';
+export { describeOmission, originOf, redrivenRecord, timesRedriven } from './records/redrive.ts';
 export type * from './shapes/index.ts';
-export { formatByteSize } from './words/byte-size.ts';
-export { durationOf, formatDuration } from './words/duration.ts';
-export { findJson } from './words/find-json.ts';
-export { printable } from './words/printable.ts';
-export { shellWord } from './words/shell-word.ts';
-export { timeOf } from './words/time.ts';
+export { formatByteSize } from './text/byte-size.ts';
+export { durationOf, formatDuration } from './text/duration.ts';
+export { findJson } from './text/find-json.ts';
+export { printable } from './text/printable.ts';
+export { shellWord } from './text/shell-word.ts';
+export { timeOf } from './text/time.ts';

@@ -1,8 +1,8 @@
 import type { PlacedPartition } from './replica-placement.ts';
 
 /**
- * Puts other replicas first until preferred leaders are spread as evenly as the replicas allow. Only partitions that
- * `mayChange` are touched, and as few of them as will do. Nothing is copied for it.
+ * Reorders replicas until preferred leaders are spread as evenly as the assignments allow. It changes as few partitions
+ * as possible, and only those that pass `mayChange`. No data is copied.
  */
 export function balanceLeaders(
   partitions: Iterable<PlacedPartition>,
@@ -32,7 +32,10 @@ interface Handover {
   readonly to: number;
 }
 
-/** Handovers that relieve a broker in favour of one that leads at least two fewer, through others where it must be. */
+/**
+ * Finds a chain of handovers that shifts one leadership from a broker to another that leads at least two fewer
+ * partitions.
+ */
 function relievingChain(
   led: ReadonlyMap<number, ReadonlySet<PlacedPartition>>,
   load: ReadonlyMap<number, number>,

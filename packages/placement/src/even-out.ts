@@ -7,8 +7,8 @@ interface Step {
 }
 
 /**
- * Moves replicas from fuller brokers to emptier ones until no two differ by more than one, or racks forbid the rest. Each
- * step is one that any even placement needs, so none is in vain.
+ * Moves replicas from fuller brokers to emptier ones until no two brokers differ by more than one replica, or rack
+ * constraints prevent further steps. Every step is necessary for an even placement.
  */
 export function evenOut(
   placement: ReplicaPlacement,
@@ -19,17 +19,17 @@ export function evenOut(
 }
 
 function nextStep(placement: ReplicaPlacement, mayMove: Parameters<typeof evenOut>[1]): Step | undefined {
-  const takers = placement.takers();
-  for (const from of takers.toReversed())
-    for (const to of takers) {
+  const eligibleBrokers = placement.eligibleBrokers();
+  for (const from of eligibleBrokers.toReversed())
+    for (const to of eligibleBrokers) {
       if (placement.load(from) - placement.load(to) < 2) break;
       const movable = [...placement.held(from)].filter(
         (partition) =>
           !partition.replicas.includes(to) &&
           mayMove(partition, from) &&
-          placement.neighbours(partition, to, from) <= placement.neighbours(partition, from),
+          placement.rackPeers(partition, to, from) <= placement.rackPeers(partition, from),
       );
-      // What brings the replicas of its topic apart, too, goes first.
+      // Prefer the partition whose move also spreads its own topic more evenly.
       const partition = lowest(movable, ({ topic }) => [
         placement.topicLoad(to, topic) - placement.topicLoad(from, topic),
       ]);

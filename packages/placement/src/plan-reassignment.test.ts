@@ -17,10 +17,10 @@ function brokers(
   racks: readonly string[] = [],
   closed: readonly number[] = [],
 ): PlacementBroker[] {
-  return ids.map((id, index) => ({ id, rack: racks[index] ?? '', takes: !closed.includes(id), elsewhere: 0 }));
+  return ids.map((id, index) => ({ id, rack: racks[index] ?? '', isEligible: !closed.includes(id), elsewhere: 0 }));
 }
 
-function held(
+function current(
   partition: number,
   replicas: readonly number[],
   change: Partial<CurrentPartition> = {},
@@ -28,7 +28,7 @@ function held(
   return { topic: 'web', partition, replicas, isr: replicas, adding: [], removing: [], ...change };
 }
 
-/** Who holds each partition once the plan is carried out. */
+/** Returns each partition's replicas after the plan is applied. */
 function outcome(partitions: readonly CurrentPartition[], moves: readonly Reassignment[]): (readonly number[])[] {
   return partitions.map(
     ({ topic, partition, replicas }) =>
@@ -44,7 +44,7 @@ const spread = (counts: readonly number[]) => Math.max(...counts) - Math.min(...
 
 describe('planReassignment', () => {
   test('a drained broker gives each of its replicas to another, and nothing else moves', () => {
-    const partitions = [held(0, [1, 2]), held(1, [2, 3]), held(2, [3, 1])];
+    const partitions = [current(0, [1, 2]), current(1, [2, 3]), current(2, [3, 1])];
     expect(planReassignment(partitions, brokers([1, 2, 3, 4], [], [1]), drain(1))).toEqual([
       { topic: 'web', partition: 0, target: [4, 2], adding: [4], removing: [1] },
       { topic: 'web', partition: 2, target: [3, 4], adding: [4], removing: [1] },
@@ -52,29 +52,29 @@ describe('planReassignment', () => {
   });
 
   test('a broker that is being drained already is waited for, not drained twice', () => {
-    const moving = held(0, [4, 2, 1], { adding: [4], removing: [1] });
+    const moving = current(0, [4, 2, 1], { adding: [4], removing: [1] });
     expect(planReassignment([moving], brokers([1, 2, 3, 4], [], [1]), drain(1))).toEqual([
       { topic: 'web', partition: 0, target: [4, 2], adding: [4], removing: [1] },
     ]);
   });
 
   test('refuses when too few brokers are left', () => {
-    const plan = () => planReassignment([held(0, [1, 2, 3])], brokers([1, 2, 3], [], [3]), drain(3));
+    const plan = () => planReassignment([current(0, [1, 2, 3])], brokers([1, 2, 3], [], [3]), drain(3));
     expect(plan).toThrow('web-0 needs 3 replicas and only 2 (1, 2) may take them');
   });
 
   test('another replication factor keeps what is in sync and spreads the leaders', () => {
-    const partitions = [held(0, [1, 2, 3], { isr: [1, 3] }), held(1, [1, 2, 3])];
+    const partitions = [current(0, [1, 2, 3], { isr: [1, 3] }), current(1, [1, 2, 3])];
     const fewer = planReassignment(partitions, brokers([1, 2, 3]), { ...balance, even: false, replicationFactor: 2 });
     expect(fewer[0]).toMatchObject({ adding: [], removing: [2] });
     expect(new Set(fewer.map(({ target }) => target[0])).size).toBe(2);
-    const single = [held(0, [1]), held(1, [1]), held(2, [1])];
+    const single = [current(0, [1]), current(1, [1]), current(2, [1])];
     const more = planReassignment(single, brokers([1, 2, 3]), { ...balance, even: false, replicationFactor: 3 });
     expect(more.map(({ target }) => target[0]).sort()).toEqual([1, 2, 3]);
   });
 
   test('balancing brings replicas of one rack apart', () => {
-    const [move] = planReassignment([held(0, [1, 2])], brokers([1, 2, 3], ['a', 'a', 'b']), balance);
+    const [move] = planReassignment([current(0, [1, 2])], brokers([1, 2, 3], ['a', 'a', 'b']), balance);
     expect(move!.target.toSorted()).toContain(3);
     expect(move!.adding).toEqual([3]);
   });
@@ -93,7 +93,7 @@ const cluster = fc
     const partitions = draws.map((draw, partition) => {
       const free = [...ids];
       const take = () => free.splice(draw.next().value % free.length, 1)[0]!;
-      return held(partition, Array.from({ length: replicationFactor }, take), { topic: `t${partition % 3}` });
+      return current(partition, Array.from({ length: replicationFactor }, take), { topic: `t${partition % 3}` });
     });
     return { ids, partitions, racks: ids.map((id) => `rack ${id % racks}`) };
   });
@@ -155,7 +155,7 @@ describe('for every cluster', () => {
         const replicationFactor = partitions[0]!.replicas.length + 1;
         const places = brokers(ids, racks, grows ? [] : [1]);
         const goal = grows ? { scope: all, leave: none, replicationFactor, even: false } : drain(1);
-        const open = places.filter(({ takes }) => takes).map(({ rack }) => rack);
+        const open = places.filter(({ isEligible }) => isEligible).map(({ rack }) => rack);
         for (const { target, adding } of planReassignment(partitions, places, goal)) {
           const used = target.map((id) => racks[id - 1]!);
           const isAlone = (id: number) => used.filter((rack) => rack === racks[id - 1]).length === 1;

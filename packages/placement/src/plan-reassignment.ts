@@ -3,7 +3,7 @@ import { evenOut } from './even-out.ts';
 import { PlacementError } from './placement-error.ts';
 import { lowest, type PlacedPartition, type PlacementBroker, ReplicaPlacement } from './replica-placement.ts';
 
-/** A partition as the cluster has it: `replicas` are all that hold it, those of a move under way too. */
+/** A partition's current state. `replicas` includes those that an ongoing reassignment is adding or removing. */
 export interface CurrentPartition {
   readonly topic: string;
   readonly partition: number;
@@ -14,17 +14,17 @@ export interface CurrentPartition {
 }
 
 export interface Goal {
-  /** Only these may change; all partitions count for how full brokers are. */
+  /** Selects the partitions that may change. All partitions count toward broker load. */
   readonly scope: (partition: CurrentPartition) => boolean;
-  /** Brokers that shall hold nothing of the scope. */
+  /** Selects the brokers that must end up with no replica of the partitions in scope. */
   readonly leave: (broker: number) => boolean;
-  /** Left out: as many replicas as each partition has. */
+  /** By default, each partition keeps its number of replicas. */
   readonly replicationFactor?: number | undefined;
-  /** Move more than must be moved, until brokers are equally full. */
+  /** Whether to move additional replicas until all brokers have the same load. */
   readonly even: boolean;
 }
 
-/** Who shall hold a partition, and what that means for the brokers. */
+/** A partition's target replicas, and the brokers that gain or lose a replica. */
 export interface Reassignment {
   readonly topic: string;
   readonly partition: number;
@@ -35,8 +35,8 @@ export interface Reassignment {
 }
 
 /**
- * The moves that reach a goal with as little copying as possible. Partitions already on their way there are among them.
- * Throws a PlacementError when too few brokers could take the replicas.
+ * Plans the reassignments that reach a goal with as little copying as possible. The result includes ongoing
+ * reassignments that lead there. Throws a PlacementError if too few brokers are eligible.
  */
 export function planReassignment(
   partitions: readonly CurrentPartition[],
@@ -44,10 +44,13 @@ export function planReassignment(
   goal: Goal,
 ): Reassignment[] {
   const placed = new Map<PlacedPartition, CurrentPartition>(
-    partitions.map((held) => [{ topic: held.topic, partition: held.partition, replicas: targetOf(held) }, held]),
+    partitions.map((current) => [
+      { topic: current.topic, partition: current.partition, replicas: targetOf(current) },
+      current,
+    ]),
   );
   const placement = new ReplicaPlacement(brokers, placed.keys());
-  const scope = new Set([...placed].filter(([, held]) => goal.scope(held)).map(([partition]) => partition));
+  const scope = new Set([...placed].filter(([, current]) => goal.scope(current)).map(([partition]) => partition));
   for (const partition of scope) {
     for (const id of partition.replicas.filter(goal.leave)) vacate(placement, partition, id, goal);
     if (goal.replicationFactor !== undefined)
@@ -59,22 +62,22 @@ export function planReassignment(
     for (const partition of scope) separateRacks(placement, partition);
     evenOut(placement, (partition) => scope.has(partition));
   }
-  const leadsAnew = (partition: PlacedPartition) =>
+  const mayChangeLeader = (partition: PlacedPartition) =>
     goal.even || goal.replicationFactor !== undefined || partition.replicas[0] !== targetOf(placed.get(partition)!)[0];
-  balanceLeaders(placed.keys(), (partition) => scope.has(partition) && leadsAnew(partition));
+  balanceLeaders(placed.keys(), (partition) => scope.has(partition) && mayChangeLeader(partition));
   return [...scope].flatMap((partition) => reassignmentTo(partition.replicas, placed.get(partition)!) ?? []);
 }
 
-/** Undefined when the partition already is as it shall be. */
-export function reassignmentTo(target: readonly number[], held: CurrentPartition): Reassignment | undefined {
-  const former = held.replicas.filter((id) => !held.adding.includes(id));
-  const adding = target.filter((id) => !former.includes(id));
-  const removing = former.filter((id) => !target.includes(id));
-  const isThere = adding.length + removing.length === 0 && target.every((id, index) => held.replicas[index] === id);
-  return isThere ? undefined : { topic: held.topic, partition: held.partition, target, adding, removing };
+/** Returns the reassignment to `target`, or undefined if the partition already has exactly these replicas. */
+export function reassignmentTo(target: readonly number[], current: CurrentPartition): Reassignment | undefined {
+  const original = current.replicas.filter((id) => !current.adding.includes(id));
+  const adding = target.filter((id) => !original.includes(id));
+  const removing = original.filter((id) => !target.includes(id));
+  const isThere = adding.length + removing.length === 0 && target.every((id, index) => current.replicas[index] === id);
+  return isThere ? undefined : { topic: current.topic, partition: current.partition, target, adding, removing };
 }
 
-/** Where a move under way leads, if there is one. */
+/** Returns the replicas that remain once an ongoing reassignment completes. */
 function targetOf({ replicas, removing }: CurrentPartition): number[] {
   return replicas.filter((id) => !removing.includes(id));
 }
@@ -82,25 +85,31 @@ function targetOf({ replicas, removing }: CurrentPartition): number[] {
 function vacate(placement: ReplicaPlacement, partition: PlacedPartition, id: number, goal: Goal): void {
   const surplus = partition.replicas.length > (goal.replicationFactor ?? Number.POSITIVE_INFINITY);
   if (surplus) placement.drop(partition, id);
-  else placement.replace(partition, id, placement.bestTaker(partition, id) ?? nobodyTakes(placement, partition));
+  else
+    placement.replace(partition, id, placement.bestBroker(partition, id) ?? throwTooFewBrokers(placement, partition));
 }
 
-/** Replicas that share a rack go where they share it with fewer. */
+/** Moves replicas that share a rack to racks with fewer replicas of the partition. */
 function separateRacks(placement: ReplicaPlacement, partition: PlacedPartition): void {
   for (const id of partition.replicas) {
-    const to = placement.neighbours(partition, id) > 0 ? placement.bestTaker(partition, id) : undefined;
-    if (to !== undefined && placement.neighbours(partition, to, id) < placement.neighbours(partition, id))
+    const to = placement.rackPeers(partition, id) > 0 ? placement.bestBroker(partition, id) : undefined;
+    if (to !== undefined && placement.rackPeers(partition, to, id) < placement.rackPeers(partition, id))
       placement.replace(partition, id, to);
   }
 }
 
-function resize(placement: ReplicaPlacement, partition: PlacedPartition, held: CurrentPartition, factor: number): void {
+function resize(
+  placement: ReplicaPlacement,
+  partition: PlacedPartition,
+  current: CurrentPartition,
+  factor: number,
+): void {
   while (partition.replicas.length < factor)
-    placement.add(partition, placement.bestTaker(partition) ?? nobodyTakes(placement, partition, factor));
+    placement.add(partition, placement.bestBroker(partition) ?? throwTooFewBrokers(placement, partition, factor));
   while (partition.replicas.length > factor) {
     const dispensable = (id: number) => [
-      held.isr.includes(id) ? 1 : 0,
-      -placement.neighbours(partition, id),
+      current.isr.includes(id) ? 1 : 0,
+      -placement.rackPeers(partition, id),
       id === partition.replicas[0] ? 1 : 0,
       -placement.load(id),
     ];
@@ -108,13 +117,14 @@ function resize(placement: ReplicaPlacement, partition: PlacedPartition, held: C
   }
 }
 
-function nobodyTakes(
+function throwTooFewBrokers(
   placement: ReplicaPlacement,
   { topic, partition, replicas }: PlacedPartition,
   factor = replicas.length,
 ): never {
-  const takers = placement.takers().sort((one, other) => one - other);
-  const who = takers.length === 0 ? 'no broker' : `only ${takers.length} (${takers.join(', ')})`;
+  const eligibleBrokers = placement.eligibleBrokers().sort((one, other) => one - other);
+  const who =
+    eligibleBrokers.length === 0 ? 'no broker' : `only ${eligibleBrokers.length} (${eligibleBrokers.join(', ')})`;
   const what = `${topic}-${partition} needs ${factor} replicas and ${who} may take them`;
   throw new PlacementError(what);
 }

@@ -1,25 +1,25 @@
-/** A broker as a place for replicas. */
+/** A broker as the planner sees it. */
 export interface PlacementBroker {
   readonly id: number;
-  /** Empty: it stands alone. */
+  /** Empty if the broker has no rack, in which case it shares one with no other broker. */
   readonly rack: string;
-  /** May be given replicas. */
-  readonly takes: boolean;
-  /** Replicas that no plan touches; they decide between brokers that are equally full otherwise. */
+  /** Whether the broker may receive replicas. */
+  readonly isEligible: boolean;
+  /** The number of its replicas outside the plan, which breaks ties between equally loaded brokers. */
   readonly elsewhere: number;
 }
 
-/** A partition and who shall hold it, the preferred leader first. */
+/** A partition and its planned replicas, with the preferred leader first. */
 export interface PlacedPartition {
   readonly topic: string;
   readonly partition: number;
   replicas: number[];
 }
 
-/** Who holds what while a plan is made: how full brokers are, and how near to each other the replicas of a partition. */
+/** The working state of a plan: the load of each broker and the racks of each partition's replicas. */
 export class ReplicaPlacement {
   readonly #brokers: ReadonlyMap<number, PlacementBroker>;
-  readonly #held = new Map<number, Set<PlacedPartition>>();
+  readonly #hosted = new Map<number, Set<PlacedPartition>>();
   readonly #ofTopic = new Map<string, number>();
 
   constructor(brokers: readonly PlacementBroker[], partitions: Iterable<PlacedPartition>) {
@@ -27,37 +27,40 @@ export class ReplicaPlacement {
     for (const partition of partitions) for (const id of partition.replicas) this.#count(partition, id, 1);
   }
 
-  /** Brokers that may be given replicas, the emptiest first. */
-  takers(): number[] {
-    const ids = [...this.#brokers.values()].filter(({ takes }) => takes).map(({ id }) => id);
+  /** Returns the brokers that may receive replicas, least loaded first. */
+  eligibleBrokers(): number[] {
+    const ids = [...this.#brokers.values()].filter(({ isEligible }) => isEligible).map(({ id }) => id);
     return ids.sort((one, other) => this.load(one) - this.load(other) || one - other);
   }
 
   held(id: number): Iterable<PlacedPartition> {
-    return this.#held.get(id) ?? [];
+    return this.#hosted.get(id) ?? [];
   }
 
   load(id: number): number {
-    return this.#held.get(id)?.size ?? 0;
+    return this.#hosted.get(id)?.size ?? 0;
   }
 
   topicLoad(id: number, topic: string): number {
     return this.#ofTopic.get(`${id}/${topic}`) ?? 0;
   }
 
-  /** How many of the partition's replicas share the rack of broker `id`, besides the one on it and the one on `leaving`. */
-  neighbours({ replicas }: PlacedPartition, id: number, leaving = id): number {
+  /** Counts the partition's replicas in the rack of broker `id`, except those on `id` and on `leaving`. */
+  rackPeers({ replicas }: PlacedPartition, id: number, leaving = id): number {
     const rack = this.#brokers.get(id)?.rack ?? '';
     if (rack === '') return 0;
     return replicas.filter((other) => other !== id && other !== leaving && this.#brokers.get(other)?.rack === rack)
       .length;
   }
 
-  /** The best broker for one more replica, or for that of `leaving`; undefined when all that take any hold one. */
-  bestTaker(partition: PlacedPartition, leaving?: number): number | undefined {
-    const free = this.takers().filter((id) => !partition.replicas.includes(id));
+  /**
+   * Returns the best broker for an additional replica or to replace `leaving`. Undefined if every eligible broker
+   * already has a replica.
+   */
+  bestBroker(partition: PlacedPartition, leaving?: number): number | undefined {
+    const free = this.eligibleBrokers().filter((id) => !partition.replicas.includes(id));
     const rank = (id: number) => [
-      this.neighbours(partition, id, leaving),
+      this.rackPeers(partition, id, leaving),
       this.load(id),
       this.topicLoad(id, partition.topic),
       this.#brokers.get(id)!.elsewhere,
@@ -75,7 +78,7 @@ export class ReplicaPlacement {
     this.#count(partition, id, -1);
   }
 
-  /** The new replica takes the former one's place in the order. */
+  /** The new replica takes the position of the old one in the replica list. */
   replace(partition: PlacedPartition, from: number, to: number): void {
     partition.replicas = partition.replicas.map((id) => (id === from ? to : id));
     this.#count(partition, from, -1);
@@ -83,15 +86,15 @@ export class ReplicaPlacement {
   }
 
   #count(partition: PlacedPartition, id: number, change: 1 | -1): void {
-    const held = this.#held.get(id) ?? new Set();
-    this.#held.set(id, held);
-    if (change > 0) held.add(partition);
-    else held.delete(partition);
+    const hosted = this.#hosted.get(id) ?? new Set();
+    this.#hosted.set(id, hosted);
+    if (change > 0) hosted.add(partition);
+    else hosted.delete(partition);
     this.#ofTopic.set(`${id}/${partition.topic}`, this.topicLoad(id, partition.topic) + change);
   }
 }
 
-/** The first of those whose rank is lowest; ranks are compared number by number. */
+/** Returns the first item with the lowest rank. Ranks are compared lexicographically. */
 export function lowest<Item>(items: Iterable<Item>, rank: (item: Item) => readonly number[]): Item | undefined {
   let best: { readonly item: Item; readonly rank: readonly number[] } | undefined;
   for (const item of items) {

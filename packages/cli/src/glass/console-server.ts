@@ -2,7 +2,7 @@ import { createServer, type IncomingHttpHeaders, type IncomingMessage, type Serv
 import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { calledAs, guard, SAFETY_HEADERS, tooLarge } from '@moldau/console';
+import { checkRequest, parseHost, SECURITY_HEADERS, tooLarge } from '@moldau/console';
 import { HttpError, type Session, toHttpError } from '@moldau/operations';
 import { readCluster } from '../cluster/cluster-file.ts';
 import { type SecurityStage, securityStage } from '../cluster/security-files.ts';
@@ -99,7 +99,11 @@ export class ConsoleServer {
   async #handleFaults(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = '', url = '', headers } = request;
     // Accept any host name here. The node validates it during the permission check below.
-    const rejection = guard({ method, url, headers }, [calledAs({ method, url, headers }).name], FAULT_BYTES_MAX);
+    const rejection = checkRequest(
+      { method, url, headers },
+      [parseHost({ method, url, headers }).name],
+      FAULT_BYTES_MAX,
+    );
     if (rejection !== undefined) throw rejection;
     const stage = securityStage(this.#directory);
     const authorizer = this.#authorizers.get(stage) ?? new FaultAuthorizer((shown) => this.#fetchSession(shown));
@@ -169,5 +173,5 @@ function sendError(request: IncomingMessage, response: ServerResponse, error: un
 }
 
 function send(response: ServerResponse, status: number, type: string, body: string): void {
-  response.writeHead(status, { ...SAFETY_HEADERS, 'content-type': type, 'cache-control': 'no-store' }).end(body);
+  response.writeHead(status, { ...SECURITY_HEADERS, 'content-type': type, 'cache-control': 'no-store' }).end(body);
 }

@@ -3,9 +3,9 @@ import { groupOwnSettings, nodeSettings, type Settings as SettingTable, topicSet
 import { ResourceType } from '@moldau/metadata';
 import type { SettingRow, Settings } from '@moldau/operations';
 import { describeSettings, invalidRequest } from '@moldau/operations';
-import { untilHeard } from '../memory/seen-cluster.ts';
+import { waitForImage } from '../cache/visible-cluster.ts';
 import { dictionary, flag, list, optional, readBody, readQuery, text } from './read-json.ts';
-import type { Asked, Route } from './route.ts';
+import type { RequestContext, Route } from './route.ts';
 
 type Type = ConfigResource['type'];
 
@@ -25,11 +25,11 @@ const paths = [
 ] as const;
 
 export const configRoutes: readonly Route[] = paths.flatMap(([type, path, kind]): Route[] => [
-  { method: 'GET', path, needs: ['describeConfigs', kind], answer: (asked) => describe(type, asked) },
-  { method: 'PATCH', path, needs: ['alterConfigs', kind], answer: (asked) => alter(type, asked) },
+  { method: 'GET', path, needs: ['describeConfigs', kind], handle: (context) => describe(type, context) },
+  { method: 'PATCH', path, needs: ['alterConfigs', kind], handle: (context) => alter(type, context) },
 ]);
 
-async function describe(type: Type, { cluster, params, query }: Asked): Promise<Settings> {
+async function describe(type: Type, { cluster, params, query }: RequestContext): Promise<Settings> {
   const { all, defaults } = readQuery(query, { all: flag, defaults: flag });
   const settings = await describeSettings(cluster, { type, name: params[type] ?? '' }, all);
   return defaults ? { ...settings, entries: settings.entries.map((row) => explained(row, tables[type])) } : settings;
@@ -42,13 +42,13 @@ function explained(row: SettingRow, table: SettingTable): SettingRow {
   return { ...row, default: usual, about: setting.meaning };
 }
 
-async function alter(type: Type, { node, cluster, params, body }: Asked): Promise<object> {
+async function alter(type: Type, { node, cluster, params, body }: RequestContext): Promise<object> {
   const change = readBody(body, { set: optional(dictionary(text)), remove: optional(list(text)), validateOnly: flag });
   const { set = {}, remove = [], validateOnly } = change;
   if (Object.keys(set).length + remove.length === 0) throw invalidRequest('nothing to change', 'give set or remove');
   await cluster.admin.alterConfigs({ type, name: params[type] ?? '' }, { set, remove }, { validateOnly });
-  const held = () => node.image.configs.of(resourceTypes[type], params[type] ?? '');
-  const isHeard = () => Object.entries(set).every(([name, value]) => held().get(name) === value);
-  await untilHeard(node, () => validateOnly || (isHeard() && !remove.some((name) => held().has(name))));
+  const current = () => node.image.configs.of(resourceTypes[type], params[type] ?? '');
+  const isApplied = () => Object.entries(set).every(([name, value]) => current().get(name) === value);
+  await waitForImage(node, () => validateOnly || (isApplied() && !remove.some((name) => current().has(name))));
   return {};
 }

@@ -10,13 +10,13 @@ export const eventsRoute: Route = {
   method: 'GET',
   path: 'events',
   needs: ['describe', 'cluster'],
-  answer: ({ node, visitor, query }) => {
+  handle: ({ node, user, query }) => {
     const fields = { before: optional(whole(0, Number.MAX_SAFE_INTEGER)), limit: optional(whole(1, LIMIT_MAX)) };
     const { before, limit = LIMIT } = readQuery(query, fields);
-    const judged = new Map<string, boolean>();
+    const decisions = new Map<string, boolean>();
     const mayDescribe = (topic: string) => {
-      if (!judged.has(topic)) judged.set(topic, visitor.may('describe', 'topic', topic));
-      return judged.get(topic)!;
+      if (!decisions.has(topic)) decisions.set(topic, user.may('describe', 'topic', topic));
+      return decisions.get(topic)!;
     };
     return listEvents(decisionLogOf(node), node.image, { before, limit, mayDescribe });
   },

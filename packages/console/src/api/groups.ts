@@ -12,71 +12,74 @@ import {
   topicPartitionName,
 } from '@moldau/operations';
 import type { messages } from '@moldau/rpc';
-import { groupFiguresOf, known } from '../memory/node-figures.ts';
-import { sortByName } from '../memory/sort-by-name.ts';
+import { groupStatsOf, known } from '../cache/node-stats.ts';
+import { sortByName } from '../cache/sort-by-name.ts';
+import type { ConsoleUser } from '../console-user.ts';
 import { withAges } from '../records/lag-ages.ts';
-import { readTime } from '../records/read-place.ts';
-import { turnsOf } from '../turns.ts';
-import type { Visitor } from '../visitor.ts';
+import { readTime } from '../records/search-start.ts';
+import { slicerOf } from '../time-slicer.ts';
 import { longJson, pageOf } from './long-json.ts';
 import { flag, list, optional, readBody, readQuery, text } from './read-json.ts';
-import type { Asked, Looking, Route } from './route.ts';
+import type { RequestContext, Route, UserContext } from './route.ts';
 import { findTopic } from './topics.ts';
 
-type TopicFigures = messages.peer.GroupTopicFigures;
+type GroupTopicStats = messages.peer.GroupTopicFigures;
 
-/** The worst is the last. */
-const VERDICTS: readonly LagStatus[] = ['ok', 'slow', 'stalled', 'rewound', 'stopped'];
-/** Between two figures of a group's history. */
+/** Ordered from best to worst. */
+const LAG_STATUSES: readonly LagStatus[] = ['ok', 'slow', 'stalled', 'rewound', 'stopped'];
+/** The interval between two samples of a group's lag history. */
 const STEP_MS = 10_000;
 const MEMBERS_NAMED = 5;
 
 export const groupRoutes: readonly Route[] = [
-  { method: 'GET', path: 'groups', needs: 'own', answer: listGroups },
-  { method: 'GET', path: 'groups/:group', needs: ['describe', 'group'], answer: describe },
-  { method: 'DELETE', path: 'groups/:group', needs: ['delete', 'group'], answer: deleteGroup },
-  { method: 'GET', path: 'groups/:group/trend', needs: ['describe', 'group'], answer: trend },
-  { method: 'POST', path: 'groups/:group/offsets', needs: ['read', 'group'], answer: reset },
+  { method: 'GET', path: 'groups', needs: 'own', handle: listGroups },
+  { method: 'GET', path: 'groups/:group', needs: ['describe', 'group'], handle: describe },
+  { method: 'DELETE', path: 'groups/:group', needs: ['delete', 'group'], handle: deleteGroup },
+  { method: 'GET', path: 'groups/:group/trend', needs: ['describe', 'group'], handle: trend },
+  { method: 'POST', path: 'groups/:group/offsets', needs: ['read', 'group'], handle: reset },
 ];
 
-export function demandSomeGroup(visitor: Visitor): void {
-  if (!visitor.mayOnSome('describe', 'group')) visitor.demand('describe', 'cluster');
+export function authorizeAnyGroup(user: ConsoleUser): void {
+  if (!user.mayOnSome('describe', 'group')) user.authorize('describe', 'cluster');
 }
 
-/** Lag and verdict are those of the topics that the visitor may describe. */
-export async function groupRows({ node, visitor }: Looking, reading?: string): Promise<GroupList> {
-  demandSomeGroup(visitor);
-  const { groups, missing } = await groupFiguresOf(node).get();
+/** Lists the groups. Lag and status cover only the topics that the user may describe. */
+export async function groupRows({ node, user }: UserContext, reading?: string): Promise<GroupList> {
+  authorizeAnyGroup(user);
+  const { groups, missing } = await groupStatsOf(node).get();
   const rows: GroupRow[] = [];
-  await turnsOf(node).each(groups, ({ group, state, protocol, members, coordinator, topics: all }) => {
-    if (!visitor.may('describe', 'group', group)) return;
-    const seen = describable(visitor, all);
+  await slicerOf(node).each(groups, ({ group, state, protocol, members, coordinator, topics: all }) => {
+    if (!user.may('describe', 'group', group)) return;
+    const seen = describable(user, all);
     const topics = seen.map(({ name }) => name);
     if (reading !== undefined && !topics.includes(reading)) return;
     const lags = seen.filter(({ lag }) => lag >= 0);
     const lag = lags.length === 0 ? null : lags.reduce((sum, topic) => sum + topic.lag, 0);
     rows.push({ group, state, protocol, members, coordinator, lag, verdict: worstOf(seen), topics });
   });
-  return { groups: await sortByName(turnsOf(node), rows, ({ group }) => group), silent: missing };
+  return { groups: await sortByName(slicerOf(node), rows, ({ group }) => group), silent: missing };
 }
 
-async function listGroups(asked: Asked): Promise<unknown> {
-  const { topic, after } = readQuery(asked.query, { topic: optional(text), after: optional(text) }, ['topic', 'after']);
-  const { groups, silent } = await groupRows(asked, topic);
+async function listGroups(context: RequestContext): Promise<unknown> {
+  const { topic, after } = readQuery(context.query, { topic: optional(text), after: optional(text) }, [
+    'topic',
+    'after',
+  ]);
+  const { groups, silent } = await groupRows(context, topic);
   const { rows, next } = pageOf(groups, ({ group }) => group, after);
-  return longJson(asked.node, { groups: rows, silent, next });
+  return longJson(context.node, { groups: rows, silent, next });
 }
 
-async function describe(asked: Asked): Promise<DescribedGroup> {
-  const { cluster, params } = asked;
+async function describe(context: RequestContext): Promise<DescribedGroup> {
+  const { cluster, params } = context;
   const [group] = await cluster.admin.groupLag([params.group!], { ages: false });
   if (group!.error !== undefined) throw explained(params.group!, group!.error);
-  return describedGroup({ ...group!, partitions: await withAges(asked, group!.partitions) });
+  return describedGroup({ ...group!, partitions: await withAges(context, group!.partitions) });
 }
 
-async function trend({ node, visitor, params }: Asked): Promise<GroupTrend> {
+async function trend({ node, user, params }: RequestContext): Promise<GroupTrend> {
   const { groups } = await node.figures.groups({ groups: [params.group!], partitions: true, history: true });
-  const topics = describable(visitor, groups[0]?.topics ?? []);
+  const topics = describable(user, groups[0]?.topics ?? []);
   const timed = topics.filter(({ overMs }) => overMs > 0);
   const rate = (counter: 'written' | 'read') =>
     timed.length === 0 ? null : timed.reduce((sum, topic) => sum + (topic[counter] * 1000) / topic.overMs, 0);
@@ -93,12 +96,12 @@ async function trend({ node, visitor, params }: Asked): Promise<GroupTrend> {
     history: historyOf(topics),
     recordsIn: rate('written'),
     recordsOut: rate('read'),
-    allowed: visitor.allowed('group', params.group!),
+    allowed: user.allowed('group', params.group!),
   };
 }
 
-/** The sum over the topics, as far as it is known at each step. */
-function historyOf(topics: readonly TopicFigures[]): GroupTrend['history'] {
+/** Sums the known lag of all topics at each sample time. */
+function historyOf(topics: readonly GroupTopicStats[]): GroupTrend['history'] {
   const endAt = maxOf(topics.map(({ lagsEndAt }) => lagsEndAt));
   const sums = new Map<number, number>();
   for (const { lags, lagsEndAt } of topics)
@@ -111,26 +114,26 @@ function historyOf(topics: readonly TopicFigures[]): GroupTrend['history'] {
   );
 }
 
-function describable(visitor: Visitor, topics: readonly TopicFigures[]): TopicFigures[] {
-  return topics.filter(({ name }) => visitor.may('describe', 'topic', name));
+function describable(user: ConsoleUser, topics: readonly GroupTopicStats[]): GroupTopicStats[] {
+  return topics.filter(({ name }) => user.may('describe', 'topic', name));
 }
 
-function worstOf(judged: readonly { readonly verdict: string }[]): LagStatus | null {
-  return VERDICTS.findLast((verdict) => judged.some((each) => each.verdict === verdict)) ?? null;
+function worstOf(rows: readonly { readonly verdict: string }[]): LagStatus | null {
+  return LAG_STATUSES.findLast((verdict) => rows.some((each) => each.verdict === verdict)) ?? null;
 }
 
-async function deleteGroup({ cluster, params }: Asked): Promise<object> {
+async function deleteGroup({ cluster, params }: RequestContext): Promise<object> {
   const [result] = await cluster.admin.deleteGroups([params.group!]);
   if (result!.error !== undefined) throw explained(params.group!, result!.error);
   return { group: params.group };
 }
 
-/** The offsets are one commit: all of them count, or none. */
-async function reset(asked: Asked): Promise<ResetResult> {
-  const { cluster, visitor } = asked;
-  const group = asked.params.group!;
-  const { to, topics = [], dryRun } = readBody(asked.body, { to: text, topics: optional(list(text)), dryRun: flag });
-  const target = await readTarget(asked, to);
+/** Resets a group's offsets in one atomic commit. */
+async function reset(context: RequestContext): Promise<ResetResult> {
+  const { cluster, user } = context;
+  const group = context.params.group!;
+  const { to, topics = [], dryRun } = readBody(context.body, { to: text, topics: optional(list(text)), dryRun: flag });
+  const target = await readTarget(context, to);
   const [described] = await cluster.admin.describeGroups([group]);
   if (described!.error !== undefined && described!.error.error !== 'GROUP_ID_NOT_FOUND') throw described!.error;
   if (described!.members.length > 0) throw inUse(group, described!.members);
@@ -147,7 +150,7 @@ async function reset(asked: Asked): Promise<ResetResult> {
       '',
       'name the topics where the group begins',
     );
-  for (const topic of new Set(partitions.map((place) => place.topic))) visitor.demand('read', 'topic', topic);
+  for (const topic of new Set(partitions.map((place) => place.topic))) user.authorize('read', 'topic', topic);
   const before = new Map(committed.map((place) => [topicPartitionName(place), place.offset]));
   const planned = await planReset(cluster, partitions, before, target);
   if (dryRun) return { group, partitions: planned };
@@ -158,7 +161,7 @@ async function reset(asked: Asked): Promise<ResetResult> {
   return { group, partitions: planned.map((row) => ({ ...row, ...rowError(errors.get(topicPartitionName(row))) })) };
 }
 
-async function readTarget({ node, cluster, visitor }: Asked, to: string): Promise<ResetTarget> {
+async function readTarget({ node, cluster, user }: RequestContext, to: string): Promise<ResetTarget> {
   const [, word, rest = ''] = /^(\w+)(?::(.*))?$/s.exec(to) ?? [];
   const number = /^[+-]?\d{1,15}$/.test(rest) ? Number(rest) : undefined;
   const ms = word === 'duration' ? durationOf(rest) : undefined;
@@ -169,14 +172,14 @@ async function readTarget({ node, cluster, visitor }: Asked, to: string): Promis
   if (word === 'time') return { kind: 'place', at: { timestamp: readTime('to', rest, now) } };
   if (ms !== undefined) return { kind: 'place', at: { timestamp: Math.max(Math.round(now - ms), 0) } };
   if (word === 'group' && rest !== '') {
-    visitor.demand('describe', 'group', rest);
+    user.authorize('describe', 'group', rest);
     return { kind: 'each', offsets: await cluster.admin.groupOffsets(rest) };
   }
   const forms = 'give earliest, latest, offset:7, shift:-100, time:2026-01-31T12:00Z, duration:2h or group:OTHER';
   throw invalidRequest(`to ${to.slice(0, 100)}: where is that?`, forms);
 }
 
-/** Of `web` and `web:0,1`. One that is named twice is meant once. */
+/** Resolves entries such as `web` and `web:0,1` to distinct partitions. */
 async function partitionsNamed(cluster: Cluster, texts: readonly string[]): Promise<TopicPartition[]> {
   const places = new Map<string, TopicPartition>();
   for (const given of new Set(texts)) {

@@ -1,19 +1,19 @@
 import type { Instant } from '@moldau/core';
 import type { LiveEvent } from '@moldau/operations';
 import { type HttpError, invalidRequest, toHttpError } from '@moldau/operations';
-import { takeSeat } from '../seats.ts';
-import { turnsOf, whenAborted } from '../turns.ts';
+import { acquireSlot } from '../concurrency-slots.ts';
+import { slicerOf, whenAborted } from '../time-slicer.ts';
 import type { View } from '../views/view.ts';
 import { views } from '../views/views.ts';
 import { jsonInSlices } from './long-json.ts';
-import { Pieces } from './pieces.ts';
 import { readQuery, text } from './read-json.ts';
-import type { Asked, Route } from './route.ts';
+import type { RequestContext, Route } from './route.ts';
+import { StreamedBody } from './streamed-body.ts';
 
 const VIEWS_MAX = 16;
-/** A visitor that does not read so many loses its stream. The next one begins with all rows. */
+/** A client with this many unread events is disconnected. Its next stream starts with all rows. */
 const WAITING_MAX = 200;
-/** So that silence means that the node is gone. */
+/** The keep-alive interval, which lets the client detect a dead node. */
 const ALIVE_MS = 2000;
 
 const headers = { 'content-type': 'text/event-stream', 'x-accel-buffering': 'no' };
@@ -22,11 +22,11 @@ export const liveRoute: Route = {
   method: 'GET',
   path: 'live',
   needs: 'own',
-  answer: (asked) => new Pieces(headers, stream(asked)),
+  handle: (context) => new StreamedBody(headers, stream(context)),
 };
 
-/** What the views have told, and the visitor has not read. */
-class Waiting {
+/** The view events that have not been sent to the client yet. */
+class EventQueue {
   readonly events: (readonly [View, LiveEvent])[] = [];
   isOverrun = false;
   wake = () => {};
@@ -38,24 +38,24 @@ class Waiting {
   }
 }
 
-async function* stream(asked: Asked): AsyncGenerator<string, void> {
-  const { node, visitor, signal } = asked;
-  const waiting = new Waiting();
-  const named = readViews(asked);
-  takeSeat(node, 'streams', signal);
-  const refusals = named.flatMap((wanted) => follow(asked, wanted, waiting) ?? []);
-  if (refusals.length === named.length) throw refusals[0];
-  whenAborted(signal, () => waiting.wake());
+async function* stream(context: RequestContext): AsyncGenerator<string, void> {
+  const { node, user, signal } = context;
+  const queue = new EventQueue();
+  const named = readViews(context);
+  acquireSlot(node, 'streams', signal);
+  const errors = named.flatMap((wanted) => follow(context, wanted, queue) ?? []);
+  if (errors.length === named.length) throw errors[0];
+  whenAborted(signal, () => queue.wake());
   yield ':\n\n';
-  while (!signal.aborted && !waiting.isOverrun) {
-    // A view wakes all its streams at once.
-    if (turnsOf(node).isOver) await turnsOf(node).next();
-    const [view, event] = waiting.events.shift() ?? [];
+  while (!signal.aborted && !queue.isOverrun) {
+    // A view wakes all its streams at once, so yield to the event loop if the time slice is used up.
+    if (slicerOf(node).isOver) await slicerOf(node).next();
+    const [view, event] = queue.events.shift() ?? [];
     if (event === undefined) {
-      if (await isSilent(asked, waiting)) yield 'event: alive\ndata: {}\n\n';
+      if (await isSilent(context, queue)) yield 'event: alive\ndata: {}\n\n';
       continue;
     }
-    if (view!.needs === 'describe' && event.error === undefined && !visitor.may('describe', 'cluster')) return;
+    if (view!.needs === 'describe' && event.error === undefined && !user.may('describe', 'cluster')) return;
     let held = 'data: ';
     for await (const piece of jsonInSlices(node, event)) {
       if (held !== 'data: ') yield held;
@@ -65,13 +65,13 @@ async function* stream(asked: Asked): AsyncGenerator<string, void> {
   }
 }
 
-interface Wanted {
+interface Subscription {
   readonly name: string;
   readonly view: View;
   readonly argument: string;
 }
 
-function readViews({ query }: Asked): Wanted[] {
+function readViews({ query }: RequestContext): Subscription[] {
   const names = [...new Set(readQuery(query, { views: text }, ['views']).views.split(','))];
   if (names.length > VIEWS_MAX) throw invalidRequest(`${names.length} views`, `ask for ${VIEWS_MAX} at most`);
   return names.map((name) => {
@@ -82,24 +82,28 @@ function readViews({ query }: Asked): Wanted[] {
   });
 }
 
-/** A view that is refused says so in the stream, and the others go on. */
-function follow(asked: Asked, { name, view, argument }: Wanted, waiting: Waiting): HttpError | undefined {
+/** Subscribes to one view. If that is rejected, the stream carries the error and the other views continue. */
+function follow(
+  context: RequestContext,
+  { name, view, argument }: Subscription,
+  queue: EventQueue,
+): HttpError | undefined {
   try {
-    if (view.needs === 'describe') asked.visitor.demand('describe', 'cluster');
-    view.follow(asked, argument, (news) => waiting.add(view, { view: name, ...news }));
+    if (view.needs === 'describe') context.user.authorize('describe', 'cluster');
+    view.follow(context, argument, (news) => queue.add(view, { view: name, ...news }));
     return undefined;
   } catch (error) {
-    const refusal = toHttpError(error);
-    if (refusal === undefined) throw error;
-    waiting.add(view, { view: name, set: [], gone: [], first: true, error: refusal.failure });
-    return refusal;
+    const httpError = toHttpError(error);
+    if (httpError === undefined) throw error;
+    queue.add(view, { view: name, set: [], gone: [], first: true, error: httpError.failure });
+    return httpError;
   }
 }
 
-function isSilent({ node: { clock, timers } }: Asked, waiting: Waiting): Promise<boolean> {
+function isSilent({ node: { clock, timers } }: RequestContext, queue: EventQueue): Promise<boolean> {
   return new Promise((resolve) => {
     const timer = timers.at((clock.now() + ALIVE_MS) as Instant, () => resolve(true));
-    waiting.wake = () => {
+    queue.wake = () => {
       timer.cancel();
       resolve(false);
     };

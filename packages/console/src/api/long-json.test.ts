@@ -1,10 +1,10 @@
 import type { Instant, Timestamp } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { sortByName } from '../memory/sort-by-name.ts';
-import { type Time, turnsOf } from '../turns.ts';
+import { sortByName } from '../cache/sort-by-name.ts';
+import { slicerOf, type Time } from '../time-slicer.ts';
 import { jsonInSlices, pageOf } from './long-json.ts';
 
-/** Each look at the clock takes 0.1 ms. `looks`: how many there were in each turn of the loop. */
+/** A clock that advances 0.1 ms per read. `looks` counts the reads in each event-loop iteration. */
 function slowWorld(): Time & { readonly looks: number[] } {
   let now = 0;
   const looks = [0];
@@ -38,12 +38,12 @@ test('a long list is the same text in slices', async () => {
 
 test('many visitors share the slice of one turn', async () => {
   const world = slowWorld();
-  await Promise.all(Array.from({ length: 64 }, () => turnsOf(world).each(Array(20).keys(), () => {})));
+  await Promise.all(Array.from({ length: 64 }, () => slicerOf(world).each(Array(20).keys(), () => {})));
   expect(Math.max(...world.looks.slice(1)) * 0.1).toBeLessThanOrEqual(5);
 });
 
 test('pages of 20,000 rows follow each other without a gap', async () => {
-  const sorted = await sortByName(turnsOf(slowWorld()), rows, nameOf);
+  const sorted = await sortByName(slicerOf(slowWorld()), rows, nameOf);
   const first = pageOf(sorted, nameOf, undefined);
   const second = pageOf(sorted, nameOf, first.next);
   const third = pageOf(sorted, nameOf, second.next);

@@ -1,14 +1,14 @@
-import { type Time, turnsOf } from '../turns.ts';
-import { Pieces } from './pieces.ts';
+import { slicerOf, type Time } from '../time-slicer.ts';
+import { StreamedBody } from './streamed-body.ts';
 
 export const JSON_TYPE = { 'content-type': 'application/json' } as const;
 
 const ROWS_AT_ONCE = 250;
 export const PAGE_ROWS = 20_000;
 
-/** The text of `JSON.stringify`, in pieces: the lists among the fields of `value` are written in slices. */
+/** Yields the text of `JSON.stringify(value)` in chunks. Long top-level arrays are serialized in time slices. */
 export async function* jsonInSlices(time: Time, value: object): AsyncGenerator<string, void> {
-  const turns = turnsOf(time);
+  const slicer = slicerOf(time);
   let text = '{';
   let comma = '';
   for (const [name, field] of Object.entries(value)) {
@@ -18,7 +18,7 @@ export async function* jsonInSlices(time: Time, value: object): AsyncGenerator<s
     if (!Array.isArray(field) || field.length <= ROWS_AT_ONCE) text += JSON.stringify(field);
     else {
       for (let at = 0; at < field.length; at += ROWS_AT_ONCE) {
-        if (turns.isOver) await turns.next();
+        if (slicer.isOver) await slicer.next();
         yield `${text}${at === 0 ? '[' : ','}${JSON.stringify(field.slice(at, at + ROWS_AT_ONCE)).slice(1, -1)}`;
         text = '';
       }
@@ -28,16 +28,16 @@ export async function* jsonInSlices(time: Time, value: object): AsyncGenerator<s
   yield `${text}}`;
 }
 
-/** An answer that may have thousands of rows. */
-export function longJson(time: Time, value: object, headers: Readonly<Record<string, string>> = {}): Pieces {
+/** Builds a streamed JSON response for a value that may have thousands of rows. */
+export function longJson(time: Time, value: object, headers: Readonly<Record<string, string>> = {}): StreamedBody {
   async function* line() {
     yield* jsonInSlices(time, value);
     yield '\n';
   }
-  return new Pieces({ ...JSON_TYPE, ...headers }, line());
+  return new StreamedBody({ ...JSON_TYPE, ...headers }, line());
 }
 
-/** Of rows that are sorted by their name, those behind `after`. */
+/** Returns the page of rows after the name `after`. The rows must be sorted by name. */
 export function pageOf<Row>(
   rows: readonly Row[],
   nameOf: (row: Row) => string,

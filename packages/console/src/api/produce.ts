@@ -12,34 +12,34 @@ import {
   rowError,
   toHttpError,
 } from '@moldau/operations';
-import { PATIENCE_MS } from '../forwarding.ts';
-import { topicNamed } from '../memory/seen-cluster.ts';
-import { readStart } from '../records/read-place.ts';
+import { topicNamed } from '../cache/visible-cluster.ts';
+import { acquireSlot } from '../concurrency-slots.ts';
+import { REQUEST_TIMEOUT_MS } from '../forwarding.ts';
 import { RecordSearch } from '../records/record-search.ts';
+import { readStart } from '../records/search-start.ts';
 import { TopicReader } from '../records/topic-reader.ts';
-import { takeSeat } from '../seats.ts';
-import { turnsOf } from '../turns.ts';
+import { slicerOf } from '../time-slicer.ts';
 import { longJson } from './long-json.ts';
 import { flag, optional, readBody, text, utf8 } from './read-json.ts';
 import { existing, LIMIT_MAX, partitionsOf, sieveFields, sieveOf } from './records.ts';
-import type { Asked, Route } from './route.ts';
+import type { RequestContext, Route } from './route.ts';
 
-type Letter = Pick<ConsumerRecord, 'key' | 'value' | 'headers'>;
+type DeadLetter = Pick<ConsumerRecord, 'key' | 'value' | 'headers'>;
 
-/** The broker knows what its topics take. */
+/** Deliberately high, so that the broker enforces each topic's own size limit. */
 const REQUEST_BYTES_MAX = 128 * 1024 * 1024;
 const REDRIVE_LENGTH_MAX = 32 * 1024 * 1024;
 
 export const produceRoutes: readonly Route[] = [
-  { method: 'POST', path: 'topics/:topic/records', needs: ['write', 'topic'], takesRecords: true, answer: produce },
-  { method: 'POST', path: 'redrive', needs: 'own', answer: redrive },
+  { method: 'POST', path: 'topics/:topic/records', needs: ['write', 'topic'], takesRecords: true, handle: produce },
+  { method: 'POST', path: 'redrive', needs: 'own', handle: redrive },
 ];
 
-async function produce(asked: Asked): Promise<unknown> {
-  const { node, params, body } = asked;
+async function produce(context: RequestContext): Promise<unknown> {
+  const { node, params, body } = context;
   const topic = topicNamed(node, params.topic!);
   const records: ProducerRecord[] = [];
-  await turnsOf(node).each(linesOf(body), ([number, line]) => {
+  await slicerOf(node).each(linesOf(body), ([number, line]) => {
     if (records.length === LIMIT_MAX)
       throw new HttpError(413, 'TOO_LARGE', `more than ${LIMIT_MAX} records`, 'nothing was sent', 'send fewer at once');
     try {
@@ -51,12 +51,12 @@ async function produce(asked: Asked): Promise<unknown> {
     }
   });
   if (records.length === 0) throw invalidRequest('there is no record', 'send a line for each: {"key":"k","value":"v"}');
-  const results = await send(asked, records);
+  const results = await send(context, records);
   const failed = results.filter((result) => 'error' in result).length;
   return longJson(node, { records: records.length - failed, failed, results } satisfies Produced);
 }
 
-/** With their numbers, and without those that are empty. One record may stand on several lines. */
+/** Yields the non-empty lines with their line numbers. A single pretty-printed record counts as one line. */
 function* linesOf(body: Buffer): Generator<readonly [number, string], void> {
   let all: string;
   try {
@@ -73,42 +73,47 @@ function* linesOf(body: Buffer): Generator<readonly [number, string], void> {
   }
 }
 
-/** With `acks=all`, and once each: the producer is idempotent. */
-async function send({ node, cluster }: Asked, records: readonly ProducerRecord[]): Promise<Produced['results']> {
+/** Sends the records through an idempotent producer with `acks=all`. */
+async function send(
+  { node, cluster }: RequestContext,
+  records: readonly ProducerRecord[],
+): Promise<Produced['results']> {
   const producer = cluster.producer({
     maxRequestSize: REQUEST_BYTES_MAX,
     bufferMemory: REQUEST_BYTES_MAX,
-    requestTimeoutMs: PATIENCE_MS / 2,
-    deliveryTimeoutMs: PATIENCE_MS,
-    maxBlockMs: PATIENCE_MS,
+    requestTimeoutMs: REQUEST_TIMEOUT_MS / 2,
+    deliveryTimeoutMs: REQUEST_TIMEOUT_MS,
+    maxBlockMs: REQUEST_TIMEOUT_MS,
   });
-  producer.on('error', () => {}); // each record is told
+  producer.on('error', () => {}); // errors are reported per record
   const results: Promise<Produced['results'][number]>[] = [];
-  await turnsOf(node).each(records, (record) => {
+  await slicerOf(node).each(records, (record) => {
     const failed = (error: MoldauError) => ({ error: rowError(error).error! });
     results.push(producer.send(record).then(({ partition, offset }) => ({ partition, offset }), failed));
   });
   return await Promise.all(results);
 }
 
-/** Nothing is sent before all are read, and each has a topic that may take it. The dead letters stay where they are. */
-async function redrive(asked: Asked): Promise<Redriven> {
-  const { node, visitor, signal } = asked;
-  const { topic, to, dryRun, ...given } = readBody(asked.body, {
+/**
+ * Redrives dead letters without deleting them. Nothing is sent until all are read and every destination is writable.
+ */
+async function redrive(context: RequestContext): Promise<Redriven> {
+  const { node, user, signal } = context;
+  const { topic, to, dryRun, ...given } = readBody(context.body, {
     topic: text,
     to: optional(text),
     dryRun: flag,
     ...sieveFields,
   });
-  visitor.demand('read', 'topic', topic);
-  if (to !== undefined) visitor.demand('write', 'topic', to);
-  else if (!visitor.mayOnSome('write', 'topic')) visitor.demand('write', 'topic', '*');
+  user.authorize('read', 'topic', topic);
+  if (to !== undefined) user.authorize('write', 'topic', to);
+  else if (!user.mayOnSome('write', 'topic')) user.authorize('write', 'topic', '*');
   if (to === topic) throw invalidRequest(`to ${to}: there they are already`);
-  const reader = new TopicReader(asked, sieveOf(topic, given));
+  const reader = new TopicReader(context, sieveOf(topic, given));
   const start = readStart(given.from ?? 'beginning', node.clock.wall());
   if (start.kind === 'newest' || start.kind === 'before')
     throw invalidRequest('records are sent back in their order', 'give from as beginning, an offset or a time');
-  takeSeat(node, 'searches', signal);
+  acquireSlot(node, 'searches', signal);
   await reader.checkSieve();
   const plan = {
     start,
@@ -117,11 +122,11 @@ async function redrive(asked: Asked): Promise<Redriven> {
     lengthMax: REDRIVE_LENGTH_MAX,
   };
   const search = await RecordSearch.begin(reader, { ...plan, extent: 'whole' }, node.clock);
-  const letters: Letter[] = [];
+  const letters: DeadLetter[] = [];
   for await (const matches of search.rounds())
-    await turnsOf(node).each(matches, ({ line }) => letters.push(checkIsWhole(letterOf(line), topic)));
-  const byTopic = new Map<string | null, Letter[]>();
-  await turnsOf(node).each(letters, (letter) => {
+    await slicerOf(node).each(matches, ({ line }) => letters.push(checkIsWhole(letterOf(line), topic)));
+  const byTopic = new Map<string | null, DeadLetter[]>();
+  await slicerOf(node).each(letters, (letter) => {
     const named = to ?? originOf(letter) ?? topic;
     const destination = named === topic ? null : named;
     if (byTopic.get(destination)?.push(letter) === undefined) byTopic.set(destination, [letter]);
@@ -129,21 +134,21 @@ async function redrive(asked: Asked): Promise<Redriven> {
   const topics = Array.from(byTopic, ([name, its]) => ({
     topic: name,
     records: its.length,
-    ...hindrance(asked, name),
+    ...destinationError(context, name),
   }));
   const found = { topics, failed: 0, ...(search.ended !== 'end' && { next: search.next }) };
   if (dryRun || topics.some(({ error }) => error !== undefined)) return found;
   const copies: ProducerRecord[] = [];
   for (const [name, its] of byTopic)
     if (name !== null)
-      await turnsOf(node).each(its, (letter) =>
+      await slicerOf(node).each(its, (letter) =>
         copies.push(redrivenRecord(letter, name, topicNamed(node, name).partitions.length)),
       );
-  const errors = (await send(asked, copies)).flatMap((result) => ('error' in result ? result.error : []));
+  const errors = (await send(context, copies)).flatMap((result) => ('error' in result ? result.error : []));
   return { ...found, failed: errors.length, ...(errors[0] && { failure: errors[0] }) };
 }
 
-function checkIsWhole(letter: Letter, topic: string): Letter {
+function checkIsWhole(letter: DeadLetter, topic: string): DeadLetter {
   const omission = describeOmission(letter);
   if (omission === undefined) return letter;
   throw new HttpError(
@@ -155,7 +160,7 @@ function checkIsWhole(letter: Letter, topic: string): Letter {
   );
 }
 
-function letterOf(line: string): Letter {
+function letterOf(line: string): DeadLetter {
   const { topic, partition, offset, key, value, headers, bytes, cut } = JSON.parse(line) as RecordLine;
   if (bytes !== undefined || cut) {
     const what = `the record at ${topic}-${partition} offset ${offset} is too large for the console`;
@@ -165,10 +170,10 @@ function letterOf(line: string): Letter {
   return { key: bytesOf(key), value: bytesOf(value), headers: headers.map(([name, its]) => [name, bytesOf(its)]) };
 }
 
-function hindrance({ node, visitor }: Asked, topic: string | null): ReturnType<typeof rowError> {
+function destinationError({ node, user }: RequestContext, topic: string | null): ReturnType<typeof rowError> {
   if (topic === null) return {};
   try {
-    visitor.demand('write', 'topic', topic);
+    user.authorize('write', 'topic', topic);
     topicNamed(node, topic);
     return {};
   } catch (error) {

@@ -1,12 +1,12 @@
 import { isUtf8 } from 'node:buffer';
 import { invalidRequest } from '@moldau/operations';
 
-/** Gives a value of a request its type, or throws an HttpError that calls it by `name`. */
+/** Validates and types a value from a request. Throws an HttpError that refers to the value as `name`. */
 export type Reader<Value> = (value: unknown, name: string) => Value;
 
 type Read<Readers> = { readonly [Name in keyof Readers]: Readers[Name] extends Reader<infer Value> ? Value : never };
 
-/** Kafka's requests have 16 bits for the length of a text. */
+/** The Kafka protocol encodes the length of a string in 16 bits. */
 const TEXT_BYTES_MAX = 2 ** 15 - 1;
 export const INT32_MAX = 2 ** 31 - 1;
 
@@ -14,7 +14,7 @@ function wrong(value: unknown, name: string, form: string): Error {
   return invalidRequest(value === undefined ? `${name} is missing` : `${name} is not ${form}`, `give ${form}`);
 }
 
-/** As long as the body may be. */
+/** A string that is limited only by the size of the request body. */
 export const longText: Reader<string> = (value, name) => {
   if (typeof value !== 'string') throw wrong(value, name, 'a text in quotes');
   if (!value.isWellFormed()) throw invalidRequest(`${name} has half a character, which UTF-8 has not`);
@@ -65,7 +65,7 @@ export function list<Value>(read: Reader<Value>): Reader<Value[]> {
   };
 }
 
-/** Values by any names. */
+/** An object with arbitrary keys. */
 export function dictionary<Value>(read: Reader<Value>): Reader<Record<string, Value>> {
   return (value, name) => {
     const entries = Object.entries(fieldsOf(value, name));
@@ -73,7 +73,7 @@ export function dictionary<Value>(read: Reader<Value>): Reader<Record<string, Va
   };
 }
 
-/** A field that is not known is refused: a misspelt `dryRun` must not do the thing. */
+/** Rejects unknown fields, so that a misspelled `dryRun` cannot cause a real change. */
 export function object<Readers extends Record<string, Reader<unknown>>>(readers: Readers): Reader<Read<Readers>> {
   return (value, name) => {
     const fields = fieldsOf(value, name);
@@ -88,7 +88,7 @@ export function object<Readers extends Record<string, Reader<unknown>>>(readers:
 
 export const place = object({ topic: text, partition: whole(0) });
 
-/** An empty body counts as `{}`. */
+/** Parses and validates a JSON body. An empty body is treated as `{}`. */
 export function readBody<Readers extends Record<string, Reader<unknown>>>(
   body: Buffer,
   readers: Readers,
@@ -97,12 +97,12 @@ export function readBody<Readers extends Record<string, Reader<unknown>>>(
   try {
     json = body.length === 0 ? {} : JSON.parse(utf8(body));
   } catch {
-    throw invalidRequest('the body is not JSON in UTF-8'); // the parser would quote it, and it may hold a password
+    throw invalidRequest('the body is not JSON in UTF-8'); // the parser's message could quote a password
   }
   return object(readers)(json, 'the body');
 }
 
-/** Those named in `texts` stay what they are; the others may be numbers, `true` and `false`. */
+/** Validates query parameters. Those listed in `texts` stay strings; the others may become numbers or booleans. */
 export function readQuery<Readers extends Record<string, Reader<unknown>>>(
   query: URLSearchParams,
   readers: Readers,
@@ -113,7 +113,7 @@ export function readQuery<Readers extends Record<string, Reader<unknown>>>(
   return object(readers)(Object.fromEntries(fields), 'the query');
 }
 
-/** Of a part of a path or a query. */
+/** Converts a path segment or query value to a number or boolean if it looks like one. */
 export function typed(value: string): unknown {
   if (value === 'true' || value === 'false') return value === 'true';
   return /^-?\d+$/.test(value) ? Number(value) : value;

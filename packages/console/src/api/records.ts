@@ -3,17 +3,16 @@ import type { TopicImage } from '@moldau/metadata';
 import type { DeletedRecords } from '@moldau/operations';
 import { HttpError, invalidRequest, rowError, toHttpError } from '@moldau/operations';
 import { murmur2 } from '@moldau/records';
-import { askInKafka, PATIENCE_MS } from '../forwarding.ts';
-import { topicNamed } from '../memory/seen-cluster.ts';
+import { topicNamed } from '../cache/visible-cluster.ts';
+import { acquireSlot } from '../concurrency-slots.ts';
+import { REQUEST_TIMEOUT_MS, sendKafkaRequest } from '../forwarding.ts';
 import { followRecords } from '../records/follow-records.ts';
 import { keyBytes } from '../records/key-search.ts';
-import { readStart, type Start } from '../records/read-place.ts';
 import { RecordSearch, type SearchPlan } from '../records/record-search.ts';
-import type { Match, Sieve, Sifting } from '../records/sift.ts';
+import { readStart, type Start } from '../records/search-start.ts';
+import type { Match, ScanTask, Sieve } from '../records/sift.ts';
 import { TopicReader } from '../records/topic-reader.ts';
-import { takeSeat } from '../seats.ts';
 import { JSON_TYPE } from './long-json.ts';
-import { Pieces } from './pieces.ts';
 import {
   flag,
   list,
@@ -28,7 +27,8 @@ import {
   typed,
   whole,
 } from './read-json.ts';
-import type { Asked, Route } from './route.ts';
+import type { RequestContext, Route } from './route.ts';
+import { StreamedBody } from './streamed-body.ts';
 
 const LIMIT = 50;
 export const LIMIT_MAX = 10_000;
@@ -46,7 +46,7 @@ const formatFields = {
   keySchema: optional(longText),
   logicalTypes: flag,
 };
-/** What a search and a redrive have in common. */
+/** The fields that search and redrive requests share. */
 export const sieveFields = {
   from: optional(longText),
   partition: optional(partition),
@@ -64,13 +64,13 @@ const ONE = 'topics/:topic/records/:partition/:offset';
 
 // biome-ignore format: a line for each route
 export const recordRoutes: readonly Route[] = [
-  { method: 'GET', path: 'topics/:topic/records', needs, answer: (asked) => search(asked, readQuery(asked.query, searchFields, TEXTS)) },
-  { method: 'POST', path: 'topics/:topic/search', needs, changesNothing: true, answer: (asked) => search(asked, readBody(asked.body, searchFields)) },
-  { method: 'GET', path: ONE, needs, answer: (asked) => line(asked, readQuery(asked.query, formatFields, TEXTS)) },
-  { method: 'POST', path: ONE, needs, changesNothing: true, answer: (asked) => line(asked, readBody(asked.body, formatFields)) },
-  { method: 'GET', path: `${ONE}/key`, needs, answer: (asked) => download(asked, 'key') },
-  { method: 'GET', path: `${ONE}/value`, needs, answer: (asked) => download(asked, 'value') },
-  { method: 'DELETE', path: 'topics/:topic/records', needs: ['delete', 'topic'], answer: deleteRecords },
+  { method: 'GET', path: 'topics/:topic/records', needs, handle: (context) => search(context, readQuery(context.query, searchFields, TEXTS)) },
+  { method: 'POST', path: 'topics/:topic/search', needs, changesNothing: true, handle: (context) => search(context, readBody(context.body, searchFields)) },
+  { method: 'GET', path: ONE, needs, handle: (context) => line(context, readQuery(context.query, formatFields, TEXTS)) },
+  { method: 'POST', path: ONE, needs, changesNothing: true, handle: (context) => line(context, readBody(context.body, formatFields)) },
+  { method: 'GET', path: `${ONE}/key`, needs, handle: (context) => download(context, 'key') },
+  { method: 'GET', path: `${ONE}/value`, needs, handle: (context) => download(context, 'value') },
+  { method: 'DELETE', path: 'topics/:topic/records', needs: ['delete', 'topic'], handle: deleteRecords },
 ];
 
 export function sieveOf(topic: string, given: Given): Sieve {
@@ -90,7 +90,7 @@ export function sieveOf(topic: string, given: Given): Sieve {
   };
 }
 
-/** The one named, else those where an earlier search has ended, else that of the key, else all. */
+/** Selects the partitions to search: the named one, else those of a continued search, else the key's, else all. */
 export function partitionsOf(
   topic: TopicImage,
   { partition: named, key, keyAs = 'text' }: Given,
@@ -111,34 +111,34 @@ export function existing({ name, partitions }: TopicImage, wanted: number): numb
 }
 
 async function search(
-  asked: Asked,
+  context: RequestContext,
   given: Given & { limit: number | undefined; follow: boolean; whole: boolean },
-): Promise<Pieces> {
-  const { node, params, signal } = asked;
+): Promise<StreamedBody> {
+  const { node, params, signal } = context;
   const sieve = sieveOf(params.topic!, given);
-  const reader = new TopicReader(asked, sieve);
+  const reader = new TopicReader(context, sieve);
   const start = readStart(given.from ?? 'newest', node.clock.wall());
   const partitions = partitionsOf(reader.topic, given, start);
   const plan: SearchPlan = { start, partitions, limit: given.limit ?? LIMIT, extent: given.whole ? 'whole' : 'list' };
-  takeSeat(node, given.follow ? 'streams' : 'searches', signal);
+  acquireSlot(node, given.follow ? 'streams' : 'searches', signal);
   await reader.checkSieve();
   const isSieved = sieve.key !== undefined || sieve.where !== undefined;
-  const lines = given.follow ? followRecords(asked, reader, plan, isSieved) : searchLines(asked, reader, plan);
-  return new Pieces({ 'content-type': 'application/x-ndjson', 'x-accel-buffering': 'no' }, untilRefused(lines));
+  const lines = given.follow ? followRecords(context, reader, plan, isSieved) : searchLines(context, reader, plan);
+  return new StreamedBody({ 'content-type': 'application/x-ndjson', 'x-accel-buffering': 'no' }, withErrorLine(lines));
 }
 
 async function* searchLines(
-  { node: { clock } }: Asked,
+  { node: { clock } }: RequestContext,
   reader: TopicReader,
   plan: SearchPlan,
 ): AsyncGenerator<string, void> {
   const found = await RecordSearch.begin(reader, plan, clock);
   const progress = () => `${JSON.stringify({ progress: found.progress })}\n`;
-  let toldAt = clock.now();
+  let reportedAt = clock.now();
   for await (const matches of found.rounds()) {
     yield* inPieces(matches);
-    if (found.ended !== undefined || clock.now() - toldAt < PROGRESS_MS) continue;
-    toldAt = clock.now();
+    if (found.ended !== undefined || clock.now() - reportedAt < PROGRESS_MS) continue;
+    reportedAt = clock.now();
     yield progress();
   }
   yield `${progress()}${JSON.stringify({ next: found.next, ended: found.ended })}\n`;
@@ -155,8 +155,8 @@ function* inPieces(matches: readonly Match[]): Generator<string, void> {
   if (piece !== '') yield piece;
 }
 
-/** Once the answer has begun, a failure is its last line. */
-async function* untilRefused(lines: AsyncIterable<string>): AsyncGenerator<string, void> {
+/** Reports an error as the last line if the response has already started. */
+async function* withErrorLine(lines: AsyncIterable<string>): AsyncGenerator<string, void> {
   let hasBegun = false;
   try {
     for await (const piece of lines) {
@@ -164,19 +164,19 @@ async function* untilRefused(lines: AsyncIterable<string>): AsyncGenerator<strin
       yield piece;
     }
   } catch (error) {
-    const refusal = hasBegun ? toHttpError(error) : undefined;
-    if (refusal === undefined) throw error;
-    yield `${JSON.stringify({ error: refusal.failure })}\n`;
+    const httpError = hasBegun ? toHttpError(error) : undefined;
+    if (httpError === undefined) throw error;
+    yield `${JSON.stringify({ error: httpError.failure })}\n`;
   }
 }
 
-async function oneRecord(asked: Asked, given: Given, extent: Sifting['extent']): Promise<Match> {
-  const { node, params, signal } = asked;
-  const reader = new TopicReader(asked, sieveOf(params.topic!, given));
+async function oneRecord(context: RequestContext, given: Given, extent: ScanTask['extent']): Promise<Match> {
+  const { node, params, signal } = context;
+  const reader = new TopicReader(context, sieveOf(params.topic!, given));
   const wanted = existing(reader.topic, whole(0)(typed(params.partition!), 'the partition'));
   const from = offset(typed(params.offset!), 'the offset');
-  takeSeat(node, 'reads of single records', signal);
-  for (const deadline = node.clock.now() + 2 * PATIENCE_MS; node.clock.now() < deadline; ) {
+  acquireSlot(node, 'reads of single records', signal);
+  for (const deadline = node.clock.now() + 2 * REQUEST_TIMEOUT_MS; node.clock.now() < deadline; ) {
     const [read] = await reader.read([{ partition: wanted, from, to: from + 1 }], { take: 1, keep: 'first', extent });
     if (read?.matches[0] !== undefined) return read.matches[0];
     if (read === undefined || (read.next === from && from < read.end)) continue;
@@ -189,24 +189,24 @@ async function oneRecord(asked: Asked, given: Given, extent: Sifting['extent']):
   throw new HttpError(429, 'THROTTLED', 'the leader gives no records', 'a quota may hold them back', 'try again');
 }
 
-async function line(asked: Asked, given: Given): Promise<Pieces> {
-  const found = await oneRecord(asked, given, 'one');
+async function line(context: RequestContext, given: Given): Promise<StreamedBody> {
+  const found = await oneRecord(context, given, 'one');
   async function* whole() {
     yield `${found.line}\n`;
   }
-  return new Pieces(JSON_TYPE, whole());
+  return new StreamedBody(JSON_TYPE, whole());
 }
 
-async function download(asked: Asked, part: 'key' | 'value'): Promise<Pieces> {
-  const { bytes, offset: at } = await oneRecord(asked, {}, part);
+async function download(context: RequestContext, part: 'key' | 'value'): Promise<StreamedBody> {
+  const { bytes, offset: at } = await oneRecord(context, {}, part);
   if (bytes === null || bytes === undefined)
     throw new HttpError(404, 'NO_RECORD', `the ${part} of this record is null`);
   async function* pieces(all: Uint8Array) {
     for (let from = 0; from < all.length; from += PIECE_BYTES) yield all.subarray(from, from + PIECE_BYTES);
   }
-  const name = `${asked.params.topic}-${Number(asked.params.partition)}-${at}.${part}`;
+  const name = `${context.params.topic}-${Number(context.params.partition)}-${at}.${part}`;
   const headers = { 'content-type': 'application/octet-stream', 'content-length': String(bytes.length) };
-  return new Pieces({ ...headers, 'content-disposition': `attachment; filename="${name}"` }, pieces(bytes));
+  return new StreamedBody({ ...headers, 'content-disposition': `attachment; filename="${name}"` }, pieces(bytes));
 }
 
 /** The DeleteRecords response has no message. A broker returns POLICY_VIOLATION for one cause only. */
@@ -218,7 +218,7 @@ function deletionError(errorCode: number, partition: string): MoldauError | Http
   return new HttpError(400, 'POLICY_VIOLATION', `cannot delete records of ${partition}`, why, remedy);
 }
 
-async function deleteRecords({ node, visitor, params, body }: Asked): Promise<DeletedRecords> {
+async function deleteRecords({ node, user, params, body }: RequestContext): Promise<DeletedRecords> {
   const given = readBody(body, {
     partitions: list(object({ partition: whole(0), before: whole(-1, Number.MAX_SAFE_INTEGER) })),
   });
@@ -227,21 +227,21 @@ async function deleteRecords({ node, visitor, params, body }: Asked): Promise<De
   const row = (index: number, logStartOffset: number, error: MoldauError | HttpError | undefined) => {
     return { topic: topic.name, partition: index, logStartOffset, ...rowError(error) };
   };
-  const answers = Array.from(byLeader, async ([leader, its]) => {
+  const responses = Array.from(byLeader, async ([leader, its]) => {
     const partitions = its.map((each) => ({ partitionIndex: each.partition, offset: each.before }));
-    const request = { topics: [{ name: topic.name, partitions }], timeoutMs: PATIENCE_MS / 2 };
+    const request = { topics: [{ name: topic.name, partitions }], timeoutMs: REQUEST_TIMEOUT_MS / 2 };
     try {
       if (leader < 0) throw new MoldauError('LEADER_NOT_AVAILABLE', topic.name);
-      const { topics } = await askInKafka(node, visitor, leader, 'deleteRecords', request);
+      const { topics } = await sendKafkaRequest(node, user, leader, 'deleteRecords', request);
       return topics[0]!.partitions.map(({ partitionIndex: index, lowWatermark, errorCode }) =>
         row(index, lowWatermark, deletionError(errorCode, `${topic.name}-${index}`)),
       );
     } catch (error) {
-      const refusal = toHttpError(error);
-      if (refusal === undefined) throw error;
-      return its.map((each) => row(each.partition, -1, refusal));
+      const httpError = toHttpError(error);
+      if (httpError === undefined) throw error;
+      return its.map((each) => row(each.partition, -1, httpError));
     }
   });
-  if (answers.length === 0) throw invalidRequest('nothing to delete', 'name partitions');
-  return { partitions: (await Promise.all(answers)).flat().sort((one, other) => one.partition - other.partition) };
+  if (responses.length === 0) throw invalidRequest('nothing to delete', 'name partitions');
+  return { partitions: (await Promise.all(responses)).flat().sort((one, other) => one.partition - other.partition) };
 }

@@ -3,14 +3,14 @@ import { configRoutes } from './configs.ts';
 import { eventsRoute } from './events.ts';
 import { groupRoutes } from './groups.ts';
 import { liveRoute } from './live.ts';
-import { moveRoutes } from './moves.ts';
 import { produceRoutes } from './produce.ts';
+import { reassignmentRoutes } from './reassignments.ts';
 import { recordRoutes } from './records.ts';
 import type { Route } from './route.ts';
 import { securityRoutes } from './security.ts';
 import { topicRoutes } from './topics.ts';
 
-/** All of `api/v1` but `session`, which comes before there is a visitor. The first that fits answers. */
+/** All routes of `api/v1` except `session`, which is handled before authentication. The first match wins. */
 export const routes: readonly Route[] = [
   ...clusterRoutes,
   ...topicRoutes,
@@ -18,7 +18,7 @@ export const routes: readonly Route[] = [
   ...recordRoutes,
   ...produceRoutes,
   ...groupRoutes,
-  ...moveRoutes,
+  ...reassignmentRoutes,
   eventsRoute,
   ...securityRoutes,
   liveRoute,

@@ -13,45 +13,45 @@ import {
 import { methods } from '@moldau/rpc';
 import type { Acl, NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
 import { aclFromWords, aclInWords, entityKey, passwordFault, userNameFault } from '@moldau/security';
-import { askNode, peersOf } from '../forwarding.ts';
-import { untilHeard } from '../memory/seen-cluster.ts';
-import { turnsOf } from '../turns.ts';
-import { GLANCE_MS } from './cluster.ts';
+import { waitForImage } from '../cache/visible-cluster.ts';
+import { callNode, peersOf } from '../forwarding.ts';
+import { slicerOf } from '../time-slicer.ts';
+import { FAN_OUT_TIMEOUT_MS } from './cluster.ts';
 import { longJson } from './long-json.ts';
 import { dictionary, flag, list, nullable, number, object, optional, readBody, readQuery, text } from './read-json.ts';
-import type { Asked, Route } from './route.ts';
+import type { RequestContext, Route } from './route.ts';
 
 const AUDIT_LINES = 200;
 const MEMBERS = 'role.members';
 
-const looks = ['describe', 'cluster'] as const;
-const alters = ['alter', 'cluster'] as const;
+const needsDescribe = ['describe', 'cluster'] as const;
+const needsAlter = ['alter', 'cluster'] as const;
 
 export const securityRoutes: readonly Route[] = [
-  { method: 'GET', path: 'acls', needs: looks, answer: listAcls },
-  { method: 'POST', path: 'acls', needs: alters, answer: addAcls },
-  { method: 'DELETE', path: 'acls', needs: alters, answer: removeAcls },
-  { method: 'GET', path: 'acls/explain', needs: looks, answer: explain },
+  { method: 'GET', path: 'acls', needs: needsDescribe, handle: listAcls },
+  { method: 'POST', path: 'acls', needs: needsAlter, handle: addAcls },
+  { method: 'DELETE', path: 'acls', needs: needsAlter, handle: removeAcls },
+  { method: 'GET', path: 'acls/explain', needs: needsDescribe, handle: explain },
   {
     method: 'GET',
     path: 'users',
-    needs: looks,
-    answer: async ({ node, cluster }) => longJson(node, await listUsers(cluster)),
+    needs: needsDescribe,
+    handle: async ({ node, cluster }) => longJson(node, await listUsers(cluster)),
   },
-  { method: 'PUT', path: 'users/:user', needs: alters, answer: setUser },
-  { method: 'DELETE', path: 'users/:user', needs: alters, answer: removeUser },
-  { method: 'GET', path: 'roles', needs: ['describeConfigs', 'cluster'], answer: listRoles },
-  { method: 'PUT', path: 'roles/:role', needs: alters, answer: setRole },
-  { method: 'GET', path: 'quotas', needs: ['describeConfigs', 'cluster'], answer: listQuotas },
-  { method: 'PATCH', path: 'quotas', needs: ['alterConfigs', 'cluster'], answer: alterQuotas },
-  { method: 'GET', path: 'audit', needs: looks, answer: auditTrail },
+  { method: 'PUT', path: 'users/:user', needs: needsAlter, handle: setUser },
+  { method: 'DELETE', path: 'users/:user', needs: needsAlter, handle: removeUser },
+  { method: 'GET', path: 'roles', needs: ['describeConfigs', 'cluster'], handle: listRoles },
+  { method: 'PUT', path: 'roles/:role', needs: needsAlter, handle: setRole },
+  { method: 'GET', path: 'quotas', needs: ['describeConfigs', 'cluster'], handle: listQuotas },
+  { method: 'PATCH', path: 'quotas', needs: ['alterConfigs', 'cluster'], handle: alterQuotas },
+  { method: 'GET', path: 'audit', needs: needsDescribe, handle: auditTrail },
 ];
 
 const word = optional(text);
 const resourceFields = { topic: word, group: word, transactionalId: word, cluster: flag };
 const TEXTS = ['principal', 'operation', 'host', 'topic', 'group', 'transactionalId'];
 
-/** Undefined where none is named. */
+/** Returns the resource that the query names, or undefined if it names none. */
 function resourceIn(given: { readonly [Name in keyof typeof resourceFields]: string | boolean | undefined }) {
   const { topic, group, transactionalId, cluster } = given;
   const named = Object.entries({ topic, group, 'transactional-id': transactionalId, cluster }).filter(
@@ -64,7 +64,7 @@ function resourceIn(given: { readonly [Name in keyof typeof resourceFields]: str
     : { resourceType, ...(typeof name === 'string' && { resourceName: name }) };
 }
 
-async function listAcls({ node, cluster, query }: Asked): Promise<unknown> {
+async function listAcls({ node, cluster, query }: RequestContext): Promise<unknown> {
   const { principal, ...named } = readQuery(query, { principal: word, ...resourceFields }, TEXTS);
   return longJson(node, { acls: await cluster.admin.listAcls({ pattern: 'match', principal, ...resourceIn(named) }) });
 }
@@ -79,7 +79,7 @@ const acl = object({
   pattern: word,
 });
 
-/** With what is left out filled in: as a filter it fits this entry alone. */
+/** Reads ACLs and fills in their defaults, so that each one, used as a filter, matches only itself. */
 function aclsIn(body: Buffer): Acl[] {
   const acls = readBody(body, { acls: list(acl) }).acls.map((given) => aclInWords(aclFromWords(given)));
   const isWide = (each: NewAcl) =>
@@ -88,23 +88,23 @@ function aclsIn(body: Buffer): Acl[] {
   return acls;
 }
 
-async function addAcls({ node, cluster, body }: Asked): Promise<object> {
+async function addAcls({ node, cluster, body }: RequestContext): Promise<object> {
   const acls = aclsIn(body);
   const problem = acls.map(aclProblem).find(Boolean);
   if (problem !== undefined) throw invalidRequest(problem);
   await cluster.admin.addAcls(acls);
-  await untilHeard(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) !== undefined));
+  await waitForImage(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) !== undefined));
   const warnings = aclWarnings(acls);
   return { acls, ...(warnings.length > 0 && { warnings }) };
 }
 
-async function removeAcls({ node, cluster, body }: Asked): Promise<object> {
+async function removeAcls({ node, cluster, body }: RequestContext): Promise<object> {
   const acls = await cluster.admin.removeAcls(aclsIn(body));
-  await untilHeard(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) === undefined));
+  await waitForImage(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) === undefined));
   return { acls };
 }
 
-function explain({ cluster, query }: Asked): Promise<unknown> {
+function explain({ cluster, query }: RequestContext): Promise<unknown> {
   const { principal, operation, host, ...named } = readQuery(
     query,
     { principal: text, operation: text, host: word, ...resourceFields },
@@ -116,7 +116,7 @@ function explain({ cluster, query }: Asked): Promise<unknown> {
   return explainAccess(cluster, { principal, operation, ...resource, host });
 }
 
-async function setUser({ node, cluster, params, body }: Asked): Promise<object> {
+async function setUser({ node, cluster, params, body }: RequestContext): Promise<object> {
   const name = params.user!;
   const { password } = readBody(body, { password: text });
   if (name.startsWith('User:'))
@@ -126,25 +126,25 @@ async function setUser({ node, cluster, params, body }: Asked): Promise<object> 
   const placeholder = placeholderInNewPassword(password);
   if (placeholder !== undefined)
     throw invalidRequest(`the password contains ${placeholder}, which is not expanded`, 'give the value itself');
-  const [former] = node.image.credentials.of(name);
+  const [previous] = node.image.credentials.of(name);
   await cluster.admin.setUser(name, password);
-  await untilHeard(node, () => node.image.credentials.of(name)[0] !== former);
+  await waitForImage(node, () => node.image.credentials.of(name)[0] !== previous);
   return { name };
 }
 
-async function removeUser({ node, cluster, params }: Asked): Promise<object> {
+async function removeUser({ node, cluster, params }: RequestContext): Promise<object> {
   const name = params.user!;
   await cluster.admin.removeUser(name);
-  await untilHeard(node, () => node.image.credentials.of(name).length === 0);
+  await waitForImage(node, () => node.image.credentials.of(name).length === 0);
   return { name };
 }
 
-async function listRoles({ cluster }: Asked): Promise<RoleList> {
+async function listRoles({ cluster }: RequestContext): Promise<RoleList> {
   return { roles: (await cluster.admin.listRoles()).map(({ name: role, members }) => ({ role, members })) };
 }
 
-/** All members change at once. */
-async function setRole({ node, cluster, params, body }: Asked): Promise<RoleList['roles'][number]> {
+/** Replaces all members of a role atomically. */
+async function setRole({ node, cluster, params, body }: RequestContext): Promise<RoleList['roles'][number]> {
   const role = params.role!.replace(/^Role:/, '');
   const members = [...new Set(readBody(body, { members: list(text) }).members)];
   if (!/^[^\s:,]+$/.test(role)) throw invalidRequest(`role '${role}': a role is one word, as ops`);
@@ -154,11 +154,11 @@ async function setRole({ node, cluster, params, body }: Asked): Promise<RoleList
     )
   )
     throw invalidRequest('a member is the name of a user, without its type and without a comma');
-  const held = () => node.image.configs.of(ResourceType.BROKER, '').get(MEMBERS) ?? '';
-  const added = members.map((member) => `${role}:${member}`).filter((pair) => !held().split(',').includes(pair));
+  const current = () => node.image.configs.of(ResourceType.BROKER, '').get(MEMBERS) ?? '';
+  const added = members.map((member) => `${role}:${member}`).filter((pair) => !current().split(',').includes(pair));
   const [unmatchable] = principalRemarks(MEMBERS, added.join()).filter(({ isCertain }) => isCertain);
   if (unmatchable !== undefined) throw invalidRequest(unmatchable.text);
-  const others = held()
+  const others = current()
     .split(',')
     .filter((pair) => pair.trim() !== '' && pair.split(':')[0]!.trim() !== role);
   const all = [...others, ...members.map((member) => `${role}:${member}`)].join();
@@ -166,20 +166,20 @@ async function setRole({ node, cluster, params, body }: Asked): Promise<RoleList
     { type: 'broker', name: '' },
     all === '' ? { remove: [MEMBERS] } : { set: { [MEMBERS]: all } },
   );
-  await untilHeard(node, () => held() === all);
+  await waitForImage(node, () => current() === all);
   return { role, members };
 }
 
-async function listQuotas({ node, cluster }: Asked): Promise<QuotaList> {
+async function listQuotas({ node, cluster }: RequestContext): Promise<QuotaList> {
   const [quotas, accounts] = await Promise.all([
     cluster.admin.listQuotas(),
-    cluster.admin.quotaUse({ timeoutMs: GLANCE_MS }),
+    cluster.admin.quotaUse({ timeoutMs: FAN_OUT_TIMEOUT_MS }),
   ]);
   const byEntity = new Map(
     quotas.map((quota) => [entityKey(quota.entity), { ...quota, use: {} as Record<string, number> }]),
   );
-  await turnsOf(node).each(accounts, ({ entity, key, rate }) => {
-    const quota = holdersOf(entity)
+  await slicerOf(node).each(accounts, ({ entity, key, rate }) => {
+    const quota = quotaCandidates(entity)
       .map((holder) => byEntity.get(entityKey(holder)))
       .find((each) => each?.limits[key] !== undefined);
     if (quota !== undefined) quota.use[key] = Math.max(quota.use[key] ?? 0, rate);
@@ -187,8 +187,8 @@ async function listQuotas({ node, cluster }: Asked): Promise<QuotaList> {
   return { quotas: [...byEntity.values()] };
 }
 
-/** Whose quota an account may have: its own, then those with defaults for its names, in Kafka's order. */
-function holdersOf(account: QuotaEntity): QuotaEntity[] {
+/** Returns the quota entities that may apply to a client, in Kafka's order: the exact one, then those with defaults. */
+function quotaCandidates(account: QuotaEntity): QuotaEntity[] {
   const holders = [account];
   for (const part of ['ip', 'clientId', 'user'] as const)
     if (account[part] !== undefined)
@@ -199,7 +199,7 @@ function holdersOf(account: QuotaEntity): QuotaEntity[] {
   return holders;
 }
 
-async function alterQuotas({ node, cluster, body }: Asked): Promise<object> {
+async function alterQuotas({ node, cluster, body }: RequestContext): Promise<object> {
   const name = optional(nullable(text));
   const given = readBody(body, {
     entity: object({ user: name, clientId: name, ip: name }),
@@ -209,27 +209,31 @@ async function alterQuotas({ node, cluster, body }: Asked): Promise<object> {
   const { set = {}, remove = [] } = given;
   const entity = Object.fromEntries(Object.entries(given.entity).filter(([, its]) => its !== undefined));
   const isAdding = Object.keys(set).length > 0;
-  const [problem, doubt] = isAdding ? [quotaProblem(entity), quotaWarning(entity)] : [];
+  const [problem, warning] = isAdding ? [quotaProblem(entity), quotaWarning(entity)] : [];
   if (problem !== undefined) throw invalidRequest(problem);
   await cluster.admin.alterQuotas(entity, { set, remove: remove as QuotaKey[] });
-  const held = (key: string) => node.image.quotas.of(entity)?.get(key as QuotaKey);
-  await untilHeard(node, () => Object.entries(set).every(([key, limit]) => held(key) === limit) && !remove.some(held));
-  return doubt === undefined ? {} : { warnings: [doubt] };
+  const current = (key: string) => node.image.quotas.of(entity)?.get(key as QuotaKey);
+  await waitForImage(
+    node,
+    () => Object.entries(set).every(([key, limit]) => current(key) === limit) && !remove.some(current),
+  );
+  return warning === undefined ? {} : { warnings: [warning] };
 }
 
-async function auditTrail({ node }: Asked): Promise<unknown> {
+async function auditTrail({ node }: RequestContext): Promise<unknown> {
   const ids = [...new Set([...node.image.brokers.keys(), ...node.voters.map(({ id }) => id)])].sort(
     (one, other) => one - other,
   );
-  const ask = (id: number) => askNode(node, peersOf(node), id, methods.Broker.Audit, { count: AUDIT_LINES }, GLANCE_MS);
-  const answers = await Promise.all(ids.map((id) => ask(id).catch(() => undefined)));
-  const lines = answers.flatMap((answer, index) =>
-    (answer?.lines ?? []).map(({ at, text: line, count }) => ({
+  const fetchLines = (id: number) =>
+    callNode(node, peersOf(node), id, methods.Broker.Audit, { count: AUDIT_LINES }, FAN_OUT_TIMEOUT_MS);
+  const responses = await Promise.all(ids.map((id) => fetchLines(id).catch(() => undefined)));
+  const lines = responses.flatMap((response, index) =>
+    (response?.lines ?? []).map(({ at, text: line, count }) => ({
       time: at,
       node: ids[index]!,
       line: count > 1 ? `${line} (${count} times)` : line,
     })),
   );
-  const silent = ids.filter((_, index) => answers[index] === undefined);
+  const silent = ids.filter((_, index) => responses[index] === undefined);
   return longJson(node, { lines: lines.sort((one, other) => other.time - one.time), silent } satisfies AuditTrail);
 }

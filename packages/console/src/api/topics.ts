@@ -2,33 +2,33 @@ import { hash } from 'node:crypto';
 import type { Cluster, TopicDescription, TopicResult } from '@moldau/client';
 import type { ChangedTopic, TopicOffsets, TopicReplicas, TopicStats } from '@moldau/operations';
 import { describedTopics, describeTopics, invalidRequest, rowError, topicOffsets } from '@moldau/operations';
-import { ratesOf } from '../memory/node-figures.ts';
-import { firstTopicRows, noTopic, seenCluster, untilHeard } from '../memory/seen-cluster.ts';
-import { readTime } from '../records/read-place.ts';
+import { ratesOf } from '../cache/node-stats.ts';
+import { firstTopicRows, noTopic, visibleCluster, waitForImage } from '../cache/visible-cluster.ts';
+import { readTime } from '../records/search-start.ts';
 import { longJson, PAGE_ROWS, pageOf } from './long-json.ts';
 import { dictionary, flag, optional, readBody, readQuery, text, whole } from './read-json.ts';
-import type { Asked, Route } from './route.ts';
+import type { RequestContext, Route } from './route.ts';
 
 const NAMES_MAX = 100;
-/** So many are picked out, which is sooner done than the whole list. */
+/** Up to this limit, selecting the first rows is faster than building the whole list. */
 const FEW_ROWS = 250;
-/** For a leader that has just gone. */
+/** A short timeout, because a leader may have just failed. */
 const LEADER_MS = 3000;
 
 const needs = ['describe', 'topic'] as const;
 
 export const topicRoutes: readonly Route[] = [
-  { method: 'GET', path: 'topics', needs: 'own', answer: listTopics },
-  { method: 'POST', path: 'topics', needs: 'own', answer: createTopic },
-  { method: 'GET', path: 'topics/figures', needs: 'own', answer: figures },
-  { method: 'GET', path: 'topics/:topic', needs, answer: describeTopic },
-  { method: 'PATCH', path: 'topics/:topic', needs: ['alter', 'topic'], answer: addPartitions },
-  { method: 'DELETE', path: 'topics/:topic', needs: ['delete', 'topic'], answer: deleteTopic },
-  { method: 'GET', path: 'topics/:topic/replicas', needs, answer: replicas },
-  { method: 'GET', path: 'topics/:topic/offsets', needs, answer: offsets },
+  { method: 'GET', path: 'topics', needs: 'own', handle: listTopics },
+  { method: 'POST', path: 'topics', needs: 'own', handle: createTopic },
+  { method: 'GET', path: 'topics/figures', needs: 'own', handle: topicStats },
+  { method: 'GET', path: 'topics/:topic', needs, handle: describeTopic },
+  { method: 'PATCH', path: 'topics/:topic', needs: ['alter', 'topic'], handle: addPartitions },
+  { method: 'DELETE', path: 'topics/:topic', needs: ['delete', 'topic'], handle: deleteTopic },
+  { method: 'GET', path: 'topics/:topic/replicas', needs, handle: replicas },
+  { method: 'GET', path: 'topics/:topic/offsets', needs, handle: offsets },
 ];
 
-/** Throws an HttpError where there is none. */
+/** Throws an HttpError if the topic does not exist. */
 export async function findTopic(cluster: Cluster, name: string): Promise<TopicDescription> {
   const [topic] = (await cluster.admin.metadata({ topics: [name] })).topics;
   if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') throw noTopic(name);
@@ -36,32 +36,32 @@ export async function findTopic(cluster: Cluster, name: string): Promise<TopicDe
   return topic;
 }
 
-async function listTopics({ node, visitor, query }: Asked): Promise<unknown> {
+async function listTopics({ node, user, query }: RequestContext): Promise<unknown> {
   const { after, limit } = readQuery(query, { after: optional(text), limit: optional(whole(1, PAGE_ROWS)) }, ['after']);
   const offset = node.image.unchangedSince;
   const topics =
     limit !== undefined && limit <= FEW_ROWS
-      ? await firstTopicRows({ node, visitor }, after ?? '', limit + 1) // one more tells that there is a next page
-      : (await seenCluster({ node, visitor })).topics;
+      ? await firstTopicRows({ node, user }, after ?? '', limit + 1) // an extra row shows that there is a next page
+      : (await visibleCluster({ node, user })).topics;
   const { rows, next } = pageOf(topics, ({ name }) => name, after, limit);
-  const etag = `W/"${offset}-${hash('sha256', `${node.clusterId} ${node.version} ${visitor.key}`).slice(0, 16)}"`;
+  const etag = `W/"${offset}-${hash('sha256', `${node.clusterId} ${node.version} ${user.key}`).slice(0, 16)}"`;
   return longJson(node, { topics: rows, next }, { etag, 'cache-control': 'private, no-cache' });
 }
 
-async function figures({ node, visitor, query }: Asked): Promise<TopicStats[]> {
+async function topicStats({ node, user, query }: RequestContext): Promise<TopicStats[]> {
   const names = readQuery(query, { names: optional(text) }, ['names']).names?.split(',') ?? [];
   if (names.length > NAMES_MAX) throw invalidRequest(`${names.length} names`, `ask for ${NAMES_MAX} at most`);
-  for (const name of names) visitor.demand('describe', 'topic', name);
+  for (const name of names) user.authorize('describe', 'topic', name);
   const nodes = [...(await node.figures.nodes(names)).values()].filter((its) => its !== undefined);
-  const answering = new Set(nodes.map(({ nodeId }) => nodeId));
+  const responding = new Set(nodes.map(({ nodeId }) => nodeId));
   return names.map((name) => {
-    const allowed = visitor.allowed('topic', name);
+    const allowed = user.allowed('topic', name);
     const topic = node.image.topicNamed(name);
     const shares = nodes.flatMap(({ nodeId, uptimeMs, topics }) => {
       const share = topics.find((each) => each.name === name);
       return share === undefined ? [] : { nodeId, uptimeMs, ...share };
     });
-    const isWhole = shares.length > 0 && topic?.partitions.every(({ leader }) => answering.has(leader));
+    const isWhole = shares.length > 0 && topic?.partitions.every(({ leader }) => responding.has(leader));
     const sum = (parts: readonly (number | null)[]) =>
       isWhole && !parts.includes(null) ? parts.reduce<number>((all, part) => all + part!, 0) : null;
     const rate = (counter: 'bytesIn' | 'recordsIn') =>
@@ -82,11 +82,11 @@ async function figures({ node, visitor, query }: Asked): Promise<TopicStats[]> {
   });
 }
 
-async function describeTopic({ cluster, params }: Asked): Promise<unknown> {
+async function describeTopic({ cluster, params }: RequestContext): Promise<unknown> {
   return describedTopics(await describeTopics(cluster, [await findTopic(cluster, params.topic!)]));
 }
 
-async function replicas({ cluster, params }: Asked): Promise<TopicReplicas> {
+async function replicas({ cluster, params }: RequestContext): Promise<TopicReplicas> {
   const { name: topic, partitions } = await findTopic(cluster, params.topic!);
   const led = partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => ({ topic, partition }));
   const states = await cluster.admin.describeReplicas(led, { timeoutMs: LEADER_MS });
@@ -97,47 +97,47 @@ async function replicas({ cluster, params }: Asked): Promise<TopicReplicas> {
   };
 }
 
-async function offsets({ node, cluster, params, query }: Asked): Promise<TopicOffsets> {
+async function offsets({ node, cluster, params, query }: RequestContext): Promise<TopicOffsets> {
   const { at = 'end' } = readQuery(query, { at: optional(text) }, ['at']);
   const place = at === 'beginning' || at === 'end' ? at : { timestamp: readTime('at', at, node.clock.wall()) };
   return await topicOffsets(cluster, await findTopic(cluster, params.topic!), place);
 }
 
-async function createTopic(asked: Asked): Promise<ChangedTopic> {
-  const { name, validateOnly, partitions, replicationFactor, configs } = readBody(asked.body, {
+async function createTopic(context: RequestContext): Promise<ChangedTopic> {
+  const { name, validateOnly, partitions, replicationFactor, configs } = readBody(context.body, {
     name: text,
     partitions: optional(whole(1)),
     replicationFactor: optional(whole(1, 2 ** 15 - 1)),
     configs: optional(dictionary(text)),
     validateOnly: flag,
   });
-  asked.visitor.demand('create', 'topic', name);
+  context.user.authorize('create', 'topic', name);
   const topic = {
     name,
     partitions: partitions ?? -1,
     replicationFactor: replicationFactor ?? -1,
     configs: configs ?? {},
   };
-  const made = changed(await asked.cluster.admin.createTopic(topic, { validateOnly }));
-  await untilHeard(asked.node, () => validateOnly || partitionCount(asked, name) >= made.partitions);
+  const made = changed(await context.cluster.admin.createTopic(topic, { validateOnly }));
+  await waitForImage(context.node, () => validateOnly || partitionCount(context, name) >= made.partitions);
   return made;
 }
 
-async function addPartitions(asked: Asked): Promise<ChangedTopic> {
-  const { node, cluster, params, body } = asked;
+async function addPartitions(context: RequestContext): Promise<ChangedTopic> {
+  const { node, cluster, params, body } = context;
   const { partitions } = readBody(body, { partitions: whole(1) });
   const grown = changed(await cluster.admin.createPartitions(params.topic!, partitions));
-  await untilHeard(node, () => partitionCount(asked, grown.name) >= partitions);
+  await waitForImage(node, () => partitionCount(context, grown.name) >= partitions);
   return grown;
 }
 
-async function deleteTopic({ node, cluster, params }: Asked): Promise<ChangedTopic> {
+async function deleteTopic({ node, cluster, params }: RequestContext): Promise<ChangedTopic> {
   const gone = changed((await cluster.admin.deleteTopics([params.topic!]))[0]!);
-  await untilHeard(node, () => node.image.topicNamed(gone.name)?.id !== gone.id);
+  await waitForImage(node, () => node.image.topicNamed(gone.name)?.id !== gone.id);
   return gone;
 }
 
-function partitionCount({ node }: Asked, topic: string): number {
+function partitionCount({ node }: RequestContext, topic: string): number {
   return node.image.topicNamed(topic)?.partitions.length ?? 0;
 }
 

@@ -1,53 +1,58 @@
 import type { Clock, Timers } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { perNode } from '../per-node.ts';
-import { type Turns, turnsOf } from '../turns.ts';
+import { slicerOf, type TimeSlicer } from '../time-slicer.ts';
 import { type Decision, stepThrough } from './decision.ts';
 
 /** The metadata log of this node. */
 export interface MetadataReader {
   readonly startOffset: number;
-  /** Some kilobytes of whole batches, from the one that holds `from` on. Undefined: they have left the log. */
+  /**
+   * Reads a few kilobytes of whole batches, starting with the one that contains `from`. Undefined if they were deleted.
+   */
   readBatches(from: number): Promise<Buffer | undefined>;
 }
 
-/** An idle controller writes as many empty records in 17 minutes. */
-const STRETCH_OFFSETS = 2048;
-const KEPT_STRETCHES_MAX = 512;
-const KEPT_DECISIONS_MAX = 20_000;
+/** An idle controller writes this many no-op records in 17 minutes. */
+const CHUNK_OFFSETS = 2048;
+const CACHED_CHUNKS_MAX = 512;
+const CACHED_DECISIONS_MAX = 20_000;
 
-interface Stretch {
+interface Chunk {
   /** Oldest first. */
   readonly decisions: Decision[];
-  /** All of the stretch that lies below is read. */
+  /** The chunk has been read up to this offset. */
   readTo: number;
-  /** Two visitors take turns. */
+  /** Serializes concurrent reads of the chunk. */
   reading: Promise<void>;
 }
 
-/** Reads the metadata log from its end towards its start, a stretch at a time, and remembers the stretches last asked for. */
+/** Reads the metadata log backward in chunks, and caches the most recently used chunks. */
 export class DecisionLog {
-  /** For all that is done with its decisions. */
-  readonly turns: Pick<Turns, 'each'>;
+  /** Callers also use it to process the decisions. */
+  readonly slicer: Pick<TimeSlicer, 'each'>;
   readonly #log: MetadataReader;
-  /** By first offset; the one asked for last comes last. */
-  readonly #stretches = new Map<number, Stretch>();
+  /** Keyed by first offset, least recently used first. */
+  readonly #chunks = new Map<number, Chunk>();
 
-  constructor(log: MetadataReader, turns: Pick<Turns, 'each'>) {
+  constructor(log: MetadataReader, slicer: Pick<TimeSlicer, 'each'>) {
     this.#log = log;
-    this.turns = turns;
+    this.slicer = slicer;
   }
 
-  /** What lies below `before`, which must be committed, newest first; with each part the offset down to which it reaches. */
+  /**
+   * Yields the decisions below the committed offset `before`, newest first. `from` is the lowest offset that a part
+   * covers.
+   */
   async *backwards(before: number): AsyncGenerator<{ readonly decisions: Decision[]; readonly from: number }> {
     for (let to = before; to > this.#log.startOffset; ) {
-      const from = Math.floor((to - 1) / STRETCH_OFFSETS) * STRETCH_OFFSETS;
-      const stretch = this.#stretch(from);
+      const from = Math.floor((to - 1) / CHUNK_OFFSETS) * CHUNK_OFFSETS;
+      const chunk = this.#chunk(from);
       const end = to;
-      const read = () => this.#read(stretch, end);
-      stretch.reading = stretch.reading.then(read, read);
-      await stretch.reading;
-      yield { decisions: stretch.decisions.filter(({ offset }) => offset < end).reverse(), from };
+      const read = () => this.#read(chunk, end);
+      chunk.reading = chunk.reading.then(read, read);
+      await chunk.reading;
+      yield { decisions: chunk.decisions.filter(({ offset }) => offset < end).reverse(), from };
       to = from;
     }
   }
@@ -56,36 +61,36 @@ export class DecisionLog {
     return this.#log.startOffset;
   }
 
-  async #read(stretch: Stretch, to: number): Promise<void> {
+  async #read(chunk: Chunk, to: number): Promise<void> {
     for (;;) {
-      const from = Math.max(stretch.readTo, this.#log.startOffset);
+      const from = Math.max(chunk.readTo, this.#log.startOffset);
       const batches = from < to ? await this.#log.readBatches(from) : undefined;
       if (batches === undefined || batches.length === 0) return;
       let [at, end] = [0, from];
       for (; at < batches.length && end < to; at += batchBytes(batches, at)) end = nextOffset(batches, at);
-      stretch.readTo = Math.min(end, to);
-      await this.turns.each(stepThrough(batches.subarray(0, at)), (decision) => {
-        if (decision !== undefined && decision.offset >= from && decision.offset < to) stretch.decisions.push(decision);
+      chunk.readTo = Math.min(end, to);
+      await this.slicer.each(stepThrough(batches.subarray(0, at)), (decision) => {
+        if (decision !== undefined && decision.offset >= from && decision.offset < to) chunk.decisions.push(decision);
       });
     }
   }
 
-  #stretch(from: number): Stretch {
-    const stretch = this.#stretches.get(from) ?? { decisions: [], readTo: from, reading: Promise.resolve() };
-    this.#stretches.delete(from);
+  #chunk(from: number): Chunk {
+    const chunk = this.#chunks.get(from) ?? { decisions: [], readTo: from, reading: Promise.resolve() };
+    this.#chunks.delete(from);
     let kept = 0;
-    for (const { decisions } of this.#stretches.values()) kept += decisions.length;
-    for (const [first, { decisions }] of this.#stretches) {
-      if (kept <= KEPT_DECISIONS_MAX && this.#stretches.size < KEPT_STRETCHES_MAX) break;
+    for (const { decisions } of this.#chunks.values()) kept += decisions.length;
+    for (const [first, { decisions }] of this.#chunks) {
+      if (kept <= CACHED_DECISIONS_MAX && this.#chunks.size < CACHED_CHUNKS_MAX) break;
       kept -= decisions.length;
-      this.#stretches.delete(first);
+      this.#chunks.delete(first);
     }
-    this.#stretches.set(from, stretch);
-    return stretch;
+    this.#chunks.set(from, chunk);
+    return chunk;
   }
 }
 
 export const decisionLogOf = perNode(
   (node: { metadataLog: MetadataReader; clock: Clock; timers: Timers }) =>
-    new DecisionLog(node.metadataLog, turnsOf(node)),
+    new DecisionLog(node.metadataLog, slicerOf(node)),
 );

@@ -21,15 +21,17 @@ type Content =
   | { readonly what: 'settings'; readonly of: 'topic' | 'broker'; readonly name: string }
   | { readonly what: 'begin' | 'abort' };
 
-/** What may be told of a record of the metadata log. Values of settings, rights and credentials never are. */
+/**
+ * The part of a metadata record that may be shown as an event. It never contains setting values, ACLs or credentials.
+ */
 export type Decision = Content & { readonly offset: number; readonly time: number };
 
-/** Oldest first. Records without content are left out. */
+/** Returns the decisions in these batches, oldest first. Records that are not shown as events are omitted. */
 export function decisionsIn(batches: Buffer): Decision[] {
   return [...stepThrough(batches)].filter((decision) => decision !== undefined);
 }
 
-/** The same with a step for each record, as a batch may have thousands. */
+/** Like `decisionsIn`, but yields once per record, so that the caller can pause within a batch of thousands. */
 export function* stepThrough(batches: Buffer): Generator<Decision | undefined> {
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
     const time = maxTimestamp(batches, at);
@@ -40,7 +42,7 @@ export function* stepThrough(batches: Buffer): Generator<Decision | undefined> {
       yield { what: 'controller', node: record.leaderId, epoch, offset: baseOffset(batches, at), time };
       continue;
     }
-    yield undefined; // unfolding a batch is a step of its own
+    yield undefined; // decoding a batch is a step of its own
     const records = decodeBatch(batches, at);
     yield undefined;
     for (const { offset, value } of records) {
@@ -52,19 +54,19 @@ export function* stepThrough(batches: Buffer): Generator<Decision | undefined> {
 }
 
 function ofBroker(record: MetadataRecord): Content | undefined {
-  const told = (broker: number, words: string): Content => ({ what: 'broker', broker, words });
+  const brokerEvent = (broker: number, words: string): Content => ({ what: 'broker', broker, words });
   switch (record.type) {
     case 'RegisterBrokerRecord':
-      return told(record.brokerId, 'registered');
+      return brokerEvent(record.brokerId, 'registered');
     case 'UnregisterBrokerRecord':
-      return told(record.brokerId, 'unregistered');
+      return brokerEvent(record.brokerId, 'unregistered');
     case 'FenceBrokerRecord':
-      return told(record.id, 'fenced');
+      return brokerEvent(record.id, 'fenced');
     case 'UnfenceBrokerRecord':
-      return told(record.id, 'active');
+      return brokerEvent(record.id, 'active');
     case 'BrokerRegistrationChangeRecord':
-      if (record.fenced !== 0) return told(record.brokerId, record.fenced === 1 ? 'fenced' : 'active');
-      return record.inControlledShutdown === 1 ? told(record.brokerId, 'is leaving') : undefined;
+      if (record.fenced !== 0) return brokerEvent(record.brokerId, record.fenced === 1 ? 'fenced' : 'active');
+      return record.inControlledShutdown === 1 ? brokerEvent(record.brokerId, 'is leaving') : undefined;
     default:
       return undefined;
   }
@@ -102,7 +104,7 @@ function ofTopic(record: MetadataRecord): Content | undefined {
   }
 }
 
-/** Newest first, in and out: without what an aborted transaction of the metadata log would have done (KIP-868). */
+/** Drops the decisions of aborted metadata transactions (KIP-868). Input and output are newest first. */
 export function withoutAborted(decisions: readonly Decision[]): Decision[] {
   let isAborted = false;
   return decisions.filter(({ what }) => {

@@ -11,8 +11,8 @@ import { listEvents } from './list-events.ts';
 const idOf = (topic: string) => `${topic.padEnd(21, 'A')}A` as TopicId;
 const nodes = (...ids: number[]) => ids as NodeId[];
 
-/** A metadata log in memory, with the image that it makes. */
-class Written {
+/** An in-memory metadata log and the image that results from it. */
+class FakeMetadataLog {
   readonly batches: Buffer[] = [];
   readonly loader = new MetadataLoader();
   readonly log = new DecisionLog(this, { each: async (items, step) => void Array.from(items, step) });
@@ -62,8 +62,8 @@ function change(topic: string, partition: number, leader: number | undefined, ..
   return changeToRecord({ topicId: idOf(topic), partition }, { ...leading, isr: nodes(...isr) });
 }
 
-function busyLog(): Written {
-  const written = new Written();
+function busyLog(): FakeMetadataLog {
+  const written = new FakeMetadataLog();
   written.create('web', 2400);
   written.create('secret', 1);
   const failover = (partition: number) => change('web', partition, partition % 2 === 0 ? 2 : undefined, 2, 3);
@@ -76,7 +76,7 @@ function busyLog(): Written {
   return written;
 }
 
-const TOLD = [
+const EXPECTED = [
   'topic secret deleted',
   'settings of topic secret changed',
   'web-0: in sync 1 2 3',
@@ -88,7 +88,7 @@ const TOLD = [
 
 test('decisions are told newest first, many alike as one, and those of an aborted transaction not at all', async () => {
   const { events, next } = await busyLog().list();
-  expect(events.map(({ text }) => text)).toEqual(TOLD);
+  expect(events.map(({ text }) => text)).toEqual(EXPECTED);
   expect(events[2]).toMatchObject({ kind: 'in-sync', topic: 'web', partition: 0, time: 6000 });
   expect(next).toBeNull();
 });

@@ -3,14 +3,14 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { ClusterEvent, ClusterEvents } from '../shapes/events.ts';
 import type { Decision } from './decision.ts';
 import type { DecisionLog } from './decision-log.ts';
-import { tellDecisions } from './tell-decisions.ts';
+import { describeDecisions } from './describe-decisions.ts';
 
-/** One answer looks at no more than these; `next` leads on from there. */
+/** One request scans at most this much. The response's `next` continues from there. */
 const OFFSETS_MAX = 400_000;
 const DECISIONS_MAX = 20_000;
 
 export interface EventsWanted {
-  /** Left out: from the newest on. */
+  /** By default, the list starts with the newest event. */
   readonly before?: number | undefined;
   readonly limit: number;
   readonly mayDescribe: (topic: string) => boolean;
@@ -24,24 +24,24 @@ export async function listEvents(
 ): Promise<ClusterEvents> {
   const end = Math.min(before, image.endOffset);
   let decisions: Decision[] = [];
-  let told: ClusterEvent[][] = [];
+  let groups: ClusterEvent[][] = [];
   for await (const part of log.backwards(end)) {
     if (part.decisions.length > 0) {
       decisions = decisions.concat(part.decisions);
-      told = await tellDecisions(log.turns, decisions, image, mayDescribe);
+      groups = await describeDecisions(log.slicer, decisions, image, mayDescribe);
     }
-    // One more than wanted: the oldest may be told in part only.
-    if (told.slice(0, -1).reduce((sum, { length }) => sum + length, 0) >= limit) return page(told, limit);
+    // Ignore the oldest group, because it may continue in the next chunk.
+    if (groups.slice(0, -1).reduce((sum, { length }) => sum + length, 0) >= limit) return page(groups, limit);
     const isEnough = end - part.from >= OFFSETS_MAX || decisions.length >= DECISIONS_MAX;
-    if (isEnough && part.from > log.startOffset) return page(told, limit, part.from);
+    if (isEnough && part.from > log.startOffset) return page(groups, limit, part.from);
   }
-  return page(told, limit);
+  return page(groups, limit);
 }
 
-/** A page ends between two decisions, so that the next counts none of them again; it has one at least. */
-function page(told: readonly ClusterEvent[][], limit: number, next: number | null = null): ClusterEvents {
+/** Ends a page between two groups of events, so that the next page repeats none. A page has at least one group. */
+function page(groups: readonly ClusterEvent[][], limit: number, next: number | null = null): ClusterEvents {
   const events: ClusterEvent[] = [];
-  for (const together of told) {
+  for (const together of groups) {
     if (events.length > 0 && events.length + together.length > limit) return { events, next: events.at(-1)!.offset };
     pushAll(events, together);
   }

@@ -9,17 +9,17 @@ export function agreedOn(image: ClusterImage, topic: string, partition: number):
   return { leader, leaderEpoch, replicas, isr, minInSync: effectiveMinInsyncReplicas(image, topic, registration) };
 }
 
-/** The nodes that a frame has. */
+/** Returns the ids of the nodes that a frame shows: the replicas and the voters. */
 export function nodesInFrame(agreed: Agreed | null, voters: readonly number[]): number[] {
   return [...new Set([...(agreed?.replicas ?? []), ...voters])].sort((a, b) => a - b);
 }
 
-/** `told`: the last answer of the node to a `Broker.Watch` of the one partition. */
+/** `report` is the node's latest `Broker.Watch` response for the partition. */
 export function nodeFrame(
   node: Pick<NodeFrame, 'id' | 'state' | 'votes'>,
-  told: messages.peer.WatchResponse | undefined,
+  report: messages.peer.WatchResponse | undefined,
 ): NodeFrame {
-  const [replica] = (told?.replicas ?? []).map(({ place: _, ...replica }) => replica);
-  const [member] = (node.votes && told?.member ? [told.member] : []).map(({ isVoter: _, ...member }) => member);
+  const [replica] = (report?.replicas ?? []).map(({ place: _, ...replica }) => replica);
+  const [member] = (node.votes && report?.member ? [report.member] : []).map(({ isVoter: _, ...member }) => member);
   return { ...node, replica: replica ?? null, member: member ?? null };
 }

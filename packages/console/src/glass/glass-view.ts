@@ -4,25 +4,28 @@ import { perNode } from '../per-node.ts';
 import type { ClusterEvent } from '../shapes/events.ts';
 import type { GlassFrame, GlassRow } from '../shapes/glass.ts';
 import type { View } from '../views/view.ts';
-import { type Looker, PartitionGlass } from './partition-glass.ts';
+import { type GlassSubscriber, PartitionGlass } from './partition-glass.ts';
 
-/** Time goes on in the page also while nothing moves. */
+/** An unchanged frame is resent at this interval, so that the page's timeline advances. */
 const STILL_MS = 500;
-/** Each has streams to other nodes. */
+/** Limited because each watched partition has its own streams to other nodes. */
 const GLASSES_MAX = 64;
 
-/** Of each node, by `TOPIC-N`. */
+/** The watched partitions of each node, keyed by `TOPIC-N`. */
 const glassesOf = perNode((_: ConsoleNode) => new Map<string, PartitionGlass>());
 
-/** `glass:TOPIC-N`. It takes Describe on the topic; the quorum and decisions about nodes take it on the cluster too. */
+/**
+ * The `glass:TOPIC-N` view. It needs Describe on the topic. The quorum and node events also need Describe on the
+ * cluster.
+ */
 export const glassView: View = {
   name: 'glass',
   needs: 'own',
-  follow({ node, visitor, signal }, argument, tell) {
+  follow({ node, user, signal }, argument, notify) {
     const [, topic, index] = /^([\w.-]{1,249})-(0|[1-9]\d{0,8})$/.exec(argument) ?? [];
     if (topic === undefined)
       throw new HttpError(400, 'INVALID_REQUEST', 'the view glass names no partition', '', 'ask for glass:web-0');
-    visitor.demand('describe', 'topic', topic);
+    user.authorize('describe', 'topic', topic);
     if (signal.aborted) return;
     const glasses = glassesOf(node);
     if (!glasses.has(argument) && glasses.size >= GLASSES_MAX)
@@ -37,11 +40,11 @@ export const glassView: View = {
     glasses.set(argument, glass);
     const leave = () => {
       signal.removeEventListener('abort', leave);
-      if (glass.remove(looker)) glasses.delete(argument);
+      if (glass.remove(subscriber)) glasses.delete(argument);
     };
-    const news = newsOf();
-    const looker: Looker = (frame, story) => {
-      if (!visitor.may('describe', 'topic', topic)) {
+    const diff = createDiffer();
+    const subscriber: GlassSubscriber = (frame, story) => {
+      if (!user.may('describe', 'topic', topic)) {
         const error = {
           code: 'TOPIC_AUTHORIZATION_FAILED',
           what: `you need Describe on topic ${topic}`,
@@ -49,14 +52,14 @@ export const glassView: View = {
           do: '',
         };
         leave();
-        return tell({ set: [], gone: [], error });
+        return notify({ set: [], gone: [], error });
       }
-      const isWhole = visitor.may('describe', 'cluster');
-      const told = news(isWhole ? frame : withoutQuorum(frame), isWhole ? story : story.filter((each) => each.topic));
-      if (told !== undefined) tell(told);
+      const isWhole = user.may('describe', 'cluster');
+      const update = diff(isWhole ? frame : withoutQuorum(frame), isWhole ? story : story.filter((each) => each.topic));
+      if (update !== undefined) notify(update);
     };
     signal.addEventListener('abort', leave);
-    glass.add(looker);
+    glass.add(subscriber);
   },
 };
 
@@ -65,8 +68,8 @@ function withoutQuorum(frame: GlassFrame): GlassFrame {
   return { ...frame, nodes: holders.map((node) => ({ ...node, votes: false, member: null })) };
 }
 
-/** Answers what one stream has not been told yet. */
-function newsOf() {
+/** Returns a function that computes what has not yet been sent on one stream. */
+function createDiffer() {
   let last: { readonly text: string; readonly time: number } | undefined;
   let keys = new Set<string>();
   return (frame: GlassFrame, story: readonly ClusterEvent[]) => {

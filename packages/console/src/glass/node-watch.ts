@@ -3,19 +3,19 @@ import { type messages, methods, openStream, type TypedStream } from '@moldau/rp
 import type { NodeFrame } from '../shapes/glass.ts';
 
 export const FRAME_MS = 100;
-/** Four signs of life. */
+/** Four keep-alive intervals of `Broker.Watch`. */
 const SILENT_MS = 1000;
-const AGAIN_MS = { gone: 250, older: 5000 } as const;
+const RETRY_MS = { gone: 250, older: 5000 } as const;
 
-export interface Observations {
+export interface WatchTarget {
   readonly address: string;
   readonly partitions: readonly { readonly topicId: TopicId; readonly partition: number }[];
 }
 
-/** `Broker.Watch` at one node. Who asks for its state keeps it going: it has no timer. */
+/** A `Broker.Watch` stream to one node. It has no timer: calls to `state` open and reopen the stream. */
 export class NodeWatch {
-  /** The last answer, also of a stream that has ended. */
-  told: messages.peer.WatchResponse | undefined;
+  /** The latest response. It is kept after the stream ends. */
+  report: messages.peer.WatchResponse | undefined;
   readonly #ports: Pick<Ports, 'clock' | 'transport'>;
   #stream: TypedStream<messages.peer.WatchRequest> | undefined;
   #watched = '';
@@ -26,12 +26,12 @@ export class NodeWatch {
     this.#ports = ports;
   }
 
-  state(watched: Observations): NodeFrame['state'] {
+  state(watched: WatchTarget): NodeFrame['state'] {
     const state = this.#state;
     const isLost = state === 'gone' || state === 'older';
     const quietMs = this.#ports.clock.now() - this.#since;
     if (JSON.stringify(watched) !== this.#watched) this.#open(watched);
-    else if (isLost && this.#stream === undefined && quietMs >= AGAIN_MS[state]) this.#open(watched);
+    else if (isLost && this.#stream === undefined && quietMs >= RETRY_MS[state]) this.#open(watched);
     else if (!isLost && quietMs > SILENT_MS) return 'silent';
     return state;
   }
@@ -42,14 +42,14 @@ export class NodeWatch {
     stream?.cancel();
   }
 
-  #open(watched: Observations): void {
+  #open(watched: WatchTarget): void {
     const { clock, transport } = this.#ports;
     this.close();
     this.#watched = JSON.stringify(watched);
     this.#since = clock.now();
-    const become = (state: 'heard' | 'gone' | 'older', told = this.told) => {
+    const become = (state: 'heard' | 'gone' | 'older', report = this.report) => {
       if (this.#stream !== stream) return;
-      [this.#state, this.#since, this.told] = [state, clock.now(), told];
+      [this.#state, this.#since, this.report] = [state, clock.now(), report];
       if (state !== 'heard') this.#stream = undefined;
     };
     const stream: TypedStream<messages.peer.WatchRequest> = openStream(
@@ -58,7 +58,7 @@ export class NodeWatch {
       methods.Broker.Watch,
       'control',
       {
-        message: (told) => become('heard', told),
+        message: (report) => become('heard', report),
         closed: ({ kind }) => become(kind === 'unimplemented' ? 'older' : 'gone'),
       },
     );

@@ -9,19 +9,19 @@ import { agreedOn, nodeFrame, nodesInFrame } from './compose-frame.ts';
 import { FRAME_MS, NodeWatch } from './node-watch.ts';
 import { concerns, partitionStory } from './partition-story.ts';
 
-/** How far a new glass looks back: half an hour of an idle cluster. */
+/** How far back a new Glass reads the metadata log: about half an hour in an idle cluster. */
 const PAST_OFFSETS = 4000;
 const DECISIONS_MAX = 200;
 
-/** `story`: newest first; the same array until there is news. */
-export type Looker = (frame: GlassFrame, story: readonly ClusterEvent[]) => void;
+/** `story` is newest first, and stays the same array until there is a new event. */
+export type GlassSubscriber = (frame: GlassFrame, story: readonly ClusterEvent[]) => void;
 
-/** Watches the nodes of one partition for all who look at it here, and ends with the last of them. */
+/** Watches the nodes of one partition for all subscribers on this node. It stops when the last one leaves. */
 export class PartitionGlass {
   readonly #node: ConsoleNode;
   readonly #topic: string;
   readonly #partition: number;
-  readonly #lookers = new Set<Looker>();
+  readonly #subscribers = new Set<GlassSubscriber>();
   readonly #watches = new Map<number, NodeWatch>();
   #timer: Timer | undefined;
   #decisions: readonly Decision[] = [];
@@ -35,27 +35,27 @@ export class PartitionGlass {
     this.#partition = partition;
   }
 
-  add(looker: Looker): void {
-    this.#lookers.add(looker);
-    if (this.#timer === undefined) this.#look();
+  add(subscriber: GlassSubscriber): void {
+    this.#subscribers.add(subscriber);
+    if (this.#timer === undefined) this.#sample();
   }
 
-  /** Answers whether that was the last. */
-  remove(looker: Looker): boolean {
-    this.#lookers.delete(looker);
-    if (this.#lookers.size > 0) return false;
+  /** Returns true if that was the last subscriber. */
+  remove(subscriber: GlassSubscriber): boolean {
+    this.#subscribers.delete(subscriber);
+    if (this.#subscribers.size > 0) return false;
     this.#timer?.cancel();
     for (const watch of this.#watches.values()) watch.close();
     return true;
   }
 
-  #look(): void {
+  #sample(): void {
     const { clock, timers, image, logger } = this.#node;
-    // The nodes look at full tenths of a second, and their answers are here a little later.
+    // The nodes sample at every full tenth of a second, and their responses arrive slightly later.
     const late = (clock.wall() + FRAME_MS / 4) % FRAME_MS;
-    this.#timer = timers.at((clock.now() + 1.5 * FRAME_MS - late) as Instant, () => this.#look());
+    this.#timer = timers.at((clock.now() + 1.5 * FRAME_MS - late) as Instant, () => this.#sample());
     const frame = this.#frame();
-    for (const looker of this.#lookers) looker(frame, this.#story);
+    for (const subscriber of this.#subscribers) subscriber(frame, this.#story);
     if (this.#isReading || this.#readTo >= image.endOffset) return;
     this.#isReading = true;
     this.#readOn()
@@ -83,7 +83,7 @@ export class PartitionGlass {
       const watch = this.#watches.get(id) ?? new NodeWatch({ clock, transport: peersOf(this.#node) });
       this.#watches.set(id, watch);
       const state = address === undefined ? 'gone' : watch.state({ address, partitions });
-      return nodeFrame({ id, state, votes: voters.some((voter) => voter.id === id) }, watch.told);
+      return nodeFrame({ id, state, votes: voters.some((voter) => voter.id === id) }, watch.report);
     });
     return { time: Math.round(clock.wall()), agreed, nodes };
   }

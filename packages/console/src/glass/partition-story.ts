@@ -1,12 +1,13 @@
 import { NO_LEADER } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import { type Decision, withoutAborted } from '../events/decision.ts';
-import { kindOf, tellOfNode, words } from '../events/tell-decisions.ts';
+import { describeChange, describeNodeDecision, kindOf } from '../events/describe-decisions.ts';
 import type { ClusterEvent } from '../shapes/events.ts';
 
 /**
- * What was decided about one partition and about nodes; newest first, in and out. A record names neither the epoch nor the
- * former leader, so they are counted back from `present`, the partition as it is after the newest decision.
+ * Returns the events of one partition and of the nodes. Input and output are newest first. A change record contains
+ * neither the leader epoch nor the previous leader, so both are derived backward from `present`, the partition's state
+ * after the newest decision.
  */
 export function partitionStory(
   newestFirst: readonly Decision[],
@@ -21,20 +22,24 @@ export function partitionStory(
   });
   let later = 0;
   return decisions.flatMap((decision): ClusterEvent[] => {
-    if (!isOwn(decision)) return tellOfNode(decision);
+    if (!isOwn(decision)) return describeNodeDecision(decision);
     const about = { offset: decision.offset, time: decision.time, topic, partition: present!.partition };
     if (decision.what === 'partition') return [{ ...about, kind: 'topic', text: `created, leader ${decision.leader}` }];
     if (decision.what !== 'change') return [];
     const { change } = decision;
-    if (change.leader === undefined) return [{ ...about, kind: kindOf(change), text: words(change) }];
+    if (change.leader === undefined) return [{ ...about, kind: kindOf(change), text: describeChange(change) }];
     const epoch = present!.leaderEpoch - later++;
     return [
-      { ...about, kind: 'leader', text: words(change, `${succession(leaders[later], change.leader)}, epoch ${epoch}`) },
+      {
+        ...about,
+        kind: 'leader',
+        text: describeChange(change, `${succession(leaders[later], change.leader)}, epoch ${epoch}`),
+      },
     ];
   });
 }
 
-/** Whether a decision is about this very partition. */
+/** Whether a decision is about this partition. */
 export function concerns(
   decision: Decision,
   own: Pick<PartitionRegistration, 'topicId' | 'partition'> | undefined,
@@ -42,8 +47,8 @@ export function concerns(
   return 'partition' in decision && decision.topicId === own?.topicId && decision.partition === own.partition;
 }
 
-function succession(former: number | undefined, leader: number): string {
+function succession(previous: number | undefined, leader: number): string {
   if (leader === NO_LEADER) return 'no leader';
-  const isNew = former !== undefined && former !== NO_LEADER && former !== leader;
-  return isNew ? `leader ${former} → ${leader}` : `leader ${leader}`;
+  const isNew = previous !== undefined && previous !== NO_LEADER && previous !== leader;
+  return isNew ? `leader ${previous} → ${leader}` : `leader ${leader}`;
 }

@@ -10,7 +10,9 @@ export function jsonNumber(digits: string): unknown {
   return rawJSON(digits);
 }
 
-/** The same text for equal JSON, whatever its white space, order of fields and trailing zeros. Throws for a text that is not JSON. */
+/**
+ * Normalizes white space, field order and trailing zeros, so that equal JSON has equal text. Throws for invalid JSON.
+ */
 export function canonicalJson(json: string): string {
   const revive = (_name: string, value: unknown, { source = '' }: { readonly source?: string } = {}) => {
     if (typeof value === 'number') return rawJSON(/^-?\d+\.\d+$/.test(source) ? withoutZeros(source) : source);
@@ -26,7 +28,7 @@ function withoutZeros(fraction: string): string {
   return fraction.slice(0, fraction[end - 1] === '.' ? end - 1 : end);
 }
 
-/** `this[name]` is the value before its own `toJSON` has had it. */
+/** A replacer for `JSON.stringify`. `this[name]` is the value before its own `toJSON` was applied. */
 function exactly(this: Record<string, unknown>, name: string, value: unknown): unknown {
   const own = this[name];
   if (own instanceof Uint8Array) return { base64: Buffer.from(own).toString('base64') };

@@ -4,7 +4,7 @@ import { canonicalJson, decodedJson } from './decoded-json.ts';
 
 /** Big-endian and signed, as Java's IntegerSerializer and LongSerializer write them. */
 const INTEGER_BYTES = { int32: 4, int64: 8 } as const;
-/** Of an int64 with a sign and some leading zeros. */
+/** Long enough for an int64 with a sign and some leading zeros. */
 const INTEGER = /^[+-]?\d{1,30}$/;
 
 type IntegerFormat = keyof typeof INTEGER_BYTES;

@@ -1,14 +1,17 @@
 import type { PartitionLag } from '@moldau/client';
 import { toHttpError } from '@moldau/operations';
-import type { Asked } from '../api/route.ts';
-import { TopicReader, type Wanted } from './topic-reader.ts';
+import type { RequestContext } from '../api/route.ts';
+import { type ReadRange, TopicReader } from './topic-reader.ts';
 
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
-/** Adds `lagMs` as the SDK would, which unfolds batches on the loop. Here the worker does. What cannot be read has no age. */
-export async function withAges(asked: Asked, lags: readonly PartitionLag[]): Promise<PartitionLag[]> {
-  const { clock } = asked.node;
-  const deadline = clock.now() + PATIENCE_MS;
+/**
+ * Adds `lagMs` as the SDK would, but decompresses batches in the worker instead of on the event loop. Unreadable
+ * partitions get no age.
+ */
+export async function withAges(context: RequestContext, lags: readonly PartitionLag[]): Promise<PartitionLag[]> {
+  const { clock } = context.node;
+  const deadline = clock.now() + TIMEOUT_MS;
   const aged: PartitionLag[] = [];
   for (const [topic, its] of Map.groupBy(lags, (lag) => lag.topic)) {
     const wanted = its
@@ -18,7 +21,7 @@ export async function withAges(asked: Asked, lags: readonly PartitionLag[]): Pro
         from: Math.max(lag.offset, lag.logStartOffset),
         to: lag.highWatermark,
       }));
-    const times = await firstTimes(asked, topic, wanted, deadline);
+    const times = await firstTimes(context, topic, wanted, deadline);
     for (const lag of its) {
       const time = times.get(lag.partition);
       aged.push(time === undefined ? lag : { ...lag, lagMs: Math.max(clock.wall() - time, 0) });
@@ -27,22 +30,22 @@ export async function withAges(asked: Asked, lags: readonly PartitionLag[]): Pro
   return aged;
 }
 
-/** By partition, the time of the first record that is wanted. */
+/** Returns the timestamp of the first record in each partition's range. */
 async function firstTimes(
-  asked: Asked,
+  context: RequestContext,
   topic: string,
-  wanted: readonly Wanted[],
+  wanted: readonly ReadRange[],
   deadline: number,
 ): Promise<Map<number, number>> {
-  const { node, visitor } = asked;
+  const { node, user } = context;
   const times = new Map<number, number>();
   const isLed = (partition: number) => (node.image.topicNamed(topic)?.partitions[partition]?.leader ?? -1) >= 0;
   const open = new Map(
     wanted.filter(({ partition, from, to }) => from < to && isLed(partition)).map((each) => [each.partition, each]),
   );
-  if (open.size === 0 || !visitor.may('read', 'topic', topic)) return times;
+  if (open.size === 0 || !user.may('read', 'topic', topic)) return times;
   try {
-    const reader = new TopicReader(asked, {
+    const reader = new TopicReader(context, {
       topic,
       key: undefined,
       keyAs: 'text',

@@ -1,6 +1,6 @@
 import type { Clock } from '@moldau/core';
 import type { Progress, SearchEnd } from '@moldau/operations';
-import { type Start, startText } from './read-place.ts';
+import { type Start, startText } from './search-start.ts';
 import type { Extent } from './shown-line.ts';
 import type { Match } from './sift.ts';
 import type { Read, TopicReader } from './topic-reader.ts';
@@ -10,20 +10,20 @@ export interface SearchPlan {
   readonly partitions: readonly number[];
   readonly limit: number;
   readonly extent: Extent;
-  /** It ends, too, when its lines have so many characters. */
+  /** The search also ends when its lines total this many characters. */
   readonly lengthMax?: number;
 }
 
-/** One partition. What lies at `low` and before `high` has not been looked at. */
-interface Lane {
+/** The search state of one partition. The offsets from `low` up to `high` (exclusive) have not been scanned. */
+interface Cursor {
   readonly partition: number;
   low: number;
   high: number;
-  /** Found and not given out; the next one is the last. */
+  /** Matches that have not been emitted yet. The next one is at the end. */
   found: Match[];
-  /** How far it has come in time, in the direction of the search. What it finds from now on comes later. */
+  /** The timestamp that the scan has reached, negated in a backward search. Later matches sort after it. */
   reached: number;
-  /** Backwards a log is read in windows, each from its beginning. */
+  /** The window size of a backward search, which reads the log in windows, each from its start. */
   size: number;
   window?:
     | { readonly from: number; at: number; matches: Match[]; isCut: boolean; firstTime: number | undefined }
@@ -33,17 +33,17 @@ interface Lane {
 const SEARCH_MS = 30_000;
 const SEARCH_BYTES = 2 ** 30;
 const WINDOW_MAX = 65_536;
-/** With so much waiting for a partition that lags, memory counts for more than order. */
+/** Once this much is buffered behind a slow partition, the merge gives up strict order to limit memory. */
 const WAITING_LENGTH_MAX = 16 * 1024 * 1024;
 
-/** Reads partitions side by side, forwards or from their ends backwards, and merges what matches by its time. */
+/** Scans partitions in parallel, forward or backward, and merges the matches by timestamp. */
 export class RecordSearch {
-  /** Set with the last of `rounds`. */
+  /** Set when `rounds` yields for the last time. */
   ended: SearchEnd | undefined;
   readonly #reader: TopicReader;
   readonly #plan: SearchPlan;
   readonly #clock: Clock;
-  readonly #lanes: readonly Lane[];
+  readonly #cursors: readonly Cursor[];
   readonly #isBackwards: boolean;
   readonly #offsets: number;
   #matched = 0;
@@ -55,23 +55,23 @@ export class RecordSearch {
     this.#clock = clock;
     this.#isBackwards = plan.start.kind === 'newest' || plan.start.kind === 'before';
     const size = Math.ceil(plan.limit / ranges.length);
-    this.#lanes = ranges.map((range) => ({ ...range, found: [], reached: Number.NEGATIVE_INFINITY, size }));
+    this.#cursors = ranges.map((range) => ({ ...range, found: [], reached: Number.NEGATIVE_INFINITY, size }));
     this.#offsets = this.#unread;
   }
 
-  /** It ends where the partitions end now. */
+  /** Starts a search that stops at the partitions' current end offsets. */
   static async begin(reader: TopicReader, plan: SearchPlan, clock: Clock): Promise<RecordSearch> {
     return new RecordSearch(reader, plan, clock, await rangesOf(reader, plan));
   }
 
-  /** What each round of fetches has brought; it may be nothing. */
+  /** Yields the matches of each fetch round, which may be none. */
   async *rounds(): AsyncGenerator<readonly Match[], void> {
     const deadline = this.#clock.now() + SEARCH_MS;
     while (this.ended === undefined) {
       await this.#fetch();
       const isSpent = this.#clock.now() > deadline ? 'time' : this.#reader.bytes > SEARCH_BYTES ? 'bytes' : undefined;
       const matches = this.#merge(isSpent !== undefined);
-      if (this.#lanes.every(({ low, high, found }) => low >= high && found.length === 0)) this.ended = 'end';
+      if (this.#cursors.every(({ low, high, found }) => low >= high && found.length === 0)) this.ended = 'end';
       else this.ended = this.#isFull ? 'limit' : isSpent;
       yield matches;
     }
@@ -83,80 +83,85 @@ export class RecordSearch {
     return { read: of - this.#unread, of, matched: this.#matched, failed, ...(failure !== undefined && { failure }) };
   }
 
-  /** Goes on with the first record that was not given out. */
+  /** The `from` value that continues at the first record that was not emitted. */
   get next(): string {
-    const edge = ({ found, low, high }: Lane) => {
+    const edge = ({ found, low, high }: Cursor) => {
       const waiting = found.at(-1)?.offset;
       return this.#isBackwards ? (waiting === undefined ? high : waiting + 1) : (waiting ?? low);
     };
     return startText(
       this.#isBackwards ? 'before' : 'at',
-      this.#lanes.map((lane) => [lane.partition, edge(lane)]),
+      this.#cursors.map((cursor) => [cursor.partition, edge(cursor)]),
     );
   }
 
   get #unread(): number {
-    return this.#lanes.reduce((sum, { low, high }) => sum + Math.max(high - low, 0), 0);
+    return this.#cursors.reduce((sum, { low, high }) => sum + Math.max(high - low, 0), 0);
   }
 
   get #isFull(): boolean {
     return this.#matched >= this.#plan.limit || this.#length >= (this.#plan.lengthMax ?? Number.POSITIVE_INFINITY);
   }
 
-  /** Those that the merge waits for, the last in time first. */
-  get #hungry(): Lane[] {
-    const hungry = this.#lanes.filter(({ low, high, found }) => low < high && found.length === 0);
-    return hungry.sort((one, other) => (one.reached === other.reached ? 0 : one.reached - other.reached));
+  /** The partitions that the merge is waiting for, the one furthest behind first. */
+  get #starved(): Cursor[] {
+    const starved = this.#cursors.filter(({ low, high, found }) => low < high && found.length === 0);
+    return starved.sort((one, other) => (one.reached === other.reached ? 0 : one.reached - other.reached));
   }
 
   async #fetch(): Promise<void> {
     const { limit, extent } = this.#plan;
-    const lanes = new Map(this.#hungry.map((lane) => [lane.partition, lane]));
-    if (lanes.size === 0) return;
-    const room = limit - this.#matched;
-    const wanted = Array.from(lanes.values(), (lane) => {
-      const from = Math.max(lane.low, lane.high - lane.size);
-      if (this.#isBackwards) lane.window ??= { from, at: from, matches: [], isCut: false, firstTime: undefined };
-      return { partition: lane.partition, from: lane.window?.at ?? lane.low, to: lane.high };
+    const cursors = new Map(this.#starved.map((cursor) => [cursor.partition, cursor]));
+    if (cursors.size === 0) return;
+    const remaining = limit - this.#matched;
+    const wanted = Array.from(cursors.values(), (cursor) => {
+      const from = Math.max(cursor.low, cursor.high - cursor.size);
+      if (this.#isBackwards) cursor.window ??= { from, at: from, matches: [], isCut: false, firstTime: undefined };
+      return { partition: cursor.partition, from: cursor.window?.at ?? cursor.low, to: cursor.high };
     });
-    const take = this.#isBackwards ? room : Math.min(room, Math.max(10, Math.ceil((2 * room) / this.#lanes.length)));
+    const take = this.#isBackwards
+      ? remaining
+      : Math.min(remaining, Math.max(10, Math.ceil((2 * remaining) / this.#cursors.length)));
     for (const read of await this.#reader.read(wanted, { take, keep: this.#isBackwards ? 'last' : 'first', extent })) {
-      const lane = lanes.get(read.partition)!;
-      if (this.#isBackwards) goBack(lane, read, take);
+      const cursor = cursors.get(read.partition)!;
+      if (this.#isBackwards) goBack(cursor, read, take);
       else {
-        lane.found = read.matches.toReversed();
-        lane.low = read.next;
-        lane.reached = read.lastTime ?? lane.reached;
+        cursor.found = read.matches.toReversed();
+        cursor.low = read.next;
+        cursor.reached = read.lastTime ?? cursor.reached;
       }
     }
   }
 
-  /** Gives out what no partition can come before any more. */
+  /** Emits the matches that no partition can precede anymore. */
   #merge(isLast: boolean): Match[] {
-    const timeOf = ({ found }: Lane) => (this.#isBackwards ? -1 : 1) * found.at(-1)!.timestamp;
-    const holding = this.#lanes.filter(({ found }) => found.length > 0);
+    const timeOf = ({ found }: Cursor) => (this.#isBackwards ? -1 : 1) * found.at(-1)!.timestamp;
+    const holding = this.#cursors.filter(({ found }) => found.length > 0);
     const waiting = holding.reduce((sum, { found }) => found.reduce((all, { line }) => all + line.length, sum), 0);
     const isOrdered = !isLast && waiting < WAITING_LENGTH_MAX;
-    let horizon = this.#hungry[0]?.reached ?? Number.POSITIVE_INFINITY;
+    let horizon = this.#starved[0]?.reached ?? Number.POSITIVE_INFINITY;
     const merged: Match[] = [];
     while (holding.length > 0 && !this.#isFull) {
-      const lane = holding.reduce((first, other) => (timeOf(other) < timeOf(first) ? other : first));
-      if (isOrdered && timeOf(lane) > horizon) break;
-      const match = lane.found.pop()!;
+      const cursor = holding.reduce((first, other) => (timeOf(other) < timeOf(first) ? other : first));
+      if (isOrdered && timeOf(cursor) > horizon) break;
+      const match = cursor.found.pop()!;
       merged.push(match);
       this.#matched++;
       this.#length += match.line.length;
-      if (lane.found.length > 0) continue;
-      holding.splice(holding.indexOf(lane), 1);
-      if (lane.low < lane.high) horizon = Math.min(horizon, lane.reached);
+      if (cursor.found.length > 0) continue;
+      holding.splice(holding.indexOf(cursor), 1);
+      if (cursor.low < cursor.high) horizon = Math.min(horizon, cursor.reached);
     }
     return merged;
   }
 }
 
-/** A window counts when it is read to its end. The next is four times as long. */
-function goBack(lane: Lane, { matches, dropped, next, firstTime }: Read, take: number): void {
-  const window = lane.window!;
+/**
+ * Adds a read to a backward window. The matches are released once the window is fully read. The next window is four
+ * times larger, unless this one had too many matches.
+ */
+function goBack(cursor: Cursor, { matches, dropped, next, firstTime }: Read, take: number): void {
+  const window = cursor.window!;
   const all = dropped > 0 ? [...matches] : [...window.matches, ...matches];
   let length = all.reduce((sum, { line }) => sum + line.length, 0);
   let first = 0;
@@ -166,18 +171,18 @@ function goBack(lane: Lane, { matches, dropped, next, firstTime }: Read, take: n
   window.isCut ||= dropped + first > 0;
   window.firstTime ??= firstTime;
   window.at = next;
-  if (next < lane.high) return;
+  if (next < cursor.high) return;
   const oldest = window.isCut ? window.matches[0]! : { offset: window.from, timestamp: window.firstTime };
-  lane.found = window.matches;
-  lane.high = oldest.offset;
-  lane.reached = oldest.timestamp === undefined ? lane.reached : -oldest.timestamp;
-  lane.size = window.isCut ? lane.size : Math.min(lane.size * 4, WINDOW_MAX);
-  lane.window = undefined;
+  cursor.found = window.matches;
+  cursor.high = oldest.offset;
+  cursor.reached = oldest.timestamp === undefined ? cursor.reached : -oldest.timestamp;
+  cursor.size = window.isCut ? cursor.size : Math.min(cursor.size * 4, WINDOW_MAX);
+  cursor.window = undefined;
 }
 
-type Range = Pick<Lane, 'partition' | 'low' | 'high'>;
+type Range = Pick<Cursor, 'partition' | 'low' | 'high'>;
 
-/** What there is to read in each partition. */
+/** Returns the offset range to scan in each partition. */
 export async function rangesOf(
   reader: TopicReader,
   { start, partitions }: Pick<SearchPlan, 'start' | 'partitions'>,

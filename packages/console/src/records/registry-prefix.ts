@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 
-/** A zero and the id of the schema. */
+/** The schema registry prefix: a zero byte and the four-byte schema id. */
 export const FRAME_BYTES = 5;
 
 export function isFramed(value: Buffer): boolean {

@@ -3,7 +3,7 @@ import type { ConsumerRecord } from '@moldau/client';
 import type { RecordLine } from '@moldau/operations';
 import { recordLine } from '@moldau/operations';
 
-/** How much of a record is wanted. */
+/** The size limit for showing a record: in a list, on its own page, or in an export. */
 export type Extent = 'list' | 'one' | 'whole';
 
 /** A key or value as JSON text, or the reason why it cannot be decoded. Empty where its bytes are shown. */
@@ -14,17 +14,17 @@ export interface Decoding {
 
 const KiB = 1024;
 
-/** Of what is larger than `max` the first `shown` bytes are given. Each can be had as a download. */
+/** A key or value larger than `max` is truncated to `shown` bytes. The full bytes can be downloaded. */
 const extents: Readonly<Record<Extent, { readonly max: number; readonly shown: number }>> = {
   list: { max: 4 * KiB, shown: 4 * KiB },
   one: { max: 1024 * KiB, shown: 64 * KiB },
   whole: { max: 8192 * KiB, shown: 64 * KiB },
 };
 
-/** What a header weighs that has nothing in it. */
+/** The size charged for an empty header. */
 const HEADER_BYTES = 8;
 
-/** The line of `consume --format json`, and no more than that where nothing was cut or decoded. */
+/** Formats a record as `consume --format json` does, with extra fields only if something was truncated or decoded. */
 export function shownLine(
   record: ConsumerRecord,
   extent: Extent,
@@ -47,7 +47,7 @@ export function shownLine(
   return JSON.stringify(line);
 }
 
-/** Text stays text: it is not cut within a character. */
+/** Truncates bytes at a character boundary, so that UTF-8 text stays valid. */
 function beginning(bytes: Buffer, length: number): Buffer {
   for (let end = length; end > length - 4 && end >= 0; end--)
     if (isUtf8(bytes.subarray(0, end))) return bytes.subarray(0, end);

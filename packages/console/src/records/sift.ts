@@ -19,7 +19,7 @@ import { keyMatcher } from './key-search.ts';
 import { framedJson, isFramed } from './registry-prefix.ts';
 import { type Decoding, type Extent, shownLine } from './shown-line.ts';
 
-/** Which records are wanted, and the formats of their keys and values. */
+/** The criteria that select records, and the formats of their keys and values. */
 export interface Sieve {
   readonly topic: string;
   readonly key: string | undefined;
@@ -32,8 +32,8 @@ export interface Sieve {
   readonly logicalTypes: boolean;
 }
 
-/** Fetched batches of one partition, of which the records at `from` and before `to` count. */
-export interface Stretch {
+/** Fetched batches of one partition. Only the records from `from` up to `to` (exclusive) are scanned. */
+export interface FetchedRange {
   readonly partition: number;
   readonly batches: Uint8Array;
   readonly aborted: readonly AbortedTransaction[];
@@ -41,13 +41,13 @@ export interface Stretch {
   readonly to: number;
 }
 
-export interface Sifting {
+export interface ScanTask {
   readonly sieve: Sieve;
-  readonly stretches: readonly Stretch[];
-  /** Of each stretch so many matches: the first, behind which it stops, or the last. */
+  readonly stretches: readonly FetchedRange[];
+  /** The number of matches to keep per range. With `keep: 'first'` the scan stops after them. */
   readonly take: number;
   readonly keep: 'first' | 'last';
-  /** `key` and `value`: these bytes instead of a line. */
+  /** With `key` or `value`, a match carries those raw bytes instead of a line. */
   readonly extent: Extent | 'key' | 'value';
 }
 
@@ -58,48 +58,48 @@ export interface Match {
   readonly bytes?: Uint8Array | null;
 }
 
-/** Of one stretch. */
-export interface Sifted {
+/** The result of scanning one range. */
+export interface ScanResult {
   readonly matches: readonly Match[];
-  /** Matches before the last ones. */
+  /** The number of earlier matches discarded by `keep: 'last'`. */
   readonly dropped: number;
-  /** All before it was looked at. */
+  /** The first offset that was not scanned. */
   readonly next: number;
-  /** Of the first and the last record that were looked at. */
+  /** The timestamps of the first and last scanned records. */
   readonly firstTime: number | undefined;
   readonly lastTime: number | undefined;
   readonly failed: number;
   readonly failure: string | undefined;
 }
 
-/** What a filter sees. Whole numbers are bigints. */
+/** The variables of a filter expression. Integers are bigints. */
 export type Filtered = Readonly<Record<'key' | 'value' | 'headers' | 'timestamp' | 'partition' | 'offset', unknown>>;
 
-/** What needs a library. */
+/** The filter and decoders, which the server provides because they need libraries. */
 export interface Readers {
   readonly filter: ((record: Filtered) => unknown) | undefined;
-  /** Undefined for a value that is not meant to be binary. Throws an Error for one that does not fit. */
+  /** Returns undefined if the value is not in a binary format. Throws an Error if it cannot be decoded. */
   readonly decode: (value: Buffer) => unknown;
-  /** Undefined for a key that is text or hex. Throws an Error for one that does not fit. */
+  /** Returns undefined for a text or hex key. Throws an Error if the key cannot be decoded. */
   readonly decodeKey: (key: Buffer) => unknown;
 }
 
-/** One task looks at so much, however well it was compressed, and gives about so much back. */
+/** Limits on what one task scans and returns, however well the batches were compressed. */
 const RECORDS_MAX = 20_000;
-const UNFOLDED_BYTES_MAX = 16 * 1024 * 1024;
+const DECOMPRESSED_BYTES_MAX = 16 * 1024 * 1024;
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 const DECODED_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Throws an HttpError for a batch that cannot be read. */
-export function sift(sifting: Sifting, readers: Readers): Sifted[] {
-  const budget = { records: RECORDS_MAX, bytes: UNFOLDED_BYTES_MAX };
-  return sifting.stretches.map((stretch) => new StretchSifter(sifting, readers, stretch).sift(budget));
+/** Scans fetched batches for matching records. Throws an HttpError for an unreadable batch. */
+export function sift(sifting: ScanTask, readers: Readers): ScanResult[] {
+  const budget = { records: RECORDS_MAX, bytes: DECOMPRESSED_BYTES_MAX };
+  return sifting.stretches.map((stretch) => new RangeScanner(sifting, readers, stretch).sift(budget));
 }
 
-class StretchSifter {
-  readonly #sifting: Sifting;
+class RangeScanner {
+  readonly #sifting: ScanTask;
   readonly #readers: Readers;
-  readonly #stretch: Stretch;
+  readonly #stretch: FetchedRange;
   readonly #isKey: ((key: Buffer) => boolean) | undefined;
   readonly #kept: ConsumerRecord[] = [];
   #keptBytes = 0;
@@ -109,7 +109,7 @@ class StretchSifter {
   #firstTime: number | undefined;
   #lastTime: number | undefined;
 
-  constructor(sifting: Sifting, readers: Readers, stretch: Stretch) {
+  constructor(sifting: ScanTask, readers: Readers, stretch: FetchedRange) {
     this.#sifting = sifting;
     this.#readers = readers;
     this.#stretch = stretch;
@@ -117,7 +117,7 @@ class StretchSifter {
     this.#isKey = key === undefined ? undefined : keyMatcher(key, keyAs, (bytes) => this.#decodeKey(bytes));
   }
 
-  sift(budget: { records: number; bytes: number }): Sifted {
+  sift(budget: { records: number; bytes: number }): ScanResult {
     const { batches, from, to } = this.#stretch;
     const bytes = Buffer.from(batches.buffer, batches.byteOffset, batches.length);
     const aborted = new AbortedBatches(this.#stretch.aborted);
@@ -128,7 +128,7 @@ class StretchSifter {
         budget.records--;
         budget.bytes -= sizeOf(record);
         if (record.offset < from || record.offset >= to) continue;
-        if (this.#look(record)) return this.#result(record.offset + 1);
+        if (this.#scan(record)) return this.#result(record.offset + 1);
       }
       next = Math.min(Math.max(next, nextOffset(bytes, at)), to);
     }
@@ -151,8 +151,8 @@ class StretchSifter {
     }
   }
 
-  /** True: that is enough. */
-  #look(record: ConsumerRecord): boolean {
+  /** Scans one record. Returns true if enough matches have been found. */
+  #scan(record: ConsumerRecord): boolean {
     const { take, keep, stretches, extent } = this.#sifting;
     this.#firstTime ??= record.timestamp;
     this.#lastTime = record.timestamp;
@@ -172,14 +172,14 @@ class StretchSifter {
     try {
       if (this.#isKey !== undefined && (record.key === null || !this.#isKey(record.key))) return false;
       if (filter === undefined) return true;
-      const verdict = filter(
+      const result = filter(
         filtered(
           record,
           (key) => this.#keyOf(key),
           (value) => this.#dataOf(value),
         ),
       );
-      if (typeof verdict === 'boolean') return verdict;
+      if (typeof result === 'boolean') return result;
       throw new Error('it gives neither true nor false');
     } catch (error) {
       this.#failed++;
@@ -217,7 +217,7 @@ class StretchSifter {
     return this.#readers.decode(value);
   }
 
-  #result(next: number): Sifted {
+  #result(next: number): ScanResult {
     const matches = this.#kept.map((record) => this.#match(record));
     const times = { firstTime: this.#firstTime, lastTime: this.#lastTime };
     return { matches, dropped: this.#dropped, next, ...times, failed: this.#failed, failure: this.#failure };
@@ -252,7 +252,7 @@ function jsonOf(data: unknown): string | undefined {
   return data === undefined ? undefined : decodedJson(data);
 }
 
-/** Only what the filter names is worked out, and once. */
+/** Decodes the key and value lazily, so that the filter pays only for what it uses. */
 function filtered(
   record: ConsumerRecord,
   keyOf: (key: Buffer) => unknown,
@@ -278,7 +278,7 @@ function filtered(
   };
 }
 
-/** For `JSON.parse`: whole numbers keep all their digits. */
+/** A reviver for `JSON.parse` that keeps all digits of integers. */
 export function exactNumber(
   _name: string,
   value: unknown,

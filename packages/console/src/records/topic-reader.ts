@@ -2,59 +2,62 @@ import { Errors, errorInfo, MoldauError, pushAll, uuidToBytes } from '@moldau/co
 import type { TopicImage } from '@moldau/metadata';
 import { HttpError } from '@moldau/operations';
 import { type messages, methods } from '@moldau/rpc';
-import type { Asked } from '../api/route.ts';
-import { askNode, forwardingAs, PATIENCE_MS } from '../forwarding.ts';
-import { noTopic, topicNamed } from '../memory/seen-cluster.ts';
-import { pause, turnsOf } from '../turns.ts';
-import type { Sieve, Sifted, Sifting } from './sift.ts';
+import type { RequestContext } from '../api/route.ts';
+import { noTopic, topicNamed } from '../cache/visible-cluster.ts';
+import { callNode, forwardingAs, REQUEST_TIMEOUT_MS } from '../forwarding.ts';
+import { pause, slicerOf } from '../time-slicer.ts';
+import type { ScanResult, ScanTask, Sieve } from './sift.ts';
 
-/** Records of a partition that are wanted: at `from` and before `to`. */
-export interface Wanted {
+/** The offsets to read from a partition. `to` is exclusive. */
+export interface ReadRange {
   readonly partition: number;
   readonly from: number;
   readonly to: number;
 }
 
-export interface Read extends Sifted {
+export interface Read extends ScanResult {
   readonly partition: number;
-  /** Of what is committed. */
+  /** The end of the committed records. */
   readonly end: number;
 }
 
-type How = Pick<Sifting, 'take' | 'keep' | 'extent'>;
+type ScanOptions = Pick<ScanTask, 'take' | 'keep' | 'extent'>;
 type Fetched = messages.client.PartitionRecords;
 
-/** Of one leader at a time. A first batch that is larger comes all the same. */
+/** The size limit of one fetch. A larger first batch is still returned. */
 const FETCH_BYTES = 512 * 1024;
 const PARTITION_BYTES_MIN = 16 * 1024;
 const PARTITIONS_AT_ONCE = 100;
-/** So the worker has a task while the others are fetched. */
+/** Several leaders are read at once, so that the worker has a task while other fetches are in flight. */
 const LEADERS_AT_ONCE = 3;
-const AGAIN_MS = 100;
+const RETRY_MS = 100;
 
-/** Fetches committed records of one topic as the visitor, and has the worker sift them. This loop never looks into a batch. */
+/**
+ * Fetches committed records of one topic as the user. The worker scans them, so the node's event loop never decodes a
+ * batch.
+ */
 export class TopicReader {
-  /** Fetched so far. */
+  /** The bytes fetched so far. */
   bytes = 0;
-  /** Records on which the filter failed, and why on the first. */
+  /** The number of records on which the filter failed. `failure` is the first error. */
   failed = 0;
   failure: string | undefined;
   readonly topic: TopicImage;
-  readonly #asked: Asked;
+  readonly #context: RequestContext;
   readonly #sieve: Sieve;
-  /** By partition, since when it cannot be read. */
-  readonly #troubled = new Map<number, number>();
+  /** The time since which each failing partition has been unreadable. */
+  readonly #failingSince = new Map<number, number>();
 
-  /** Throws an HttpError where there is no such topic. */
-  constructor(asked: Asked, sieve: Sieve) {
-    this.topic = topicNamed(asked.node, sieve.topic);
-    this.#asked = asked;
+  /** Throws an HttpError if the topic does not exist. */
+  constructor(context: RequestContext, sieve: Sieve) {
+    this.topic = topicNamed(context.node, sieve.topic);
+    this.#context = context;
     this.#sieve = sieve;
   }
 
-  /** Rejects with an HttpError for a filter or a schema that is none. */
+  /** Rejects with an HttpError if the filter or a schema is invalid. */
   async checkSieve(): Promise<void> {
-    const { node, signal } = this.#asked;
+    const { node, signal } = this.#context;
     await node.worker.run(
       'sift',
       { sieve: this.#sieve, stretches: [], take: 1, keep: 'first', extent: 'list' },
@@ -62,59 +65,59 @@ export class TopicReader {
     );
   }
 
-  /** In the order of `partitions`. -1: no record is that late. */
+  /** Returns the offsets in the order of `partitions`, with -1 if no record is at or after the timestamp. */
   async offsets(partitions: readonly number[], at: 'beginning' | 'end' | { timestamp: number }): Promise<number[]> {
     const { name: topic } = this.topic;
     const leaderless = partitions.find((partition) => this.topic.partitions[partition]!.leader < 0);
     if (leaderless !== undefined) throw this.#unreadable(leaderless, 'it has no leader');
     const places = partitions.map((partition) => ({ topic, partition, at }));
-    const found = await this.#asked.cluster.admin.listOffsets(places, { readCommitted: true });
+    const found = await this.#context.cluster.admin.listOffsets(places, { readCommitted: true });
     return found.map(({ offset, error }) => {
       if (error !== undefined) throw error;
       return offset;
     });
   }
 
-  /** One fetch of each leader; those named first are served first. A partition that cannot be read now is left out. */
-  async read(wanted: readonly Wanted[], how: How): Promise<Read[]> {
-    const { node, signal } = this.#asked;
-    const leaderOf = ({ partition }: Wanted) => node.image.partition(this.topic.id, partition)?.leader;
+  /** Sends one fetch to each leader. Earlier partitions have priority, and currently unreadable ones are omitted. */
+  async read(wanted: readonly ReadRange[], options: ScanOptions): Promise<Read[]> {
+    const { node, signal } = this.#context;
+    const leaderOf = ({ partition }: ReadRange) => node.image.partition(this.topic.id, partition)?.leader;
     const read: Read[] = [];
     const leaders = [...Map.groupBy(wanted.slice(0, PARTITIONS_AT_ONCE), leaderOf)];
     for (let at = 0; at < leaders.length; at += LEADERS_AT_ONCE) {
-      const asked = leaders.slice(at, at + LEADERS_AT_ONCE).map(([leader, its]) => this.#readOf(leader, its, how));
-      pushAll(read, (await Promise.all(asked)).flat());
+      const reads = leaders.slice(at, at + LEADERS_AT_ONCE).map(([leader, its]) => this.#readOf(leader, its, options));
+      pushAll(read, (await Promise.all(reads)).flat());
     }
     const fromOf = (partition: number) => wanted.find((each) => each.partition === partition)!.from;
-    if (read.every(({ partition, next }) => next === fromOf(partition))) await pause(node, AGAIN_MS, signal);
+    if (read.every(({ partition, next }) => next === fromOf(partition))) await pause(node, RETRY_MS, signal);
     return read;
   }
 
-  async #readOf(leader: number | undefined, its: readonly Wanted[], how: How): Promise<Read[]> {
-    const { node, signal } = this.#asked;
+  async #readOf(leader: number | undefined, its: readonly ReadRange[], options: ScanOptions): Promise<Read[]> {
+    const { node, signal } = this.#context;
     const read: Read[] = [];
     if (leader === undefined) throw noTopic(this.topic.name);
-    await turnsOf(node).next();
+    await slicerOf(node).next();
     signal.throwIfAborted();
-    const answers = await this.#fetch(leader, its);
+    const responses = await this.#fetch(leader, its);
     const stretches = [];
     for (const { partition, from, to } of its) {
-      const answer = answers.find((each) => each.partition === partition);
-      if (answer?.error === Errors.OFFSET_OUT_OF_RANGE) read.push(await this.#passGone(partition, from, to));
-      else if (!this.#isReadable(partition, answer?.error ?? Errors.LEADER_NOT_AVAILABLE)) continue;
-      else if (answer!.records.length === 0) read.push(nothing(partition, from, answer!.lastStableOffset));
+      const response = responses.find((each) => each.partition === partition);
+      if (response?.error === Errors.OFFSET_OUT_OF_RANGE) read.push(await this.#skipOutOfRange(partition, from, to));
+      else if (!this.#isReadable(partition, response?.error ?? Errors.LEADER_NOT_AVAILABLE)) continue;
+      else if (response!.records.length === 0) read.push(nothing(partition, from, response!.lastStableOffset));
       else
         stretches.push({
           partition,
-          batches: answer!.records,
-          aborted: answer!.aborted,
+          batches: response!.records,
+          aborted: response!.aborted,
           from,
           to,
-          end: answer!.lastStableOffset,
+          end: response!.lastStableOffset,
         });
     }
     if (stretches.length === 0) return read;
-    const sifted = await node.worker.run('sift', { sieve: this.#sieve, stretches, ...how }, signal);
+    const sifted = await node.worker.run('sift', { sieve: this.#sieve, stretches, ...options }, signal);
     for (const [index, { partition, batches, end }] of stretches.entries()) {
       this.bytes += batches.length;
       this.failed += sifted[index]!.failed;
@@ -124,9 +127,9 @@ export class TopicReader {
     return read;
   }
 
-  /** Nothing where the leader does not answer. */
-  async #fetch(leader: number, wanted: readonly Wanted[]): Promise<readonly Fetched[]> {
-    const { node, visitor } = this.#asked;
+  /** Returns no partitions if the leader does not respond. */
+  async #fetch(leader: number, wanted: readonly ReadRange[]): Promise<readonly Fetched[]> {
+    const { node, user } = this.#context;
     if (leader < 0) return [];
     const maxBytes = Math.max(Math.floor(FETCH_BYTES / wanted.length), PARTITION_BYTES_MIN);
     const topicId = uuidToBytes(this.topic.id);
@@ -143,30 +146,30 @@ export class TopicReader {
       partitions,
     };
     try {
-      return (await askNode(node, forwardingAs(node, visitor), leader, methods.Data.Fetch, request)).partitions;
+      return (await callNode(node, forwardingAs(node, user), leader, methods.Data.Fetch, request)).partitions;
     } catch (error) {
       if (error instanceof HttpError) return [];
       throw error;
     }
   }
 
-  /** Throws where it will not pass, or has not for too long. */
+  /** Throws if the error is not retriable or has lasted too long. */
   #isReadable(partition: number, code: number): boolean {
     if (code === Errors.NONE) {
-      this.#troubled.delete(partition);
+      this.#failingSince.delete(partition);
       return true;
     }
     const { name, retriable, meaning } = errorInfo(code);
     if (!retriable) throw new MoldauError(name, `${this.topic.name}-${partition}`);
-    const now = this.#asked.node.clock.now();
-    const since = this.#troubled.get(partition) ?? now;
-    if (now - since > PATIENCE_MS) throw this.#unreadable(partition, meaning);
-    this.#troubled.set(partition, since);
+    const now = this.#context.node.clock.now();
+    const since = this.#failingSince.get(partition) ?? now;
+    if (now - since > REQUEST_TIMEOUT_MS) throw this.#unreadable(partition, meaning);
+    this.#failingSince.set(partition, since);
     return false;
   }
 
-  /** Retention has overtaken the reader, or an unclean election has cut the log. */
-  async #passGone(partition: number, from: number, to: number): Promise<Read> {
+  /** Skips offsets that are out of range because of retention or an unclean leader election. */
+  async #skipOutOfRange(partition: number, from: number, to: number): Promise<Read> {
     const [[start], [end]] = [await this.offsets([partition], 'beginning'), await this.offsets([partition], 'end')];
     return nothing(partition, from < start! ? Math.min(start!, to) : Number.isFinite(to) ? to : end!, end!);
   }

@@ -1,6 +1,6 @@
-/** A decision of the metadata log, in words. */
+/** An event from the metadata log, with readable text. */
 export interface ClusterEvent {
-  /** In the metadata log; of the first decision, where several are told as one. */
+  /** The offset in the metadata log. A merged event has the offset of its first record. */
   readonly offset: number;
   /** Milliseconds since 1970, by the clock of the controller. */
   readonly time: number;
@@ -11,7 +11,7 @@ export interface ClusterEvent {
   readonly broker?: number;
 }
 
-/** Newest first. `next`, given as `before`, leads to older ones; null: the log has no more. */
+/** Newest first. Pass `next` as `before` to get older events. It is null at the start of the log. */
 export interface ClusterEvents {
   readonly events: readonly ClusterEvent[];
   readonly next: number | null;

@@ -1,26 +1,29 @@
 import type { Mark } from './glass.ts';
 
-/** The body of `POST faults`, which only the port of `moldau up` has. */
+/** The body of `POST faults`, which only the console port of `moldau up` serves. */
 export type Fault =
   | { readonly fault: 'kill' | 'start' | 'resume'; readonly node: number }
   | { readonly fault: 'pause'; readonly node: number; readonly forMs: number }
-  /** `out`: it cannot call the others. `in`: they cannot call it. A call that is let through is answered. */
+  /**
+   * With `out` the node cannot call the others, and with `in` they cannot call it. An allowed call still gets its
+   * response.
+   */
   | { readonly fault: 'cut'; readonly node: number; readonly ways: 'both' | 'out' | 'in' }
   | { readonly fault: 'write'; readonly on: boolean }
   | { readonly fault: 'heal' | 'check' };
 
-/** `GET faults`, and the answer to each fault once it is done. */
+/** The response to `GET faults`, and to `POST faults` once the fault is applied. */
 export interface FaultState {
-  /** Those of this machine. */
+  /** The nodes that run on this machine. */
   readonly nodes: readonly { readonly id: number; readonly process: 'running' | 'paused' | 'stopped' }[];
   readonly cuts: readonly Cut[];
   readonly writing: boolean;
-  /** Of the records written since `moldau up` began. */
+  /** The number of records acknowledged since `moldau up` started. */
   readonly acknowledged: number;
-  /** Sent, and neither acknowledged nor given up. */
+  /** The number of records that were sent and have neither been acknowledged nor failed. */
   readonly waiting: number;
   readonly check: Check | null;
-  /** The latest, oldest first. */
+  /** The most recent marks, oldest first. */
   readonly marks: readonly Mark[];
 }
 
@@ -31,12 +34,12 @@ export interface Cut {
 
 export interface Check {
   readonly acknowledged: number;
-  /** At the very offset that the acknowledgement named. */
+  /** The number of acknowledged records found at exactly their acknowledged offset. */
   readonly found: number;
-  /** Records that stand in the log more than once, or behind one that was sent later. */
+  /** The number of records that appear more than once, or after a record that was sent later. */
   readonly disordered: number;
 }
 
-/** Where Write writes. */
+/** The topic to which the Glass's Write button produces. */
 export const GLASS_TOPIC = 'glass';
 export const PAUSE_MS = 15_000;

@@ -2,17 +2,17 @@ import type { ClusterEvent } from './events.ts';
 
 /** Replication of one partition at one moment. */
 export interface GlassFrame {
-  /** Milliseconds since 1970, by the clock of the node that tells; in a film, since its beginning. */
+  /** Milliseconds since 1970 on the serving node's clock or, in a recording, since its start. */
   readonly time: number;
-  /** Null: there is no such partition. */
+  /** Null if the partition does not exist. */
   readonly agreed: Agreed | null;
-  /** Those that hold the partition or vote in the quorum, by id. */
+  /** The partition's replicas and the quorum's voters, sorted by id. */
   readonly nodes: readonly NodeFrame[];
 }
 
-/** What the metadata log says of the partition. */
+/** The partition's state in the metadata log. */
 export interface Agreed {
-  /** -1: none. */
+  /** -1 if there is no leader. */
   readonly leader: number;
   readonly leaderEpoch: number;
   readonly replicas: readonly number[];
@@ -23,11 +23,11 @@ export interface Agreed {
 export interface NodeFrame {
   readonly id: number;
   /**
-   * `awaited`: asked a moment ago. `silent`: connected, and says nothing. `gone`: no connection. `older`: its version has no
-   * `Broker.Watch`. What a node told last stays while it is silent or gone.
+   * `heard`: responding. `awaited`: no response yet. `silent`: connected but not responding. `gone`: not connected.
+   * `older`: its version lacks `Broker.Watch`. A silent or gone node keeps its last reported state.
    */
   readonly state: 'heard' | 'awaited' | 'silent' | 'gone' | 'older';
-  /** False also for a visitor who may not describe the cluster. */
+  /** Always false for a user who may not describe the cluster. */
   readonly votes: boolean;
   readonly replica: ReplicaFrame | null;
   readonly member: MemberFrame | null;
@@ -52,7 +52,7 @@ export interface MemberFrame {
   /** `unattached`, `follower`, `prospective`, `candidate`, `leader` or `resigned`. */
   readonly role: string;
   readonly epoch: number;
-  /** -1: none, and nobody. */
+  /** `leader` and `votedFor` are -1 if there is none. */
   readonly leader: number;
   readonly votedFor: number;
   readonly logEndOffset: number;
@@ -67,7 +67,7 @@ export type GlassRow =
 /** An entry of the timeline. */
 export interface Mark {
   readonly time: number;
-  /** Done to the cluster, decided by it, or seen of it. */
+  /** An injected fault, a controller decision, or a change that the Glass observed. */
   readonly source: 'fault' | 'decision' | 'seen';
   readonly text: string;
 }

@@ -1,39 +1,42 @@
 import type { Cluster } from '@moldau/client';
 import type { Failure } from '@moldau/operations';
 import { HttpError, toHttpError } from '@moldau/operations';
-import type { Looking } from '../api/route.ts';
+import type { UserContext } from '../api/route.ts';
 import type { ConsoleNode } from '../console-node.ts';
+import type { ConsoleUser } from '../console-user.ts';
 import { connectAs } from '../forwarding.ts';
 import { perNode } from '../per-node.ts';
-import { pause, turnsOf, whenAborted } from '../turns.ts';
-import type { Visitor } from '../visitor.ts';
-import type { View, ViewNews } from './view.ts';
+import { pause, slicerOf, whenAborted } from '../time-slicer.ts';
+import type { View, ViewUpdate } from './view.ts';
 
 export interface Sampled<Row> extends Pick<View, 'name' | 'needs'> {
-  /** From the end of one look to the next. */
+  /** The pause between the end of one sample and the start of the next. */
   readonly everyMs: number;
-  /** Throws an HttpError for a visitor that may not see it. */
-  readonly admit?: (visitor: Visitor) => void;
+  /** Throws an HttpError if the user may not see the view. */
+  readonly admit?: (user: ConsoleUser) => void;
   readonly keyOf: (row: Row) => string;
-  readonly rows: (looking: Looking) => Promise<readonly Row[]>;
+  readonly rows: (context: UserContext) => Promise<readonly Row[]>;
 }
 
-type Tell = (news: ViewNews) => void;
+type Notify = (update: ViewUpdate) => void;
 
-/** A view of what can be asked for again and again. Visitors that see the same share each look, and nobody looks for nobody. */
+/**
+ * Creates a view that polls for its rows. Users with the same permissions share each sample, and polling stops without
+ * subscribers.
+ */
 export function sampledView<Row>(sampled: Sampled<Row>): View {
   const samplersOf = perNode((_: ConsoleNode) => new Map<string, Sampler<Row>>());
   return {
     name: sampled.name,
     needs: sampled.needs,
-    follow({ node, visitor, signal }, _argument, tell) {
-      sampled.admit?.(visitor);
+    follow({ node, user, signal }, _argument, notify) {
+      sampled.admit?.(user);
       const samplers = samplersOf(node);
-      const key = `${visitor.key} ${visitor.calledHost}`;
-      const sampler = samplers.get(key) ?? new Sampler(sampled, node, visitor);
+      const key = `${user.key} ${user.calledHost}`;
+      const sampler = samplers.get(key) ?? new Sampler(sampled, node, user);
       samplers.set(key, sampler);
-      sampler.join(tell);
-      whenAborted(signal, () => sampler.leave(tell) && samplers.delete(key));
+      sampler.join(notify);
+      whenAborted(signal, () => sampler.leave(notify) && samplers.delete(key));
     },
   };
 }
@@ -41,48 +44,48 @@ export function sampledView<Row>(sampled: Sampled<Row>): View {
 class Sampler<Row> {
   readonly #sampled: Sampled<Row>;
   readonly #node: ConsoleNode;
-  readonly #followers = new Set<Tell>();
+  readonly #subscribers = new Set<Notify>();
   readonly #ending = new AbortController();
   #cluster: Cluster | undefined;
-  /** Undefined before the first look. */
+  /** Undefined before the first sample. */
   #rows: readonly Row[] | undefined;
   #byKey = new Map<string, Row>();
   #error: Failure | undefined;
 
-  constructor(sampled: Sampled<Row>, node: ConsoleNode, visitor: Visitor) {
+  constructor(sampled: Sampled<Row>, node: ConsoleNode, user: ConsoleUser) {
     this.#sampled = sampled;
     this.#node = node;
-    const connect = () => (this.#cluster ??= connectAs(node, visitor));
+    const connect = () => (this.#cluster ??= connectAs(node, user));
     void this.#run({
       node,
-      visitor,
+      user,
       get cluster() {
         return connect();
       },
     });
   }
 
-  join(tell: Tell): void {
-    this.#followers.add(tell);
+  join(notify: Notify): void {
+    this.#subscribers.add(notify);
     if (this.#rows !== undefined)
-      tell({ set: this.#rows, gone: [], first: true, ...(this.#error && { error: this.#error }) });
+      notify({ set: this.#rows, gone: [], first: true, ...(this.#error && { error: this.#error }) });
   }
 
-  /** True for the last one. */
-  leave(tell: Tell): boolean {
-    this.#followers.delete(tell);
-    if (this.#followers.size > 0) return false;
+  /** Returns true if that was the last subscriber. */
+  leave(notify: Notify): boolean {
+    this.#subscribers.delete(notify);
+    if (this.#subscribers.size > 0) return false;
     this.#ending.abort();
     void this.#cluster?.close({ timeoutMs: 0 });
     return true;
   }
 
-  async #run(looking: Looking): Promise<void> {
+  async #run(context: UserContext): Promise<void> {
     const { signal } = this.#ending;
-    await turnsOf(this.#node).next();
+    await slicerOf(this.#node).next();
     for (; !signal.aborted; await pause(this.#node, this.#sampled.everyMs, signal)) {
       try {
-        await this.#compare(await this.#sampled.rows(looking));
+        await this.#compare(await this.#sampled.rows(context));
       } catch (error) {
         if (!signal.aborted) this.#fail(error);
       }
@@ -91,21 +94,22 @@ class Sampler<Row> {
 
   async #compare(rows: readonly Row[]): Promise<void> {
     if (rows === this.#rows && this.#error === undefined) return;
-    const turns = turnsOf(this.#node);
+    const slicer = slicerOf(this.#node);
     const byKey = new Map<string, Row>();
     const set: Row[] = [];
     const gone: string[] = [];
-    await turns.each(rows, (row) => {
+    await slicer.each(rows, (row) => {
       const key = this.#sampled.keyOf(row);
-      const former = this.#byKey.get(key);
+      const previous = this.#byKey.get(key);
       byKey.set(key, row);
-      if (former === undefined || (former !== row && JSON.stringify(former) !== JSON.stringify(row))) set.push(row);
+      if (previous === undefined || (previous !== row && JSON.stringify(previous) !== JSON.stringify(row)))
+        set.push(row);
     });
-    await turns.each(this.#byKey.keys(), (key) => byKey.has(key) || gone.push(key));
+    await slicer.each(this.#byKey.keys(), (key) => byKey.has(key) || gone.push(key));
     const isFirst = this.#rows === undefined;
     const isNews = isFirst || set.length + gone.length > 0 || this.#error !== undefined;
     [this.#rows, this.#byKey, this.#error] = [rows, byKey, undefined];
-    if (isNews) this.#tell({ set, gone, ...(isFirst && { first: true }) });
+    if (isNews) this.#notify({ set, gone, ...(isFirst && { first: true }) });
   }
 
   #fail(thrown: unknown): void {
@@ -117,10 +121,10 @@ class Sampler<Row> {
       this.#node.logger.error('a view of the console failed', { reason: (thrown as Error).stack });
     const isFirst = this.#rows === undefined;
     [this.#rows, this.#error] = [this.#rows ?? [], error];
-    this.#tell({ set: [], gone: [], ...(isFirst && { first: true }), error });
+    this.#notify({ set: [], gone: [], ...(isFirst && { first: true }), error });
   }
 
-  #tell(news: ViewNews): void {
-    for (const tell of this.#followers) tell(news);
+  #notify(update: ViewUpdate): void {
+    for (const notify of this.#subscribers) notify(update);
   }
 }

@@ -1,17 +1,21 @@
 import type { LiveEvent } from '@moldau/operations';
-import type { Asked } from '../api/route.ts';
+import type { RequestContext } from '../api/route.ts';
 
-export type ViewNews = Omit<LiveEvent, 'view'>;
+export type ViewUpdate = Omit<LiveEvent, 'view'>;
 
 /** A row of the table in `views.ts`: something that `GET live` can follow. */
 export interface View {
-  /** Asked for as `name`, or as `name:argument`. */
+  /** Requested as `name` or `name:argument`. */
   readonly name: string;
-  /** What the visitor needs on the cluster. Its stream ends when it loses that. */
+  /** The permission needed on the cluster. The stream ends when the user loses it. */
   readonly needs: 'describe' | 'own';
   /**
-   * Calls `tell` with all rows and `first`, then with each change, until `asked.signal` aborts. Throws an HttpError where the view
-   * cannot be had.
+   * Calls `notify` with all rows and `first`, then with each change, until `context.signal` aborts. Throws an HttpError
+   * if the view is unavailable.
    */
-  follow(asked: Omit<Asked, 'body' | 'params' | 'query'>, argument: string, tell: (news: ViewNews) => void): void;
+  follow(
+    context: Omit<RequestContext, 'body' | 'params' | 'query'>,
+    argument: string,
+    notify: (news: ViewUpdate) => void,
+  ): void;
 }

@@ -1,10 +1,10 @@
 import type { Views } from '@moldau/operations';
 import { brokerRows, clusterSummary } from '../api/cluster.ts';
-import { demandSomeGroup, groupRows } from '../api/groups.ts';
-import { moveRows } from '../api/moves.ts';
+import { authorizeAnyGroup, groupRows } from '../api/groups.ts';
+import { reassignmentRows } from '../api/reassignments.ts';
+import { brokerStats } from '../cache/node-stats.ts';
+import { visibleCluster } from '../cache/visible-cluster.ts';
 import { glassView } from '../glass/glass-view.ts';
-import { brokerFigures } from '../memory/node-figures.ts';
-import { seenCluster } from '../memory/seen-cluster.ts';
 import { type Sampled, sampledView } from './sampled-view.ts';
 import type { View } from './view.ts';
 
@@ -12,14 +12,14 @@ function sampled<Name extends keyof Views>(name: Name, view: Omit<Sampled<Views[
   return sampledView({ name, ...view });
 }
 
-/** All that `GET live` can follow. */
+/** All views of `GET live`. */
 // biome-ignore format: a row for each view
 export const views: readonly View[] = [
-  sampled('cluster', { needs: 'describe', everyMs: 250, keyOf: () => 'cluster', rows: async (looking) => [await clusterSummary(looking)] }),
+  sampled('cluster', { needs: 'describe', everyMs: 250, keyOf: () => 'cluster', rows: async (context) => [await clusterSummary(context)] }),
   sampled('brokers', { needs: 'describe', everyMs: 250, keyOf: ({ id }) => String(id), rows: brokerRows }),
-  sampled('figures', { needs: 'describe', everyMs: 1000, keyOf: ({ id }) => String(id), rows: ({ node }) => brokerFigures(node) }),
-  sampled('topics', { needs: 'own', everyMs: 250, keyOf: ({ name }) => name, rows: async (looking) => (await seenCluster(looking)).topics }),
-  sampled('groups', { needs: 'own', admit: demandSomeGroup, everyMs: 2000, keyOf: ({ group }) => group, rows: async (looking) => (await groupRows(looking)).groups }),
-  sampled('reassignments', { needs: 'describe', everyMs: 1000, keyOf: ({ topic, partition }) => `${topic}-${partition}`, rows: moveRows }),
+  sampled('figures', { needs: 'describe', everyMs: 1000, keyOf: ({ id }) => String(id), rows: ({ node }) => brokerStats(node) }),
+  sampled('topics', { needs: 'own', everyMs: 250, keyOf: ({ name }) => name, rows: async (context) => (await visibleCluster(context)).topics }),
+  sampled('groups', { needs: 'own', admit: authorizeAnyGroup, everyMs: 2000, keyOf: ({ group }) => group, rows: async (context) => (await groupRows(context)).groups }),
+  sampled('reassignments', { needs: 'describe', everyMs: 1000, keyOf: ({ topic, partition }) => `${topic}-${partition}`, rows: reassignmentRows }),
   glassView,
 ];

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { HttpError, type Told } from '../api.ts';
 import { visible } from '../format.ts';
 import { session } from '../session.ts';
-import type { Asked } from '../use-asked.ts';
+import type { RequestContext } from '../use-asked.ts';
 import { State } from './state.tsx';
 
 /** An answer that comes sooner needs no word. */
@@ -41,7 +41,7 @@ export function Awaited({ what }: { what: string }) {
 }
 
 interface LoadedProps<T> {
-  readonly asked: Asked<T>;
+  readonly asked: RequestContext<T>;
   readonly what: string;
   readonly children: (value: T) => ComponentChildren;
 }

@@ -2,11 +2,11 @@ import type { AccessExplanation, Cluster } from '@moldau/client';
 import { MoldauError, principalProblem, userNameDoubt } from '@moldau/core';
 import { type Acl, aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import type { UserList } from '../shapes/index.ts';
-import { printable } from '../words/printable.ts';
-import { shellWord } from '../words/shell-word.ts';
+import { printable } from '../text/printable.ts';
+import { shellWord } from '../text/shell-word.ts';
 import { nearMatches } from './near-matches.ts';
 
-/** Roles are a setting of the cluster: who may not read those sees the users without them. */
+/** Lists the SCRAM users. Roles are a cluster setting, so they are null for a caller that may not describe configs. */
 export async function listUsers(cluster: Cluster): Promise<UserList> {
   const listed = await cluster.admin.listUsers();
   const roles = await cluster.admin.listRoles().catch((error) => {
@@ -23,39 +23,40 @@ export async function listUsers(cluster: Cluster): Promise<UserList> {
 export interface ExplainedAccess extends AccessExplanation {
   /** The command that would change the decision. */
   readonly change: string | null;
-  /** ACLs that do not apply and were probably meant to. Left out where there are none. */
+  /** ACLs that do not apply to the request but were probably meant to. Omitted if there are none. */
   readonly nearMatches?: readonly Acl[];
-  /** Why no client, or probably none, has the principal of the question. */
+  /** Explains why the principal in the request probably matches no client. */
   readonly warning?: string;
 }
 
 export async function explainAccess(
   cluster: Cluster,
-  question: Omit<NewAcl, 'permission' | 'pattern'>,
+  query: Omit<NewAcl, 'permission' | 'pattern'>,
 ): Promise<ExplainedAccess> {
-  const explanation = await cluster.admin.explainAccess(question);
-  const request = aclInWords(aclFromWords(question));
+  const explanation = await cluster.admin.explainAccess(query);
+  const request = aclInWords(aclFromWords(query));
   const { principal, resourceType } = request;
   const acls = explanation.rule === 'NoAuthorizer' ? [] : await cluster.admin.listAcls({ resourceType });
   const near = nearMatches(acls, request, explanation.principals);
-  const doubt = principalProblem(principal) ?? userNameDoubt(principal.slice(principal.indexOf(':') + 1));
+  const warning = principalProblem(principal) ?? userNameDoubt(principal.slice(principal.indexOf(':') + 1));
   return {
     ...explanation,
     change: commandToChange(explanation, request),
     ...(near.length > 0 && { nearMatches: near }),
-    ...(doubt !== undefined && { warning: printable(`principal '${principal}' may match no client: ${doubt}`) }),
+    ...(warning !== undefined && { warning: printable(`principal '${principal}' may match no client: ${warning}`) }),
   };
 }
 
-/** Null where no entry has a say. */
-function commandToChange({ allowed, rule, entry }: AccessExplanation, asked: Acl): string | null {
+/** Returns the command that would reverse the decision, or null if ACLs do not affect it. */
+function commandToChange({ allowed, rule, entry }: AccessExplanation, requested: Acl): string | null {
   if (rule === 'SuperUser' || rule === 'NoAuthorizer') return null;
-  // An entry that allows may be somebody else's too; one that denies yields to nothing.
-  if (allowed) return `moldau acls add ${aclAsOptions({ ...asked, permission: 'deny' })}`;
-  return entry === null ? `moldau acls add ${aclAsOptions(asked)}` : `moldau acls remove ${aclAsOptions(entry)}`;
+  // Add a deny ACL instead of removing the allow ACL, which other principals may rely on. A deny ACL always wins, so it
+  // must be removed.
+  if (allowed) return `moldau acls add ${aclAsOptions({ ...requested, permission: 'deny' })}`;
+  return entry === null ? `moldau acls add ${aclAsOptions(requested)}` : `moldau acls remove ${aclAsOptions(entry)}`;
 }
 
-/** The options that name exactly this entry, for a shell. */
+/** Returns the shell-quoted `moldau acls` options that identify exactly this ACL. */
 export function aclAsOptions(acl: Acl): string {
   const resource = acl.resourceType === 'cluster' ? ['--cluster'] : [`--${acl.resourceType}`, acl.resourceName];
   return [

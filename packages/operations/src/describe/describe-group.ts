@@ -1,7 +1,10 @@
 import type { GroupLag } from '@moldau/client';
 import type { DescribedGroup } from '../shapes/index.ts';
 
-/** Each row says all of its partition, with the names of Kafka's own tool. What is not known is null. */
+/**
+ * Converts a group's lag to self-contained rows with the column names of `kafka-consumer-groups`. Unknown values are
+ * null.
+ */
 export function describedGroup({ error: _, partitions, ...group }: GroupLag): DescribedGroup {
   const known = (number: number) => (number < 0 ? null : number);
   const readers = new Map(group.members.map((member) => [member.id, member]));

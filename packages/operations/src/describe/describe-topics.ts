@@ -3,7 +3,7 @@ import type { DescribedTopic, DescribedTopics, TopicOffsets } from '../shapes/in
 
 export type TopicWithStates = DescribedTopic & { readonly states: readonly ReplicasDescription[] };
 
-/** Joins what any broker knows with what only the leaders do. */
+/** Combines topic metadata with the offsets and replica states that only the partition leaders know. */
 export async function describeTopics(
   cluster: Cluster,
   topics: readonly TopicDescription[],
@@ -47,7 +47,7 @@ export function describedTopics(topics: readonly TopicWithStates[]): DescribedTo
   return { topics: topics.map(({ states: _, ...topic }) => topic) };
 }
 
-/** Throws a MoldauError where a partition does not tell. */
+/** Lists an offset for each partition. Throws a MoldauError if any partition returns an error. */
 export async function topicOffsets(
   cluster: Cluster,
   { name, partitions }: TopicDescription,

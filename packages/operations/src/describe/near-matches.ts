@@ -29,7 +29,7 @@ function isNearName(acl: Acl, name: string): boolean {
   );
 }
 
-/** Without type, letter case and white space; one for each name of a list. */
+/** Normalizes a principal by dropping its type, letter case and white space. A list yields one key per name. */
 function principalKeys(principal: string): string[] {
   const names = principal.split(/(?:^|[,;\s])(?:User|Role|Group):/i).flatMap((name) => name.trim() || []);
   return names.flatMap((name) => subjectKey(name) ?? wordsOf(name.toLowerCase()));

@@ -7,51 +7,51 @@ type Topic = ClusterDescription['topics'][number];
 
 type ClusterHealth = Omit<Found, 'survey'> & { readonly topics: readonly Topic[]; readonly minInSync?: number };
 
-function findingsOf({ topics, minInSync = 1, ...examined }: ClusterHealth): string[] {
-  const survey = new PartitionSurvey(examined.brokers);
+function findingsOf({ topics, minInSync = 1, ...health }: ClusterHealth): string[] {
+  const survey = new PartitionSurvey(health.brokers);
   for (const { name, partitions } of topics) for (const partition of partitions) survey.add(name, partition, minInSync);
-  return findAll({ ...examined, survey }).map(findingLine);
+  return findAll({ ...health, survey }).map(findingLine);
 }
 
 const broker = { id: 1, host: 'h', port: 1, rack: '', state: 'active', epoch: 1 };
 const disk = { broker: 1, path: '/data', totalBytes: 67_100_000, usableBytes: 60_000_000, error: undefined };
-const sound: ClusterHealth = { hasController: true, brokers: [broker], lost: [], topics: [], disks: [disk] };
+const healthy: ClusterHealth = { hasController: true, brokers: [broker], lost: [], topics: [], disks: [disk] };
 
 function topic(partitions: number, state: object): Topic {
-  const sound = { leader: 1, replicas: [1, 2], isr: [1, 2], adding: [], removing: [] };
-  const all = Array.from({ length: partitions }, (_, partition) => ({ partition, ...sound, ...state }));
+  const healthy = { leader: 1, replicas: [1, 2], isr: [1, 2], adding: [], removing: [] };
+  const all = Array.from({ length: partitions }, (_, partition) => ({ partition, ...healthy, ...state }));
   return { name: 'web', partitions: all } as unknown as Topic;
 }
 
 test('a sound cluster has no findings', () => {
-  expect(findingsOf({ ...sound, topics: [topic(3, {})] })).toEqual([]);
+  expect(findingsOf({ ...healthy, topics: [topic(3, {})] })).toEqual([]);
 });
 
 test('a broker that clients are sent past is one', () => {
-  const [finding] = findingsOf({ ...sound, lost: [{ id: 1, address: 'kafka:9092', reason: 'ENOTFOUND' }] });
+  const [finding] = findingsOf({ ...healthy, lost: [{ id: 1, address: 'kafka:9092', reason: 'ENOTFOUND' }] });
   expect(finding).toMatch(
     /^broker 1 tells clients to connect to kafka:9092, .* \(ENOTFOUND\): set its advertised.listeners/,
   );
 });
 
 test('a full disk is one, even where the last of it is kept', () => {
-  const [finding] = findingsOf({ ...sound, disks: [{ ...disk, usableBytes: 3_800_000 }] });
+  const [finding] = findingsOf({ ...healthy, disks: [{ ...disk, usableBytes: 3_800_000 }] });
   expect(finding).toMatch(/^the disk of broker 1 is full, 3.8 MB of 67.1 MB left for \/data: make room there/);
-  expect(findingsOf({ ...sound, disks: [{ ...disk, totalBytes: -1, usableBytes: -1 }] })).toEqual([]);
-  expect(findingsOf({ ...sound, disks: [{ ...disk, totalBytes: 5e12, usableBytes: 1e11 }] })).toEqual([]);
+  expect(findingsOf({ ...healthy, disks: [{ ...disk, totalBytes: -1, usableBytes: -1 }] })).toEqual([]);
+  expect(findingsOf({ ...healthy, disks: [{ ...disk, totalBytes: 5e12, usableBytes: 1e11 }] })).toEqual([]);
 });
 
 test('many partitions are told by a few names and their number', () => {
-  const [leaderless] = findingsOf({ ...sound, topics: [topic(3340, { leader: -1 })] });
+  const [leaderless] = findingsOf({ ...healthy, topics: [topic(3340, { leader: -1 })] });
   expect(leaderless).toMatch(/^without a leader: web-0, web-1, web-2, web-3, web-4 and 3335 more: start the brokers/);
-  const [behind] = findingsOf({ ...sound, topics: [topic(2, { isr: [1] })] });
-  expect(behind).toMatch(/^not all replicas in sync: web-0, web-1: /);
+  const [underReplicated] = findingsOf({ ...healthy, topics: [topic(2, { isr: [1] })] });
+  expect(underReplicated).toMatch(/^not all replicas in sync: web-0, web-1: /);
 });
 
 test('two replicas in one rack are one, while a broker runs in a rack that has none', () => {
   const racks = (...names: string[]) => names.map((rack, index) => ({ ...broker, id: index + 1, rack }));
   const of = (brokers: ClusterHealth['brokers'], state = {}) =>
-    findingsOf({ ...sound, brokers, topics: [topic(1, state)] });
+    findingsOf({ ...healthy, brokers, topics: [topic(1, state)] });
   expect(of(racks('a', 'a', 'b'))).toEqual([expect.stringMatching(/^two replicas in one rack .*: web-0: moldau/)]);
   expect(of(racks('a', 'a', ''))).toHaveLength(1);
   for (const apart of [racks('a', 'b', 'a'), racks('a', 'a', 'a'), racks('', '', 'a')]) expect(of(apart)).toEqual([]);
@@ -62,24 +62,24 @@ test('two replicas in one rack are one, while a broker runs in a rack that has n
 });
 
 test('too few replicas in sync refuse writes, which comes before all that only warns', () => {
-  expect(findingsOf({ ...sound, topics: [topic(1, { isr: [1] })], minInSync: 2 })).toEqual([
+  expect(findingsOf({ ...healthy, topics: [topic(1, { isr: [1] })], minInSync: 2 })).toEqual([
     'writes with acks=all are refused in web-0: bring back broker 2',
     expect.stringMatching(/^not all replicas in sync: web-0/),
   ]);
 });
 
 test('a replica that is being added is not behind', () => {
-  expect(findingsOf({ ...sound, topics: [topic(1, { replicas: [1, 2, 3], adding: [3] })] })).toEqual([]);
+  expect(findingsOf({ ...healthy, topics: [topic(1, { replicas: [1, 2, 3], adding: [3] })] })).toEqual([]);
 });
 
 test('what takes watching is found where somebody has watched', () => {
   const watched = {
     slow: [{ broker: 2, why: 'a flush takes 7s' }],
     filling: [{ broker: 1, fullInMs: 7_200_000 }],
-    standing: [{ group: 'shop', topic: 'web', lag: 12, verdict: 'stalled' }],
+    stuckGroups: [{ group: 'shop', topic: 'web', lag: 12, verdict: 'stalled' }],
     leadersElsewhere: true,
   };
-  expect(findingsOf({ ...sound, watched, topics: [topic(2, { leader: 2 })] })).toEqual([
+  expect(findingsOf({ ...healthy, watched, topics: [topic(2, { leader: 2 })] })).toEqual([
     expect.stringMatching(/^the disk of broker 1 is full in 2h/),
     expect.stringMatching(/^broker 2 is slow/),
     expect.stringMatching(/^group shop stands/),

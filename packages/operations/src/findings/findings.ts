@@ -1,79 +1,79 @@
 import type { ClusterLayout } from '../plan/cluster-layout.ts';
 import type { Finding, FindingKind } from '../shapes/index.ts';
-import { formatByteSize } from '../words/byte-size.ts';
-import { formatDuration } from '../words/duration.ts';
-import { shellWord } from '../words/shell-word.ts';
+import { formatByteSize } from '../text/byte-size.ts';
+import { formatDuration } from '../text/duration.ts';
+import { shellWord } from '../text/shell-word.ts';
 import type { AffectedPartitions, PartitionSurvey } from './partition-survey.ts';
 
 interface Disk {
   readonly broker: number;
   readonly path: string;
-  /** -1: unknown. */
+  /** -1 if unknown. */
   readonly totalBytes: number;
   readonly usableBytes: number;
 }
 
-/** What only nodes can tell, or shows over time. */
+/** Problems that need node stats or observation over time to be detected. */
 export interface Observations {
   readonly slow: readonly { readonly broker: number; readonly why: string }[];
   readonly filling: readonly { readonly broker: number; readonly fullInMs: number }[];
-  readonly standing: readonly Readonly<Record<'group' | 'topic' | 'verdict', string> & { lag: number }>[];
-  /** Too many are, for too long. */
+  readonly stuckGroups: readonly Readonly<Record<'group' | 'topic' | 'verdict', string> & { lag: number }>[];
+  /** Too many partitions have had a non-preferred leader for too long. */
   readonly leadersElsewhere: boolean;
 }
 
 export interface ClusterHealth {
   readonly hasController: boolean;
-  /** Those that do not answer, where that is known. */
+  /** The voters that do not respond, if known. */
   readonly silentVoters?: readonly number[];
   readonly brokers: ClusterLayout['brokers'];
-  /** By broker, since when it is not active, where that is known. */
+  /** The time at which each inactive broker stopped being active, if known. */
   readonly goneSince?: ReadonlyMap<number, number | undefined>;
-  /** Brokers that take part, but not where clients are told to connect. */
+  /** Brokers that are active but unreachable at their advertised address. */
   readonly lost: readonly { readonly id: number; readonly address: string; readonly reason: string }[];
   readonly survey: PartitionSurvey;
   readonly disks: readonly Disk[];
-  /** Topics that have a throttle of moves. */
+  /** Topics that have a reassignment throttle. */
   readonly throttled?: readonly string[];
   /** The `--dir` of `moldau up`. */
   readonly clusterDirectory?: string | undefined;
   readonly watched?: Observations;
 }
 
-/** A broker keeps the last of its disk for metadata, and takes no records any more while there is room left. */
-const ROOM_BYTES = 1e9;
-const ROOM_SHARE = 0.1;
+/** A broker reserves the last of its disk for metadata, so it rejects records before the disk is completely full. */
+const LOW_SPACE_BYTES = 1e9;
+const LOW_SPACE_SHARE = 0.1;
 
-/** What makes trouble in a cluster, the worst first. */
-export function findingsOf(examined: ClusterHealth): Finding[] {
-  const { watched, survey } = examined;
+/** Returns the problems of a cluster, the most severe first. */
+export function findingsOf(health: ClusterHealth): Finding[] {
+  const { watched, survey } = health;
   const all = [
-    ...ofNodes(examined),
-    ...ofPartitions(survey),
-    ...ofThrottle(examined),
-    ...(watched ? ofWatched(watched, survey) : []),
+    ...nodeFindings(health),
+    ...partitionFindings(survey),
+    ...throttleFindings(health),
+    ...(watched ? observedFindings(watched, survey) : []),
   ];
   return [...all.filter(({ severity }) => severity === 'bad'), ...all.filter(({ severity }) => severity === 'warn')];
 }
 
-/** As `moldau doctor` prints it. */
+/** Formats a finding as `moldau doctor` prints it. */
 export function findingLine(finding: Finding): string {
   return `${finding.what}: ${finding.do}`;
 }
 
-type Words = Pick<Finding, 'what' | 'do'> & Partial<Pick<Finding, 'why' | 'command' | 'link'>>;
+type FindingText = Pick<Finding, 'what' | 'do'> & Partial<Pick<Finding, 'why' | 'command' | 'link'>>;
 
-function found(severity: Finding['severity'], finding: FindingKind, words: Words): Finding {
+function createFinding(severity: Finding['severity'], finding: FindingKind, words: FindingText): Finding {
   const { what, why = '', command = null, link = null } = words;
   return { severity, finding, what, why, do: words.do, command, link };
 }
 
-function* ofNodes(examined: ClusterHealth): Generator<Finding> {
-  const { hasController, silentVoters = [], brokers, goneSince, lost, disks, clusterDirectory } = examined;
+function* nodeFindings(health: ClusterHealth): Generator<Finding> {
+  const { hasController, silentVoters = [], brokers, goneSince, lost, disks, clusterDirectory } = health;
   const start = (id: number) =>
     `moldau node start ${id}${clusterDirectory === undefined ? '' : ` --dir ${shellWord(clusterDirectory)}`}`;
   if (!hasController)
-    yield found('bad', 'no-controller', {
+    yield createFinding('bad', 'no-controller', {
       what: 'no active controller',
       why: silentVoters.length === 0 ? '' : `no answer from node ${silentVoters.join(', ')}`,
       do: 'start more of the controllers; until then other nodes may be down, too',
@@ -81,7 +81,7 @@ function* ofNodes(examined: ClusterHealth): Generator<Finding> {
       link: '#/brokers',
     });
   for (const { id, state } of brokers.filter(({ state }) => state !== 'active'))
-    yield found(state === 'fenced' ? 'bad' : 'warn', 'broker-gone', {
+    yield createFinding(state === 'fenced' ? 'bad' : 'warn', 'broker-gone', {
       what: `broker ${id} is ${state}`,
       why: `${state === 'fenced' ? 'it has not taken part' : 'it has been leaving'}${since(goneSince?.get(id))}`,
       do: 'start it, or see its log',
@@ -89,14 +89,14 @@ function* ofNodes(examined: ClusterHealth): Generator<Finding> {
       link: `#/brokers/${id}`,
     });
   for (const { id, address, reason } of lost)
-    yield found('bad', 'broker-unreachable', {
+    yield createFinding('bad', 'broker-unreachable', {
       what: `broker ${id} tells clients to connect to ${address}, which fails from here (${reason})`,
       do: 'set its advertised.listeners to where they reach it',
       link: `#/brokers/${id}`,
     });
   for (const { broker, path, totalBytes, usableBytes } of disks.filter(isFull)) {
     const left = `${formatByteSize(usableBytes)} of ${formatByteSize(totalBytes)} left${path && ` for ${path}`}`;
-    yield found('bad', 'disk-full', {
+    yield createFinding('bad', 'disk-full', {
       what: `the disk of broker ${broker} is full, ${left}`,
       do: 'make room there, or lower retention.ms; without room it takes no records',
       link: `#/brokers/${broker}`,
@@ -104,46 +104,54 @@ function* ofNodes(examined: ClusterHealth): Generator<Finding> {
   }
 }
 
-function* ofPartitions({ leaderless, refusing, behind, crowded }: PartitionSurvey): Generator<Finding> {
+function* partitionFindings({
+  leaderless,
+  underMinIsr,
+  underReplicated,
+  sharingRack,
+}: PartitionSurvey): Generator<Finding> {
   const link = ({ topic }: AffectedPartitions) => `#/topics/${topic}/partitions`;
-  const brokers = (troubled: AffectedPartitions) =>
-    `broker ${[...troubled.brokers].sort((one, other) => one - other).join(', ')}`;
+  const brokers = (affected: AffectedPartitions) =>
+    `broker ${[...affected.brokers].sort((one, other) => one - other).join(', ')}`;
   if (leaderless.count > 0)
-    yield found('bad', 'no-leader', {
+    yield createFinding('bad', 'no-leader', {
       what: `without a leader: ${leaderless.names}`,
       why: `they are on ${brokers(leaderless)}`,
       do: 'start the brokers that hold them, which moldau topics describe names',
       command: `moldau topics describe ${leaderless.topic}`,
       link: link(leaderless),
     });
-  if (refusing.count > 0)
-    yield found('bad', 'writes-refused', {
-      what: `writes with acks=all are refused in ${refusing.names}`,
+  if (underMinIsr.count > 0)
+    yield createFinding('bad', 'writes-refused', {
+      what: `writes with acks=all are refused in ${underMinIsr.names}`,
       why: 'fewer replicas are in sync than min.insync.replicas',
-      do: `bring back ${brokers(refusing)}`,
-      link: link(refusing),
+      do: `bring back ${brokers(underMinIsr)}`,
+      link: link(underMinIsr),
     });
-  if (behind.count > 0)
-    yield found('warn', 'replicas-behind', {
-      what: `not all replicas in sync: ${behind.names}`,
-      why: `those on ${brokers(behind)} are behind, and catch up by themselves while it runs`,
+  if (underReplicated.count > 0)
+    yield createFinding('warn', 'replicas-behind', {
+      what: `not all replicas in sync: ${underReplicated.names}`,
+      why: `those on ${brokers(underReplicated)} are behind, and catch up by themselves while it runs`,
       do: 'moldau topics describe --replicas shows which',
-      command: `moldau topics describe ${behind.topic} --replicas`,
-      link: link(behind),
+      command: `moldau topics describe ${underReplicated.topic} --replicas`,
+      link: link(underReplicated),
     });
-  if (crowded.count > 0)
-    yield found('warn', 'shared-rack', {
-      what: `two replicas in one rack while another has none: ${crowded.names}`,
+  if (sharingRack.count > 0)
+    yield createFinding('warn', 'shared-rack', {
+      what: `two replicas in one rack while another has none: ${sharingRack.names}`,
       do: 'moldau reassign balance brings them apart',
       command: 'moldau reassign balance',
       link: '#/moves/new',
     });
 }
 
-/** Who begins moves lifts their throttle, and may have ended before them. */
-function* ofThrottle({ throttled = [], survey }: ClusterHealth): Generator<Finding> {
+/**
+ * The process that starts a reassignment also removes its throttle, but it may have exited before the reassignment
+ * ended.
+ */
+function* throttleFindings({ throttled = [], survey }: ClusterHealth): Generator<Finding> {
   if (throttled.length === 0 || survey.moving > 0) return;
-  yield found('warn', 'throttle-left', {
+  yield createFinding('warn', 'throttle-left', {
     what: `nothing is being moved, and a throttle is left on ${throttled[0]}${throttled.length > 1 ? ` and ${throttled.length - 1} more` : ''}`,
     why: 'replicas that fall behind there catch up slowly',
     do: 'moldau reassign wait lifts it',
@@ -151,23 +159,23 @@ function* ofThrottle({ throttled = [], survey }: ClusterHealth): Generator<Findi
   });
 }
 
-function* ofWatched(watched: Observations, survey: PartitionSurvey): Generator<Finding> {
+function* observedFindings(watched: Observations, survey: PartitionSurvey): Generator<Finding> {
   for (const { broker, fullInMs } of watched.filling)
-    yield found('warn', 'disk-full', {
+    yield createFinding('warn', 'disk-full', {
       what: `the disk of broker ${broker} is full in ${formatDuration(fullInMs)} at this rate`,
       do: 'make room there, or lower retention.ms of its largest topics',
       link: `#/brokers/${broker}`,
     });
   for (const { broker, why } of watched.slow)
-    yield found('warn', 'node-slow', {
+    yield createFinding('warn', 'node-slow', {
       what: `broker ${broker} is slow`,
       why,
       do: 'look at its disk and its processor, or move partitions away from it',
       link: `#/brokers/${broker}`,
     });
-  const [first, ...others] = watched.standing;
+  const [first, ...others] = watched.stuckGroups;
   if (first !== undefined)
-    yield found('warn', 'group-stands', {
+    yield createFinding('warn', 'group-stands', {
       what: `group ${first.group} stands${others.length > 0 ? `, and ${others.length} more do` : ''}`,
       why: `it is ${first.verdict} in ${first.topic}, with a lag of ${first.lag}`,
       do: 'look at its consumers',
@@ -184,7 +192,7 @@ export function hasLeaderImbalance({
 }
 
 export function leaderImbalanceFinding({ elsewhere, partitions }: PartitionSurvey): Finding {
-  return found('warn', 'leaders-elsewhere', {
+  return createFinding('warn', 'leaders-elsewhere', {
     what: `${elsewhere} of ${partitions} partitions are not led by their preferred replica`,
     why: 'some brokers do more than their share',
     do: 'elect those',
@@ -200,5 +208,5 @@ function since(time: number | undefined): string {
 }
 
 function isFull({ totalBytes, usableBytes }: Disk): boolean {
-  return usableBytes >= 0 && usableBytes < Math.min(ROOM_BYTES, totalBytes * ROOM_SHARE);
+  return usableBytes >= 0 && usableBytes < Math.min(LOW_SPACE_BYTES, totalBytes * LOW_SPACE_SHARE);
 }

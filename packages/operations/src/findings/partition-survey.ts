@@ -7,12 +7,12 @@ type Surveyed = PartitionReplicaState & { readonly partition: number; readonly r
 
 const NAMES_MAX = 5;
 
-/** Partitions that have one trouble. A cluster may have thousands of them, for one reason. */
+/** The partitions that share one problem. Only a few are named, because one cause can affect thousands. */
 export class AffectedPartitions {
   count = 0;
-  /** Of the first. */
+  /** The topic of the first affected partition. */
   topic = '';
-  /** Whose return would end it. */
+  /** The brokers whose return would solve the problem. */
   readonly brokers = new Set<number>();
   readonly #names: string[] = [];
 
@@ -22,22 +22,22 @@ export class AffectedPartitions {
     for (const id of brokers) this.brokers.add(id);
   }
 
-  /** `web-0, web-1 and 7 more` */
+  /** For example, `web-0, web-1 and 7 more`. */
   get names(): string {
     return `${this.#names.join(', ')}${this.count > NAMES_MAX ? ` and ${this.count - NAMES_MAX} more` : ''}`;
   }
 }
 
-/** What is wrong with the partitions of a cluster, which are shown to it one by one. */
+/** Collects the problems of a cluster's partitions, which the caller adds one by one. */
 export class PartitionSurvey {
   partitions = 0;
-  /** Led by another replica than their first, which is in sync. */
+  /** The number of partitions whose preferred replica is in sync but is not the leader. */
   elsewhere = 0;
   moving = 0;
   readonly leaderless = new AffectedPartitions();
-  readonly refusing = new AffectedPartitions();
-  readonly behind = new AffectedPartitions();
-  readonly crowded = new AffectedPartitions();
+  readonly underMinIsr = new AffectedPartitions();
+  readonly underReplicated = new AffectedPartitions();
+  readonly sharingRack = new AffectedPartitions();
   readonly #brokers: ClusterLayout['brokers'];
   readonly #hasRacks: boolean;
 
@@ -46,7 +46,7 @@ export class PartitionSurvey {
     this.#hasRacks = brokers.some(({ rack }) => rack !== '');
   }
 
-  /** `minInSync`: the setting of the topic. */
+  /** `minInSync` is the topic's `min.insync.replicas`. */
   add(topic: string, { partition, leader, replicas, isr, adding, removing }: Surveyed, minInSync: number): void {
     this.partitions++;
     if (adding.length + removing.length > 0) this.moving++;
@@ -54,17 +54,17 @@ export class PartitionSurvey {
     if (leader < 0) this.leaderless.add(topic, partition, replicas);
     else {
       if (isr.length < Math.min(minInSync, replicas.length - adding.length))
-        this.refusing.add(topic, partition, missing);
-      if (missing.length > 0) this.behind.add(topic, partition, missing);
+        this.underMinIsr.add(topic, partition, missing);
+      if (missing.length > 0) this.underReplicated.add(topic, partition, missing);
       if (leader !== replicas[0] && isr.includes(replicas[0]!)) this.elsewhere++;
     }
     if (!this.#hasRacks) return;
     const staying = replicas.filter((id) => !removing.includes(id));
-    if (sharesRack(staying, this.#brokers)) this.crowded.add(topic, partition, []);
+    if (sharesRack(staying, this.#brokers)) this.sharingRack.add(topic, partition, []);
   }
 }
 
-/** For a client, which has to ask how many replicas a topic needs in sync. It asks only where some are missing. */
+/** Surveys topics through the SDK. It fetches `min.insync.replicas` only for topics with replicas outside the ISR. */
 export async function surveyTopics(
   cluster: Cluster,
   brokers: ClusterLayout['brokers'],

@@ -2,14 +2,14 @@
 import { hasWildcard, isPrincipalList, principalProblem, strayCharacters, userNameDoubt } from '@moldau/core';
 import { topicNameError } from '@moldau/metadata';
 import { type Acl, aclFromWords, canMatchHost, OPERATIONS_OF, Operation, type QuotaEntity } from '@moldau/security';
-import { printable } from '../words/printable.ts';
+import { printable } from '../text/printable.ts';
 
-/** Why an ACL can match no request, with the remedy; or undefined. */
+/** Explains why an ACL can match no request and how to fix it. Returns undefined if it can match. */
 export function aclProblem(acl: Acl): string | undefined {
   return problemOfPrincipal(acl.principal) ?? hostProblem(acl.host) ?? resourceProblem(acl);
 }
 
-/** Why an ACL that can match probably misses what it is meant for; or undefined. */
+/** Returns a warning for an ACL that is valid but probably does not match what its author intended. */
 export function aclWarning(acl: Acl): string | undefined {
   const { principal, resourceType, resourceName } = acl;
   const ofOperation = acl.permission === 'deny' ? operationProblem(acl) : undefined;
@@ -24,19 +24,19 @@ export function aclWarning(acl: Acl): string | undefined {
   return ofName && printable(`${resourceType} '${resourceName}' may match nothing: ${ofName}`);
 }
 
-/** Why no request needs this operation on this type of resource; or undefined. */
+/** Returns a message if the ACL's operation does not exist for its resource type. */
 export function operationProblem(acl: Acl): string | undefined {
   const { resourceType, operation } = aclFromWords(acl);
   const exists = operation === Operation.ALL || ((OPERATIONS_OF[resourceType] ?? 0) & (1 << operation)) !== 0;
   return exists ? undefined : `a ${acl.resourceType} has no operation ${acl.operation}`;
 }
 
-/** The distinct doubts about these ACLs. */
+/** Returns the distinct warnings for these ACLs. */
 export function aclWarnings(acls: readonly Acl[]): string[] {
   return [...new Set(acls.flatMap((acl) => aclWarning(acl) ?? []))];
 }
 
-/** Why a quota can apply to no client, with the remedy; or undefined. */
+/** Explains why a quota can apply to no client and how to fix it. Returns undefined if it can apply. */
 export function quotaProblem({ user, clientId }: QuotaEntity): string | undefined {
   const ofUser = user && (quotaNameProblem(user, '--default-user') ?? typedUserProblem(user));
   if (ofUser) return printable(`user '${user}' matches no client: ${ofUser}`);
@@ -70,7 +70,7 @@ export function resourceProblem({ resourceType, resourceName: name, pattern }: A
   if (name === '*')
     return isPrefix ? `the prefix * matches no ${resourceType}: the literal name * matches all` : undefined;
   if (resourceType !== 'topic') return undefined;
-  // A prefix such as '.' is no name itself, and begins one.
+  // A prefix such as '.' is not a valid topic name, but a valid name can start with it.
   const error = topicNameError(name) && topicNameError(isPrefix ? `${name}x` : name);
   const ofList = /.[,;\s]./.test(name) ? '; repeat the option, for one ACL per topic' : '';
   const remedy = name.includes('*') ? '; for a prefix use a prefixed ACL, without the *' : ofList;

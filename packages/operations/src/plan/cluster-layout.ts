@@ -2,10 +2,10 @@ import type { Cluster } from '@moldau/client';
 import type { CurrentPartition, PlacementBroker } from '@moldau/placement';
 import { HttpError } from '../http-error.ts';
 
-/** Which broker holds what, as a plan starts from. */
+/** The brokers and replica assignments from which a plan starts. */
 export interface ClusterLayout {
   readonly brokers: readonly { readonly id: number; readonly rack: string; readonly state: string }[];
-  /** Of all topics, the cluster's own too. */
+  /** The partitions of all topics, including internal ones. */
   readonly partitions: readonly CurrentPartition[];
 }
 
@@ -19,7 +19,7 @@ export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
   };
 }
 
-/** The brokers as places for replicas of the `planned` partitions. Only those that run and are wanted take any. */
+/** Describes the brokers for the planner. Only active brokers that pass `isWanted` may receive replicas. */
 export function placementBrokers(
   { brokers, partitions }: ClusterLayout,
   isWanted: (id: number) => boolean,
@@ -29,12 +29,12 @@ export function placementBrokers(
   return brokers.map(({ id, rack, state }) => ({
     id,
     rack,
-    takes: state === 'active' && isWanted(id),
+    isEligible: state === 'active' && isWanted(id),
     elsewhere: others.filter(({ replicas }) => replicas.includes(id)).length,
   }));
 }
 
-/** Throws an HttpError for a broker that the cluster does not have. */
+/** Throws an HttpError if one of the brokers is not registered. */
 export function checkBrokers(ids: readonly number[], { brokers }: Pick<ClusterLayout, 'brokers'>): void {
   const unknown = ids.find((wanted) => !brokers.some(({ id }) => id === wanted));
   if (unknown === undefined) return;

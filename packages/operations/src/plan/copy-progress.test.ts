@@ -27,8 +27,8 @@ test('partitions without a leader are not asked for, and of unknown size', async
   const partitions = [-1, 2].map((leader, partition) => ({ partition, leader }));
   const describeReplicas = vi.fn(async (places: object[]) => places.map((place) => ({ ...place, ...state })));
   const admin = { metadata: async () => ({ topics: [{ name: 'web', partitions }] }), describeReplicas };
-  const moves = [0, 1].map((partition) => ({ topic: 'web', partition, adding: [3] }));
-  const progress = await copyProgress({ admin } as unknown as Cluster, moves);
+  const reassignments = [0, 1].map((partition) => ({ topic: 'web', partition, adding: [3] }));
+  const progress = await copyProgress({ admin } as unknown as Cluster, reassignments);
   expect(progress).toEqual([undefined, { copied: 0, left: 500 }]);
   expect(describeReplicas).toHaveBeenCalledWith([{ topic: 'web', partition: 1 }]);
 });

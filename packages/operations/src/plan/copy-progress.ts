@@ -2,7 +2,10 @@ import type { Cluster, ReplicasDescription } from '@moldau/client';
 import type { Reassignment } from '@moldau/placement';
 import type { ReassignmentRow } from '../shapes/index.ts';
 
-/** Of one move: bytes its new replicas have and lack. Estimated from offsets, as if all records were of one size. */
+/**
+ * The bytes that a reassignment's new replicas have copied and still lack. Estimated from offsets, assuming records of
+ * equal size.
+ */
 export interface CopyProgress {
   readonly copied: number;
   readonly left: number;
@@ -10,27 +13,36 @@ export interface CopyProgress {
 
 type Moving = Pick<Reassignment, 'topic' | 'partition' | 'adding'>;
 
-/** In the order asked; undefined where no leader answers. Partitions without one are not asked for: it would take long. */
-export async function copyProgress(cluster: Cluster, moves: readonly Moving[]): Promise<(CopyProgress | undefined)[]> {
-  const { topics } = await cluster.admin.metadata({ topics: [...new Set(moves.map(({ topic }) => topic))] });
+/**
+ * Returns the progress of each reassignment in order, or undefined if its leader does not respond. Leaderless
+ * partitions are skipped, because their requests would only time out.
+ */
+export async function copyProgress(
+  cluster: Cluster,
+  reassignments: readonly Moving[],
+): Promise<(CopyProgress | undefined)[]> {
+  const { topics } = await cluster.admin.metadata({ topics: [...new Set(reassignments.map(({ topic }) => topic))] });
   const led = new Set(
     topics.flatMap(({ name, partitions }) =>
       partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => `${name}-${partition}`),
     ),
   );
-  const places = moves.filter(({ topic, partition }) => led.has(`${topic}-${partition}`));
+  const places = reassignments.filter(({ topic, partition }) => led.has(`${topic}-${partition}`));
   const states = await cluster.admin.describeReplicas(places.map(({ topic, partition }) => ({ topic, partition })));
-  const known = new Map(places.map((move, index) => [move, states[index]!]));
-  return moves.map((move) => {
-    const state = known.get(move);
-    return state === undefined || state.error !== undefined ? undefined : progressOf(state, move.adding);
+  const known = new Map(places.map((reassignment, index) => [reassignment, states[index]!]));
+  return reassignments.map((reassignment) => {
+    const state = known.get(reassignment);
+    return state === undefined || state.error !== undefined ? undefined : progressOf(state, reassignment.adding);
   });
 }
 
-/** As `--json` shows moves that have not begun. */
-export async function plannedRows(cluster: Cluster, moves: readonly Reassignment[]): Promise<ReassignmentRow[]> {
-  const progress = await copyProgress(cluster, moves);
-  return moves.map(({ topic, partition, target, adding, removing }, index) => ({
+/** Returns the `--json` rows for reassignments that have not started. */
+export async function plannedRows(
+  cluster: Cluster,
+  reassignments: readonly Reassignment[],
+): Promise<ReassignmentRow[]> {
+  const progress = await copyProgress(cluster, reassignments);
+  return reassignments.map(({ topic, partition, target, adding, removing }, index) => ({
     topic,
     partition,
     replicas: [...target, ...removing],

@@ -1,9 +1,9 @@
 import { invalidRequest } from '../http-error.ts';
-import { findJson } from '../words/find-json.ts';
+import { findJson } from '../text/find-json.ts';
 
 const LINES_NAMED = 10;
 
-/** Who shall hold a partition, the preferred leader first. */
+/** The target replicas of a partition, with the preferred leader first. */
 export interface Assignment {
   readonly topic: string;
   readonly partition: number;

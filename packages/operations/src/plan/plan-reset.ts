@@ -1,7 +1,10 @@
 import type { Cluster, NewGroupOffset, OffsetResult, StartingPoint, TopicPartition } from '@moldau/client';
 import { HttpError } from '../http-error.ts';
 
-/** Where a group shall go on: a place of the log, an offset, a distance from where it is, or an offset for each. */
+/**
+ * The target of an offset reset: a log position, the current offset, a fixed offset, a shift, or one offset per
+ * partition.
+ */
 export type ResetTarget =
   | { readonly kind: 'place'; readonly at: Exclude<StartingPoint, { readonly offset: number }> }
   | { readonly kind: 'current' }
@@ -10,10 +13,10 @@ export type ResetTarget =
   | { readonly kind: 'each'; readonly offsets: readonly NewGroupOffset[] };
 
 export interface PlannedReset extends TopicPartition {
-  /** Null where nothing was committed. */
+  /** The committed offset before the reset, or null if there is none. */
   readonly before: number | null;
   readonly offset: number;
-  /** Why it is not the offset asked for, or empty. */
+  /** Explains why the offset differs from the requested one. Empty otherwise. */
   readonly note: string;
 }
 
@@ -22,7 +25,10 @@ interface Log {
   readonly end: number;
 }
 
-/** New offsets for these partitions, all within their logs: the others would be reset by the consumer, as it is set up. */
+/**
+ * Computes the new offsets and clamps them to each log, because an offset out of range would trigger the consumer's
+ * `auto.offset.reset`.
+ */
 export async function planReset(
   cluster: Cluster,
   partitions: readonly TopicPartition[],
@@ -59,7 +65,7 @@ function offsetOf({ error, offset }: OffsetResult): number {
   return offset;
 }
 
-/** -1: the end. */
+/** Returns the requested offset, or -1 for the log end. */
 function wantedOffset(
   target: Exclude<ResetTarget, { kind: 'place' | 'each' }>,
   place: TopicPartition,

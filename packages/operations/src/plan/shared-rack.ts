@@ -2,7 +2,10 @@ import type { ClusterDescription } from '@moldau/client';
 
 type Broker = Pick<ClusterDescription['brokers'][number], 'id' | 'rack' | 'state'>;
 
-/** Whether two of the replicas stand in one rack while a broker runs in a rack that has none. One without a rack stands alone. */
+/**
+ * Whether two replicas share a rack while an active broker is in a rack with no replica. A broker without a rack counts
+ * as its own rack.
+ */
 export function sharesRack(replicas: readonly number[], brokers: readonly Broker[]): boolean {
   const placeOf = ({ id, rack }: Broker) => (rack === '' ? id : rack);
   const holders = brokers.filter(({ id }) => replicas.includes(id));

@@ -8,16 +8,16 @@ export const THROTTLE_REPLICA_SETTINGS = [
 ];
 const everyBroker = { type: 'broker', name: '' } as const;
 
-/** Bytes a second: a number without its unit would make the copying last for ever. */
+/** In bytes per second. A lower rate is probably a number that lacks its unit, and the copy would never finish. */
 export const MIN_THROTTLE_RATE = 1000;
 
-/** Settings that `liftThrottle` removed from a topic, or from the defaults of all brokers. */
+/** Settings that `clearThrottle` removed from a topic, or from the defaults of all brokers. */
 export interface RemovedSettings {
   readonly topic: string | undefined;
   readonly names: readonly string[];
 }
 
-/** What `throttle` did, for `liftThrottle`. */
+/** What `throttle` changed, so that `clearThrottle` can undo it. */
 export interface AppliedThrottle {
   readonly rate: number;
   /** The names of the rates that belong to the reassignment. */
@@ -41,22 +41,22 @@ export interface ThrottleScope {
   readonly topics?: readonly string[];
 }
 
-/** The throttle settings that are set, by their names. */
+/** The throttle settings that are currently set, by name. */
 interface Throttles {
   readonly rates: ReadonlyMap<string, string>;
   readonly byTopic: ReadonlyMap<string, ReadonlyMap<string, string>>;
 }
 
-/** Limits each broker to sending and receiving `rate` bytes a second for these moves. */
+/** Limits each broker to sending and receiving `rate` bytes per second for these reassignments. */
 export async function throttle(
   cluster: Cluster,
-  moves: readonly Reassignment[],
+  reassignments: readonly Reassignment[],
   rate: number,
   scope: ThrottleScope = {},
 ): Promise<AppliedThrottle> {
   const before = await readThrottles(cluster, scope);
-  // The lists come first: if this process ends here, they show that the rates are a reassignment's.
-  for (const [topic, ofTopic] of Map.groupBy(moves, (move) => move.topic)) {
+  // Set the replica lists first. If this process exits here, they show that the rates belong to a reassignment.
+  for (const [topic, ofTopic] of Map.groupBy(reassignments, (reassignment) => reassignment.topic)) {
     const name = (partition: number) => (id: number) => `${partition}:${id}`;
     const sources = ofTopic.flatMap(({ partition, target, adding, removing }) =>
       [...target.filter((id) => !adding.includes(id)), ...removing].map(name(partition)),
@@ -90,12 +90,16 @@ export async function throttle(
   };
 }
 
-/** Whether settings of a topic name replicas as `throttle` does. `*` is somebody's own choice. */
+/**
+ * Whether a topic's settings list `partition:broker` pairs, as `throttle` writes them. A `*` was set by an operator.
+ */
 export function listsThrottledReplicas(setting: (name: string) => string | null | undefined): boolean {
   return THROTTLE_REPLICA_SETTINGS.some((name) => setting(name)?.includes(':'));
 }
 
-/** Those of the topics on which a throttle is at work, as far as this client may see settings. */
+/**
+ * Returns the topics that have an active reassignment throttle, among those whose settings this client may describe.
+ */
 export async function throttledTopics(
   cluster: Cluster,
   topics: readonly string[],
@@ -114,8 +118,8 @@ export async function throttledTopics(
 }
 
 /**
- * Removes what reassignments set, once none is running, and restores the rates that `applied` replaced. Without `applied`, the
- * settings of the topics show whose the rates are.
+ * Removes the throttle once no reassignment is running, and restores the rates that `applied` replaced. Without
+ * `applied`, the topic settings decide which rates belong to the operator.
  */
 export async function clearThrottle(
   cluster: Cluster,
@@ -127,7 +131,7 @@ export async function clearThrottle(
   const ofOperator = applied ? notApplied(throttles, applied) : operatorRates(throttles);
   const replaced = applied?.replaced ?? new Map<string, string>();
   if (replaced.size > 0) await cluster.admin.alterConfigs(everyBroker, { set: Object.fromEntries(replaced) });
-  // The rates go first: if this process ends in between, the lists that are left can still be recognized.
+  // Remove the rates first. If this process exits in between, the remaining lists can still be recognized.
   const removed: RemovedSettings[] = [
     {
       topic: undefined,
@@ -148,7 +152,10 @@ export async function clearThrottle(
   return { removed, restored, keptRates: ofOperator.filter((name) => !replaced.has(name)) };
 }
 
-/** Once the lists are gone, a rate with another value is one that a second command has restored. */
+/**
+ * Returns the rates that `throttle` did not set. Once the lists are gone, a different value means that another command
+ * restored the rate.
+ */
 function notApplied(throttles: Throttles, { rate, ownRates }: AppliedThrottle): string[] {
   const isOwn = (name: string) =>
     ownRates.includes(name) && (hasLists(throttles) || Number(throttles.rates.get(name)) === rate);

@@ -2,10 +2,10 @@ import { isUtf8 } from 'node:buffer';
 import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
 import { mistakenTime } from '@moldau/core';
 import type { JsonBytes, RecordLine } from '../shapes/index.ts';
-import { timeOf } from '../words/time.ts';
+import { timeOf } from '../text/time.ts';
 import { fromKcat, isKcatRecord } from './kcat-record.ts';
 
-/** A line of `consume --format json`, which `produce --format json` reads back. */
+/** Formats a line of `consume --format json`, which `produce --format json` can read back. */
 export function formatJsonRecord(record: ConsumerRecord): string {
   return JSON.stringify(recordLine(record));
 }
@@ -24,15 +24,17 @@ export function recordLine(record: ConsumerRecord): RecordLine {
   };
 }
 
-/** Of those that `consume` writes; topic, offset and leader epoch are those of the copy. */
+/** The fields that `consume` writes. `topic`, `offset` and `leaderEpoch` are accepted but ignored when producing. */
 const FIELDS = new Set(['topic', 'partition', 'offset', 'timestamp', 'key', 'value', 'headers', 'leaderEpoch']);
 
-/** Nothing stands between records, but for what JSON calls white space. */
+/** Whether a line contains only JSON white space. */
 export function isBlank(line: Buffer): boolean {
   return line.every((byte) => byte === 0x20 || byte === 0x09 || byte === 0x0d);
 }
 
-/** Throws an Error that says what is wrong: any other JSON must not become records without a value. */
+/**
+ * Parses a record line. Throws an Error for any other JSON, which must not silently become a record without a value.
+ */
 export function parseJsonRecord(line: string, now: number): Omit<ProducerRecord, 'topic'> {
   const json: unknown = parseJson(line);
   if (typeof json !== 'object' || json === null || Array.isArray(json)) throw new Error('not a JSON object');
@@ -56,7 +58,7 @@ export function parseJsonRecord(line: string, now: number): Omit<ProducerRecord,
   };
 }
 
-/** Either way every byte comes back. */
+/** Encodes bytes losslessly: as text if they are UTF-8, otherwise as base64. */
 function toJson(bytes: Buffer | null): JsonBytes {
   if (bytes === null) return null;
   return isUtf8(bytes) ? bytes.toString('utf8') : { base64: bytes.toString('base64') };
@@ -68,14 +70,17 @@ export function fromJson(field: string, json: unknown): string | Buffer | null {
   if (json === null || typeof json === 'string') return json;
   const { base64 } = json as { readonly base64?: unknown };
   if (typeof base64 === 'string') {
-    const bytes = Buffer.from(base64, 'base64'); // skips what is none
+    const bytes = Buffer.from(base64, 'base64'); // skips invalid characters
     if (bytes.toString('base64').replace(/=+$/, '') === base64.replace(/=+$/, '')) return bytes;
     throw new Error(`${field}: not base64`);
   }
   throw new Error(`${field}: neither text, {"base64":"…"} nor null`);
 }
 
-/** A date too. The mistaken number is not repeated: lines with the same reason are named together. */
+/**
+ * Accepts milliseconds or a date. The error omits the number, so that lines with the same mistake are reported
+ * together.
+ */
 function timestampOf(json: unknown, now: number): number {
   if (typeof json === 'string' && /^\d/.test(json)) return timeOfText(json, now);
   const time = integer('timestamp', json);

@@ -4,7 +4,7 @@ interface KcatRecord {
   readonly broker: number;
   readonly tstype?: 'create' | 'logappend' | 'unknown';
   readonly ts?: number;
-  /** Name and value by turns, or with one of its options all values by their name. */
+  /** Alternating names and values or, with one of kcat's options, a list of values per name. */
   readonly headers?: readonly unknown[] | Readonly<Record<string, readonly unknown[]>>;
 }
 
@@ -12,7 +12,7 @@ export function isKcatRecord(fields: object): fields is KcatRecord {
   return 'payload' in fields && 'broker' in fields;
 }
 
-/** The same fields under our names; any other stays as it is. */
+/** Renames kcat's fields to Moldau's. Other fields are unchanged. */
 export function fromKcat({ payload, broker: _, tstype, ts, headers = [], ...rest }: KcatRecord): object {
   const hasTime = tstype !== undefined && tstype !== 'unknown';
   return { ...rest, value: payload, headers: pairsOf(headers), ...(hasTime && { timestamp: ts }) };

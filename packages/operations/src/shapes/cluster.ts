@@ -22,22 +22,25 @@ export interface Finding {
   /** May be empty. */
   readonly why: string;
   readonly do: string;
-  /** To be copied into a shell. */
+  /** A shell command that helps to solve the problem. */
   readonly command: string | null;
-  /** The page that shows it, as `#/brokers/2`. */
+  /** The console page that shows the problem, such as `#/brokers/2`. */
   readonly link: string | null;
 }
 
-/** `GET cluster`, and the one row of the view `cluster`. Needs Describe on the cluster, as all of this file does. */
+/**
+ * The response to `GET cluster`, and the only row of the `cluster` view. The read routes in this file need Describe on
+ * the cluster.
+ */
 export interface ClusterSummary {
   readonly clusterId: string;
-  /** -1: there is none. */
+  /** -1 if there is no active controller. */
   readonly controllerId: number;
   readonly brokers: number;
-  /** Both without the internal topics, as the list of topics shows it. */
+  /** Internal topics and their partitions are not counted. */
   readonly topics: number;
   readonly partitions: number;
-  /** The worst first. */
+  /** The most severe first. */
   readonly findings: readonly Finding[];
 }
 
@@ -58,10 +61,10 @@ export interface BrokerList {
   readonly brokers: readonly BrokerRow[];
 }
 
-/** What a broker says of itself. Rates are null in the first look, and after a restart. */
+/** The stats that a broker reports. Rates are null in the first sample and after a restart. */
 export interface BrokerStats {
   readonly id: number;
-  /** Else all that follows is null. */
+  /** Whether the broker responded. If not, all following fields are null. */
   readonly answers: boolean;
   readonly version: string | null;
   readonly uptimeMs: number | null;
@@ -70,7 +73,7 @@ export interface BrokerStats {
   readonly recordsIn: number | null;
   readonly diskTotalBytes: number | null;
   readonly diskUsableBytes: number | null;
-  /** 1: a whole core. */
+  /** CPU use, where 1 is one full core. */
   readonly cpu: number | null;
   readonly memoryBytes: number | null;
   readonly loopDelayP99Ms: number | null;
@@ -90,7 +93,7 @@ export interface HostedReplica extends TopicPartition {
   readonly inSync: boolean;
 }
 
-/** `GET brokers/ID/partitions`: the largest first. */
+/** `GET brokers/ID/partitions`, largest first. */
 export interface BrokerPartitions {
   readonly partitions: readonly HostedReplica[];
 }
@@ -113,12 +116,12 @@ export interface Quorum {
   readonly observers: readonly QuorumRow[];
 }
 
-/** `POST elections`: without partitions all of them. Needs Alter on the cluster. */
+/** `POST elections`. Without `partitions`, it applies to all. Needs Alter on the cluster. */
 export interface NewElections {
   readonly partitions?: readonly TopicPartition[];
 }
 
-/** A partition that has its preferred leader already is not among the results. */
+/** The results omit partitions that already have their preferred leader. */
 export interface Elections {
   readonly elected: number;
   readonly results: readonly PartitionResult[];
@@ -126,12 +129,12 @@ export interface Elections {
 
 export interface ClientRow {
   readonly broker: number;
-  /** Tells it from the others of its broker. */
+  /** The connection's id, unique within its broker. */
   readonly connection: number;
   readonly principal: string;
   readonly address: string;
   readonly clientId: string | null;
-  /** Name and version of its library. */
+  /** The name and version of the client library. */
   readonly software: string | null;
   readonly listener: string;
   readonly protocol: 'kafka' | 'grpc';
@@ -142,6 +145,6 @@ export interface ClientRow {
 /** `GET clients[?broker=ID]` */
 export interface ClientList {
   readonly clients: readonly ClientRow[];
-  /** Brokers that did not answer. */
+  /** Brokers that did not respond. */
   readonly silent: readonly number[];
 }

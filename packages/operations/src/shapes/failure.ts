@@ -1,16 +1,16 @@
-// The files of this folder are the JSON of `api/v1`, and of the command line's `--json`. The browser imports them too, so they
-// import nothing from elsewhere. Times are ms since 1970, rates count a second, and what is not known is null.
+// This folder defines the JSON of `api/v1` and of the CLI's `--json`. The browser imports these files, so they import
+// nothing from other folders. Times are milliseconds since 1970, rates are per second, and unknown values are null.
 
-/** Why something was not done. The texts that are not empty, joined by `; `, are the line that the command line prints. */
+/** Why an operation failed. The CLI prints the non-empty texts joined by `; `. */
 export interface Failure {
-  /** Kafka's name of the error, as `TOPIC_ALREADY_EXISTS`, or one of the API's own, as `NO_SESSION`. */
+  /** A Kafka error name such as `TOPIC_ALREADY_EXISTS`, or a code of this API such as `NO_SESSION`. */
   readonly code: string;
   readonly what: string;
   readonly why: string;
   readonly do: string;
 }
 
-/** The body of every answer from status 400 on. */
+/** The body of every response with status 400 or higher. */
 export interface ErrorResponse {
   readonly error: Failure;
 }
@@ -20,12 +20,12 @@ export interface TopicPartition {
   readonly partition: number;
 }
 
-/** Of a request about many partitions, which answers 200. */
+/** One partition's result in a response about many partitions. The response status is 200 even if it has an error. */
 export interface PartitionResult extends TopicPartition {
   readonly error?: Failure;
 }
 
-/** A list of more than 20,000 rows ends with the name to give as `after`. */
+/** A list of more than 20,000 rows is paged. Pass `next` as `after` to get the next page. */
 export interface Paged {
   readonly next?: string;
 }

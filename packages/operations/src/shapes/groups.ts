@@ -3,7 +3,7 @@ import type { Operation } from './session.ts';
 
 export type LagStatus = 'ok' | 'slow' | 'stalled' | 'rewound' | 'stopped';
 
-/** Of `GET groups[?topic=NAME]`, and of the view `groups`. */
+/** A row of `GET groups[?topic=NAME]` and of the `groups` view. */
 export interface GroupRow {
   readonly group: string;
   readonly state: string;
@@ -16,10 +16,10 @@ export interface GroupRow {
   readonly topics: readonly string[];
 }
 
-/** By name. */
+/** Sorted by name. */
 export interface GroupList extends Paged {
   readonly groups: readonly GroupRow[];
-  /** Brokers that did not answer: their groups are missing. */
+  /** Brokers that did not respond. The groups that they coordinate are missing. */
   readonly silent: readonly number[];
 }
 
@@ -31,14 +31,14 @@ export interface MemberRow {
   readonly assignment: readonly TopicPartition[];
 }
 
-/** With the names of Kafka's own tool. */
+/** The field names follow the columns of `kafka-consumer-groups`. */
 export interface LagRow extends TopicPartition {
   readonly group: string;
   readonly currentOffset: number | null;
   readonly logStartOffset: number | null;
   readonly logEndOffset: number | null;
   readonly lag: number | null;
-  /** How far it is behind: the age of the first record not read. */
+  /** The age of the first record that the group has not consumed. */
   readonly lagMs: number | null;
   readonly outside: 'below-start' | 'above-end' | null;
   readonly consumerId: string | null;
@@ -58,35 +58,35 @@ export interface DescribedGroup {
   readonly partitions: readonly LagRow[];
 }
 
-/** `GET groups/NAME/trend`: what its coordinator has seen since it became that. */
+/** `GET groups/NAME/trend`: what the group's coordinator has observed since it became the coordinator. */
 export interface GroupTrend {
   readonly verdict: LagStatus | null;
   readonly partitions: readonly (TopicPartition & {
     readonly verdict: LagStatus | null;
     readonly committedAt: number | null;
   })[];
-  /** The lag of the whole group, an hour at most, the oldest first. */
+  /** The group's total lag over at most one hour, oldest first. */
   readonly history: readonly (readonly [time: number, lag: number])[];
-  /** Records a second that its topics get, and that it reads. */
+  /** Records per second produced to the group's topics (`recordsIn`) and consumed by the group (`recordsOut`). */
   readonly recordsIn: number | null;
   readonly recordsOut: number | null;
   readonly allowed: readonly Operation[];
 }
 
-/** `POST groups/NAME/offsets`. Answers 409 while the group has members, and names them. */
+/** `POST groups/NAME/offsets`. While the group has members, the response is 409 and names them. */
 export interface Reset {
   /** `earliest`, `latest`, `offset:N`, `shift:-N`, `time:2026-03-01T09:00Z`, `duration:2h` or `group:OTHER`. */
   readonly to: string;
-  /** `web` or `web:0,1`. Left out: all that it has an offset for. */
+  /** Entries such as `web` or `web:0,1`. The default is every partition with a committed offset. */
   readonly topics?: readonly string[];
   readonly dryRun?: boolean;
 }
 
 export interface ResetRow extends TopicPartition {
   readonly before: number | null;
-  /** Where it goes on afterwards. */
+  /** The committed offset after the reset. */
   readonly offset: number;
-  /** Why that is not the offset asked for, or empty. */
+  /** Explains why the offset differs from the requested one. Empty otherwise. */
   readonly note: string;
   readonly error?: Failure;
 }

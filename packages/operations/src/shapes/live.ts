@@ -1,10 +1,10 @@
 import type { BrokerRow, BrokerStats, ClusterSummary } from './cluster.ts';
 import type { Failure } from './failure.ts';
 import type { GroupRow } from './groups.ts';
-import type { ReassignmentRow } from './moves.ts';
+import type { ReassignmentRow } from './reassignments.ts';
 import type { TopicRow } from './topics.ts';
 
-/** The rows of each view of `GET live?views=cluster,topics`, and after each the text of its key. */
+/** The row type of each view of `GET live?views=cluster,topics`. Each comment gives the key that identifies a row. */
 export interface Views {
   /** `cluster` */
   readonly cluster: ClusterSummary;
@@ -20,12 +20,15 @@ export interface Views {
   readonly reassignments: ReassignmentRow;
 }
 
-/** The `data` of a message of the stream. The first of each view has all rows and `first`: forget what an earlier stream told. */
+/**
+ * The `data` of a server-sent event. The first event of each view has `first` and all rows, which replace those of an
+ * earlier stream.
+ */
 export interface LiveEvent<Row = unknown> {
   readonly view: string;
   readonly set: readonly Row[];
   readonly gone: readonly string[];
   readonly first?: true;
-  /** The view has no news for this reason; its rows stand. The next event without one ends that. */
+  /** Why the view cannot be updated. Its rows are kept, and the next event without an error clears this one. */
   readonly error?: Failure;
 }

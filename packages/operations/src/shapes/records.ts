@@ -1,19 +1,27 @@
 import type { Failure, TopicPartition } from './failure.ts';
 
-/** Text where the bytes are UTF-8, else base64; null stays null. */
+/** Text if the bytes are UTF-8, otherwise base64. Null stays null. */
 export type JsonBytes = string | { readonly base64: string } | null;
 
-/** `auto` reads JSON, also behind a registry's prefix, and with `schema.registry.url` what begins with the id of a schema. */
+/**
+ * `auto` decodes JSON, with or without a schema registry prefix. With `schema.registry.url` it also decodes values that
+ * start with a schema id.
+ */
 export type Format = 'auto' | 'json' | 'text' | 'hex' | 'msgpack' | 'avro' | 'protobuf';
 
 /** `int32` and `int64` are big-endian, as Java's serializers write them. */
 export type KeyFormat = 'text' | 'int32' | 'int64' | 'hex' | 'avro';
 
-/** The query of `GET topics/NAME/records`, or the body of `POST topics/NAME/search`, which has room for a schema. */
+/** The query of `GET topics/NAME/records`, or the body of `POST topics/NAME/search`, which can carry a large schema. */
 export interface Search {
-  /** `newest` (default), `beginning`, `end`, `offset:N`, `time:2026-03-01T14:03Z`, or the `next` of an earlier answer. */
+  /**
+   * `newest` (default), `beginning`, `end`, `offset:N`, `time:2026-03-01T14:03Z`, or the `next` of an earlier response.
+   */
   readonly from?: string;
-  /** Left out: all of them, or with `key` the one that murmur2 gives. `all`: all of them even then. */
+  /**
+   * The default is all partitions or, with `key`, the one that murmur2 selects. `all` searches every partition even
+   * with `key`.
+   */
   readonly partition?: number | 'all';
   /** In the format of `keyAs`. An Avro key is JSON, and is searched for in all partitions. */
   readonly key?: string;
@@ -26,19 +34,22 @@ export interface Search {
   readonly as?: Format;
   /** Shows and filters Avro's decimals, dates and times as such, and not as their underlying bytes and numbers. */
   readonly logicalTypes?: boolean;
-  /** Of Avro in JSON, or the text of a `.proto` file. */
+  /** An Avro schema in JSON, or the text of a `.proto` file. */
   readonly schema?: string;
-  /** Of Protobuf; the first of the schema unless told. */
+  /** The Protobuf message type. The default is the first one in the schema. */
   readonly message?: string;
-  /** 50 unless told, 10,000 at most. */
+  /** The default is 50, and the maximum is 10,000. */
   readonly limit?: number;
-  /** Goes on with what is written, until the visitor leaves: 50 records a second at most, the others are counted. */
+  /**
+   * Streams new records until the client disconnects. At most 50 records per second are sent; the others are only
+   * counted.
+   */
   readonly follow?: boolean;
-  /** Nothing under 8 MiB is cut: for saving. */
+  /** Truncates nothing smaller than 8 MiB. Meant for exports. */
   readonly whole?: boolean;
 }
 
-/** A line of `consume --format json`. In lists a key, a value and the headers together are cut after 4 KiB each. */
+/** A line of `consume --format json`. In lists, the key, the value and the headers are each truncated to 4 KiB. */
 export interface RecordLine extends TopicPartition {
   readonly offset: number;
   readonly timestamp: number;
@@ -46,13 +57,16 @@ export interface RecordLine extends TopicPartition {
   readonly value: JsonBytes;
   readonly headers: readonly (readonly [name: string, value: JsonBytes])[];
   readonly leaderEpoch: number;
-  /** The size of a value that was cut. */
+  /** The full size of a truncated value. */
   readonly bytes?: number;
-  /** The key or the headers were cut. */
+  /** The key or the headers were truncated. */
   readonly cut?: true;
-  /** The value as JSON text, where it was MessagePack, Avro, Protobuf or JSON behind a registry's prefix; cut as the value is. Numbers keep all digits. */
+  /**
+   * The value as JSON text, if it was MessagePack, Avro, Protobuf or JSON with a registry prefix. It is truncated like
+   * the value. Numbers keep all digits.
+   */
   readonly decoded?: string;
-  /** Why the value is not what `as` says. */
+  /** Why the value does not have the format of `as`. */
   readonly undecoded?: string;
   /** The key as JSON text, where `keyAs` is `int32`, `int64` or `avro`. */
   readonly decodedKey?: string;
@@ -62,22 +76,22 @@ export interface RecordLine extends TopicPartition {
 
 export interface Progress {
   readonly read: number;
-  /** Offsets that there are to look at. */
+  /** The total number of offsets to scan. */
   readonly of: number;
   readonly matched: number;
-  /** Records on which `where` failed, and why the first did. */
+  /** The number of records on which `where` failed. `failure` is the first error. */
   readonly failed: number;
   readonly failure?: string;
   /** With `follow`: matches that were not sent. */
   readonly skipped?: number;
 }
 
-/** Why a search ended. After `end` there is no more for now. */
+/** Why a search ended. `end` means that it scanned all existing records. */
 export type SearchEnd = 'end' | 'limit' | 'time' | 'bytes';
 
 /**
- * The answer is NDJSON. Partitions are merged by time: the oldest record first, with `newest` the newest. The last
- * line is `next`, which with `newest` leads further back, or `error`.
+ * A line of the NDJSON response. Partitions are merged by timestamp, oldest first, or newest first with `newest`. The
+ * last line has either `error` or `next`, which continues the search in the same direction.
  */
 export type SearchLine =
   | RecordLine
@@ -85,10 +99,14 @@ export type SearchLine =
   | { readonly next: string; readonly ended: SearchEnd }
   | { readonly error: Failure };
 
-// `GET topics/NAME/records/PARTITION/OFFSET?as=` answers one RecordLine, whole up to 1 MiB, else with the first 64 KiB; so does
-// `POST` with `{ as, schema, message, keyAs, keySchema, logicalTypes }`. `GET …/OFFSET/value` and `…/OFFSET/key` are the bytes themselves, as a download.
+// `GET topics/NAME/records/PARTITION/OFFSET?as=` returns one RecordLine. A value above 1 MiB is truncated to 64 KiB.
+// `POST` does the same with the body `{ as, schema, message, keyAs, keySchema, logicalTypes }`. `GET …/OFFSET/value`
+// and `…/OFFSET/key` download the raw bytes.
 
-/** A line of `POST topics/NAME/records`, which takes NDJSON, or one of them as JSON. Nothing is sent if one is wrong. */
+/**
+ * A record for `POST topics/NAME/records`, which takes NDJSON or a single JSON object. Nothing is sent if any record is
+ * invalid.
+ */
 export interface NewRecord {
   readonly key?: JsonBytes;
   readonly value: JsonBytes;
@@ -97,31 +115,34 @@ export interface NewRecord {
   readonly timestamp?: number | string;
 }
 
-/** In the order of the lines. */
+/** The results are in the order of the request's lines. */
 export interface Produced {
   readonly records: number;
   readonly failed: number;
   readonly results: readonly ({ readonly partition: number; readonly offset: number } | { readonly error: Failure })[];
 }
 
-/** `POST redrive`: all records from `from` on (`beginning` unless told) that match, 10,000 at most. */
+/** `POST redrive`: redrives up to 10,000 matching records, starting at `from` (`beginning` by default). */
 export interface Redrive
   extends Pick<
     Search,
     'from' | 'partition' | 'key' | 'keyAs' | 'keySchema' | 'where' | 'as' | 'schema' | 'message' | 'logicalTypes'
   > {
   readonly topic: string;
-  /** Overrules the headers. */
+  /** The destination topic. Overrides the origin in the headers. */
   readonly to?: string;
   readonly dryRun?: boolean;
 }
 
 export interface Redriven {
-  /** Topic null: these name no other topic, and stay. With an error: these cannot go there, and nothing at all is sent. */
+  /**
+   * Record counts by destination. Records under a null topic name no other topic and are skipped. If any destination
+   * has an error, nothing is sent.
+   */
   readonly topics: readonly { readonly topic: string | null; readonly records: number; readonly error?: Failure }[];
-  /** Copies that their topic refused, and why it refused the first. */
+  /** The number of records that the destination rejected. `failure` is the first error. */
   readonly failed: number;
   readonly failure?: Failure;
-  /** There are more: give it as `from`. */
+  /** Set if more records remain. Pass it as `from` to continue. */
   readonly next?: string;
 }

@@ -1,6 +1,6 @@
 export type ResourceKind = 'topic' | 'group' | 'cluster' | 'transactional-id' | 'delegation-token' | 'user';
 
-/** One entry. Operations are written as for `moldau acls`: `read`, `describe-configs`, `all`. */
+/** One ACL. Operations are spelled as for `moldau acls`: `read`, `describe-configs`, `all`. */
 export interface AclRow {
   readonly permission: 'allow' | 'deny';
   readonly principal: string;
@@ -11,7 +11,10 @@ export interface AclRow {
   readonly pattern: 'literal' | 'prefixed';
 }
 
-/** `GET acls[?principal=&topic=&group=]`, which gives those that cover the name; also the body of `POST` and `DELETE acls`. */
+/**
+ * The response to `GET acls[?principal=&topic=&group=]`, which lists the ACLs that cover the name, and the body of
+ * `POST` and `DELETE acls`.
+ */
 export interface AclList {
   readonly acls: readonly AclRow[];
 }
@@ -21,21 +24,21 @@ export interface Explanation {
   readonly allowed: boolean;
   /** `SuperUser`, `DefaultAllow`, `DefaultDeny`, `MatchingAcl` or `NoAuthorizer`. */
   readonly rule: string;
-  /** The entry that decides. */
+  /** The ACL that determined the decision. */
   readonly entry: AclRow | null;
-  /** All entries that cover the name. */
+  /** All ACLs that cover the resource name. */
   readonly covering: readonly AclRow[];
   /** The principal, then its roles. */
   readonly principals: readonly string[];
-  /** The command that would change the verdict. */
+  /** The command that would change the decision. */
   readonly change: string | null;
-  /** ACLs that do not apply and were probably meant to. Left out where there are none. */
+  /** ACLs that do not apply to the request but were probably meant to. Omitted if there are none. */
   readonly nearMatches?: readonly AclRow[];
-  /** Why no client, or probably none, has the principal of the question. */
+  /** Explains why the principal in the request probably matches no client. */
   readonly warning?: string;
 }
 
-/** In the response to `POST acls` and `PATCH quotas`, where what was stored probably matches no client. */
+/** Included in the response to `POST acls` and `PATCH quotas` if what was stored probably matches no client. */
 export interface Warnings {
   readonly warnings?: readonly string[];
 }
@@ -43,21 +46,21 @@ export interface Warnings {
 export interface UserRow {
   readonly name: string;
   readonly credentials: readonly { readonly mechanism: string; readonly iterations: number }[];
-  /** Null for whom may not see the settings of the cluster. */
+  /** Null if the caller may not describe the cluster's configs. */
   readonly roles: readonly string[] | null;
 }
 
-/** `GET users`. `PUT users/NAME` takes `{ password }`, `DELETE users/NAME` nothing. */
+/** `GET users`. `PUT users/NAME` takes `{ password }`, and `DELETE users/NAME` takes no body. */
 export interface UserList {
   readonly users: readonly UserRow[];
 }
 
-/** `GET roles`. `PUT roles/NAME` takes `{ members }`; without members the role is gone. */
+/** `GET roles`. `PUT roles/NAME` takes `{ members }`; an empty list deletes the role. */
 export interface RoleList {
   readonly roles: readonly { readonly role: string; readonly members: readonly string[] }[];
 }
 
-/** A name, null for the default, or left out. */
+/** Each field is a name, null for the default quota, or omitted. */
 export interface QuotaEntity {
   readonly user?: string | null;
   readonly clientId?: string | null;
@@ -66,9 +69,9 @@ export interface QuotaEntity {
 
 export interface QuotaRow {
   readonly entity: QuotaEntity;
-  /** By Kafka's keys: `producer_byte_rate`. */
+  /** Keyed by Kafka's quota names, such as `producer_byte_rate`. */
   readonly limits: Readonly<Record<string, number>>;
-  /** By the same keys: the most that one account uses on one broker now. */
+  /** The highest current usage of any one entity on any one broker, with the same keys. */
   readonly use?: Readonly<Record<string, number>>;
 }
 
@@ -84,7 +87,7 @@ export interface QuotaChange {
   readonly remove?: readonly string[];
 }
 
-/** `GET audit`: the last lines that each node has written, the newest first. */
+/** `GET audit`: the most recent audit lines of each node, newest first. */
 export interface AuditTrail {
   readonly lines: readonly { readonly time: number; readonly node: number; readonly line: string }[];
   readonly silent: readonly number[];

@@ -1,4 +1,4 @@
-/** Kafka's operations. In a console that is read-only, only those that change nothing are ever allowed. */
+/** Kafka's ACL operations. A read-only console allows only those that change nothing. */
 export type Operation =
   | 'read'
   | 'write'
@@ -9,32 +9,37 @@ export type Operation =
   | 'describeConfigs'
   | 'alterConfigs';
 
-/** `GET session`, `POST session`. Without one the answer is a `NoSession` with status 401. */
+/**
+ * The response to `GET session` and `POST session`. Without a session, the response is a `NoSession` with status 401.
+ */
 export interface Session {
   readonly principal: string;
-  /** `login`: the cluster has logins, and `console.access` opens nothing. */
+  /** `login` means that the cluster requires authentication, so `console.access` has no effect. */
   readonly access: 'local' | 'token' | 'open' | 'login';
   readonly readOnly: boolean;
-  /** The one that answers. */
+  /** The node that served the request. */
   readonly node: number;
   readonly version: string;
-  /** Nodes can be killed, paused and cut off from here. */
+  /** Whether this console can kill, pause and disconnect nodes. */
   readonly faults: boolean;
-  /** The cluster has an authoriser. */
+  /** Whether the cluster has an authorizer. */
   readonly authorizer: boolean;
-  /** On the cluster. Without `describe` there are no overview, brokers, moves, events and connections. */
+  /**
+   * The operations allowed on the cluster. The overview, brokers, reassignments, events and connections need
+   * `describe`.
+   */
   readonly allowed: readonly Operation[];
-  /** On one topic or group at least, whether it exists or not. */
+  /** The operations allowed on at least one topic or group name, whether or not it exists. */
   readonly allowedOnSome: { readonly topic: readonly Operation[]; readonly group: readonly Operation[] };
   /** `schema.registry.url` is set. */
   readonly schemaRegistry: boolean;
 }
 
-/** `access` says what to ask the visitor for: `login` a name and a password, all others the link with the token. */
+/** `access` determines the prompt: a user name and password for `login`, otherwise the link with the console token. */
 export interface NoSession {
   readonly error: { readonly code: string; readonly what: string; readonly why: string; readonly do: string };
   readonly access: Session['access'];
 }
 
-/** `POST session`. With logins `token` is one for OAUTHBEARER. */
+/** `POST session`. If the cluster requires authentication, `token` is an OAUTHBEARER token. */
 export type NewSession = { readonly token: string } | { readonly username: string; readonly password: string };

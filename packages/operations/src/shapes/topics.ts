@@ -1,14 +1,14 @@
 import type { Failure, Paged, PartitionResult, TopicPartition } from './failure.ts';
 import type { Operation } from './session.ts';
 
-/** Of `GET topics`, and of the view `topics`. From `underReplicated` on it is per cent; `figures/topic-balance.ts` tells their colours. */
+/** A row of `GET topics` and of the `topics` view. `underReplicated` and the fields after it are percentages. */
 export interface TopicRow {
   readonly name: string;
   readonly id: string;
   readonly internal: boolean;
   readonly partitionCount: number;
   readonly replicationFactor: number;
-  /** So many partitions have no leader. */
+  /** The number of partitions without a leader. */
   readonly leaderless: number;
   readonly underReplicated: number;
   readonly skew: number;
@@ -17,16 +17,19 @@ export interface TopicRow {
   readonly preferred: number;
 }
 
-/** By name, the cluster's own too. */
+/** Sorted by name. Includes internal topics. */
 export interface TopicList extends Paged {
   readonly topics: readonly TopicRow[];
 }
 
-/** `GET topics/figures?names=a,b` answers a list of these, for 100 names at most. Rates need an earlier look of the last 30 s. */
+/**
+ * `GET topics/figures?names=a,b` returns a list of these, for at most 100 names. Rates need an earlier request within
+ * 30 s.
+ */
 export interface TopicStats {
   readonly name: string;
   readonly records: number | null;
-  /** Of the leaders' logs. */
+  /** The total size of the leaders' logs. */
   readonly bytes: number | null;
   readonly bytesIn: number | null;
   readonly recordsIn: number | null;
@@ -44,7 +47,7 @@ export interface Compaction {
 
 export interface PartitionRow {
   readonly partition: number;
-  /** -1: none. */
+  /** -1 if there is no leader. */
   readonly leader: number;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
@@ -54,7 +57,7 @@ export interface PartitionRow {
   readonly lastKnownElr: readonly number[];
   readonly adding: readonly number[];
   readonly removing: readonly number[];
-  /** -1: no leader tells. */
+  /** -1 if no leader reported it. */
   readonly logStartOffset: number;
   readonly highWatermark: number;
   readonly compaction?: Compaction;
@@ -65,24 +68,24 @@ export interface DescribedTopic {
   readonly id: string;
   readonly partitionCount: number;
   readonly replicationFactor: number;
-  /** Those set on the topic; none for whom may not see them. */
+  /** The topic's overrides. Empty if the caller may not describe its configs. */
   readonly configs: Readonly<Record<string, string>>;
   readonly partitions: readonly PartitionRow[];
 }
 
-/** `GET topics/NAME`: one topic. What the visitor may do with it is in its `TopicFigures`. */
+/** `GET topics/NAME`, with one topic. The caller's permissions on it are in its `TopicStats`. */
 export interface DescribedTopics {
   readonly topics: readonly DescribedTopic[];
 }
 
 export interface ReplicaRow {
   readonly id: number;
-  /** -1: not heard of. */
+  /** -1 if the leader has not heard from the replica. */
   readonly logEndOffset: number;
   readonly writtenOffset: number;
   readonly flushedOffset: number;
   readonly inSync: boolean;
-  /** -1: never. */
+  /** -1 if it has never caught up. */
   readonly caughtUpMsAgo: number;
 }
 
@@ -96,12 +99,15 @@ export interface PartitionReplicas {
   readonly error?: Failure;
 }
 
-/** `GET topics/NAME/replicas`: partitions without a leader are left out. */
+/** `GET topics/NAME/replicas`. Partitions without a leader are omitted. */
 export interface TopicReplicas {
   readonly partitions: readonly PartitionReplicas[];
 }
 
-/** `GET topics/NAME/offsets?at=`: `beginning`, `end` or a time. -1: no record is that late. */
+/**
+ * `GET topics/NAME/offsets?at=`, with `beginning`, `end` or a time. The offset is -1 if no record is at or after that
+ * time.
+ */
 export interface TopicOffsets {
   readonly offsets: readonly (TopicPartition & { readonly offset: number })[];
 }
@@ -115,12 +121,12 @@ export interface NewTopic {
   readonly validateOnly?: boolean;
 }
 
-/** `PATCH topics/NAME`: the new total. */
+/** `PATCH topics/NAME`, with the new total number of partitions. */
 export interface MorePartitions {
   readonly partitions: number;
 }
 
-/** What `POST topics`, `PATCH` and `DELETE topics/NAME` answer. */
+/** The response to `POST topics`, and to `PATCH` and `DELETE topics/NAME`. */
 export interface ChangedTopic {
   readonly name: string;
   readonly id: string;
@@ -135,26 +141,29 @@ export interface SettingRow {
   readonly source: string;
   readonly readOnly: boolean;
   readonly sensitive: boolean;
-  /** With `?defaults=true`: what Moldau takes where nobody sets it, and what it means. */
+  /** With `?defaults=true`, the setting's default value. `about` is its description. */
   readonly default?: string | null;
   readonly about?: string;
 }
 
-/** `GET configs/topic/NAME`, `configs/group/NAME`, `configs/broker/ID`, `configs/broker`. With `?all=true` defaults too. */
+/**
+ * `GET configs/topic/NAME`, `configs/group/NAME`, `configs/broker/ID` or `configs/broker`. `?all=true` includes
+ * defaults.
+ */
 export interface Settings {
   readonly type: 'topic' | 'broker' | 'group';
   readonly name: string;
   readonly entries: readonly SettingRow[];
 }
 
-/** `PATCH` of the same: all of it or nothing. It answers `{}`. */
+/** `PATCH` on the same paths. The change is atomic, and the response is `{}`. */
 export interface SettingsChange {
   readonly set?: Readonly<Record<string, string>>;
   readonly remove?: readonly string[];
   readonly validateOnly?: boolean;
 }
 
-/** `DELETE topics/NAME/records`. `before` -1: all that is committed. */
+/** `DELETE topics/NAME/records`. A `before` of -1 deletes all committed records. */
 export interface RecordsToDelete {
   readonly partitions: readonly { readonly partition: number; readonly before: number }[];
 }

@@ -2,14 +2,14 @@ import {
   agreedOn,
   type Decision,
   decisionsIn,
-  FILM_FORMAT,
-  type Film,
   type GlassFrame,
   type Mark,
   type NodeFrame,
   nodeFrame,
   nodesInFrame,
   partitionStory,
+  RECORDING_FORMAT,
+  type Recording,
 } from '@moldau/console';
 import { watchedState } from '@moldau/server';
 import { JUDGED_TOPIC } from '../client/judged-topic.ts';
@@ -66,7 +66,7 @@ export class FilmRecorder {
   };
 
   /** After the run, however it ended. */
-  film({ seed, outcome, problem }: Pick<SeedResult, 'seed' | 'outcome' | 'problem'>): Film {
+  film({ seed, outcome, problem }: Pick<SeedResult, 'seed' | 'outcome' | 'problem'>): Recording {
     const world = this.#world!;
     this.#look(world);
     const time = Math.round(world.scheduler.now);
@@ -84,7 +84,7 @@ export class FilmRecorder {
       const marks = [...this.#faults, ...decided, end].sort((a, b) => a.time - b.time);
       return { topic: JUDGED_TOPIC, partition, frames, marks };
     });
-    return { format: FILM_FORMAT, title: `seed ${seed}`, reels };
+    return { format: RECORDING_FORMAT, title: `seed ${seed}`, reels };
   }
 
   #look({ scheduler, members, voters, watch: { image } }: ClusterWorld): void {

@@ -4,7 +4,7 @@ import { bytes, count, duration, rate, share } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import type { Column } from '../../parts/table.tsx';
 import { href } from '../../route.ts';
-import type { Asked } from '../../use-asked.ts';
+import type { RequestContext } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 
 /** What the controller knows of a broker, and what the broker says of itself. */
@@ -14,7 +14,7 @@ type Known = number | null | undefined;
 
 const NONE: readonly BrokerStats[] = [];
 
-export function useBrokers(): { brokers: Asked<readonly Broker[]>; figures: readonly BrokerStats[] } {
+export function useBrokers(): { brokers: RequestContext<readonly Broker[]>; figures: readonly BrokerStats[] } {
   const listed = useLive('brokers');
   const figures = useLive('figures').value ?? NONE;
   const value = useMemo(

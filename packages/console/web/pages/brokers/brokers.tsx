@@ -1,5 +1,5 @@
 import type { Quorum, QuorumRow } from '@moldau/operations/shapes';
-import { distanceFromMean } from '../../../src/figures/rate.ts';
+import { distanceFromMean } from '../../../src/stats/rate.ts';
 import { count, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { Heading } from '../../parts/heading.tsx';
 import { Loaded } from '../../parts/problem.tsx';

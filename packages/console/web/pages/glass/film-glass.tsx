@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { History } from '../../../src/figures/history.ts';
-import type { Film, Reel } from '../../../src/shapes/film.ts';
+import type { PartitionRecording, Recording } from '../../../src/shapes/recording.ts';
+import { History } from '../../../src/stats/history.ts';
 import { visible } from '../../format.ts';
 import { Choice } from '../../parts/field.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -17,7 +17,7 @@ const SPEEDS = [
 ] as const;
 
 interface Props {
-  readonly film: Film;
+  readonly film: Recording;
   readonly chooser: ComponentChildren;
   readonly problem: ComponentChildren;
   onClose(): void;
@@ -63,11 +63,11 @@ export function FilmGlass({ film, chooser, problem, onClose }: Props) {
 }
 
 /** Another reel of the same film goes on at the same time. */
-function usePlaying(film: Film, reel: Reel, speed: number): Playing {
+function usePlaying(film: Recording, reel: PartitionRecording, speed: number): Playing {
   const history = useMemo(() => historyOf(reel), [reel]);
   const [begin, end] = [history.moments[0]!.time, history.moments.at(-1)!.time];
   const position = useMemo(() => ({ at: 0 }), [film]);
-  const [stopped, setStopped] = useState<{ of: Film }>();
+  const [stopped, setStopped] = useState<{ of: Recording }>();
   const isPlaying = stopped?.of !== film;
   const redraw = useRedraw();
   useEffect(() => {
@@ -96,7 +96,7 @@ function usePlaying(film: Film, reel: Reel, speed: number): Playing {
   };
 }
 
-function historyOf({ frames, marks }: Reel): History {
+function historyOf({ frames, marks }: PartitionRecording): History {
   const history = new History();
   for (const mark of marks) history.marks.push(mark);
   for (const frame of frames) history.add(frame);

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { FILM_BYTES_MAX, type Film, readFilm } from '../../../src/shapes/film.ts';
+import { RECORDING_BYTES_MAX, type Recording, readRecording } from '../../../src/shapes/recording.ts';
 import type { Told } from '../../api.ts';
 import { bytes } from '../../format.ts';
 import { FileField } from '../../parts/field.tsx';
@@ -12,7 +12,7 @@ const HOW_FILMED = 'write one with: npm run sim -- --seed 7 --film seed-7.json';
 
 /** `#/glass/TOPIC/N`: replication as it happens, or as a film has it. A film never leaves the browser. */
 export function Glass({ route }: PageProps) {
-  const [shown, setShown] = useState<{ film?: Film | undefined; error?: Told }>({});
+  const [shown, setShown] = useState<{ film?: Recording | undefined; error?: Told }>({});
   const open = async (file: File | undefined) => {
     if (file === undefined) return;
     const read = await filmIn(file);
@@ -30,10 +30,10 @@ export function Glass({ route }: PageProps) {
   return <FilmGlass film={shown.film} chooser={chooser} problem={problem} onClose={() => setShown({})} />;
 }
 
-async function filmIn(file: File): Promise<ReturnType<typeof readFilm>> {
-  if (file.size > FILM_BYTES_MAX)
-    return { why: `it has ${bytes(file.size)}, and a film ${bytes(FILM_BYTES_MAX)} at most` };
-  return await file.text().then(readFilm, () => ({ why: 'it cannot be read' }));
+async function filmIn(file: File): Promise<ReturnType<typeof readRecording>> {
+  if (file.size > RECORDING_BYTES_MAX)
+    return { why: `it has ${bytes(file.size)}, and a film ${bytes(RECORDING_BYTES_MAX)} at most` };
+  return await file.text().then(readRecording, () => ({ why: 'it cannot be read' }));
 }
 
 function useDrops(open: (file: File | undefined) => void): void {

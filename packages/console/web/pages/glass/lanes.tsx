@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import type { Moment } from '../../../src/figures/history.ts';
-import { offsetsShown, piecesOf, type Range, roundNumbers } from '../../../src/figures/lanes.ts';
 import type { NodeFrame, ReplicaFrame } from '../../../src/shapes/glass.ts';
+import type { Moment } from '../../../src/stats/history.ts';
+import { offsetsShown, piecesOf, type Range, roundNumbers } from '../../../src/stats/log-rows.ts';
 import { count } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import { epochColour, roleOf, standingOf } from './node-words.ts';

@@ -1,9 +1,9 @@
 import type { TopicRow } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import { History } from '../../../src/figures/history.ts';
 import { type FaultState, GLASS_TOPIC } from '../../../src/shapes/faults.ts';
 import type { GlassFrame, GlassRow, NodeFrame } from '../../../src/shapes/glass.ts';
+import { History } from '../../../src/stats/history.ts';
 import type { Told } from '../../api.ts';
 import { clock, visible } from '../../format.ts';
 import { useFrames } from '../../live.ts';

@@ -1,5 +1,5 @@
-import type { Moment } from '../../../src/figures/history.ts';
 import type { NodeFrame } from '../../../src/shapes/glass.ts';
+import type { Moment } from '../../../src/stats/history.ts';
 import type { Tone } from '../../parts/state.tsx';
 import { waysCut } from './fault-buttons.tsx';
 

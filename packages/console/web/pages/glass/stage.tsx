@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import type { Moment } from '../../../src/figures/history.ts';
 import type { NodeFrame, ReplicaFrame } from '../../../src/shapes/glass.ts';
+import type { Moment } from '../../../src/stats/history.ts';
 import { count } from '../../format.ts';
 import { type Fact, Facts } from '../../parts/facts.tsx';
 import { State } from '../../parts/state.tsx';

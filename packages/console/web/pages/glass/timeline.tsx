@@ -1,6 +1,6 @@
-import type { History } from '../../../src/figures/history.ts';
-import { type Range, roundNumbers } from '../../../src/figures/lanes.ts';
 import type { Mark } from '../../../src/shapes/glass.ts';
+import type { History } from '../../../src/stats/history.ts';
+import { type Range, roundNumbers } from '../../../src/stats/log-rows.ts';
 import { visible } from '../../format.ts';
 import { useKey } from '../../keyboard.ts';
 import { percent, stretch } from './lanes.tsx';

@@ -1,5 +1,5 @@
 import type { DescribedGroup, GroupTrend } from '@moldau/operations/shapes';
-import { timeToFinish } from '../../../src/figures/rate.ts';
+import { timeToFinish } from '../../../src/stats/rate.ts';
 import { count, duration, perSecond } from '../../format.ts';
 
 /** Null where no partition has a commit. */

@@ -5,7 +5,7 @@ import type {
   Throttle,
 } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { timeToFinish } from '../../../src/figures/rate.ts';
+import { timeToFinish } from '../../../src/stats/rate.ts';
 import { ask, HttpError } from '../../api.ts';
 import { bytes, count, counted, duration, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';

@@ -6,7 +6,7 @@ import type {
   ReassignmentRow,
 } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { timeToFinish } from '../../../src/figures/rate.ts';
+import { timeToFinish } from '../../../src/stats/rate.ts';
 import { ask, HttpError } from '../../api.ts';
 import { bytes, count, counted, duration, visible } from '../../format.ts';
 import { Change, throwFailed } from '../../parts/change.tsx';

@@ -1,4 +1,4 @@
-import { balanceSeverity, type TopicBalance } from '../../../src/figures/topic-balance.ts';
+import { balanceSeverity, type TopicBalance } from '../../../src/stats/topic-balance.ts';
 import { State } from '../../parts/state.tsx';
 import { may } from '../../session.ts';
 import { useLive } from '../../use-live.ts';

@@ -1,5 +1,5 @@
 import type { DescribedTopic, DescribedTopics, GroupList, Operation, TopicStats } from '@moldau/operations/shapes';
-import { topicBalance } from '../../../src/figures/topic-balance.ts';
+import { topicBalance } from '../../../src/stats/topic-balance.ts';
 import { named } from '../../api.ts';
 import { bytes, count, perSecond, rate } from '../../format.ts';
 import { useKey } from '../../keyboard.ts';

@@ -11,7 +11,7 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { address, href, type PageProps, route, setQuery } from '../../route.ts';
 import { may, mayOnSomeTopic } from '../../session.ts';
-import { type Asked, FIGURES_MS, useAnswer } from '../../use-asked.ts';
+import { FIGURES_MS, type RequestContext, useAnswer } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 import { BalanceFigure, balanceWords, useActiveBrokers } from './balance.tsx';
 import { askFirstTopics, firstTopics } from './first-topics.ts';
@@ -96,7 +96,7 @@ function NoneYet() {
 }
 
 /** `isByName`: the list begins as that of the API does, so its first rows can be shown before the others are there. */
-function useTopics(isByName: boolean): Asked<readonly TopicRow[]> & { readonly isPart?: boolean } {
+function useTopics(isByName: boolean): RequestContext<readonly TopicRow[]> & { readonly isPart?: boolean } {
   const live = useLive('topics');
   useLayoutEffect(() => void (live.value ?? askFirstTopics()), []);
   const first = live.value === undefined && isByName ? firstTopics.value : undefined;

@@ -8,8 +8,8 @@ import { constants, createGzip } from 'node:zlib';
 import {
   ConsoleApi,
   type ConsoleNode,
-  type HttpAnswer,
-  SAFETY_HEADERS,
+  type HttpResponse,
+  SECURITY_HEADERS,
   tooLarge,
   warmUpSdk,
 } from '@moldau/console/node';
@@ -34,7 +34,7 @@ export type ServeConsole = (
 
 const COMPRESSED_FROM_BYTES = 4096;
 
-const NO_PAGE: HttpAnswer = {
+const NO_PAGE: HttpResponse = {
   status: 404,
   headers: { 'content-type': 'text/plain' },
   body: 'there are /livez, /readyz, /metrics, /metrics/cluster, the console at /, and its API below /api/v1/\n',
@@ -59,7 +59,7 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
     response.once('close', () => over.abort());
     const { method = '', url = '', headers, socket } = request;
     const remoteHost = socket.remoteAddress ?? '';
-    const answer = await api.answer({
+    const answer = await api.handle({
       ...{ method, url, headers, remoteHost, certificate },
       remoteAddress: `${remoteHost.replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]')}:${socket.remotePort}`,
       isEncrypted: 'encrypted' in socket,
@@ -68,7 +68,7 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
     });
     if (!hasResponded) await nextIteration(); // the first request runs cold code, which is much slower
     hasResponded = true;
-    if (answer === undefined && (await serveConsoleFile(request, response, SAFETY_HEADERS))) return;
+    if (answer === undefined && (await serveConsoleFile(request, response, SECURITY_HEADERS))) return;
     await write(answer ?? NO_PAGE, request, response, over.signal);
   };
 }
@@ -91,13 +91,13 @@ function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
 
 /** Compression runs in the thread pool. A response that fails midway is aborted, so that it does not look complete. */
 async function write(
-  answer: HttpAnswer,
+  answer: HttpResponse,
   request: IncomingMessage,
   response: ServerResponse,
   over: AbortSignal,
 ): Promise<void> {
   const { status, body } = answer;
-  const headers = { 'cache-control': 'no-store', ...answer.headers, ...SAFETY_HEADERS };
+  const headers = { 'cache-control': 'no-store', ...answer.headers, ...SECURITY_HEADERS };
   const isShort = typeof body === 'string' && body.length < COMPRESSED_FROM_BYTES;
   const isCompressed =
     !isShort &&

@@ -1,0 +1,307 @@
+import type { Cluster } from '@moldau/client';
+import { pushAll } from '@moldau/core';
+import { effectiveMinInsyncReplicas, ResourceType } from '@moldau/metadata';
+import type { PlanRequest, ReassignmentResults, ReassignmentRow, Throttle } from '@moldau/operations';
+import {
+  type AppliedThrottle,
+  clearThrottle,
+  copyProgress,
+  invalidRequest,
+  MIN_THROTTLE_RATE,
+  parseAssignments,
+  plannedRows,
+  type Reassignment,
+  reassignmentProblem,
+  reassignmentTo,
+  rejectProblems,
+  rowError,
+  THROTTLE_RATE_SETTINGS,
+  THROTTLE_REPLICA_SETTINGS,
+  throttle,
+  topicPartitionName,
+} from '@moldau/operations';
+import { Rates } from '../cache/rates.ts';
+import { brokersOf, topicNamed, visibleCluster } from '../cache/visible-cluster.ts';
+import { acquireSlot } from '../concurrency-slots.ts';
+import type { ConsoleNode } from '../console-node.ts';
+import type { ConsoleUser } from '../console-user.ts';
+import { connectAs } from '../forwarding.ts';
+import { perNode } from '../per-node.ts';
+import { pause, slicerOf, whenAborted } from '../time-slicer.ts';
+import { longJson } from './long-json.ts';
+import {
+  list,
+  longText,
+  nullable,
+  number,
+  object,
+  optional,
+  place,
+  type Reader,
+  readBody,
+  text,
+  whole,
+} from './read-json.ts';
+import type { RequestContext, Route, UserContext } from './route.ts';
+
+const BATCH_SIZE = 100;
+const POLL_MS = 500;
+/**
+ * How long to wait for a reassignment to appear in this node's image, which can lag behind the controller's response.
+ */
+const IMAGE_LAG_MS = 10_000;
+
+const ids = list(whole(0));
+const bytesPerSecond = whole(MIN_THROTTLE_RATE, Number.MAX_SAFE_INTEGER);
+const needsDescribe = ['describe', 'cluster'] as const;
+const needsAlter = ['alter', 'cluster'] as const;
+
+export const reassignmentRoutes: readonly Route[] = [
+  { method: 'GET', path: 'reassignments', needs: needsDescribe, handle: listReassignments },
+  { method: 'POST', path: 'reassignments', needs: needsAlter, handle: startReassignments },
+  { method: 'DELETE', path: 'reassignments', needs: needsAlter, handle: cancel },
+  { method: 'POST', path: 'reassignments/plan', needs: needsDescribe, changesNothing: true, handle: plan },
+  { method: 'GET', path: 'reassignments/throttle', needs: needsDescribe, handle: ({ node }) => throttleOf(node) },
+  { method: 'PUT', path: 'reassignments/throttle', needs: ['alterConfigs', 'cluster'], handle: setThrottle },
+];
+
+const copyRatesOf = perNode((node: ConsoleNode) => new Rates(node.clock, 10_000));
+
+export async function reassignmentRows({ node, cluster }: UserContext): Promise<ReassignmentRow[]> {
+  const moves = (await cluster.admin.listPartitionReassignments()).toSorted((one, other) =>
+    one.topic === other.topic ? one.partition - other.partition : one.topic < other.topic ? -1 : 1,
+  );
+  return await inBatches(moves, async (part) => {
+    const progress = await copyProgress(cluster, part);
+    return part.map((move, index) => {
+      const its = progress[index];
+      const rate = its && copyRatesOf(node).of(topicPartitionName(move), { at: node.clock.now(), value: its.copied });
+      return { ...move, bytesLeft: its?.left ?? null, rate: Math.round(rate ?? 0) };
+    });
+  });
+}
+
+async function listReassignments(context: RequestContext): Promise<unknown> {
+  return longJson(context.node, { reassignments: await reassignmentRows(context) });
+}
+
+/** Processes the items in sequential batches, so that no broker response is large. */
+async function inBatches<Item, Row>(items: readonly Item[], rowsOf: (part: Item[]) => Promise<Row[]>): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (let at = 0; at < items.length; at += BATCH_SIZE) pushAll(rows, await rowsOf(items.slice(at, at + BATCH_SIZE)));
+  return rows;
+}
+
+async function plan(context: RequestContext): Promise<unknown> {
+  const { node, cluster, signal } = context;
+  const request = readPlanRequest(context);
+  acquireSlot(node, 'plans', signal);
+  const slicer = slicerOf(node);
+  const partitions: string[] = [];
+  for (const { name: topic } of (await visibleCluster(context)).topics)
+    await slicer.each(
+      node.image.topicNamed(topic)?.partitions ?? [],
+      ({ partition, replicas, isr, adding, removing }) => {
+        partitions.push(JSON.stringify({ topic, partition, replicas, isr, adding, removing }));
+      },
+    );
+  await slicer.next();
+  const planned = await node.worker.run(
+    'plan',
+    { brokers: brokersOf(node), partitions: partitions.join(), request },
+    signal,
+  );
+  const moves: Reassignment[] = [];
+  await slicer.each(planned.moves, (move) => moves.push(JSON.parse(move)));
+  await check(node, moves);
+  const reassignments = await inBatches(moves, (part) => plannedRows(cluster, part));
+  return longJson(node, { reassignments, notes: planned.notes.length > 0 ? planned.notes : undefined });
+}
+
+function readPlanRequest({ node, user, body }: RequestContext): PlanRequest {
+  const balance: Reader<number[] | true> = (value, name) => value === true || ids(value, name);
+  const topic: Reader<string[]> = (value, name) => list(text)(typeof value === 'string' ? [value] : value, name);
+  const { replicasTo, replicationFactor, ...goals } = readBody(body, {
+    drain: optional(ids),
+    balance: optional(balance),
+    topic: optional(topic),
+    file: optional(longText),
+    replicasTo: optional(ids),
+    replicationFactor: optional(whole(1, 2 ** 15 - 1)),
+  });
+  if (Object.values(goals).filter((goal) => goal !== undefined).length !== 1)
+    throw invalidRequest('what shall move?', 'give one of drain, balance, topic and file');
+  if ((goals.topic === undefined) !== (replicasTo === undefined && replicationFactor === undefined))
+    throw invalidRequest('what shall change?', 'give topic together with replicasTo or replicationFactor');
+  if (goals.drain !== undefined) return { kind: 'drain', brokers: goals.drain };
+  if (goals.file !== undefined)
+    return { kind: 'assign', source: 'file', assignments: parseAssignments('file', goals.file) };
+  if (goals.topic === undefined)
+    return { kind: 'balance', brokers: goals.balance === true ? undefined : goals.balance };
+  for (const name of goals.topic) {
+    user.authorize('describe', 'topic', name);
+    topicNamed(node, name);
+  }
+  return { kind: 'topics', topics: goals.topic, brokers: replicasTo, replicationFactor };
+}
+
+/** Validates all reassignments before any starts, so that a plan is never applied in part. */
+async function check(
+  node: ConsoleNode,
+  moves: readonly Pick<Reassignment, 'topic' | 'partition' | 'target'>[],
+): Promise<void> {
+  const brokers = brokersOf(node).map(({ id }) => id);
+  const problems: string[] = [];
+  await slicerOf(node).each(moves, (move) => {
+    const current = node.image.topicNamed(move.topic)?.partitions[move.partition];
+    const minInSync = new Map(current && [[move.topic, effectiveMinInsyncReplicas(node.image, move.topic, current)]]);
+    const problem = reassignmentProblem(move, current, { brokers, minInSync });
+    if (problem !== undefined) problems.push(`${topicPartitionName(move)}: ${problem}`);
+  });
+  rejectProblems(problems);
+}
+
+const rowOfPlan = object({
+  topic: text,
+  partition: whole(0),
+  replicas: ids,
+  adding: optional(ids),
+  removing: optional(ids),
+  bytesLeft: optional(nullable(number)),
+  rate: optional(number),
+});
+
+async function startReassignments({ node, user, cluster, body }: RequestContext): Promise<ReassignmentResults> {
+  const given = readBody(body, {
+    reassignments: list(rowOfPlan),
+    throttle: optional(bytesPerSecond),
+    notes: optional(list(text)),
+  });
+  const wanted = given.reassignments.map(({ topic, partition, replicas, removing = [] }) => {
+    return { topic, partition, target: replicas.filter((id) => !removing.includes(id)) };
+  });
+  if (new Set(wanted.map(topicPartitionName)).size < wanted.length) throw invalidRequest('a partition is there twice');
+  const topics = new Set(wanted.map(({ topic }) => topic));
+  for (const topic of topics) user.authorize('describe', 'topic', topic);
+  if (given.throttle !== undefined) authorizeThrottle(user, topics);
+  await check(node, wanted);
+  const moves = wanted.flatMap(
+    ({ topic, partition, target }) =>
+      reassignmentTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
+  );
+  if (moves.length === 0) return { results: [] };
+  let applied: AppliedThrottle | undefined;
+  try {
+    if (given.throttle !== undefined) applied = await applyThrottle(node, cluster, moves, given.throttle);
+    const targets = moves.map(({ topic, partition, target: replicas }) => ({ topic, partition, replicas }));
+    const results = await cluster.admin.alterPartitionReassignments(targets);
+    return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })) };
+  } finally {
+    void finishLater(node, user, moves, applied); // also after a failure: the throttle is set, and a reassignment may have started
+  }
+}
+
+async function applyThrottle(
+  node: ConsoleNode,
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+  rate: number,
+): Promise<AppliedThrottle> {
+  const applied = await throttle(cluster, moves, rate, await throttleScope(node));
+  for (const warning of applied.warnings) node.logger.warn(warning);
+  return applied;
+}
+
+function authorizeThrottle(user: ConsoleUser, topics: Iterable<string>): void {
+  user.authorize('alterConfigs', 'cluster');
+  for (const topic of topics) user.authorize('alterConfigs', 'topic', topic);
+}
+
+/**
+ * Does what `moldau reassign wait` does, as long as this node runs: waits, elects the planned leaders and removes the
+ * throttle.
+ */
+async function finishLater(
+  node: ConsoleNode,
+  user: ConsoleUser,
+  moves: readonly Reassignment[],
+  applied: AppliedThrottle | undefined,
+): Promise<void> {
+  const deadline = node.clock.now() + IMAGE_LAG_MS;
+  const currentOf = ({ topic, partition }: Reassignment) => node.image.topicNamed(topic)?.partitions[partition];
+  const isDone = (move: Reassignment) => String(currentOf(move)?.replicas) === String(move.target) && !isMoving(move);
+  const isMoving = (move: Reassignment) =>
+    (currentOf(move)?.adding.length ?? 0) + (currentOf(move)?.removing.length ?? 0) > 0;
+  const isOpen = (move: Reassignment) => isMoving(move) || (node.clock.now() < deadline && !isDone(move));
+  for (const move of moves) {
+    if (slicerOf(node).isOver) await slicerOf(node).next();
+    while (isOpen(move) && !node.closing.aborted) await pause(node, POLL_MS, node.closing);
+  }
+  if (node.closing.aborted) return;
+  try {
+    await using cluster = connectAs(node, user);
+    whenAborted(node.closing, () => void cluster.close({ timeoutMs: 0 }));
+    const partitions = moves.filter(isDone).map(({ topic, partition }) => ({ topic, partition }));
+    if (partitions.length > 0) await cluster.admin.electLeaders({ partitions });
+    await removeThrottle(node, cluster, applied);
+  } catch (error) {
+    if (!node.closing.aborted)
+      node.logger.warn(
+        `moves have ended, and a throttle may be left: ${(error as Error).message}; moldau reassign wait lifts it`,
+      );
+  }
+}
+
+/** Removes the throttle unless a reassignment is still running. */
+async function removeThrottle(node: ConsoleNode, cluster: Cluster, applied?: AppliedThrottle): Promise<void> {
+  const { topics } = await throttleScope(node);
+  if (topics.length === 0 && applied === undefined) return;
+  const { removed, restored } = await clearThrottle(cluster, { topics, applied });
+  for (const setting of restored) node.logger.info(`restored ${setting} for all brokers`);
+  for (const { topic, names } of removed)
+    node.logger.info(`removed ${names.join(' and ')} from ${topic === undefined ? 'all brokers' : `topic ${topic}`}`);
+}
+
+/** The node's image has the throttled topics, so the others need not be described. */
+async function throttleScope(node: ConsoleNode): Promise<{ readonly topics: readonly string[] }> {
+  const topics: string[] = [];
+  await slicerOf(node).each(node.image.topics.values(), ({ name }) => {
+    const settings = node.image.configs.of(ResourceType.TOPIC, name);
+    if (THROTTLE_REPLICA_SETTINGS.some((setting) => settings.has(setting))) topics.push(name);
+  });
+  return { topics };
+}
+
+async function cancel({ node, cluster, body }: RequestContext): Promise<ReassignmentResults> {
+  const { partitions } = readBody(body, { partitions: optional(list(place)) });
+  const selected = partitions ?? (await cluster.admin.listPartitionReassignments());
+  const targets = selected.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
+  const results = targets.length === 0 ? [] : await cluster.admin.alterPartitionReassignments(targets);
+  const left = await removeThrottle(node, cluster).then(() => ({}), rowError);
+  return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })), ...left };
+}
+
+function throttleOf({ image }: ConsoleNode): Throttle {
+  const rate = image.configs.of(ResourceType.BROKER, '').get(THROTTLE_RATE_SETTINGS[0]!);
+  return { throttle: rate === undefined ? null : Number(rate) };
+}
+
+async function setThrottle({ node, user, cluster, body }: RequestContext): Promise<Throttle> {
+  const given = readBody(body, { throttle: nullable(bytesPerSecond) });
+  const listed = await cluster.admin.listPartitionReassignments();
+  const moves = listed.map((move) => ({ ...move, target: move.replicas.filter((id) => !move.removing.includes(id)) }));
+  if (given.throttle === null) {
+    await cluster.admin.alterConfigs({ type: 'broker', name: '' }, { remove: THROTTLE_RATE_SETTINGS });
+    await removeThrottle(node, cluster);
+    return given;
+  }
+  if (moves.length === 0) throw invalidRequest('nothing is being moved', 'give the throttle with the moves');
+  authorizeThrottle(user, new Set(moves.map(({ topic }) => topic)));
+  let applied: AppliedThrottle | undefined;
+  try {
+    applied = await applyThrottle(node, cluster, moves, given.throttle);
+    return given;
+  } finally {
+    void finishLater(node, user, moves, applied);
+  }
+}

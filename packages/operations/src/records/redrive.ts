@@ -1,0 +1,51 @@
+import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
+
+const COUNT = 'moldau.redriven';
+/** The headers in which Moldau, Kafka Connect and Spring store a dead letter's original topic. */
+const TOPICS = ['x-original-topic', '__connect.errors.topic', 'kafka_dlt-original-topic'];
+const PARTITION = 'x-original-partition';
+
+/** Returns how often a record has been redriven. */
+export function timesRedriven(record: Pick<ConsumerRecord, 'headers'>): number {
+  const times = Number(headerOf(record, COUNT));
+  return Number.isSafeInteger(times) && times > 0 ? times : 0;
+}
+
+/** Returns the original topic from a dead letter's headers. */
+export function originOf(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+  return TOPICS.map((name) => headerOf(record, name)).find((topic) => topic !== undefined && topic !== '');
+}
+
+/** Explains why a dead letter cannot be redriven: the SDK wrote it without parts of a record that was too large. */
+export function describeOmission(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+  if (headerOf(record, 'x-omitted') === undefined || headerOf(record, 'x-exception-message') === undefined)
+    return undefined;
+  const [offset, partition] = ['x-original-offset', PARTITION].map((name) => Number(headerOf(record, name)));
+  const original = `offset ${offset} of ${originOf(record)?.replace(/[^\w.-]/g, '?')}-${partition}`;
+  return `the record was too large for a dead letter, which lacks its value; the original is ${original}`;
+}
+
+/**
+ * Builds the record that redrives a dead letter. It keeps its original partition if `topic` is its origin and still has
+ * that partition. All headers are kept, and the redrive count is incremented.
+ */
+export function redrivenRecord(
+  record: Pick<ConsumerRecord, 'key' | 'value' | 'headers'>,
+  topic: string,
+  partitions: number,
+): ProducerRecord {
+  const partition = originOf(record) === topic ? headerOf(record, PARTITION) : undefined;
+  const isThere = partition !== undefined && /^\d+$/.test(partition) && Number(partition) < partitions;
+  return {
+    topic,
+    ...(isThere && { partition: Number(partition) }),
+    key: record.key,
+    value: record.value,
+    headers: [...record.headers.filter(([name]) => name !== COUNT), [COUNT, String(timesRedriven(record) + 1)]],
+  };
+}
+
+/** Returns the value of the last header with this name. */
+function headerOf({ headers }: Pick<ConsumerRecord, 'headers'>, wanted: string): string | undefined {
+  return headers.findLast(([name]) => name === wanted)?.[1]?.toString();
+}

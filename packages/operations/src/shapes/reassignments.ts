@@ -1,0 +1,56 @@
+import type { Failure, PartitionResult, TopicPartition } from './failure.ts';
+
+/** `replicas` includes both old and new replicas until the reassignment completes. */
+export interface ReassignmentRow extends TopicPartition {
+  readonly replicas: readonly number[];
+  readonly adding: readonly number[];
+  readonly removing: readonly number[];
+  /** Bytes still to be copied, or null while no leader reports them. */
+  readonly bytesLeft: number | null;
+  /** In bytes per second. */
+  readonly rate: number;
+}
+
+/** `POST reassignments/plan`. `file` is the text of a `kafka-reassign-partitions` JSON file. */
+export type ReassignmentGoal =
+  | { readonly drain: readonly number[] }
+  | { readonly balance: true | readonly number[] }
+  | {
+      readonly topic: string | readonly string[];
+      readonly replicasTo?: readonly number[];
+      readonly replicationFactor?: number;
+    }
+  | { readonly file: string };
+
+/** The response to `POST reassignments/plan` and `GET reassignments`. */
+export interface ReassignmentList {
+  readonly reassignments: readonly ReassignmentRow[];
+  /** Warnings about a plan that is valid but may be unintended. */
+  readonly notes?: readonly string[];
+}
+
+/** `POST reassignments`: the rows of a plan. All are validated before any starts. */
+export interface NewReassignments {
+  readonly reassignments: readonly (TopicPartition &
+    Pick<ReassignmentRow, 'replicas'> &
+    Partial<Pick<ReassignmentRow, 'removing'>>)[];
+  /** In bytes per second per broker, at least 1,000. */
+  readonly throttle?: number;
+}
+
+/** `DELETE reassignments`. Without `partitions`, it cancels all reassignments. */
+export interface ReassignmentsToCancel {
+  readonly partitions?: readonly TopicPartition[];
+}
+
+/** The response to `POST` and `DELETE reassignments`. */
+export interface ReassignmentResults {
+  readonly results: readonly PartitionResult[];
+  /** Why the throttle could not be removed. */
+  readonly error?: Failure;
+}
+
+/** `GET` and `PUT reassignments/throttle`. Null means no throttle. */
+export interface Throttle {
+  readonly throttle: number | null;
+}
