@@ -3,7 +3,9 @@ import {
   formatSetting,
   groupOwnSettings,
   idleSettings,
+  namesWithoutEffect,
   nodeSettings,
+  nodeSettingTables,
   optionName,
   reasonWithoutEffect,
   type Setting,
@@ -11,87 +13,154 @@ import {
   topicSettings,
 } from '@moldau/core';
 
-/** docs/reference/configuration.md, written from the tables that the code works from. */
+type Subject = readonly [title: string, settings: Settings, names?: RegExp];
+type Column = readonly [title: string, cell: (name: string, setting: Setting) => string];
+
+const PRODUCER_SETTINGS =
+  /^(?:acks$|retries$|enable\.idempotence$|transaction|linger\.|batch\.|buffer\.|delivery\.|compression\.|max\.(?:block|request|in)\.)/;
+const CONSUMER_SETTINGS =
+  /^(?:client\.rack$|enable\.auto\.|group\.|auto\.|isolation\.|fetch\.|session\.|heartbeat\.|max\.(?:partition|poll)\.)/;
+
+/** A subject without a pattern lists the settings of its table that no other subject matches. */
+const NODE_SUBJECTS: readonly Subject[] = [
+  ['Node and metadata quorum', nodeSettingTables.quorum],
+  ['Listeners and connections', nodeSettingTables.network],
+  ['Fetch requests', nodeSettingTables.network, /fetch/],
+  ['Quotas', nodeSettingTables.network, /quota/],
+  ['Topic creation and deletion', nodeSettingTables.log, /^num\.partitions$|topics?\.enable$/],
+  ['Storage', nodeSettingTables.log],
+  ['Record validation and compression', nodeSettingTables.log, /message\.|^compression\./],
+  ['Retention', nodeSettingTables.log, /^log\.(?:retention|cleanup|segment\.delete)\./],
+  ['Compaction', nodeSettingTables.log, /^log\.cleaner\./],
+  ['Replication', nodeSettingTables.replication],
+  ['Consumer groups', nodeSettingTables.group],
+  ['Transactions', nodeSettingTables.group, /transaction|txn/],
+  ['TLS', nodeSettingTables.tls, /^ssl\./],
+  ['Authentication of clients', nodeSettingTables.sasl],
+  ['Authentication between nodes', nodeSettingTables.tls],
+  ['Authorization', nodeSettingTables.access],
+  ['Console and HTTP', nodeSettingTables.console],
+];
+
+const CLIENT_SUBJECTS: readonly Subject[] = [
+  ['Client connections', clientSettings],
+  ['Client security', clientSettings, /^(?:security\.|ssl\.|sasl\.|username$|password$)/],
+  ['Producers', clientSettings, PRODUCER_SETTINGS],
+  ['Consumers', clientSettings, CONSUMER_SETTINGS],
+];
+
+const INTRODUCTION = `<!-- Generated from packages/core/src/configuration by \`npm run generate\`; change it there. -->
+# Configuration
+
+This page lists the settings of [nodes](#nodes), [topics](#topics), [groups](#groups) and [clients](#clients), and the Kafka
+[settings without effect](#settings-without-effect).
+
+Names and units are Kafka's, except for the settings marked **(Moldau)**. Most defaults are Kafka's too. The failure detection
+timeouts are shorter, and the defaults of \`isolation.level\`, \`socket.listen.backlog.size\` and \`max.decompressed.message.bytes\` differ.
+
+## Sources
+
+A node reads its settings from these sources, in order of precedence:
+
+1. \`--set name=value\` on the command line.
+2. Environment variables: \`MOLDAU_\`, \`KAFKA_CFG_\` or \`KAFKA_\`, then the name in upper case with \`_\` for each dot.
+3. The \`.properties\` file on the command line. Without one, the file that \`MOLDAU_PROPERTIES\` names, if it exists.
+4. The file that \`MOLDAU_DEFAULTS\` names. A container image keeps its own defaults there.
+
+Letter case, separators and spaces in a name are ignored. A name that looks like a typo of a setting is rejected, unless that
+setting is also given. Other unknown names are reported together with the closest match. A new data directory whose path needs
+shell expansion, such as \`~/data\`, is rejected.
+
+A node fails to start if it cannot apply a security setting, because ignoring it would leave data unprotected. See
+[TLS](../security/tls.md), [authentication](../security/authentication.md) and [authorization](../security/authorization.md).
+The value of a *secret* never appears in a response, a log or an error.
+
+## Nodes
+
+| Scope | Meaning |
+| --- | --- |
+| restart | A change requires a restart. |
+| broker | Dynamic, for one broker or as a cluster-wide default. The per-broker value overrides that default, and both override the static value. |
+| cluster | Dynamic, for the whole cluster only. |
+| listener | One listener can override it as \`listener.name.NAME.SETTING\`. |
+| mechanism | Like *listener*, and one SASL mechanism can override that as \`listener.name.NAME.MECHANISM.SETTING\`. |
+
+While nodes disagree on \`log.durability\`, as during a rolling change, the value of each partition's leader applies. Followers flush
+for a leader with \`fsync\`. They log the disagreement, and \`moldau doctor\` reports it.
+`;
+
+const WITHOUT_EFFECT = `## Settings without effect
+
+These settings are accepted so that files written for Kafka keep working, and the node reports why each has no effect. Those that
+are dynamic in Kafka can be set with its tools here too. Their values are stored and shown, and \`moldau doctor\` warns about them.
+
+A dynamic change is rejected if ignoring it would weaken security: \`principal.builder.class\`, \`config.providers\`, \`ssl.provider\`,
+\`ssl.keymanager.algorithm\`, \`ssl.trustmanager.algorithm\` and \`ssl.secure.random.implementation\`. A name that Kafka does not
+define, such as the setting of a plugin, is rejected too.
+`;
+
+/** Generates docs/reference/configuration.md from the tables of settings that the code uses. */
 export function configurationPage(): string {
+  const fallback = (settings: Readonly<Record<string, { readonly node?: string }>>): Column => [
+    'Node setting',
+    (name) => (settings[name]?.node ? `\`${settings[name].node}\`` : ''),
+  ];
   return [
-    '<!-- Generated from packages/core/src/configuration by `npm run generate`; change it there. -->',
-    '# Configuration',
-    '',
-    "Names and units are Kafka's, and so are most defaults. The liveness timers are shorter, and the defaults of `isolation.level`,",
-    '`socket.listen.backlog.size` and `max.decompressed.message.bytes` differ too. A node reads its settings from these sources, strongest',
-    'first: `--set name=value`, the environment (`MOLDAU_`, `KAFKA_CFG_` or `KAFKA_` before the name in capitals, `_` for',
-    'each dot), a `.properties` file, and the file that `MOLDAU_DEFAULTS` names: an image keeps there what a user may change.',
-    'Where the command line names no `.properties` file, the one that `MOLDAU_PROPERTIES` names is read, if it is there.',
-    '',
-    'Letter case, separators and blanks in a name do not matter. A name that is a slip away from a setting is refused, unless',
-    'that is given too. Other unknown names are reported with the nearest one, and a name known from Kafka that changes',
-    'nothing here with the reason. A new directory whose name was meant for a shell, such as `~/data`, is refused.',
-    '',
-    'A setting marked *listener* can be given for one listener as `listener.name.NAME.SETTING`, one marked *mechanism* also as',
-    '`listener.name.NAME.MECHANISM.SETTING`. The nearest one holds. No answer, log or error shows the value of a *secret*.',
-    '',
-    ...security(),
-    '',
-    '## Nodes',
-    '',
-    'Scope: *restart* needs one. *broker* changes while running, for one broker or for all; what is set for the one wins over',
-    'what is set for all, and both over what the node was started with. *cluster* changes for all only.',
-    "While nodes disagree on `log.durability`, as during a rolling change, the value of each partition's leader applies. Followers flush",
-    'for a leader with `fsync`. They log the disagreement, and `moldau doctor` reports it.',
-    '',
-    ...table(nodeSettings, ['scope', scopeOf]),
-    '',
-    '## Nodes, without effect',
-    '',
-    'Kafka changes these while running. Its tools and consoles may set them here too; the values are kept and shown,',
-    'and `moldau doctor` warns that they have no effect. A setting is rejected instead if ignoring it would weaken security:',
-    '`principal.builder.class`, `config.providers`, `ssl.provider`, `ssl.keymanager.algorithm`, `ssl.trustmanager.algorithm` and',
-    '`ssl.secure.random.implementation`. So is a name that Kafka does not define, such as the setting of a plugin.',
-    '',
-    ...table(Object.fromEntries(Object.entries(idleSettings).filter(([name]) => !(name in nodeSettings)))),
-    '',
+    INTRODUCTION,
+    ...sections(NODE_SUBJECTS, ['Scope', scopeOf]),
     '## Topics',
     '',
-    "What a topic does not set comes from its broker's setting in the last column.",
+    "A topic that does not override a setting uses its broker's value of the node setting.",
     '',
-    ...table(topicSettings, ['from', (name) => (topicSettings[name]?.node ? `\`${topicSettings[name].node}\`` : '')]),
+    ...table(Object.entries(topicSettings), fallback(topicSettings)),
     '',
     '## Groups',
     '',
-    'What a consumer group does not set comes from the setting in the last column. The settings of the same name with `min.`',
-    'and `max.` in them are its bounds.',
+    'A consumer group that does not override a setting uses the node setting. The node settings of the same name with `min.`',
+    'and `max.` limit the override.',
     '',
-    ...table(groupOwnSettings, ['from', (name) => `\`${groupOwnSettings[name]?.node}\``]),
+    ...table(Object.entries(groupOwnSettings), fallback(groupOwnSettings)),
     '',
     '## Clients',
     '',
     'The SDK takes the same names in camel case: `{ lingerMs: 5 }`.',
     '',
-    ...table(clientSettings),
+    ...sections(CLIENT_SUBJECTS),
+    WITHOUT_EFFECT,
+    ...settingsWithoutEffect(),
     '',
   ].join('\n');
 }
 
-function security(): string[] {
-  return [
-    '## Security',
-    '',
-    '[TLS](../security/tls.md), [authentication](../security/authentication.md) and [authorization](../security/authorization.md) have pages of their own. A security setting that cannot be',
-    'honoured refuses the start, for to go on without it would leave data open.',
-  ];
+function sections(subjects: readonly Subject[], ...more: readonly Column[]): string[] {
+  return subjects.flatMap(([title, settings, names]) => {
+    const isElsewhere = (name: string) => subjects.some(([, other, its]) => other === settings && its?.test(name));
+    const rows = Object.entries(settings).filter(([name]) => names?.test(name) ?? !isElsewhere(name));
+    return [`### ${title}`, '', ...table(rows, ...more), ''];
+  });
 }
 
-type Column = readonly [title: string, cell: (name: string, setting: Setting) => string];
+/** One list item per reason. A wildcard is followed by the settings it matches, so that a search finds them. */
+function settingsWithoutEffect(): string[] {
+  const known = Object.keys({ ...nodeSettings, ...idleSettings, ...topicSettings, ...clientSettings });
+  return Object.entries(namesWithoutEffect).map(([reason, patterns]) => {
+    const names = new Set([...patterns, ...known.filter((name) => reasonWithoutEffect(name) === reason)]);
+    return `- ${[...names].map((name) => `\`${name}\``).join(', ')}: ${reason}.`;
+  });
+}
 
-function table(settings: Settings, ...more: readonly Column[]): string[] {
+/** Omits the settings without effect, which are listed at the end of the page. */
+function table(settings: readonly (readonly [string, Setting])[], ...more: readonly Column[]): string[] {
   const columns: readonly Column[] = [
-    ['name', (name) => `\`${name}\``],
-    ['default', (_, setting) => defaultOf(setting)],
-    ['allowed', (_, setting) => allowedBy(setting)],
+    ['Name', (name, { moldauOnly }) => `\`${name}\`${moldauOnly ? ' **(Moldau)**' : ''}`],
+    ['Default', (_, setting) => defaultOf(setting)],
+    ['Values', (_, setting) => allowedBy(setting)],
     ...more,
-    ['meaning', (name, setting) => setting.meaning + (setting === idleSettings[name] ? '' : withoutEffect(name))],
+    ['Description', (_, setting) => setting.meaning],
   ];
-  const rows = Object.entries(settings).map(([name, setting]) => columns.map(([, cell]) => cell(name, setting)));
+  const rows = settings
+    .filter(([name]) => reasonWithoutEffect(name) === undefined)
+    .map(([name, setting]) => columns.map(([, cell]) => cell(name, setting)));
   return markdown([columns.map(([title]) => title), ...rows]);
 }
 
@@ -99,7 +168,7 @@ function markdown([titles = [], ...rows]: readonly (readonly string[])[]): strin
   return [titles, titles.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
 }
 
-/** The options of the SDK with their meanings, for editors to show. */
+/** Generates the SDK's option types with doc comments, which editors display. */
 export function clientOptions(): string {
   return [
     '// Generated from ../client-settings.ts by `npm run generate`; change it there.',
@@ -121,11 +190,6 @@ export function clientOptions(): string {
   ].join('\n');
 }
 
-const PRODUCER_SETTINGS =
-  /^(?:acks$|retries$|enable\.idempotence$|transaction|linger\.|batch\.|buffer\.|delivery\.|compression\.|max\.(?:block|request|in)\.)/;
-const CONSUMER_SETTINGS =
-  /^(?:client\.rack$|enable\.auto\.|group\.|auto\.|isolation\.|fetch\.|session\.|heartbeat\.|max\.(?:partition|poll)\.)/;
-
 /** The settings of the other role still compile, and editors strike them through. */
 function roleOptions(role: 'Producer' | 'Consumer', foreign: RegExp): string[] {
   const options = Object.keys(clientSettings).flatMap((name) => (foreign.test(name) ? [optionName(name)] : []));
@@ -143,7 +207,7 @@ function roleOptions(role: 'Producer' | 'Consumer', foreign: RegExp): string[] {
 
 function withoutEffect(name: string): string {
   const reason = reasonWithoutEffect(name);
-  return reason === undefined ? '' : ` **Changes nothing**: ${reason}.`;
+  return reason === undefined ? '' : ` **No effect**: ${reason}.`;
 }
 
 function defaultOf(setting: Setting): string {

@@ -1,5 +1,4 @@
-// Kafka's errors as one table: code on the wire, name, whether a client may try again, and what it means.
-// Source: the error codes of the Kafka protocol; the sentences are ours.
+// The error codes of the Kafka protocol, with their names, whether they are retriable, and a description for users.
 
 /** name: [code, retriable, meaning] */
 const table = {
@@ -153,7 +152,7 @@ export type ErrorCode = (typeof table)[ErrorName][0];
 export interface ErrorInfo {
   readonly name: ErrorName;
   readonly code: ErrorCode;
-  /** The same request may succeed later without any change to it. */
+  /** Whether the same request may succeed later. */
   readonly retriable: boolean;
   readonly meaning: string;
 }
@@ -170,27 +169,29 @@ const byCode = new Map<number, ErrorInfo>(
   ]),
 );
 
-/** A code this version does not know is an unexpected server error and says its number. */
+/** An unknown code is reported as UNKNOWN_SERVER_ERROR, with its number in the description. */
 export function errorInfo(code: number): ErrorInfo {
   const known = byCode.get(code);
   if (known !== undefined) return known;
   return { name: 'UNKNOWN_SERVER_ERROR', code: -1, retriable: false, meaning: `unknown error code ${code}` };
 }
 
-/** What a user sees: the error, what it was about, and what to do. `cause` keeps the chain. */
+/**
+ * An error with a Kafka error code. Its message names the failed operation, the cause and, if there is one, the remedy.
+ */
 export class MoldauError extends Error {
   override readonly name = 'MoldauError';
   readonly error: ErrorName;
   readonly code: ErrorCode;
   readonly retriable: boolean;
-  /** The setting to change or the command to run, where there is one. */
+  /** The remedy, such as a setting to change or a command to run. */
   readonly hint: string | undefined;
   readonly #what: string;
   readonly #detail: string | undefined;
 
   /**
-   * `detail`: what a broker or the system has said of it. `isLocal`: no broker was involved and `what` is the whole cause, so the
-   * message omits what the error code means in the protocol.
+   * `detail` is the message of the broker or the operating system. `isLocal` means that no broker was involved and
+   * `what` is the whole cause, so the message omits the description of the error code.
    */
   constructor(
     error: ErrorName,
@@ -212,7 +213,7 @@ export class MoldauError extends Error {
     this.#detail = options.detail;
   }
 
-  /** The parts of the message, for who words it otherwise. */
+  /** Returns the parts of the message, for callers that format it differently. */
   parts(): { readonly what: string; readonly detail: string | undefined; readonly meaning: string } {
     return { what: this.#what, detail: this.#detail, meaning: table[this.error][2] };
   }

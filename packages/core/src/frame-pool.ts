@@ -6,19 +6,21 @@ export interface FramePoolOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly metrics: Metrics;
-  /** Smaller frames cost the collector little. */
+  /** Smaller frames are not pooled, because they are cheap for the garbage collector. */
   readonly frameBytesMin?: number;
-  /** For tests and the simulator: what comes back is overwritten at once, so whoever still reads it fails a checksum. */
+  /**
+   * Overwrites released memory immediately, so that a use after release fails a checksum. For tests and the simulator.
+   */
   readonly poisons?: boolean;
 }
 
 const FRAME_BYTES_MIN = 64 * 1024;
 const FRAME_BYTES_MAX = 8 * 1024 * 1024;
-/** Of all frames that are announced and not whole: this much a client can hold without sending it. */
+/** The limit for all incomplete frames together. It bounds the memory that clients can reserve without sending it. */
 const UNFINISHED_BYTES_MAX = 64 * 1024 * 1024;
 const FREE_BYTES_MAX = 32 * 1024 * 1024;
-/** What lies free from one look to the next is left to the collector. */
-const LOOK_MS = 5000;
+/** A block that stays free from one sweep to the next is left to the garbage collector. */
+const SWEEP_INTERVAL_MS = 5000;
 const POISON = 0xdb;
 
 const FROM_POOL = { memory: 'pool' };
@@ -27,23 +29,23 @@ const FRESH = { memory: 'fresh' };
 interface Block {
   readonly memory: Buffer;
   holds: number;
-  /** It was free at the last look, and has been since. */
+  /** Whether the block has been free since the last sweep. */
   isIdle: boolean;
 }
 
 /**
- * Frame memory by counting holds. A buffer for each large request makes V8 mark its whole heap several times a second, only to
- * find them free. The pool knows what is out only weakly, so a hold that is never released leaks nothing.
+ * A reference-counted pool of frame buffers. Allocating a buffer for each large request would make V8 mark its whole
+ * heap several times a second. Blocks in use are tracked weakly, so a hold that is never released does not leak.
  */
 export class FramePool implements FrameMemory {
   readonly #options: FramePoolOptions;
   readonly #frameBytesMin: number;
   readonly #blocks = new WeakMap<ArrayBufferLike, Block>();
-  /** By size, the longest free first. */
+  /** The free blocks by size, least recently used first. */
   readonly #free = new Map<number, Block[]>();
   #freeBytes = 0;
   #unfinishedBytes = 0;
-  #look: Timer | undefined;
+  #sweepTimer: Timer | undefined;
   #isClosed = false;
 
   constructor(options: FramePoolOptions) {
@@ -73,10 +75,10 @@ export class FramePool implements FrameMemory {
     return { release: this.#releaser(block) };
   }
 
-  /** Keeps nothing any more, and no timer. */
+  /** Drops the free blocks and cancels the timer. */
   close(): void {
     this.#isClosed = true;
-    this.#look?.cancel();
+    this.#sweepTimer?.cancel();
     this.#free.clear();
     this.#freeBytes = 0;
   }
@@ -96,44 +98,47 @@ export class FramePool implements FrameMemory {
     return block;
   }
 
-  /** Of one more hold. */
+  /** Adds a hold, and returns the function that releases it. */
   #releaser(block: Block): () => void {
     let held: Block | undefined = block;
     block.holds++;
     return () => {
-      if (held !== undefined && --held.holds === 0) this.#takeBack(held);
+      if (held !== undefined && --held.holds === 0) this.#recycle(held);
       held = undefined;
     };
   }
 
-  #takeBack(block: Block): void {
+  #recycle(block: Block): void {
     const size = block.memory.length;
     if (this.#options.poisons) block.memory.fill(POISON);
     if (this.#isClosed || this.#freeBytes + size > FREE_BYTES_MAX) return;
     block.isIdle = false;
     if (this.#free.get(size)?.push(block) === undefined) this.#free.set(size, [block]);
     this.#freeBytes += size;
-    this.#lookLater();
+    this.#scheduleSweep();
   }
 
-  #lookLater(): void {
+  #scheduleSweep(): void {
     const { clock, timers } = this.#options;
-    this.#look ??= timers.at((clock.now() + LOOK_MS) as Instant, () => this.#dropIdle());
+    this.#sweepTimer ??= timers.at((clock.now() + SWEEP_INTERVAL_MS) as Instant, () => this.#dropIdle());
   }
 
   #dropIdle(): void {
-    this.#look = undefined;
+    this.#sweepTimer = undefined;
     for (const [size, blocks] of this.#free) {
       const kept = blocks.filter(({ isIdle }) => !isIdle);
       for (const block of kept) block.isIdle = true;
       this.#free.set(size, kept);
       this.#freeBytes -= (blocks.length - kept.length) * size;
     }
-    if (this.#freeBytes > 0) this.#lookLater();
+    if (this.#freeBytes > 0) this.#scheduleSweep();
   }
 }
 
-/** A power of two or three quarters of one: few sizes, so that most frames find one, and a third wasted at most. */
+/**
+ * Rounds up to a power of two or three quarters of one. With few size classes, most frames find a free block, and at
+ * most a third is wasted.
+ */
 function sizeFor(bytes: number): number {
   const power = 2 ** (32 - Math.clz32(bytes - 1));
   return bytes <= power * 0.75 ? power * 0.75 : power;

@@ -1,10 +1,10 @@
-/** For whom a request acts. It comes from the login of its connection, never from a field of the request (W9). */
+/** The identity that a request acts as. It comes from the authenticated connection, never from a request field (W9). */
 export interface Identity {
-  /** As `User:alice`. */
+  /** For example `User:alice`. */
   readonly principal: string;
-  /** Those that its token gave it, as `Role:ops`. The cluster's `role.members` adds others, which may change at any time. */
+  /** The roles from its token, such as `Role:ops`. The dynamic setting `role.members` may add others. */
   readonly roles: readonly string[];
 }
 
-/** Of a connection without a login or a certificate. */
+/** The identity of a connection without SASL or a client certificate. */
 export const ANONYMOUS: Identity = { principal: 'User:ANONYMOUS', roles: [] };

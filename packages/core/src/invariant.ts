@@ -1,4 +1,4 @@
-/** A broken invariant stops the node: state that cannot be must not be written to disk or sent to anyone. */
+/** A broken invariant stops the node, so that an impossible state is never written to disk or sent. */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }

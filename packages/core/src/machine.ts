@@ -2,20 +2,20 @@ import type { Instant } from './ids.ts';
 import type { Clock, Timer, Timers } from './ports.ts';
 
 /**
- * Pure logic with a single door in and out: inputs are data, effects are data, time is an argument.
- * `handle` is total: it never throws for what a peer sent.
+ * A deterministic state machine: inputs and effects are data, and time is an argument. `handle` never throws, whatever
+ * a peer sent.
  */
 export interface Machine<Input, Effect> {
   handle(input: Input, now: Instant): void;
-  /** Ordered; emptied by the call. */
+  /** Returns the pending effects in order, and clears them. */
   takeEffects(): Effect[];
-  /** When to be woken with a `{ type: 'tick' }` if nothing else happens. */
+  /** When the machine needs a `{ type: 'tick' }` if no other input arrives. */
   nextDeadline(): Instant | undefined;
 }
 
 /**
- * The driver of a machine: feeds inputs one at a time, performs effects in order, keeps one timer at the next deadline.
- * An input that arrives while effects are performed waits its turn, so the machine is never entered twice.
+ * Drives a machine: it feeds inputs one at a time, performs the effects in order, and keeps a timer for the next
+ * deadline. An input that arrives during an effect is queued, so the machine is never reentered.
  */
 export class MachineHost<Input, Effect> {
   readonly #machine: Machine<Input | { type: 'tick' }, Effect>;

@@ -1,25 +1,24 @@
-// Everything the world can do to us or for us comes through these interfaces (design: logic is pure). The shipped
-// node gets them from `@moldau/server/io`, the simulated one from `@moldau/simulator`; the node cannot tell.
-//
-// Callbacks always arrive as events of their own, never inside the call that asked for them.
+// The I/O ports: all access to the clock, disk and network goes through these interfaces, so the logic stays
+// deterministic. A real node gets them from `@moldau/server/io`, and a simulated one from `@moldau/simulator`.
+// Callbacks are always asynchronous: they never run inside the call that registered them.
 
 import type { Identity } from './identity.ts';
 import type { Instant, Timestamp, Uuid } from './ids.ts';
 
 export interface Clock {
-  /** Monotonic milliseconds, fractions allowed. Never goes back; stops for nobody. */
+  /** Monotonic milliseconds, possibly fractional. It never goes backward and never pauses. */
   now(): Instant;
   /** Wall clock. May jump by years in either direction. */
   wall(): Timestamp;
 }
 
 export interface Timer {
-  /** Afterwards the callback never runs. Idempotent. */
+  /** Ensures that the callback never runs. Idempotent. */
   cancel(): void;
 }
 
 export interface Timers {
-  /** Runs the callback once, at `deadline` of `Clock.now()` or as soon after as the loop gets to it. */
+  /** Runs the callback once, when `Clock.now()` reaches `deadline` or as soon afterward as the event loop allows. */
   at(deadline: Instant, callback: () => void): Timer;
 }
 
@@ -29,11 +28,11 @@ export interface Random {
   /** Uniform integer in [0, bound). */
   integer(bound: number): number;
   uuid(): Uuid;
-  /** Outside of simulations nobody can guess them. */
+  /** Cryptographically secure bytes, except in the simulator. */
   bytes(length: number): Buffer;
 }
 
-/** A failed system call, as data. `ENOSPC` is the one that callers treat apart. */
+/** A failed system call. Callers handle `ENOSPC` specially. */
 export interface IoError {
   readonly code: string;
   readonly message: string;
@@ -41,76 +40,84 @@ export interface IoError {
 
 export type IoDone = (error: IoError | null) => void;
 
-/** What the page cache has of a file. Neither call waits for the disk. */
+/** Non-blocking access to the cached pages of a file. */
 export interface FilePages {
-  /** Whether all these bytes are in memory. Brings none there. */
+  /** Whether the whole range is in the page cache. It does not load any page. */
   has(position: number, length: number): boolean;
-  /** Fills `into` at once with what `has` has just found; answers fewer bytes where that fails. */
+  /** Synchronously reads a range that `has` has just confirmed. Returns the bytes read, which are fewer on failure. */
   read(into: Uint8Array, position: number): number;
 }
 
 export interface FileHandle {
   readonly path: string;
-  /** Undefined where the system does not tell. */
+  /** Undefined if the operating system cannot report what is cached. */
   readonly pages?: FilePages | undefined;
   /** Writes all buffers at `position`, or fails; a short write is continued, never reported as success. */
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void;
   /** Fills `into` from `position`; `bytesRead` is smaller only at the end of the file. */
   read(into: Uint8Array, position: number, done: (error: IoError | null, bytesRead: number) => void): void;
-  /** Covers the writes completed before the call. After a failure the contents on disk are unknown: never retry. */
+  /**
+   * Flushes the writes that completed before the call. After a failure the contents on disk are unknown, so never
+   * retry.
+   */
   fdatasync(done: IoDone): void;
   size(): Promise<number>;
-  /** When it was last written or truncated, by the wall clock of that time. */
+  /** The wall-clock time of the last write or truncation. */
   modifiedAt(): Promise<Timestamp>;
   truncate(size: number): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Of a file system, in bytes; `usable` is what this process may still fill. */
+/** The space of a file system in bytes. `usable` is what this process can still fill. */
 export interface DiskSpace {
   readonly total: number;
   readonly usable: number;
 }
 
-/** Paths are absolute. Promises are for straight-line work (recovery, roll, deletion), never for the data path. */
+/**
+ * Paths are absolute. The methods that return promises are for recovery, rolling and deletion, never for the data path.
+ */
 export interface FileSystem {
-  /** `write` creates what is missing and reads too. Rejects with an IoError. */
+  /** The mode `write` creates a missing file and also allows reads. Rejects with an IoError. */
   open(path: string, mode: 'read' | 'write'): Promise<FileHandle>;
-  /** Names in a directory, sorted; undefined when it does not exist. */
+  /** Returns the sorted names in a directory, or undefined if it does not exist. */
   list(directory: string): Promise<string[] | undefined>;
-  /** With its parents; their entries are durable when it resolves. */
+  /** Creates a directory and its parents. Their entries are durable when the promise resolves. */
   makeDirectory(path: string): Promise<void>;
   rename(from: string, to: string): Promise<void>;
-  /** File or whole directory; a missing one is no error. */
+  /** Removes a file or a directory tree. A missing path is not an error. */
   remove(path: string): Promise<void>;
   /** Makes creations, renames and removals in this directory durable. */
   syncDirectory(path: string): Promise<void>;
-  /** Whole contents, undefined when the file does not exist. */
+  /** Returns the whole file, or undefined if it does not exist. */
   readFile(path: string): Promise<Buffer | undefined>;
-  /** Whole new contents, durable and all-or-nothing: write aside, flush, rename, flush the directory. */
+  /**
+   * Replaces a file atomically and durably: it writes a temporary file, flushes it, renames it and flushes the
+   * directory.
+   */
   replaceFile(path: string, contents: Uint8Array): Promise<void>;
-  /** Of the disk that `path` is on; undefined when its file system does not tell. */
+  /** Reports the space of the disk that contains `path`, or undefined if its file system does not provide it. */
   space(path: string, done: (error: IoError | null, space?: DiskSpace) => void): void;
 }
 
-/** Small facts that must survive, as plain JSON data under string keys; sorted by key. */
+/** A durable, sorted key-value store for small JSON values. */
 export interface StateStore {
-  /** Sees every write at once, flushed or not. */
+  /** Reflects every write immediately, even before it is flushed. */
   get(key: string): unknown;
   /** Entries whose key starts with `prefix`, in key order. */
   entries(prefix: string): Iterable<[key: string, value: unknown]>;
   /**
-   * One transaction: all changes or none; `undefined` removes. `flushed` comes when it and every earlier one are durable.
-   * A crash may lose any suffix of the transactions not yet flushed, independently of the files.
+   * Applies the changes atomically. The value `undefined` removes a key. `flushed` is called when this write and all
+   * earlier ones are durable. A crash may lose any suffix of the unflushed writes, independently of the files.
    */
   write(changes: readonly (readonly [key: string, value: unknown])[], flushed?: IoDone): void;
   close(): Promise<void>;
 }
 
 /**
- * Why a stream ended: `ok` when both sides were done; everything else is a break. `unreachable`: there was no connection, so
- * the peer has got nothing. `unavailable`: the connection broke. `isResolving`: the DNS lookup is still in progress, so nothing
- * is known about the peer yet.
+ * How a stream ended. `ok`: both sides finished. `unreachable`: no connection was made, so the peer received nothing.
+ * `unavailable`: the connection broke. `isResolving`: the DNS lookup is still in progress, so nothing is known about
+ * the peer yet.
  */
 export type StreamEnd =
   | { readonly kind: 'ok' }
@@ -120,63 +127,69 @@ export type StreamEnd =
   | { readonly kind: 'unimplemented'; readonly message: string }
   | { readonly kind: 'failed'; readonly message: string; readonly refusal?: StreamRejection };
 
-/** What a client that is refused does not have: gRPC's statuses 16 and 7. */
+/**
+ * Why the server rejected a stream: `login` is gRPC's UNAUTHENTICATED, and `rights` is PERMISSION_DENIED. The SDK
+ * exposes these values through `ClientPorts`.
+ */
 export type StreamRejection = 'login' | 'rights';
 
 /**
- * Keeps memory of the pool from being used again. Whoever is not sure that nothing reads the bytes any more just forgets it:
- * that memory is then left to the collector.
+ * A reference that keeps pooled memory from being reused. An owner that is not sure that all readers are done simply
+ * drops it, which leaves the memory to the garbage collector.
  */
 export interface Hold {
-  /** Only the first call counts. */
+  /** Idempotent. */
   release(): void;
 }
 
-/** Memory for one request or message, held for whoever gets that. */
+/** The memory of one request or message, with a hold for its receiver. */
 export interface Frame extends Hold {
-  /** They come with whatever was there before. */
+  /** Uninitialized memory. */
   readonly bytes: Buffer;
-  /** It is whole, or never will be. */
+  /** Marks the frame as completely received or abandoned. */
   finish(): void;
 }
 
-/** Memory of large requests and messages, which is used again when all holds on it are released (S13). */
+/** A pool for large requests and messages. Memory is reused when all holds on it are released (S13). */
 export interface FrameMemory {
-  /** Undefined: the pool has no such size, or too much of it is out for unfinished frames. */
+  /** Returns undefined if the size is not pooled, or if incomplete frames already use too much of the pool. */
   take(bytes: number): Frame | undefined;
-  /** One more hold on bytes that somebody holds now. Undefined: they are ordinary memory. */
+  /** Adds a hold on bytes that are currently held. Returns undefined if they are not pooled. */
   hold(bytes: Uint8Array): Hold | undefined;
 }
 
 export interface StreamHandler {
-  /** `hold` comes with a message that lies in frame memory. */
+  /** `hold` is passed if the message is in pooled memory. */
   message(bytes: Buffer, hold?: Hold): void;
-  /** The other side will send no more; it may still read. */
+  /** The peer will send no more messages, but may still read. */
   ended?(): void;
-  /** `queuedBytes` fell below the limit after `send` had answered false. */
+  /** The send queue has fallen below its limit after `send` returned false. */
   drained?(): void;
-  /** Last call, exactly once. What was in flight may or may not have arrived, but for `unreachable`. */
+  /**
+   * The last callback, called exactly once. Messages in flight may or may not have arrived, unless the end is
+   * `unreachable`.
+   */
   closed(end: StreamEnd): void;
 }
 
 /**
- * Messages in order, without loss or duplication while the stream lives. A break loses any suffix in either direction
- * without telling which, and what was in flight may still be processed by the peer seconds later. No order among streams.
+ * Delivers messages in order, without loss or duplication, while the stream is open. A break may lose any suffix in
+ * either direction, and the peer may still process in-flight messages seconds later. There is no order across streams.
  */
 export interface MessageStream {
-  /** Attach the receiver; messages wait until then. Call once. */
+  /** Attaches the handler. Messages are buffered until then. Call it once. */
   receive(handler: StreamHandler): void;
-  /** Hands the buffer over: do not touch it afterwards. False: over the credit, wait for `drained` before the next. */
+  /** Takes ownership of the buffer. If it returns false, wait for `drained` before sending more. */
   send(bytes: Uint8Array): boolean;
-  /** `send` for one message in pieces, where they need not be joined. They are read until they have left. */
+  /** Sends one message from several parts without joining them. The parts must stay valid until they are written. */
   sendParts?(parts: readonly Part[]): boolean;
-  /** `sendParts` may be given regions, and holds them for as long as it needs them. */
+  /** Whether `sendParts` accepts file regions. It holds them for as long as it needs them. */
   readonly takesRegions?: boolean;
-  /** Nothing more from this side. A server ends the stream with it. */
+  /** Half-closes the stream. On the server side this ends the stream. */
   end(): void;
-  /** Break it now. To a client that did not cancel itself the end is `cancelled`, or `failed` with the server's reason. */
+  /** Aborts the stream. If the server does so, the client sees `cancelled`, or `failed` if there is a reason. */
   cancel(reason?: string, refusal?: StreamRejection): void;
-  /** Stop and go on taking messages from the peer; its credit runs out meanwhile. */
+  /** Stops receiving until `resume`. Flow control then stalls the peer. */
   pause(): void;
   resume(): void;
 }
@@ -184,32 +197,33 @@ export interface MessageStream {
 export interface Peer {
   /** `host:port` as seen by the transport. */
   readonly address: string;
-  /** Our own `host:port` as the peer reached it, where the transport knows. */
+  /** The local `host:port` that the peer connected to, if the transport knows it. */
   readonly localAddress?: string | undefined;
-  /** Who its connection has proved to be. Undefined: nobody. */
+  /** The authenticated identity of the connection, or undefined if it is anonymous. */
   readonly identity?: Identity | undefined;
 }
 
-/** One method of a service: takes over an incoming stream. A unary call is a stream of one message each way. */
+/** Handles an incoming stream of one method. A unary call is a stream with one message in each direction. */
 export type StreamAcceptor = (stream: MessageStream, peer: Peer) => void;
 
-/** Full gRPC method path (`/moldau.peer.v1.Quorum/Vote`) to its acceptor. */
+/** Maps a full gRPC method path, such as `/moldau.peer.v1.Quorum/Vote`, to its acceptor. */
 export type Services = ReadonlyMap<string, StreamAcceptor>;
 
-/** Each kind has a connection of its own: control never waits behind data. */
+/** Each kind uses its own connection, so that control messages never wait behind data. */
 export type Traffic = 'control' | 'data';
 
 export interface Transport {
   /**
-   * Opens a stream to `host:port`. Never throws: an unreachable peer shows as `closed({ kind: 'unreachable' })`, soon after
-   * it is known.
+   * Opens a stream to `host:port`. It never throws: an unreachable peer is reported as `closed({ kind: 'unreachable'
+   * })`.
    */
   open(address: string, method: string, traffic: Traffic): MessageStream;
 }
 
 /**
- * Whole batches in a file, named in an answer instead of their bytes. It gives these or fails. A region lasts for the event in which
- * it was made: who keeps it longer calls `hold`, and `release` once for each `hold`.
+ * A range of whole batches in a file, which a response references instead of copying. It yields exactly these bytes or
+ * fails. A region is valid only during the event that created it, unless `hold` is called. Each `hold` needs one
+ * `release`.
  */
 export interface FileRegion {
   readonly file: FileHandle;
@@ -217,54 +231,59 @@ export interface FileRegion {
   readonly length: number;
   hold(): void;
   release(): void;
-  /** Whether all but its first `skipped` bytes may be sent unread: they were checked, and have been in memory ever since. */
+  /**
+   * Whether the bytes after `skipped` may be sent without verification, because they were verified and have stayed in
+   * memory since.
+   */
   isSound(skipped: number): boolean;
-  /** Reads and checks some of what follows the first `skipped` bytes, one at least. `memory` gives so many bytes or more. */
+  /** Reads and verifies at least one byte after `skipped`. `memory` must return a buffer of at least the given size. */
   copy(skipped: number, memory: (bytes: number) => Buffer, done: (error: IoError | null, bytes?: Buffer) => void): void;
 }
 
-/** A piece of a message on its way out. */
+/** A part of an outgoing message. */
 export type Part = Uint8Array | FileRegion;
 
-/** Takes the bytes of a connection. */
+/** Receives the bytes of a connection. */
 export interface ByteReceiver {
-  /** Where the next bytes are put, one at least; asked before each read. */
+  /** The buffer for the next read, at least one byte long. It is queried before each read. */
   readonly room: Buffer;
   arrived(bytes: number): void;
   drained(): void;
   closed(): void;
 }
 
-/** A raw connection: of a client that speaks Kafka's protocol, or a lane. */
+/** A raw connection, used by a Kafka protocol client or by a lane. */
 export interface ByteStream {
-  /** Address the client connected to, as `host:port`: advertised where nothing else is set. */
+  /** The `host:port` that the client connected to. It is advertised if no other address is configured. */
   readonly localAddress: string;
   readonly remoteAddress: string;
-  /** Who its certificate names. Undefined: it showed none. */
+  /** The identity in the client's certificate, or undefined if it presented none. */
   readonly identity?: Identity | undefined;
   readonly isEncrypted?: boolean;
-  /** Else `write` must be given buffers only. */
+  /** If false, `write` accepts only buffers. */
   readonly takesRegions: boolean;
-  /** Attach the receiver; bytes wait until then. Call once. */
+  /** Attaches the receiver. Bytes are buffered until then. Call it once. */
   receive(receiver: ByteReceiver): void;
-  /** Hands the buffers over, and holds the regions for as long as it needs them. False: over the limit, wait for `drained`. */
+  /**
+   * Takes ownership of the buffers, and holds the regions while it needs them. If it returns false, wait for `drained`.
+   */
   write(parts: readonly Part[]): boolean;
   pause(): void;
   resume(): void;
-  /** Closes when everything written is out. Bytes may arrive until then. */
+  /** Closes the connection once all writes are sent. Bytes may still arrive until then. */
   end(): void;
   destroy(): void;
 }
 
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** Message first, facts beside it as data. A child adds fields to every line. */
+/** A structured logger. A child logger adds its fields to every line. */
 export interface Logger {
   debug(message: string, fields?: LogFields): void;
   info(message: string, fields?: LogFields): void;
   warn(message: string, fields?: LogFields): void;
   error(message: string, fields?: LogFields): void;
-  /** A line of level `info` that no level holds back. A logger without levels needs none. */
+  /** Writes an `info` line regardless of the log level. A logger without levels can omit it. */
   audit?(message: string, fields?: LogFields): void;
   child(fields: LogFields): Logger;
 }
@@ -274,24 +293,24 @@ export type Labels = Readonly<Record<string, string | number>>;
 /** Names are Prometheus names without the `moldau_` prefix; declared where they are used. */
 export interface Metrics {
   count(name: string, by: number, labels?: Labels): void;
-  /** Read at each scrape. The returned function removes it. */
+  /** Registers a gauge that is read at each scrape. The returned function removes it. */
   gauge(name: string, read: () => number, labels?: Labels): () => void;
-  /** Milliseconds. */
+  /** Records a duration in milliseconds. */
   duration(name: string, ms: number, labels?: Labels): void;
 }
 
-/** Work too long for a turn of the loop: a worker in production, a delayed call in the simulator. */
+/** Runs work that would block the event loop: in a worker thread in production, as a delayed call in the simulator. */
 export interface Offload {
   run<Input, Output>(task: string, input: Input, done: (error: IoError | null, output?: Output) => void): void;
 }
 
-/** Lets other events through in the middle of long straight-line work. */
+/** Yields to the event loop during long sequential work. */
 export type Yield = () => Promise<void>;
 
-/** A broken invariant or a dead disk: log why and stop this node at once, flushing nothing. Does not return. */
+/** Logs the reason and stops the node immediately without flushing, after a broken invariant or a disk failure. */
 export type Halt = (reason: string) => never;
 
-/** All of them, as a node is given them. */
+/** All I/O ports that a node needs. */
 export interface Ports {
   readonly clock: Clock;
   readonly timers: Timers;

@@ -1,6 +1,6 @@
 import type { TopicId } from './ids.ts';
 
-/** One value for each replica on a node. A map in a map weighs less than keys made of topic and number. */
+/** A map with one value per replica on a node. Nested maps use less memory than composite keys. */
 export class ReplicaMap<Value> {
   readonly #topics = new Map<TopicId, Map<number, Value>>();
 
@@ -13,12 +13,12 @@ export class ReplicaMap<Value> {
     this.#topics.set(topicId, partitions.set(partition, value));
   }
 
-  /** Those of one topic. */
+  /** The values of one topic. */
   of(topicId: TopicId): Iterable<Value> {
     return this.#topics.get(topicId)?.values() ?? [];
   }
 
-  /** False: there was none. */
+  /** Returns false if there was no value. */
   delete(topicId: TopicId, partition: number): boolean {
     const partitions = this.#topics.get(topicId);
     if (!partitions?.delete(partition)) return false;
@@ -26,7 +26,7 @@ export class ReplicaMap<Value> {
     return true;
   }
 
-  /** Topic by topic. */
+  /** Iterates over the values, grouped by topic. */
   *[Symbol.iterator](): Generator<Value> {
     for (const partitions of this.#topics.values()) for (const value of partitions.values()) yield value;
   }

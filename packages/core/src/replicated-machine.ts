@@ -1,50 +1,56 @@
 import type { Instant, Offset } from './ids.ts';
 import type { Clock, Timer, Timers } from './ports.ts';
 
-/** Nothing has changed yet: only the replay of `records` changes anything. */
+/** The result of a decision. The state changes only when `records` are replayed. */
 export interface ReplicatedDecision<Entry, Effect> {
   readonly records: readonly Entry[];
-  /** In order, once everything the decision has seen is committed. */
+  /** Effects to perform in order, once all state that the decision read is committed. */
   readonly whenCommitted: readonly Effect[];
 }
 
-/** Something to decide, and the ways in which that can end. */
+/** An input to decide on, with callbacks for its outcomes. */
 export interface Decidable<Entry, Effect> {
   decide(): ReplicatedDecision<Entry, Effect>;
-  /** Not called where the decision has no effects. `endOffset`: of what it has seen, its own records included. */
+  /**
+   * Not called if the decision has no effects. `endOffset` is the end of the state that it read, including its own
+   * records.
+   */
   committed(effects: readonly Effect[], endOffset: Offset): void;
   /**
-   * `rejected`: the log took no records, though this node still leads. `deposed`: the leadership ended before. `uncertain`: the
-   * same, but the records are in the log, and may yet count.
+   * `rejected`: the append failed, but this node is still the leader. `deposed`: the leadership ended first.
+   * `uncertain`: the leadership ended after the records were appended, so they may still be committed.
    */
   abandoned(why: 'rejected' | 'deposed' | 'uncertain'): void;
 }
 
-/** The log of one leadership, together with the machine whose state follows from it. */
+/** The log of one leadership term, together with the state machine that replays it. */
 export interface ReplicatedLog<Entry> {
-  /** End of what the machine has replayed. */
+  /** The end offset of the replayed records. */
   readonly endOffset: Offset;
-  /** Splits a decision into what is written and replayed within one turn of the loop each. */
+  /** Splits a decision into parts that are each written and replayed in one event-loop iteration. */
   parts(records: readonly Entry[]): (readonly Entry[])[];
-  /** Appends and replays at once; when it does not answer `written` neither has happened. */
+  /** Appends the records and replays them immediately. Unless it returns `written`, it has done neither. */
   write(records: readonly Entry[]): 'written' | 'rejected' | 'deposed';
 }
 
 export interface ReplicatedMachineOptions<Entry> {
   readonly log: ReplicatedLog<Entry>;
-  /** Everything below is committed. */
+  /** The high watermark when the host is created. */
   readonly committed: Offset;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** When `tick` is wanted if nothing else happens. */
+  /** When `tick` should be called if no other input arrives. */
   nextDeadline(): Instant | undefined;
-  /** The deadline has come: submit what it asks for. */
+  /** Called at the deadline, so that the owner can submit the work that is due. */
   tick(): void;
-  /** A write showed that this node does not lead any more: close the host. */
+  /** Called when a write reveals that this node is no longer the leader. The owner must close the host. */
   deposed(): void;
 }
 
-/** A timer this late means that the loop stood still: what came meanwhile is heard before anybody is found silent. */
+/**
+ * A timer that is this late means that the event loop stalled. Pending messages are then read before any timeout is
+ * declared.
+ */
 const LATE_MS = 50;
 
 interface Writing<Entry> {
@@ -60,8 +66,8 @@ interface Waiting {
 }
 
 /**
- * One leadership of a machine whose state follows from a replicated log: decides one thing at a time, writes and replays the
- * records before the next, and speaks when they are committed.
+ * Runs a log-backed state machine for one leadership term. It decides one input at a time, writes and replays its
+ * records before the next, and releases the effects when the records are committed.
  */
 export class ReplicatedMachineHost<Entry, Effect> {
   readonly #options: ReplicatedMachineOptions<Entry>;
@@ -79,19 +85,21 @@ export class ReplicatedMachineHost<Entry, Effect> {
     this.#committed = options.committed;
   }
 
-  /** Taken one at a time: writing may bring news of the log while a decision is not yet replayed. */
+  /**
+   * Queues an input. Inputs run one at a time, because a write can trigger new inputs before its records are replayed.
+   */
   submit(input: Decidable<Entry, Effect>): void {
     this.#inputs.push(input);
     this.#run();
   }
 
-  /** Everything below is committed. */
+  /** Advances the high watermark. */
   committed(offset: Offset): void {
     this.#committed = offset;
     this.#run();
   }
 
-  /** What still waits is abandoned. */
+  /** Abandons all pending decisions. */
   close(): void {
     this.#closed = true;
     this.#timer?.cancel();

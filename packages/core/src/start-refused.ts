@@ -1,4 +1,6 @@
-/** A node that must not start as it is: what is wrong, and what to do about it, in one line for the person who starts it. */
+/**
+ * A node cannot start as configured. The message gives the operator the cause and the remedy. The name is public API.
+ */
 export class StartRefused extends Error {
   override readonly name = 'StartRefused';
 
@@ -7,5 +9,5 @@ export class StartRefused extends Error {
   }
 }
 
-/** A setting of security cannot be honoured (W12). That is found before anything is opened or made. */
+/** A security setting cannot be applied (W12). This is detected before any port is opened or any file is created. */
 export class InvalidSecuritySetting extends StartRefused {}

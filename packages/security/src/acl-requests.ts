@@ -1,9 +1,9 @@
 import type { AclFilter } from './authorization/acl.ts';
 
-/** The sentence of error 54. */
+/** The error message for SECURITY_DISABLED. */
 export const NO_AUTHORIZER = 'this cluster checks no rights: set authorizer.class.name=moldau on every node';
 
-/** A filter by the names that it has in DescribeAcls and DeleteAcls. */
+/** An ACL filter with the field names of DescribeAcls and DeleteAcls. */
 export interface RequestFilter {
   readonly resourceTypeFilter: number;
   readonly resourceNameFilter: string | null;
@@ -14,15 +14,15 @@ export interface RequestFilter {
   readonly permissionType: number;
 }
 
-export function filterOfRequest(asked: RequestFilter): AclFilter {
+export function filterOfRequest(request: RequestFilter): AclFilter {
   return {
-    resourceType: asked.resourceTypeFilter,
-    resourceName: asked.resourceNameFilter,
-    patternType: asked.patternTypeFilter,
-    principal: asked.principalFilter,
-    host: asked.hostFilter,
-    operation: asked.operation,
-    permissionType: asked.permissionType,
+    resourceType: request.resourceTypeFilter,
+    resourceName: request.resourceNameFilter,
+    patternType: request.patternTypeFilter,
+    principal: request.principalFilter,
+    host: request.hostFilter,
+    operation: request.operation,
+    permissionType: request.permissionType,
   };
 }
 

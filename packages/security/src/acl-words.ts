@@ -1,4 +1,4 @@
-// Entries as people and JSON write them.
+// Converts ACLs between Kafka's numeric codes and the names that the SDK, the command line and JSON use.
 import { invalidCall, nearestName } from '@moldau/core';
 import {
   type AclEntry,
@@ -13,45 +13,45 @@ import {
   wordOf,
 } from './authorization/acl.ts';
 
-/** One line of the access control list, in words. */
+/** An access control entry: it allows or denies one operation on a resource. */
 export interface Acl {
   /** `allow` or `deny`. */
   readonly permission: string;
-  /** As `User:alice` or `Role:ops`; `User:*` is everybody. */
+  /** For example `User:alice` or `Role:ops`. `User:*` matches every principal. */
   readonly principal: string;
-  /** An address of the client, or `*`. */
+  /** The client's IP address, or `*` for any host. */
   readonly host: string;
-  /** As `read` or `describe-configs`. */
+  /** For example `read` or `describe-configs`. */
   readonly operation: string;
   /** `topic`, `group`, `cluster`, `transactional-id`, `delegation-token` or `user`. */
   readonly resourceType: string;
-  /** `*` is every name. */
+  /** The resource name, or `*` for all resources of the type. */
   readonly resourceName: string;
-  /** `literal` or `prefixed`; in a filter also `match`, which finds whatever covers the name. */
+  /** `literal` or `prefixed`. A filter also accepts `match`, which finds all ACLs that apply to the name. */
   readonly pattern: string;
 }
 
-/** What is left out of a filter matches all. */
+/** An ACL filter. An omitted field matches everything. */
 export type AclFilterWords = { readonly [Field in keyof Acl]?: Acl[Field] | undefined };
 
-/** Unless it says otherwise an entry allows, from every host, one literal name. The cluster needs no name. */
+/** An ACL to create. The defaults are `allow`, any host and `literal`. The cluster resource needs no name. */
 export type NewAcl = Pick<Acl, 'principal' | 'operation' | 'resourceType'> & AclFilterWords;
 
 type Words = Readonly<Record<string, number>>;
 
 export function aclInWords(entry: AclEntry): Acl {
   return {
-    permission: spelt(wordOf(Permission, entry.permissionType)),
+    permission: toKebabCase(wordOf(Permission, entry.permissionType)),
     principal: entry.principal,
     host: entry.host,
-    operation: spelt(wordOf(Operation, entry.operation)),
-    resourceType: spelt(wordOf(AclResource, entry.resourceType)),
+    operation: toKebabCase(wordOf(Operation, entry.operation)),
+    resourceType: toKebabCase(wordOf(AclResource, entry.resourceType)),
     resourceName: entry.resourceName,
-    pattern: spelt(wordOf(Pattern, entry.patternType)),
+    pattern: toKebabCase(wordOf(Pattern, entry.patternType)),
   };
 }
 
-/** Throws INVALID_REQUEST for a word that is none. Whether they make an entry says `entryFault`. */
+/** Throws INVALID_REQUEST for an unknown name. Use `entryFault` to validate the resulting ACL. */
 export function aclFromWords(acl: NewAcl): AclEntry {
   const { permission = 'allow', principal = '', host = WILDCARD, pattern = 'literal' } = acl;
   const resourceType = numberFor('resource type', AclResource, acl.resourceType ?? '');
@@ -66,7 +66,7 @@ export function aclFromWords(acl: NewAcl): AclEntry {
   };
 }
 
-/** Throws INVALID_REQUEST for a word that is none. An empty one too: it may be a variable that was never set. */
+/** Throws INVALID_REQUEST for an unknown name, and for an empty field, which may come from an unset variable. */
 export function filterFromWords(filter: AclFilterWords): AclFilter {
   const { resourceType = 'any', pattern = 'any', operation = 'any', permission = 'any' } = filter;
   const [empty] = Object.entries(filter).find(([, word]) => word === '' || word === null) ?? [];
@@ -85,13 +85,13 @@ export function filterFromWords(filter: AclFilterWords): AclFilter {
   };
 }
 
-/** Why this is none of the words, with the one that is most like it; or undefined. */
+/** Returns an error with a suggestion if `word` is not one of `words`, or undefined. */
 export function wordFault(what: string, words: Words, word: string): string | undefined {
   if (numberOf(words, word) !== undefined) return undefined;
   const known = Object.keys(words)
-    .map(spelt)
+    .map(toKebabCase)
     .filter((other) => other !== 'any');
-  const nearest = nearestName(spelt(word), known);
+  const nearest = nearestName(toKebabCase(word), known);
   return `there is no ${what} '${word}'; ${nearest ? `did you mean ${nearest}?` : `there are ${known.join(', ')}`}`;
 }
 
@@ -101,6 +101,6 @@ function numberFor(what: string, words: Words, word: string): number {
   return numberOf(words, word)!;
 }
 
-function spelt(word: string): string {
+function toKebabCase(word: string): string {
   return word.toLowerCase().replaceAll('_', '-');
 }

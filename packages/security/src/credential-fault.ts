@@ -1,7 +1,7 @@
 import { strayCharacters } from '@moldau/core';
 import { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN } from './sasl/scram-keys.ts';
 
-/** It travels with every login. */
+/** The salt is sent in every SCRAM exchange. */
 const SALT_BYTES_MAX = 1024;
 
 export interface SaltedPassword {
@@ -10,7 +10,7 @@ export interface SaltedPassword {
   readonly saltedPassword: Uint8Array;
 }
 
-/** Why no credential is made of this, or undefined. */
+/** Returns why this is not a valid SCRAM credential, or undefined. */
 export function credentialFault({ iterations, salt, saltedPassword }: SaltedPassword): string | undefined {
   if (salt.length === 0 || salt.length > SALT_BYTES_MAX) return `a salt has 1 to ${SALT_BYTES_MAX} bytes`;
   return iterationsFault(iterations) ?? (saltedPassword.length === 0 ? 'the salted password is empty' : undefined);
@@ -28,7 +28,7 @@ export function userNameFault(name: string): string | undefined {
   return name.includes('\ufffd') ? 'invalid user name: it contains U+FFFD, so it was not UTF-8' : undefined;
 }
 
-/** The same for a new password. */
+/** Returns why a new password is unusable, or undefined. */
 export function passwordFault(password: string): string | undefined {
   const isGarbled = password.includes('\0') || password.includes('\ufffd');
   return isGarbled ? 'the password contains NUL or U+FFFD, so it was read in the wrong encoding' : undefined;

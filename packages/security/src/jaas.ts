@@ -1,22 +1,22 @@
 import { Secret } from '@moldau/core';
 
-/** One entry of a JAAS text. It is only read: no class is ever loaded. */
+/** One login module of a JAAS configuration. It is only parsed, and no class is loaded. */
 export interface JaasModule {
-  /** As `org.apache.kafka.common.security.plain.PlainLoginModule`. */
+  /** For example `org.apache.kafka.common.security.plain.PlainLoginModule`. */
   readonly className: string;
   readonly options: ReadonlyMap<string, Secret>;
 }
 
 export interface JaasLogins {
-  /** `username` and `password`: with which its owner logs in elsewhere. */
+  /** The options `username` and `password`, with which this node or client authenticates to others. */
   readonly own: { readonly user: string; readonly password: Secret } | undefined;
-  /** `user_NAME`: who may log in. */
+  /** The options `user_NAME`: the users who may authenticate here. */
   readonly users: ReadonlyMap<string, Secret>;
   /** The `ssl.*` options. Under OAUTHBEARER they apply to the JWKS endpoint. */
   readonly tls: ReadonlyMap<string, Secret>;
 }
 
-/** Says what was expected and where, and nothing of the text: any word of it may be a password. */
+/** The message says what was expected and where. It never quotes the text, because any word may be a password. */
 export class JaasError extends Error {
   override readonly name = 'JaasError';
 }
@@ -25,24 +25,24 @@ const controlFlag = /^(?:required|requisite|sufficient|optional)$/i;
 const TYPOGRAPHIC_QUOTE = /[\u00ab\u00bb\u2018-\u201f]/;
 const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 
-/** `CLASS required name=value …;` once or more, as in `sasl.jaas.config`. Throws a JaasError. */
+/** Parses one or more `CLASS required name=value …;`, as in `sasl.jaas.config`. Throws a JaasError. */
 export function readJaas(text: string): JaasModule[] {
-  const words = new JaasWords(text);
-  const modules = [readModule(words)];
-  while (!words.isOver) modules.push(readModule(words));
+  const tokens = new JaasTokenizer(text);
+  const modules = [readModule(tokens)];
+  while (!tokens.isAtEnd) modules.push(readModule(tokens));
   return modules;
 }
 
-/** `NAME { CLASS required …; };` any number of times, as in the file of `java.security.auth.login.config`. Throws a JaasError. */
+/** Parses the sections `NAME { CLASS required …; };` of a JAAS file. Throws a JaasError. */
 export function readJaasFile(text: string): Map<string, JaasModule[]> {
-  const words = new JaasWords(text);
+  const tokens = new JaasTokenizer(text);
   const sections = new Map<string, JaasModule[]>();
-  while (!words.isOver) {
+  while (!tokens.isAtEnd) {
     const modules: JaasModule[] = [];
-    sections.set(words.word('the name of a section'), modules);
-    words.expect('{');
-    while (!words.skip('}')) modules.push(readModule(words));
-    words.expect(';');
+    sections.set(tokens.word('the name of a section'), modules);
+    tokens.expect('{');
+    while (!tokens.skip('}')) modules.push(readModule(tokens));
+    tokens.expect(';');
   }
   return sections;
 }
@@ -56,33 +56,33 @@ export function jaasLogins({ options }: JaasModule): JaasLogins {
   return { own: user && password ? { user, password } : undefined, users: new Map(users), tls };
 }
 
-function readModule(words: JaasWords): JaasModule {
-  const className = words.word('the class of a login module', /^[\w$.]+$/);
-  words.word("'required'", controlFlag);
+function readModule(tokens: JaasTokenizer): JaasModule {
+  const className = tokens.word('the class of a login module', /^[\w$.]+$/);
+  tokens.word("'required'", controlFlag);
   const options = new Map<string, Secret>();
-  while (!words.skip(';')) {
-    const name = words.word("an option or ';'");
-    words.expect('=');
-    options.set(name, new Secret(words.word('a value')));
+  while (!tokens.skip(';')) {
+    const name = tokens.word("an option or ';'");
+    tokens.expect('=');
+    options.set(name, new Secret(tokens.word('a value')));
   }
   return { className, options };
 }
 
-class JaasWords {
+class JaasTokenizer {
   readonly #text: string;
   #at = 0;
 
   constructor(text: string) {
     this.#text = text;
-    this.#pass(0);
+    this.#advance(0);
   }
 
-  get isOver(): boolean {
+  get isAtEnd(): boolean {
     return this.#at === this.#text.length;
   }
 
-  /** Bare or in quotes, with Java's escapes. */
-  word(wanted: string, form = /^/): string {
+  /** Reads a bare or quoted word, with Java's escapes. */
+  word(expected: string, form = /^/): string {
     const found = this.#match(/"((?:[^"\\\n]|\\.)*)"|'((?:[^'\\\n]|\\.)*)'|(?:(?!\\[ \t]*[\r\n])[^\s"'=;{}])+/y);
     // Such a quote would become part of a bare value, or leave a quoted one open.
     const opening = found === null ? this.#match(/["'].*/y)?.[0] : found[0][0];
@@ -90,23 +90,23 @@ class JaasWords {
       throw new JaasError(`the text at ${this.#position()} has a typographic quote instead of a straight one (")`);
     const quoted = found?.[1] ?? found?.[2];
     const word = quoted?.replace(/\\([0-3][0-7]{2}|[0-7]{1,2}|.)/g, (_, what) => unescaped(what)) ?? found?.[0];
-    if (word === undefined || !form.test(word)) throw this.#missing(wanted);
-    this.#pass(found![0].length);
+    if (word === undefined || !form.test(word)) throw this.#missing(expected);
+    this.#advance(found![0].length);
     return word;
   }
 
-  skip(sign: string): boolean {
-    if (this.#text[this.#at] !== sign) return false;
-    this.#pass(1);
+  skip(symbol: string): boolean {
+    if (this.#text[this.#at] !== symbol) return false;
+    this.#advance(1);
     return true;
   }
 
-  expect(sign: string): void {
-    if (!this.skip(sign)) throw this.#missing(`'${sign}'`);
+  expect(symbol: string): void {
+    if (!this.skip(symbol)) throw this.#missing(`'${symbol}'`);
   }
 
-  /** So many characters, and the blanks, comments and line continuations behind them. */
-  #pass(length: number): void {
+  /** Skips `length` characters, and any white space, comments and line continuations after them. */
+  #advance(length: number): void {
     this.#at += length;
     this.#at += this.#match(/(?:\s+|\\(?=\s)|\/\/.*|\/\*[\s\S]*?\*\/)*/y)![0].length;
   }
@@ -121,10 +121,10 @@ class JaasWords {
     return `${lines.length > 1 ? `line ${lines.length}, ` : ''}character ${lines.at(-1)!.length + 1}`;
   }
 
-  #missing(wanted: string): JaasError {
+  #missing(expected: string): JaasError {
     const isPlaceholder = this.#at > 0 && this.#text.startsWith('${', this.#at - 1);
     const cause = isPlaceholder ? `, where a \${…} placeholder has no quotes around it` : '';
-    return new JaasError(`${wanted} is missing at ${this.isOver ? 'the end' : this.#position()}${cause}`);
+    return new JaasError(`${expected} is missing at ${this.isAtEnd ? 'the end' : this.#position()}${cause}`);
   }
 }
 

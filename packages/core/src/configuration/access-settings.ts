@@ -1,6 +1,6 @@
 import type { Settings } from './setting.ts';
 
-/** Who may do what, and what is written about it. */
+/** Authorization and the audit log. */
 export const accessSettings = {
   'authorizer.class.name': {
     type: 'string',
@@ -11,7 +11,7 @@ export const accessSettings = {
       says: "Java's classes cannot be loaded; write moldau, which judges as Kafka's StandardAuthorizer does",
     },
     meaning:
-      "Turns access control on: `moldau`, or Kafka's StandardAuthorizer or AclAuthorizer. Empty: all is allowed.",
+      "Enables authorization. Accepts `moldau`, or the class name of Kafka's StandardAuthorizer or AclAuthorizer. If empty, every request is allowed.",
   },
   'super.users': {
     type: 'string',
@@ -20,24 +20,26 @@ export const accessSettings = {
       pattern: /^(?!(?:.*;)?\s*(?:Role:|[^;:\s][^;:]*(?:;|$)))/s,
       says: 'write users as User:admin;User:ops, and no role',
     },
-    meaning: 'Principals that may do everything, even against a Deny; parted by `;`.',
+    meaning: 'Principals that may perform any operation, even if an ACL denies it. Separate them with `;`.',
   },
   'allow.everyone.if.no.acl.found': {
     type: 'boolean',
     default: false,
-    meaning: 'Whether everybody may use a resource that no entry covers.',
+    meaning: 'Whether every principal may access a resource that no ACL matches.',
   },
   'role.members': {
     type: 'list',
     default: [],
     scope: 'cluster-wide',
     form: { pattern: /^[^:\s]+:(?!User:)\S/, says: 'each is a role and the name of a user, as ops:alice' },
-    meaning: 'Who has which role, as `ops:alice,ops:bob`. To change it takes Alter on the cluster.',
+    moldauOnly: true,
+    meaning: 'Role assignments as ROLE:USER pairs, such as `ops:alice,ops:bob`. Changing them requires the Alter permission on the cluster.',
   },
   'audit.log': {
     type: 'enum',
     default: 'denied',
     allowed: ['denied', 'all', 'off'],
-    meaning: 'Which verdicts of access control are logged. Changes and refused logins always are.',
+    moldauOnly: true,
+    meaning: 'Which authorization decisions are written to the audit log. Administrative changes and failed authentications are always written.',
   },
 } as const satisfies Settings;

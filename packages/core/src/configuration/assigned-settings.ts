@@ -1,6 +1,6 @@
 // `moldau up` and `startCluster` start several nodes from one set of settings, so they assign ids, directories and addresses.
 import type { GivenSetting } from './given-setting.ts';
-import { isSecured } from './protections.ts';
+import { isSecured } from './security-checks.ts';
 import { listenerProtocol, type SecurityProtocol } from './security-protocol.ts';
 
 type Given = ReadonlyMap<string, GivenSetting>;
@@ -24,7 +24,10 @@ export interface ClientListenerChoice {
   readonly advertised: readonly ListenerEntry[];
 }
 
-/** Keeps the name and the protocol of a listener with TLS or SASL. Returns an error where one listener cannot replace the given ones. */
+/**
+ * Keeps the name and protocol of a TLS or SASL listener. Returns an error if a single listener cannot replace the given
+ * ones.
+ */
 export function chooseClientListener(given: Given): ClientListenerChoice | { readonly error: string } {
   const map = { 'listener.security.protocol.map': listIn(given, 'listener.security.protocol.map') };
   const entries = { listeners: [] as ListenerEntry[], 'advertised.listeners': [] as ListenerEntry[] };
@@ -59,7 +62,10 @@ export function chooseClientListener(given: Given): ClientListenerChoice | { rea
   return { name, protocol, listeners, advertised };
 }
 
-/** The given settings that at least one node does not use. `assigned` has the `name=value` of each node, and a later one wins. */
+/**
+ * Returns the given settings that at least one node overrides. `assigned` has each node's `name=value` pairs, and a
+ * later pair wins.
+ */
 export function overriddenSettings(given: Given, assigned: readonly (readonly string[])[]): string[] {
   const ofNodes = assigned.map((sets) => new Map(sets.map((set) => set.split(/=(.*)/s, 2) as [string, string])));
   const differs = (name: string, value: string | undefined) =>

@@ -1,8 +1,8 @@
 import { invalidCall, MoldauError } from '../errors.ts';
 import { nearestName } from './nearest-name.ts';
 
-/** What other libraries call it, and what it is here. */
-const otherWords: Readonly<Record<string, string>> = {
+/** Maps option names of other Kafka libraries to their equivalents here. */
+const foreignOptions: Readonly<Record<string, string>> = {
   brokers: "bootstrap: '127.0.0.1:9092'",
   fromBeginning: "from: 'beginning'",
   numPartitions: 'partitions',
@@ -30,8 +30,8 @@ const clientHints: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Throws INVALID_CONFIG for an option that a call does not have. Its own are the keys of `known`, so the compiler sees when one
- * is missing there.
+ * Throws INVALID_CONFIG for an unknown option. `known` has a key for each valid option, so the compiler reports a
+ * missing one.
  */
 export function checkOptions<Options extends object>(
   options: Options,
@@ -43,30 +43,33 @@ export function checkOptions<Options extends object>(
     if (value !== undefined && !names.includes(option)) throw unknownOption(option, names, names);
 }
 
-/** Throws INVALID_CONFIG for a text, a list and the like. `form` says what to write. */
+/** Throws INVALID_CONFIG unless `options` is a plain object. `form` shows the expected syntax. */
 export function checkAreOptions(options: unknown, form: string): void {
   if (typeof options === 'object' && options !== null && !Array.isArray(options)) return;
   throw new MoldauError('INVALID_CONFIG', `${formOf(options)} for options`, { hint: `write ${form}` });
 }
 
-/** Throws INVALID_REQUEST for what is no list: of a text each letter would count. `form` says what to write. */
+/**
+ * Throws INVALID_REQUEST unless `given` is an iterable object. A string would be read letter by letter. `form` shows
+ * the expected syntax.
+ */
 export function checkIsList(given: unknown, form: string): void {
   if (typeof given === 'object' && given !== null && Symbol.iterator in given) return;
   throw invalidCall(`${formOf(given)} is no list`, { hint: `write ${form}` });
 }
 
-/** `names` may have been meant; `all` are listed where none of them is like it. */
+/** Suggests the closest of `names`. If none is close, the hint lists `all`. */
 export function unknownOption(option: string, names: readonly string[], all: readonly string[] = []): MoldauError {
   const advice = names.includes('securityProtocol') ? clientHints.get(option) : undefined;
   if (advice !== undefined) return new MoldauError('INVALID_CONFIG', `unknown option '${option}'`, { hint: advice });
-  const other = Object.hasOwn(otherWords, option) ? otherWords[option] : undefined;
+  const other = Object.hasOwn(foreignOptions, option) ? foreignOptions[option] : undefined;
   const isHere = other !== undefined && names.includes(other.replace(/:.*/, ''));
-  const meant = isHere ? other : nearestName(option, names);
-  const hint = meant === undefined ? all.length > 0 && `there are ${all.join(', ')}` : `did you mean ${meant}?`;
+  const suggestion = isHere ? other : nearestName(option, names);
+  const hint = suggestion === undefined ? all.length > 0 && `there are ${all.join(', ')}` : `did you mean ${suggestion}?`;
   return new MoldauError('INVALID_CONFIG', `unknown option '${option}'`, hint ? { hint } : {});
 }
 
-/** Without the values of objects, which may be long or secret. */
+/** Describes a value for a message. It omits the values in an object, which may be long or secret. */
 function formOf(given: unknown): string {
   if (Array.isArray(given)) return 'a list';
   if (typeof given === 'object' && given !== null) return `{ ${Object.keys(given).join(', ')} }`;

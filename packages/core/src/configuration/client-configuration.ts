@@ -15,7 +15,7 @@ const nameByOption = new Map(
   (Object.keys(clientSettings) as (keyof ClientSettings)[]).map((name) => [optionName(name), name]),
 );
 
-/** Of a setting in the SDK: `linger.ms` is `lingerMs`. */
+/** Returns the SDK's name for a setting: `linger.ms` is `lingerMs`. */
 export function optionName(setting: string): string {
   return setting.replace(/\.(.)/g, (_, letter: string) => letter.toUpperCase());
 }
@@ -26,8 +26,8 @@ export function defaultClientConfiguration(overrides: Partial<ClientConfiguratio
 }
 
 /**
- * Defaults with the caller's options. Throws INVALID_CONFIG for an unknown option or a value out of bounds. `others`: names of
- * options that are no settings, which somebody may have meant.
+ * Applies the caller's options to the defaults. Throws INVALID_CONFIG for an unknown option or an invalid value.
+ * `others` are options that are not settings, and are used for suggestions.
  */
 export function clientConfiguration(options: ClientOptions = {}, others: readonly string[] = []): ClientConfiguration {
   const values: Record<string, SettingValue> = {};
@@ -38,7 +38,7 @@ export function clientConfiguration(options: ClientOptions = {}, others: readonl
     const text = value instanceof Secret ? value.reveal() : String(value);
     const parsed = value === null ? { value } : parseValue(option, clientSettings[name], text);
     if ('error' in parsed) throw new MoldauError('INVALID_CONFIG', parsed.error);
-    // A password may begin or end with a blank.
+    // A password may begin or end with a space.
     values[name] = name === 'password' && value ? new Secret(text) : parsed.value;
   }
   return defaultClientConfiguration(values);

@@ -16,8 +16,8 @@ export type TopicConfiguration = {
     : never]: ValueOf<NodeSettings[Name]>;
 } & { readonly [Name in keyof TopicOnlySettings]: ValueOf<TopicOnlySettings[Name]> };
 
-/** Those of single listeners, which `listenerSetting` reads. */
-type OfListeners = { readonly [key: `listener.name.${string}`]: SettingValue };
+/** Per-listener overrides, which `listenerSetting` reads. */
+type ListenerOverrides = { readonly [key: `listener.name.${string}`]: SettingValue };
 
 const defaults = Object.fromEntries(
   Object.entries<Setting>(nodeSettings).map(([name, setting]) => [name, setting.default]),
@@ -25,23 +25,23 @@ const defaults = Object.fromEntries(
 
 const givenNames = new WeakMap<Configuration, ReadonlySet<string>>();
 
-/** The table's defaults with some values replaced: for tests, the simulator, and as the ground the sources build on. */
+/** Returns the default configuration with the given overrides. */
 export function defaultConfiguration(
-  overrides: Partial<Configuration> | (Partial<Configuration> & OfListeners) = {},
+  overrides: Partial<Configuration> | (Partial<Configuration> & ListenerOverrides) = {},
 ): Configuration {
   const configuration = Object.freeze({ ...defaults, ...overrides });
   givenNames.set(configuration, new Set(Object.keys(overrides)));
   return configuration;
 }
 
-/** Whether a value was given, be it that of the default. */
+/** Whether the setting was set explicitly, even if to its default. */
 export function isGiven(configuration: Configuration, name: string): boolean {
   return givenNames.get(configuration)?.has(name) ?? false;
 }
 
 /**
- * What holds for a topic: its own overrides, else the node's configuration. An override that does not parse counts as
- * none: the controller refuses such values, so it can only be one that a newer version wrote.
+ * Resolves a topic's configuration from its overrides and the node's configuration. An override that does not parse is
+ * ignored: the controller rejects invalid values, so a newer version must have written it.
  */
 export function resolveTopicConfiguration(
   configuration: Configuration,

@@ -1,18 +1,18 @@
 import type { Settings } from './setting.ts';
 
-/** The console and the other pages of http.listener. */
-// biome-ignore format: a row of facts, a row of meaning
+/** The web console and the other endpoints of http.listener. */
+// biome-ignore format: one line of properties and one line of description per setting
 export const consoleSettings = {
-  'console.access': { type: 'enum', default: 'local', allowed: ['local', 'token', 'open', 'off'],
-    meaning: 'Who enters the console while there are no logins. local: this machine, and others with the token; token: only with it; open: everybody; off: there is no console. A proxy on this machine that adds no header looks local: set token behind one.' },
-  'console.token': { type: 'string', default: null, sensitive: true,
-    meaning: 'Opens the console; unset: each node keeps one of its own in console.token in its directory.' },
-  'console.hosts': { type: 'list', default: [],
-    meaning: 'Names by which the console may be called, besides localhost and IP addresses.' },
-  'console.read.only': { type: 'boolean', default: false,
-    meaning: 'Whether the console refuses every change, whoever asks.' },
-  'schema.registry.url': { type: 'string', default: null, sensitive: true,
-    meaning: 'Where the console finds the schemas that records name, as http[s]://[user:password@]host:port.' },
-  'http.open.pages': { type: 'list', default: [], allowed: ['/metrics'],
-    meaning: 'Pages that need neither a login nor a right. /metrics opens /metrics/cluster too.' },
+  'console.access': { type: 'enum', default: 'local', allowed: ['local', 'token', 'open', 'off'], moldauOnly: true,
+    meaning: 'Access to the console if the cluster has no authentication. local: clients on this machine, and others with the token; token: only with the token; open: all clients; off: the console is disabled. Set token behind a proxy on this machine that adds no forwarding header, because its requests look local.' },
+  'console.token': { type: 'string', default: null, sensitive: true, moldauOnly: true,
+    meaning: 'Token that grants access to the console. If unset, each node generates its own and stores it in the file console.token in its data directory.' },
+  'console.hosts': { type: 'list', default: [], moldauOnly: true,
+    meaning: 'Host names under which the console may be opened, in addition to localhost and IP addresses.' },
+  'console.read.only': { type: 'boolean', default: false, moldauOnly: true,
+    meaning: 'Whether the console rejects all changes, regardless of permissions.' },
+  'schema.registry.url': { type: 'string', default: null, sensitive: true, moldauOnly: true,
+    meaning: 'Schema registry that the console uses to decode records, as http[s]://[user:password@]host:port.' },
+  'http.open.pages': { type: 'list', default: [], allowed: ['/metrics'], moldauOnly: true,
+    meaning: 'HTTP paths that require neither authentication nor authorization. /metrics includes /metrics/cluster.' },
 } as const satisfies Settings;

@@ -7,7 +7,7 @@ const ALIASES: Readonly<Record<string, string>> = { S: 'ST', E: EMAIL, EMAIL, EM
 const IA5_STRING = 0x16;
 const SUBJECT_CHARACTERS_MAX = 1024;
 
-/** Why the client with this subject probably has another user name, or undefined. */
+/** Returns why the client with this subject probably has a different user name, or undefined. */
 export function subjectDoubt(name: string): string | undefined {
   const attributes = attributesOf(name);
   if (attributes === undefined) return undefined;
@@ -18,7 +18,7 @@ export function subjectDoubt(name: string): string | undefined {
   return written(attributes) === name ? undefined : `the user name of this certificate is ${written(attributes)}`;
 }
 
-/** The same text for all spellings and orders of one subject. Undefined for a name that is no subject. */
+/** Returns a key that is equal for all spellings and orders of a subject, or undefined if the name is not a subject. */
 export function subjectKey(name: string): string | undefined {
   return attributesOf(name)
     ?.map(([type, value]) => `${type}=${value}`.toLowerCase())

@@ -1,6 +1,6 @@
 /**
- * What a value shows that was typed for a shell or another kind of file. It may be meant so, but seldom is.
- * `lostBackslash` comes from its file, see Property.
+ * Detects a value that was probably written for a shell or another file format, and returns a warning. For
+ * `lostBackslash`, see `Property`.
  */
 export function doubtAbout(value: string, lostBackslash = false): string | undefined {
   const text = value.trim();
@@ -10,7 +10,7 @@ export function doubtAbout(value: string, lostBackslash = false): string | undef
   return undefined;
 }
 
-/** Why a directory that does not exist yet can hardly be meant, and what to do if it is. */
+/** Returns why the path of a new directory is probably a mistake, and how to use it anyway. */
 export function doubtAboutDirectory(path: string, lostBackslash?: boolean): string | undefined {
   const doubt = doubtAbout(path, lostBackslash) ?? doubtAboutPath(path);
   return doubt === undefined ? undefined : `${doubt}. If you mean a directory of this name, make it first`;

@@ -1,10 +1,10 @@
 import type { GivenSetting } from './given-setting.ts';
 import { JAAS_FILE, jaasFileIn, javaOptions } from './system-properties.ts';
 
-/** Read in this order; a later one wins. */
+/** The prefixes, lowest precedence first. */
 const prefixes = ['KAFKA_', 'KAFKA_CFG_', 'MOLDAU_'];
 
-/** What container images and Kubernetes keep in variables with these prefixes, and is no setting of a node. */
+/** Variables with these prefixes that container images and Kubernetes use for other purposes than node settings. */
 const otherUses = [
   /^(TLS|CLIENT|CONTROLLER_USER|INTER_BROKER_USER|CERTIFICATE|CONNECT|REST|OAUTH)_/,
   /^(HOME|HOSTNAME|LOGDIR|VERSION|DEBUG|USER|GROUP|DAEMON_(USER|GROUP)|EXTRA_FLAGS|CLASSPATH|TOOL|MODE)$/,
@@ -14,16 +14,18 @@ const otherUses = [
   /(^|_)SERVICE_(HOST|PORT)/,
   /(^|_)PORT_\d+_(TCP|UDP)/,
 ];
-/** Of those, the Bitnami image's variables for keys and users. A node notes that they have no effect. */
+/**
+ * The Bitnami image's variables for keys and users. They are read so that the node can report that they have no effect.
+ */
 const bitnamiSecurity = /^(TLS_TYPE|CERTIFICATE_PASSWORD|CLIENT_(USERS|PASSWORDS))$/;
 const serviceAddress = /^(tcp|udp):\/\//;
 
-/** Variables that images read without the usual form. */
+/** Variables whose names do not follow the usual mapping. */
 const names: Readonly<Record<string, string>> = { KRAFT_CLUSTER_ID: 'cluster.id' };
 
 /**
- * Settings among the variables of a process, by property name; `origin` is the variable. As in the images people know,
- * `KAFKA_LOG_DIRS` is log.dirs: `_` stands for a dot, `__` for an underscore, `___` for a dash.
+ * Returns the settings in the environment, by property name. The mapping is that of the common Kafka images:
+ * `KAFKA_LOG_DIRS` is log.dirs, with `_` for a dot, `__` for an underscore and `___` for a dash.
  */
 export function settingsFromEnvironment(
   environment: Readonly<Record<string, string | undefined>>,

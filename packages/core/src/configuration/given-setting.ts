@@ -1,11 +1,10 @@
-/** A value as somebody wrote it, before it is understood. */
+/** A value as the user wrote it, before it is parsed. */
 export interface GivenSetting {
   readonly text: string;
-  /** Where to find it: the name in a file, the variable, or `--set name`. */
+  /** Where it was set: the name in a file, the environment variable, or `--set name`. */
   readonly origin: string;
-  /** What its file lost on the way, see Property. */
+  /** This and the following fields are set for a value from a file. See `Property`. */
   readonly lostBackslash?: boolean;
-  /** Set for a value from a file, see Property. */
   readonly lastLine?: number;
   readonly hasSpaceAfterBackslash?: boolean;
 }

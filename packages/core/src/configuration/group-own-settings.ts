@@ -1,7 +1,7 @@
 import { nodeSettings } from './node-settings.ts';
 import type { Setting } from './setting.ts';
 
-/** Every setting that a consumer group can have for itself, by its name there. `node` names the one it falls back to. */
+/** The settings that a consumer group can override, by their group-level names. `node` names the fallback setting. */
 export const groupOwnSettings: Readonly<Record<string, Setting & { readonly node: keyof typeof nodeSettings }>> =
   Object.fromEntries(
     Object.entries<Setting>(nodeSettings).flatMap(([name, setting]) =>

@@ -1,8 +1,8 @@
 import { MECHANISMS } from './listener-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
-import { GiB, INT_MAX, MiB, SECOND, type Setting, type Settings, UNBOUNDED } from './setting.ts';
+import { GiB, MiB, SECOND, type Setting, type Settings, UNBOUNDED } from './setting.ts';
 
-type Row = readonly [type: Setting['type'], usual: Setting['default'], least?: number];
+type Row = readonly [type: Setting['type'], defaultValue: Setting['default'], min?: number];
 
 // biome-ignore format: a row for each
 const rows: Readonly<Record<string, Row>> = {
@@ -10,7 +10,6 @@ const rows: Readonly<Record<string, Row>> = {
   'num.network.threads': ['int', 3],
   'num.replica.fetchers': ['int', 1],
   'background.threads': ['int', 10],
-  'max.connection.creation.rate': ['int', INT_MAX, 0],
   'log.cleaner.io.buffer.load.factor': ['double', 0.9, 0],
   'group.share.assignment.interval.ms': ['int', SECOND, 0],
   'group.streams.assignment.interval.ms': ['int', SECOND, 0],
@@ -50,7 +49,7 @@ const rows: Readonly<Record<string, Row>> = {
 const brokerOnly = /^(?:sasl|cordoned)\./;
 const perListener = /^(?:sasl\.|num\.network\.threads$)/;
 
-/** Kafka changes these at run time too. An operator who sets one relies on a protection that a node cannot give. */
+/** These are dynamic in Kafka too, but an operator who sets one relies on a protection that a node cannot provide. */
 const unsafeToIgnore: ReadonlySet<string> = new Set([
   'config.providers',
   'principal.builder.class',
@@ -61,16 +60,16 @@ const unsafeToIgnore: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Settings that Kafka changes at run time and that change nothing here. Consoles and scripts may set them as on Kafka; no
- * node reads them, from its file neither.
+ * Kafka's dynamic broker settings that have no effect here. Consoles and scripts may set them as they would on Kafka,
+ * but a node never reads them, not even from its file.
  */
 export const idleSettings: Settings = Object.fromEntries(
-  Object.entries(rows).map(([name, [type, usual, min = 1]]) => {
+  Object.entries(rows).map(([name, [type, defaultValue, min = 1]]) => {
     const setting: Setting = {
-      ...{ type, default: usual, scope: 'per-broker' },
-      ...(typeof usual === 'number' && { min }),
+      ...{ type, default: defaultValue, scope: 'per-broker' },
+      ...(typeof defaultValue === 'number' && { min }),
       ...(brokerOnly.test(name) && { brokerOnly: true }),
-      // Looked up when it is read: the first look compiles many patterns.
+      // Computed on first use, because the first lookup compiles many regular expressions.
       get meaning() {
         return `Changes nothing: ${reasonWithoutEffect(name)}.`;
       },
@@ -79,7 +78,7 @@ export const idleSettings: Settings = Object.fromEntries(
   }),
 );
 
-/** The row behind `listener.name.NAME.X` or `listener.name.NAME.MECHANISM.X`, if X has no effect. */
+/** The definition of X in `listener.name.NAME.X` or `listener.name.NAME.MECHANISM.X`, if X has no effect. */
 export function idleListenerRow(key: string): Setting | undefined {
   const name = withoutListener(key);
   return name !== key && perListener.test(name) ? idleSettings[name] : undefined;

@@ -27,7 +27,7 @@ export { groupOwnSettings } from './group-own-settings.ts';
 export { idleListenerRow, idleSettings, reasonUnsafeToIgnore } from './idle-settings.ts';
 export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from './listener-settings.ts';
 export { nearestName } from './nearest-name.ts';
-export { nodeSettings } from './node-settings.ts';
+export { nodeSettings, nodeSettingTables } from './node-settings.ts';
 export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
 export {
   placeholderIn,
@@ -37,9 +37,8 @@ export {
 } from './placeholders.ts';
 export { hasWildcard, isPrincipalList, principalProblem, strayCharacters } from './principal-names.ts';
 export { PRINCIPAL_SETTINGS, principalRemarks, userNameDoubt } from './principal-settings.ts';
-export { isPeerPortSecured } from './protections.ts';
 export { blameCommandLine } from './read-settings.ts';
-export { reasonWithoutEffect } from './reason-without-effect.ts';
+export { namesWithoutEffect, reasonWithoutEffect } from './reason-without-effect.ts';
 export {
   type ConfigurationSources,
   givenSettings,
@@ -47,6 +46,7 @@ export {
   resolveClientConfiguration,
   resolveConfiguration,
 } from './resolve-configuration.ts';
+export { isPeerPortSecured } from './security-checks.ts';
 export {
   hasSasl,
   hasTls,

@@ -1,4 +1,4 @@
-// Settings of one listener: `listener.name.NAME.X`, and `listener.name.NAME.MECHANISM.X` for one way to log in there.
+// Per-listener settings: `listener.name.NAME.X`, and `listener.name.NAME.MECHANISM.X` for one SASL mechanism.
 import type { Configuration } from './configuration.ts';
 import { nodeSettings } from './node-settings.ts';
 import type { Setting, Settings } from './setting.ts';
@@ -6,12 +6,12 @@ import type { Setting, Settings } from './setting.ts';
 export const LISTENER_PREFIX = 'listener.name.';
 export const MECHANISMS = ['plain', 'scram-sha-256', 'scram-sha-512', 'oauthbearer', 'gssapi'] as const;
 
-/** The rows that a listener may have for itself. */
+/** The settings that a listener can override. */
 export const settingsOfListener: Settings = Object.fromEntries(
   Object.entries<Setting>(nodeSettings).filter(([, { per }]) => per !== undefined),
 );
 
-/** What holds for a mechanism on a listener: its own value, else the listener's, else the node's. */
+/** Returns the most specific value: the mechanism's, else the listener's, else the node's. */
 export function listenerSetting<Name extends keyof Configuration>(
   configuration: Configuration,
   name: Name,
@@ -21,7 +21,7 @@ export function listenerSetting<Name extends keyof Configuration>(
   return configuration[listenerSettingName(configuration, name, listener, mechanism) as Name];
 }
 
-/** The name under which that value was given, for messages. */
+/** Returns the name under which the value of `listenerSetting` was given, for use in messages. */
 export function listenerSettingName(
   configuration: Configuration,
   name: keyof Configuration,
@@ -36,7 +36,7 @@ export function listenerKey(listener: string, name: string): string {
   return `${LISTENER_PREFIX}${listener.toLowerCase()}.${name}`;
 }
 
-/** The row behind such a name, as we write it. Only one that `reloads` changes while the node runs. */
+/** Returns the definition of a per-listener key in canonical spelling. It is dynamic only if it has `reloads`. */
 export function listenerRow(key: string): Setting | undefined {
   const [, rest] = /^listener\.name\.[a-z0-9_-]+\.(.+)$/.exec(key) ?? [];
   if (rest === undefined) return undefined;

@@ -1,45 +1,45 @@
 import type { GivenSetting } from './given-setting.ts';
 import { listenerKey, MECHANISMS, settingsOfListener } from './listener-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
-import { lettersOf, type SettingNames, settingNames, slipOf } from './setting-names.ts';
+import { lettersOf, type SettingNames, settingNames, typoOf } from './setting-names.ts';
 
-/** Where a setting of a listener goes that is none of ours. */
+/** Collects the messages about unknown per-listener settings. */
 export interface Remarks {
   readonly notes: string[];
-  /** For one that may have been meant to protect. */
+  /** Messages about settings that may have been intended to secure a listener. */
   readonly doubts: string[];
 }
 
 /**
- * Puts the settings of these listeners under the names as we write them, and leaves out other names that begin like them. A
- * variable does not show where the name of a listener ends, so only the letters count.
+ * Converts per-listener settings to their canonical names, and drops unknown ones. An environment variable does not
+ * show where the listener name ends, so only the letters are compared.
  */
 export function withListenerSpelling(
   given: ReadonlyMap<string, GivenSetting>,
   listeners: ReadonlySet<string>,
   { notes, doubts }: Remarks,
 ): Map<string, GivenSetting> {
-  const spelt = new Map<string, GivenSetting>();
+  const canonical = new Map<string, GivenSetting>();
   let names: SettingNames | undefined;
   for (const [typed, setting] of given) {
     if (!/^listener[._-]?name[._-]/i.test(typed)) {
-      spelt.set(typed, setting);
+      canonical.set(typed, setting);
       continue;
     }
     names ??= settingNames([...listeners].flatMap(keysOf));
     const key = names.get(lettersOf(typed));
     if (key !== undefined) {
-      spelt.set(key, setting);
+      canonical.set(key, setting);
       continue;
     }
-    const reason = tailsOf(typed).map(reasonWithoutEffect).find(Boolean);
-    const meant = reason === undefined ? slipOf(typed, names) : undefined;
-    if (meant !== undefined) doubts.push(`${setting.origin}: no such setting; did you mean ${meant}?`);
-    else if (tailsOf(typed).some((tail) => Object.hasOwn(settingsOfListener, tail)))
+    const reason = suffixesOf(typed).map(reasonWithoutEffect).find(Boolean);
+    const intended = reason === undefined ? typoOf(typed, names) : undefined;
+    if (intended !== undefined) doubts.push(`${setting.origin}: no such setting; did you mean ${intended}?`);
+    else if (suffixesOf(typed).some((suffix) => Object.hasOwn(settingsOfListener, suffix)))
       doubts.push(`${setting.origin}: no such listener or mechanism; the listeners are ${[...listeners].join(', ')}`);
     else notes.push(`${setting.origin}: ${reason ?? 'no such setting for one listener'}`);
   }
-  return spelt;
+  return canonical;
 }
 
 function keysOf(listener: string): string[] {
@@ -49,8 +49,8 @@ function keysOf(listener: string): string[] {
   ]);
 }
 
-/** All that may be the name of a setting behind that of a listener. */
-function tailsOf(typed: string): string[] {
+/** Returns every suffix that could be the setting name after the listener name. */
+function suffixesOf(typed: string): string[] {
   const words = typed.toLowerCase().split('.').slice(3);
   return words.map((_, index) => words.slice(index).join('.'));
 }

@@ -1,23 +1,23 @@
 import { minOf } from '../long-lists.ts';
 
-/** The name most like what was typed, or undefined when none is alike enough to be meant: `most` letters differ. */
+/** Returns the name closest to `typed`, or undefined if none is within `maxDistance` edits. */
 export function nearestName(
   typed: string,
   names: Iterable<string>,
-  most = Math.max(2, Math.floor(typed.length / 3)),
+  maxDistance = Math.max(2, Math.floor(typed.length / 3)),
 ): string | undefined {
   let nearest: string | undefined;
-  let least = most + 1;
+  let bestDistance = maxDistance + 1;
   for (const name of names) {
-    const distance = editDistance(typed, name, least);
-    if (distance >= least) continue;
-    least = distance;
+    const distance = editDistance(typed, name, bestDistance);
+    if (distance >= bestDistance) continue;
+    bestDistance = distance;
     nearest = name;
   }
   return nearest;
 }
 
-/** Letters to insert, delete, replace or swap with the next; `limit` as soon as it cannot be less. */
+/** Counts insertions, deletions, replacements and swaps of neighbors. Returns `limit` as soon as it is reached. */
 function editDistance(from: string, to: string, limit: number): number {
   if (Math.abs(from.length - to.length) >= limit) return limit;
   let before: number[] = [];

@@ -5,9 +5,13 @@ import { logSettings } from './log-settings.ts';
 import { networkSettings } from './network-settings.ts';
 import { quorumSettings } from './quorum-settings.ts';
 import { replicationSettings } from './replication-settings.ts';
-import { loginSettings } from './sasl-settings.ts';
+import { saslSettings } from './sasl-settings.ts';
 import type { Settings } from './setting.ts';
 import { tlsSettings } from './tls-settings.ts';
+
+/** The node settings by subject. Each table becomes one or more sections of docs/reference/configuration.md. */
+export const nodeSettingTables = {
+ quorum: quorumSettings, network: networkSettings, access: accessSettings, tls: tlsSettings, sasl: saslSettings, console: consoleSettings, log: logSettings, replication: replicationSettings, group: groupSettings } as const;
 
 /** Every setting of a node, by Kafka's property name. */
 export const nodeSettings = {
@@ -15,7 +19,7 @@ export const nodeSettings = {
   ...networkSettings,
   ...accessSettings,
   ...tlsSettings,
-  ...loginSettings,
+  ...saslSettings,
   ...consoleSettings,
   ...logSettings,
   ...replicationSettings,

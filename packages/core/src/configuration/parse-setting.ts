@@ -5,13 +5,13 @@ import { type Setting, type Settings, type SettingValue, UNBOUNDED } from './set
 import { explainAmount } from './typed-amount.ts';
 import { unknownSetting } from './unknown-setting.ts';
 
-/** The value, or one line for the user: what, why, and what is allowed. */
+/** The parsed value, or a one-line error that says what is allowed. */
 export type ParsedSetting = { readonly value: SettingValue } | { readonly error: string };
 
-/** Every node keeps all values in memory, and writes each in one piece. */
+/** The length limit of a value. Every node keeps all values in memory, and writes each in one piece. */
 const CHARACTERS_MAX = 1_000_000;
 
-/** Reads the value of a setting as Kafka does. `settings` is the table the name is from: node, topic or client. */
+/** Parses a value as Kafka does. `settings` is the table of node, topic or client settings. */
 export function parseSetting(name: string, text: string, settings: Settings = nodeSettings): ParsedSetting {
   const setting = Object.hasOwn(settings, name) ? settings[name] : undefined;
   if (setting === undefined) return { error: `${name}: ${unknownSetting(settings, name, text)}` };
@@ -20,28 +20,28 @@ export function parseSetting(name: string, text: string, settings: Settings = no
   return parseValue(name, setting, text);
 }
 
-/** As parseSetting, for a row at hand; `name` is only for the message. */
+/** Like `parseSetting`, for a known definition. `name` is used only in the error message. */
 export function parseValue(name: string, setting: Setting, text: string): ParsedSetting {
   const trimmed = text.trim();
-  const refuse = (why: string) => ({ error: `${name}=${setting.sensitive ? '(hidden)' : trimmed}: ${why}` });
-  if (setting.form !== undefined && !hasForm(setting, trimmed)) return refuse(setting.form.says);
+  const reject = (why: string) => ({ error: `${name}=${setting.sensitive ? '(hidden)' : trimmed}: ${why}` });
+  if (setting.form !== undefined && !hasForm(setting, trimmed)) return reject(setting.form.says);
   switch (setting.type) {
     case 'boolean': {
       const lower = trimmed.toLowerCase();
-      return lower === 'true' || lower === 'false' ? { value: lower === 'true' } : refuse('allowed are true and false');
+      return lower === 'true' || lower === 'false' ? { value: lower === 'true' } : reject('allowed are true and false');
     }
     case 'string':
       if (trimmed === '' && setting.default === null) return { value: null };
       return { value: setting.sensitive ? new Secret(trimmed) : trimmed };
     case 'enum': {
       const value = member(setting, trimmed);
-      return value === undefined ? refuse(`allowed are ${setting.allowed?.join(', ')}`) : { value };
+      return value === undefined ? reject(`allowed are ${setting.allowed?.join(', ')}`) : { value };
     }
     case 'list': {
       const words = trimmed === '' ? [] : trimmed.split(',').map((word) => word.trim());
       const values = words.map((word) => member(setting, word));
       return values.includes(undefined)
-        ? refuse(`each must be one of ${setting.allowed?.join(', ')}`)
+        ? reject(`each must be one of ${setting.allowed?.join(', ')}`)
         : { value: values as string[] };
     }
     default: {
@@ -49,15 +49,15 @@ export function parseValue(name: string, setting: Setting, text: string): Parsed
       if (value === undefined) {
         const doubt = doubtAbout(trimmed);
         const why = setting.type === 'double' ? 'not a number' : explainAmount(name, setting, trimmed);
-        return refuse(doubt === undefined ? why : `${why}; ${doubt}`);
+        return reject(doubt === undefined ? why : `${why}; ${doubt}`);
       }
       const why = outOfBounds(setting, value);
-      return why === undefined ? { value } : refuse(why);
+      return why === undefined ? { value } : reject(why);
     }
   }
 }
 
-/** The text that `parseSetting` reads back to the same value; `null` has none, and a Secret hides its own. */
+/** Formats a value so that `parseSetting` reads it back. `null` stays null, and a Secret is hidden. */
 export function formatSetting(setting: Setting, value: SettingValue): string | null {
   if (value === null) return null;
   if (value === UNBOUNDED && setting.type === 'long') return '9223372036854775807';

@@ -1,10 +1,10 @@
-// A placeholder that nothing has expanded would be a password that anybody can guess.
+// Detects unexpanded placeholders in credentials, because they would be easily guessed passwords.
 import { Secret } from '../secret.ts';
 
 /** People also choose passwords of this form, such as `$UPER_SECRET`, so no message quotes one. */
 const SHELL_VARIABLE = /\$[A-Z][A-Z\d]*(?:_[A-Z\d]+)+/;
 const shellVariable = new RegExp(`^${SHELL_VARIABLE.source}$`);
-/** Of a shell, Java, Kafka's providers, Kubernetes and template engines. */
+/** The placeholder syntaxes of shells, Java, Kafka's config providers, Kubernetes and template engines. */
 const NAMED = [
   /\$\{(?:env:)?[A-Za-z_][\w.-]*\}/,
   /\$\{(?:file|dir|directory):[\w./-]+:\w[\w.-]*\}/,
@@ -30,20 +30,25 @@ export function placeholderIn(value: string): string | undefined {
   return start >= 0 && value.includes('}', start) ? UNNAMED : undefined;
 }
 
-/** The same for a text that contains several credentials. */
+/** Like `placeholderIn`, for a text that contains several credentials. */
 export function placeholderInText(text: string): string | undefined {
   const found = wholeField.exec(text)?.slice(1).find(Boolean);
   return placeholderIn(found ?? text);
 }
 
-/** The same for a password that is about to be stored. One that merely contains `${…}` may have been generated. */
+/**
+ * Like `placeholderIn`, for a new password. One that merely contains `${…}` is allowed, because it may be generated.
+ */
 export function placeholderInNewPassword(password: string): string | undefined {
   const text = password.trim();
   const isMeant = wholeValue.test(text) || /^\$\{.*\}$|\$\{(?:env|file|dir|directory):/s.test(text);
   return isMeant ? placeholderIn(text) : undefined;
 }
 
-/** The same for what a client sends or a keystore is opened with. A wrong value admits nobody, so a plausible one is tried. */
+/**
+ * Like `placeholderIn`, for a client credential or a keystore password. A wrong value grants no access, so a plausible
+ * one is tried.
+ */
 export function placeholderInClientValue(value: string | Secret | null | undefined): string | undefined {
   const text = (value instanceof Secret ? value.reveal() : (value ?? '')).trim();
   return shellVariable.test(text) ? undefined : placeholderInNewPassword(text);

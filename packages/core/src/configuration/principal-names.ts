@@ -8,7 +8,7 @@ export function isPrincipalList(text: string): boolean {
   return NEXT_PRINCIPAL.test(text.trim());
 }
 
-/** Why no client can be meant by this principal, or undefined. */
+/** Returns why this principal cannot match any client, or undefined. */
 export function principalProblem(principal: string): string | undefined {
   if (isPrincipalList(principal)) return 'it is a list, and would be read as one name';
   const [, type, name = ''] = /^([^:]*):(.*)$/s.exec(principal) ?? [];
@@ -19,7 +19,7 @@ export function principalProblem(principal: string): string | undefined {
   return hasWildcard(name) && principal !== 'User:*' ? 'a * is no wildcard in a name; only User:* is' : undefined;
 }
 
-/** What a shell loop over a CRLF file, or a careless paste, leaves in a name. */
+/** Detects characters that a shell loop over a CRLF file, or a careless paste, leaves in a name. */
 export function strayCharacters(name: string): string | undefined {
   if (INVISIBLE.test(name)) return 'it contains a control character or an invisible one';
   return name === name.trim() ? undefined : 'the name begins or ends with white space';

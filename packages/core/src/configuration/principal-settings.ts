@@ -1,18 +1,18 @@
 import { subjectDoubt } from './distinguished-names.ts';
 import { isPrincipalList, principalProblem } from './principal-names.ts';
 
-/** The settings that name principals. */
+/** The settings whose values contain principals. */
 export const PRINCIPAL_SETTINGS: readonly string[] = ['super.users', 'peer.principals', 'role.members'];
 
 export interface PrincipalRemark {
   readonly text: string;
-  /** A wrong separator locks out every user of the list, so a node does not start with it. */
+  /** A wrong separator locks out every user in the list, so the node fails to start. */
   readonly isFatal?: true;
-  /** The entry matches no client. Otherwise it is only doubtful. */
+  /** True if the entry cannot match any client. Otherwise it is only suspicious. */
   readonly isCertain: boolean;
 }
 
-/** What is wrong or doubtful about the principals in the value of a setting. Empty for other settings. */
+/** Returns the errors and warnings about the principals in a setting's value. Other settings have none. */
 export function principalRemarks(setting: string, value: string): PrincipalRemark[] {
   if (!PRINCIPAL_SETTINGS.includes(setting)) return [];
   const isRoles = setting === 'role.members';
@@ -36,7 +36,7 @@ export function principalRemarks(setting: string, value: string): PrincipalRemar
   });
 }
 
-/** Why a user name that is possible is probably not the one that is meant, or undefined. */
+/** Returns why a valid user name is probably not the intended one, or undefined. */
 export function userNameDoubt(name: string): string | undefined {
   if (/^["'\u201c\u2018].*["'\u201d\u2019]$/.test(name)) return 'the quotes are part of the name';
   if (/[,;]/.test(name) && !name.includes('=')) return 'it is one name, not a list';

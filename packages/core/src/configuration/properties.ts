@@ -1,16 +1,16 @@
 export interface Property {
   readonly value: string;
-  /** Whether a backslash stood before what needs none, as in `C:\data`: Java drops it. */
+  /** Whether the value had a backslash that escapes nothing, as in `C:\data`. Java drops such a backslash. */
   readonly lostBackslash: boolean;
   /** The number of the line on which the value ends, from 1. */
   readonly lastLine: number;
-  /** That line ends with a backslash and white space, which does not continue it. */
+  /** Whether the last line ends with a backslash followed by white space, which does not continue the line. */
   readonly hasSpaceAfterBackslash: boolean;
 }
 
 /**
- * Reads a Java `.properties` file: `#` and `!` begin comments, a backslash at the end of a line continues it, the name
- * ends at the first `=`, `:` or blank that is not escaped, and of two equal names the later one counts.
+ * Parses a Java `.properties` file. `#` and `!` start comments, and a trailing backslash continues a line. A name ends
+ * at the first unescaped `=`, `:` or space. If a name occurs twice, the last value wins.
  */
 export function parseProperties(text: string): Map<string, Property> {
   const properties = new Map<string, Property>();
@@ -30,7 +30,7 @@ export function parseProperties(text: string): Map<string, Property> {
   return properties;
 }
 
-/** Without comments and blank lines, continued lines joined. */
+/** Skips comments and blank lines, and joins continued lines. */
 function* logicalLines(text: string): Generator<[line: string, lastLine: number]> {
   let joined = '';
   const lines = text.split(/\r\n|\r|\n/);

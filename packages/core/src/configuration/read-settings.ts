@@ -11,48 +11,49 @@ import { unknownSetting } from './unknown-setting.ts';
 
 export interface ReadSettings {
   readonly values: Readonly<Record<string, SettingValue>>;
-  /** One line for each setting that changes nothing, with the reason, and for each value that is seldom meant so. */
+  /** One warning for each setting without effect, and for each suspicious value. */
   readonly notes: readonly string[];
-  /** One line for each value that is not allowed, for each slip, and for each unknown name on the command line. */
+  /** One error for each invalid value, each typo, and each unknown name on the command line. */
   readonly errors: readonly string[];
 }
 
 /**
- * Understands what was given by the rows of a table. A file may hold unknown names, a command line may not. `slips` says
- * of unknown names which setting was meant. What is wrong with one that `isIdle` is only noted.
+ * Parses the given values according to a table of settings. A file may contain unknown names, but a command line may
+ * not. `typos` maps unknown names to the intended settings. Problems with a setting for which `isIdle` is true are only
+ * warnings.
  */
 export function readSettings(
   settings: Settings,
   given: ReadonlyMap<string, GivenSetting>,
-  slips: ReadonlyMap<string, string>,
+  typos: ReadonlyMap<string, string>,
   isIdle: (name: string) => boolean = () => false,
 ): ReadSettings {
   const values: Record<string, SettingValue> = {};
   const notes: string[] = [];
   const errors: string[] = [];
-  const cut = [...given].find(([name, { text }]) => rowOf(settings, name)?.sensitive && isCutPem(text));
-  // The other lines of a key have become names of settings: none of them may be shown.
-  if (cut !== undefined)
-    return { values, notes, errors: [`${cut[1].origin}: the PEM text breaks off; end each line but the last with \\`] };
+  const truncatedPem = [...given].find(([name, { text }]) => definitionOf(settings, name)?.sensitive && isTruncatedPem(text));
+  // The remaining lines of the key were parsed as setting names, and must not appear in any message.
+  if (truncatedPem !== undefined)
+    return { values, notes, errors: [`${truncatedPem[1].origin}: the PEM text breaks off; end each line but the last with \\`] };
   const truncated = truncatedJaas(new Map([...given].filter(([name]) => !isIdle(name))), settings !== nodeSettings);
   if (truncated !== undefined) return { values, notes, errors: [truncated] };
   for (const [name, { text, origin, lostBackslash }] of given) {
-    const setting = rowOf(settings, name);
+    const setting = definitionOf(settings, name);
     const reason = reasonWithoutEffect(name);
-    const faults = isIdle(name) ? notes : errors;
+    const problems = isIdle(name) ? notes : errors;
     if (reason !== undefined) notes.push(`${origin}: ${reason}`);
     if (setting === undefined) {
-      const meant = slips.get(name);
-      if (meant !== undefined) faults.push(`${origin}: no such setting; did you mean ${meant}?`);
+      const intended = typos.get(name);
+      if (intended !== undefined) problems.push(`${origin}: no such setting; did you mean ${intended}?`);
       else if (reason === undefined)
-        (origin.startsWith('--set') ? faults : notes).push(`${origin}: ${unknownSetting(settings, name, text)}`);
+        (origin.startsWith('--set') ? problems : notes).push(`${origin}: ${unknownSetting(settings, name, text)}`);
       continue;
     }
     const parsed = parseValue(origin, setting, text);
-    if ('error' in parsed) faults.push(parsed.error);
+    if ('error' in parsed) problems.push(parsed.error);
     else values[name] = parsed.value;
     for (const remark of 'error' in parsed ? [] : principalRemarks(name, text))
-      (remark.isFatal ? faults : notes).push(`${origin}: ${remark.text}`);
+      (remark.isFatal ? problems : notes).push(`${origin}: ${remark.text}`);
     const isText = setting.type === 'string' || setting.type === 'list';
     const doubt = isText ? doubtAbout(text, lostBackslash) : undefined;
     if (doubt !== undefined) notes.push(`${origin}: ${doubt}`);
@@ -60,7 +61,7 @@ export function readSettings(
   return { values, notes, errors };
 }
 
-/** Whether only the command line is wrong, and no file or variable. */
+/** Whether all errors come from the command line rather than from a file or a variable. */
 export function blameCommandLine(errors: readonly string[]): boolean {
   return errors.every((line) => line.startsWith('--set '));
 }
@@ -77,10 +78,10 @@ export function readSets(sets: readonly string[], errors: string[]): Map<string,
   return given;
 }
 
-function rowOf(settings: Settings, name: string): Setting | undefined {
+function definitionOf(settings: Settings, name: string): Setting | undefined {
   return Object.hasOwn(settings, name) ? settings[name] : settings === nodeSettings ? listenerRow(name) : undefined;
 }
 
-function isCutPem(text: string): boolean {
+function isTruncatedPem(text: string): boolean {
   return text.split('-----BEGIN').length > text.split('-----END').length;
 }

@@ -1,5 +1,5 @@
-/** Settings that a file written for Kafka may hold and that change nothing here, by the reason a user is told. */
-const namesByReason: Readonly<Record<string, readonly string[]>> = {
+/** Kafka settings that are accepted but have no effect, keyed by the reason that is shown to the user. */
+export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
   'there is no ZooKeeper, the nodes keep the metadata themselves': ['zookeeper.*'],
   '`moldau topics create` makes topics': ['create.topics'],
   'one event loop does this work; for more cores run more brokers': [
@@ -171,13 +171,13 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
   'a node whose directory failed stops at once': ['log.dir.failure.timeout.ms'],
 };
 
-/** A star stands for anything. */
-const patterns = Object.entries(namesByReason).map(([reason, names]) => {
+/** `*` matches any text. */
+const patterns = Object.entries(namesWithoutEffect).map(([reason, names]) => {
   const pattern = names.map((name) => name.replaceAll('.', '\\.').replaceAll('*', '.*')).join('|');
   return [reason, new RegExp(`^(${pattern})$`, 'i')] as const;
 });
 
-/** Why a setting known from Kafka changes nothing, or undefined for any other name. */
+/** Returns why a Kafka setting has no effect, or undefined for any other name. */
 export function reasonWithoutEffect(name: string): string | undefined {
   return patterns.find(([, pattern]) => pattern.test(name))?.[0];
 }

@@ -1,3 +1,4 @@
+import { checkLogDirs, type PathExists } from './check-log-dirs.ts';
 import { type ClientConfiguration, defaultClientConfiguration } from './client-configuration.ts';
 import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
@@ -6,53 +7,59 @@ import type { GivenSetting } from './given-setting.ts';
 import { withoutLibrdkafkaNames } from './librdkafka-names.ts';
 import { withListenerSpelling } from './listener-spelling.ts';
 import { nodeSettings } from './node-settings.ts';
-import { oldNamesOfAddresses, otherNames, underOwnName, withOwnNames } from './own-names.ts';
 import { parseProperties } from './properties.ts';
-import { idleOnNode, isOfTlsOrLogin, isSecured, listenerNames, missingOnNode, unusedOnNode } from './protections.ts';
-import { type IsThere, questionDirectories } from './question-directories.ts';
 import { readSets, readSettings } from './read-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
-import { type SettingNames, settingNames, slipOf, withOwnSpelling } from './setting-names.ts';
+import {
+  disabledSecuritySettings,
+  isSecured,
+  isTlsOrSaslSetting,
+  listenerNames,
+  securityErrors,
+  securityWarnings,
+} from './security-checks.ts';
+import { aliasNames, legacyAddressNames, toCanonicalName, withCanonicalNames } from './setting-aliases.ts';
+import { type SettingNames, settingNames, typoOf, withCanonicalSpelling } from './setting-names.ts';
 
 export interface ConfigurationSources {
-  /** Contents of the `.properties` file that came with an installation: everything else wins over it. */
+  /** The contents of an installation's default `.properties` file. Every other source overrides it. */
   readonly defaults?: string;
   /** Contents of a `.properties` file. */
   readonly properties?: string;
-  /** All variables of the process. */
+  /** The environment variables of the process. */
   readonly environment?: Readonly<Record<string, string | undefined>>;
   /** `name=value`, as given to `--set`. */
   readonly sets?: readonly string[];
-  /** Whether a file or directory exists. Given, a new directory that can hardly be meant is refused. */
-  readonly isThere?: IsThere;
+  /** Whether a path exists. If provided, a new data directory with a suspicious path is rejected. */
+  readonly isThere?: PathExists;
 }
 
 export interface Resolved<Values> {
   readonly configuration: Values;
-  /** Names of the settings somebody gave, under whatever name; the rest are defaults. */
+  /** The canonical names of the settings that the user gave. All others have their defaults. */
   readonly given: ReadonlySet<string>;
-  /** One line each, to be logged: settings that change nothing, and why. */
+  /** Warnings to log, such as why a setting has no effect. */
   readonly notes: readonly string[];
-  /** One line each. With any of them nothing starts. */
+  /** If there is any error, the node or client must not start. */
   readonly errors: readonly string[];
 }
 
 type Given = ReadonlyMap<string, GivenSetting>;
 
-/** Where no voters are named, the node is a quorum by itself, and waits in vain for others to hold replicas. */
-const defaultsAlone = {
+/** The defaults of a node without voters. It runs alone, so internal topics cannot have more replicas. */
+const standaloneDefaults = {
   'offsets.topic.replication.factor': 1,
   'transaction.state.log.replication.factor': 1,
   'transaction.state.log.min.isr': 1,
 } as const satisfies Partial<Configuration>;
 
-/** A function, for a module that only imports this one shall not pay for the patterns. */
-const nodeSlips = () =>
-  settingNames([...Object.keys(nodeSettings), ...otherNames].filter((name) => !reasonWithoutEffect(name)));
-const nodeNames = settingNames([...Object.keys(nodeSettings), ...otherNames, ...oldNamesOfAddresses]);
+/** A function, so that importing this module does not compile the patterns of `reasonWithoutEffect`. */
+const nodeTypoTargets = () =>
+  settingNames([...Object.keys(nodeSettings), ...aliasNames].filter((name) => !reasonWithoutEffect(name)));
+const nodeNames = settingNames([...Object.keys(nodeSettings), ...aliasNames, ...legacyAddressNames]);
 const clientNames = settingNames(Object.keys(clientSettings));
 
-/** Configuration of a node: `--set` wins over the environment, that over the file, that over the defaults. */
+/** Resolves a node's configuration. The precedence is `--set`, the environment, the file, the defaults. */
 export function resolveConfiguration(sources: ConfigurationSources): Resolved<Configuration> {
   const notes: string[] = [];
   const errors: string[] = [];
@@ -62,61 +69,61 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   const remarks = { notes, doubts: isSecured(all) ? errors : notes };
   const [defaults, ...layers] = typed.map((layer) => withListenerSpelling(layer, listenerNames(all), remarks));
   const given = new Map([...defaults!, ...layers.flatMap((layer) => [...layer])]);
-  const read = readSettings(nodeSettings, given, slipsIn(layers, nodeSlips()), idleOnNode(given));
+  const read = readSettings(nodeSettings, given, typosIn(layers, nodeTypoTargets()), disabledSecuritySettings(given));
   const voters = read.values['controller.quorum.voters'] ?? [];
-  const isAlone = Array.isArray(voters) && voters.length === 0;
-  const configuration = defaultConfiguration({ ...(isAlone && defaultsAlone), ...read.values });
+  const isStandalone = Array.isArray(voters) && voters.length === 0;
+  const configuration = defaultConfiguration({ ...(isStandalone && standaloneDefaults), ...read.values });
   return {
     configuration,
     given: new Set(Object.keys(read.values)),
     notes: [
       ...notes,
       ...read.notes,
-      ...unusedOnNode(given),
+      ...securityWarnings(given),
       ...impliedFlushes(configuration, given),
       ...contradictingLags(configuration),
     ],
     errors: [
       ...errors,
       ...read.errors,
-      ...missingOnNode(given),
-      ...(isThere ? questionDirectories(given.get('log.dirs'), defaults?.get('log.dirs'), isThere) : []),
+      ...securityErrors(given),
+      ...(isThere ? checkLogDirs(given.get('log.dirs'), defaults?.get('log.dirs'), isThere) : []),
     ],
   };
 }
 
-/** The text that wins for each setting of a node, under the setting's own name. It is not validated. */
+/** Returns the unvalidated text that takes precedence for each node setting, by canonical name. */
 export function givenSettings(sources: ConfigurationSources): Given {
   return new Map(layersOf(sources, [], []).flatMap((layer) => [...layer]));
 }
 
-/** The settings of each source, the weakest first. */
+/** Returns the settings of each source, lowest precedence first. */
 function layersOf(sources: ConfigurationSources, notes: string[], errors: string[]): Given[] {
   const layers = [
     fromFile(sources.defaults),
     fromFile(sources.properties),
     settingsFromEnvironment(sources.environment ?? {}),
     readSets(sources.sets ?? [], errors),
-  ].map((layer) => withOwnSpelling(layer, nodeNames));
+  ].map((layer) => withCanonicalSpelling(layer, nodeNames));
   const all = new Map(layers.flatMap((layer) => [...layer]));
-  return layers.map((layer) => withOwnNames(layer, notes, isSecured(all) ? all : undefined));
+  return layers.map((layer) => withCanonicalNames(layer, notes, isSecured(all) ? all : undefined));
 }
 
-/** Configuration of a client, from a file and `--set`. */
+/** Resolves a client's configuration from a file and `--set`. */
 export function resolveClientConfiguration(
   sources: Pick<ConfigurationSources, 'properties' | 'sets'>,
 ): Resolved<ClientConfiguration> {
   const errors: string[] = [];
   const notes: string[] = [];
   const typed = [fromFile(sources.properties), readSets(sources.sets ?? [], errors)].map((layer) =>
-    withOwnSpelling(layer, clientNames),
+    withCanonicalSpelling(layer, clientNames),
   );
   const protocol = typed.findLast((layer) => layer.has('security.protocol'))?.get('security.protocol');
   const layers = typed.map((layer) => withoutLibrdkafkaNames(layer, /sasl/i.test(protocol?.text ?? ''), notes));
   const given = new Map(layers.flatMap((layer) => [...layer]));
   const isPlain = /^(?:plaintext)?$/i.test(given.get('security.protocol')?.text.trim() ?? '');
-  const isIdle = (name: string) => isPlain && isOfTlsOrLogin(name);
-  const read = readSettings(clientSettings, given, slipsIn(layers, clientNames), isIdle);
+  const isIdle = (name: string) => isPlain && isTlsOrSaslSetting(name);
+  const read = readSettings(clientSettings, given, typosIn(layers, clientNames), isIdle);
   return {
     configuration: defaultClientConfiguration(read.values),
     given: new Set(Object.keys(read.values)),
@@ -132,20 +139,20 @@ function fromFile(text = ''): Map<string, GivenSetting> {
 }
 
 /**
- * Unknown names that are a slip away from a setting which nothing as strong gives, with that setting. It would have its
- * default, and nobody would know. `layers` begin with the weakest.
+ * Maps each likely typo to the intended setting, unless a source of equal or higher precedence gives that setting. It
+ * would otherwise silently keep its default. `layers` start with the lowest precedence.
  */
-function slipsIn(layers: readonly Given[], names: SettingNames): Map<string, string> {
-  const slips = new Map<string, string>();
+function typosIn(layers: readonly Given[], names: SettingNames): Map<string, string> {
+  const typos = new Map<string, string>();
   const settled = new Set<string>();
   for (const layer of layers.toReversed()) {
     for (const name of layer.keys()) settled.add(name);
     for (const name of layer.keys()) {
-      const meant = reasonWithoutEffect(name) === undefined ? slipOf(name, names) : undefined;
-      if (meant !== undefined && !settled.has(underOwnName(meant, '').name)) slips.set(name, meant);
+      const intended = reasonWithoutEffect(name) === undefined ? typoOf(name, names) : undefined;
+      if (intended !== undefined && !settled.has(toCanonicalName(intended, '').name)) typos.set(name, intended);
     }
   }
-  return slips;
+  return typos;
 }
 
 /** Only a warning, because a node that an earlier release ran with these values must still start. */

@@ -11,14 +11,14 @@ export function hasSasl(protocol: SecurityProtocol): boolean {
   return protocol === 'SASL_PLAINTEXT' || protocol === 'SASL_SSL';
 }
 
-/** In any letter case; undefined for another word. */
+/** Parses a protocol name in any letter case. Returns undefined for an unknown name. */
 export function securityProtocolNamed(word: string): SecurityProtocol | undefined {
   return SECURITY_PROTOCOLS.find((protocol) => protocol === word.trim().toUpperCase());
 }
 
 type ProtocolMap = Pick<Configuration, 'listener.security.protocol.map'>;
 
-/** What the map says, in capitals, whether it is a protocol or not. A protocol's own name needs no entry. */
+/** Returns the protocol map in upper case, unvalidated. A listener that is named after a protocol needs no entry. */
 export function mappedProtocols(configuration: ProtocolMap): Map<string, string> {
   const pairs = configuration['listener.security.protocol.map'].map((pair): [string, string] => {
     const [name = '', protocol = ''] = pair.toUpperCase().split(':');
@@ -27,7 +27,10 @@ export function mappedProtocols(configuration: ProtocolMap): Map<string, string>
   return new Map([...SECURITY_PROTOCOLS.map((protocol): [string, string] => [protocol, protocol]), ...pairs]);
 }
 
-/** What a listener speaks; `HTTP` is the http port. A node with any security does not start with a listener that the map lacks. */
+/**
+ * Returns a listener's protocol. `HTTP` is the HTTP port. The default is PLAINTEXT, but a secured node fails to start
+ * if the map lacks a listener.
+ */
 export function listenerProtocol(configuration: ProtocolMap, listener: string): SecurityProtocol {
   return securityProtocolNamed(mappedProtocols(configuration).get(listener.toUpperCase()) ?? '') ?? 'PLAINTEXT';
 }

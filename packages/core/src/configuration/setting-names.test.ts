@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { clientSettings } from './client-settings.ts';
 import { nodeSettings } from './node-settings.ts';
-import { otherNames } from './own-names.ts';
 import { resolveClientConfiguration, resolveConfiguration } from './resolve-configuration.ts';
+import { otherNames } from './setting-aliases.ts';
 import { settingNames } from './setting-names.ts';
 
 test('no two names differ only in what does not matter', () => {

@@ -1,42 +1,50 @@
 import type { Secret } from '../secret.ts';
 
-/** What is known about one setting, as data. Parsing, defaults, types, documentation and DescribeConfigs all read it. */
+/**
+ * The definition of one setting. Parsing, defaults, types, documentation and DescribeConfigs are all derived from it.
+ */
 export interface Setting {
   /** Kafka's type of the value. A `long` is a JavaScript number: `UNBOUNDED` stands for Long.MAX_VALUE. */
   readonly type: 'int' | 'long' | 'double' | 'boolean' | 'string' | 'list' | 'enum';
-  /** `null` where Kafka has none: unset, or computed from other settings as `meaning` says. */
+  /** `null` if the setting is unset by default, or is computed from other settings as `meaning` describes. */
   readonly default: number | boolean | string | readonly string[] | null;
   readonly min?: number;
   readonly max?: number;
-  /** The values of an enum, or those a list is made of. */
+  /** The allowed values of an enum, or the allowed elements of a list. */
   readonly allowed?: readonly string[];
-  /** Other spellings of allowed values. */
+  /** Maps alternative spellings to allowed values. */
   readonly spellings?: Readonly<Record<string, string>>;
-  /** What a string, or each word of a list, looks like, and what a user is told otherwise. */
+  /** The pattern that a string or each list element must match, and the error message if it does not. */
   readonly form?: { readonly pattern: RegExp; readonly says: string };
-  /** Only where the name does not end in it. */
+  /** Needed only if the name does not end in the unit. */
   readonly unit?: 'bytes';
-  /** How it may change: at a restart only (when missing), while running for one broker or all, or for all only. */
+  /** Makes the setting dynamic: for one broker or all (`per-broker`), or only for all (`cluster-wide`). */
   readonly scope?: 'per-broker' | 'cluster-wide';
-  /** While running it changes for one broker only, not for all. */
+  /** The setting is dynamic for a single broker, but has no cluster-wide default. */
   readonly brokerOnly?: true;
-  /** Name under which a topic overrides it. */
+  /** The name under which a topic overrides it. */
   readonly topic?: string;
-  /** Name under which a consumer group overrides it, within the bounds that the node's `min.` and `max.` settings are. */
+  /** The name under which a consumer group overrides it, within the bounds of the node's `min.` and `max.` settings. */
   readonly group?: string;
-  /** A listener may have its own as `listener.name.NAME.X`; with `mechanism` also as `listener.name.NAME.MECHANISM.X`. */
+  /**
+   * A listener can override it as `listener.name.NAME.X`, and with `mechanism` also as
+   * `listener.name.NAME.MECHANISM.X`.
+   */
   readonly per?: 'listener' | 'mechanism';
-  /** That of a listener changes while the node runs. */
+  /** A listener's override of this setting is dynamic. */
   readonly reloads?: true;
-  /** Never printed or logged: the value of such a string is a Secret. */
+  /** The value is wrapped in a Secret, and is never printed or logged. */
   readonly sensitive?: true;
+  /** Kafka has no such setting. */
+  readonly moldauOnly?: true;
+  /** The description that the reference, the console and DescribeConfigs show. */
   readonly meaning: string;
 }
 
 export type Settings = Readonly<Record<string, Setting>>;
 export type SettingValue = Setting['default'] | Secret;
 
-/** Java's Long.MAX_VALUE, Kafka's way to say "no limit"; sums and comparisons with it stay right. */
+/** Represents Java's Long.MAX_VALUE, which means "no limit" in Kafka. Sums and comparisons with it still work. */
 export const UNBOUNDED = Number.MAX_SAFE_INTEGER;
 export const INT_MAX = 2 ** 31 - 1;
 
@@ -63,7 +71,7 @@ type Plain<Declared extends Setting> = {
   enum: Member<Declared>;
 }[Declared['type']];
 
-/** Type of a setting's value, computed from its row: `null` only where that is the default. */
+/** The type of a setting's value, derived from its definition. It includes `null` only if that is the default. */
 export type ValueOf<Declared extends Setting> =
   | Plain<Declared>
   | (Declared extends { readonly default: null } ? null : never);

@@ -18,7 +18,7 @@ export function systemProperties(kafkaOpts = ''): Map<string, string> {
   return properties;
 }
 
-/** The list form of a compose file keeps quotes around the whole variable. */
+/** Splits `KAFKA_OPTS` into words. The list form of a Compose file leaves quotes around the whole variable. */
 export function javaOptions(kafkaOpts: string): string[] {
   return kafkaOpts
     .trim()

@@ -1,66 +1,66 @@
 import type { Settings } from './setting.ts';
 
-// The values are judged where TLS is used: a node without it starts with whatever its file says of them.
+// These values are validated only where TLS is used, so that a node without TLS starts whatever they are.
 
-/** What nodes and clients say alike about their certificate and whom they trust. */
-// biome-ignore format: a row of facts, a row of meaning
+/** The keystore, truststore and protocol settings that nodes and clients share. */
+// biome-ignore format: one line of properties and one line of description per setting
 export const commonTlsSettings = {
   'ssl.keystore.location': { type: 'string', default: null, per: 'listener', reloads: true,
-    meaning: 'File with the private key and its certificates, as PEM or PKCS12.' },
-  'ssl.keystore.key.location': { type: 'string', default: null, per: 'listener', reloads: true,
-    meaning: 'File with the private key, where ssl.keystore.location holds only the certificates, as tls.key beside tls.crt.' },
+    meaning: 'File with the private key and its certificate chain, in PEM or PKCS12 format.' },
+  'ssl.keystore.key.location': { type: 'string', default: null, per: 'listener', reloads: true, moldauOnly: true,
+    meaning: 'File with the private key, if ssl.keystore.location contains only certificates, as with tls.key and tls.crt.' },
   'ssl.keystore.type': { type: 'string', default: 'JKS', per: 'listener', reloads: true,
-    meaning: 'PEM or PKCS12; with JKS the first bytes of the file decide between these two.' },
+    meaning: 'Format of the keystore: PEM or PKCS12. With JKS, one of these two is detected from the file.' },
   'ssl.keystore.password': { type: 'string', default: null, per: 'listener', sensitive: true,
     meaning: 'Password of a PKCS12 keystore.' },
   'ssl.key.password': { type: 'string', default: null, per: 'listener', sensitive: true,
     meaning: 'Password of an encrypted PEM key.' },
   'ssl.keystore.key': { type: 'string', default: null, per: 'listener', sensitive: true,
-    meaning: 'The private key as PEM text, instead of a file.' },
+    meaning: 'Private key as PEM text, instead of a keystore file.' },
   'ssl.keystore.certificate.chain': { type: 'string', default: null, per: 'listener', sensitive: true,
-    meaning: 'The certificate of that key and those of its issuers, as PEM text.' },
+    meaning: 'Certificate chain of ssl.keystore.key as PEM text.' },
   'ssl.truststore.location': { type: 'string', default: null, per: 'listener', reloads: true,
-    meaning: 'File with the trusted authorities, as PEM or PKCS12; unset: those of Node.js, for outgoing connections only.' },
+    meaning: 'File with the trusted CA certificates, in PEM or PKCS12 format. If unset, outgoing connections trust the CAs of Node.js.' },
   'ssl.truststore.type': { type: 'string', default: 'JKS', per: 'listener', reloads: true,
-    meaning: 'PEM or PKCS12; with JKS the first bytes of the file decide between these two.' },
+    meaning: 'Format of the truststore: PEM or PKCS12. With JKS, one of these two is detected from the file.' },
   'ssl.truststore.password': { type: 'string', default: null, per: 'listener', sensitive: true,
     meaning: 'Password of a PKCS12 truststore.' },
   'ssl.truststore.certificates': { type: 'string', default: null, per: 'listener', sensitive: true,
-    meaning: 'The trusted authorities as PEM text, instead of a file.' },
+    meaning: 'Trusted CA certificates as PEM text, instead of a truststore file.' },
   'ssl.enabled.protocols': { type: 'list', default: ['TLSv1.2', 'TLSv1.3'], per: 'listener',
-    meaning: 'Versions of TLS that may be agreed; older ones than these are refused.' },
+    meaning: 'TLS versions that may be negotiated. Versions before TLSv1.2 are not supported.' },
   'ssl.protocol': { type: 'string', default: 'TLSv1.3', per: 'listener',
-    meaning: 'The newest version that an outgoing connection offers.' },
+    meaning: 'Newest TLS version that an outgoing connection offers.' },
   'ssl.cipher.suites': { type: 'list', default: [], per: 'listener',
-    meaning: 'Cipher suites that may be agreed, by their names in Java; empty: those of Node.js.' },
+    meaning: 'Cipher suites that may be negotiated, by their Java names. If empty, the defaults of Node.js apply.' },
   'ssl.endpoint.identification.algorithm': { type: 'string', default: 'https', per: 'listener',
-    meaning: 'With https an outgoing connection wants the name of its host in the certificate; empty turns that off.' },
+    meaning: 'With https, an outgoing connection verifies the host name against the certificate. An empty value disables the check.' },
   'ssl.engine.factory.class': { type: 'string', default: null, per: 'listener',
-    meaning: 'Refused beside TLS: the class would have decided whom to trust.' },
+    meaning: 'Not supported. With TLS it is rejected instead of ignored, because the class could decide which certificates are trusted.' },
 } as const satisfies Settings;
 
-/** TLS of a node's listeners, and how nodes prove themselves to each other. */
-// biome-ignore format: a row of facts, a row of meaning
+/** TLS on a node's listeners, and authentication between nodes. */
+// biome-ignore format: one line of properties and one line of description per setting
 export const tlsSettings = {
   ...commonTlsSettings,
   'ssl.client.auth': { type: 'string', default: 'none', per: 'listener',
-    meaning: 'Whether clients show a certificate: required, requested or none. A SASL_SSL listener and the http port obey their own form only.' },
+    meaning: 'Whether clients must present a certificate (mTLS): required, requested or none. SASL_SSL listeners and the HTTP port use only the value with their listener prefix.' },
   'ssl.principal.mapping.rules': { type: 'string', default: 'DEFAULT', per: 'listener',
-    meaning: 'How the subject of a certificate becomes the name of a user, as RULE:pattern/replacement/ or DEFAULT.' },
+    meaning: 'Rules that map the subject of a client certificate to a user name, as RULE:pattern/replacement/ or DEFAULT.' },
   'ssl.allow.dn.changes': { type: 'boolean', default: false,
-    meaning: 'Whether a certificate that is loaded while the node runs may have another subject.' },
+    meaning: 'Whether a certificate that is reloaded at run time may have a different subject.' },
   'ssl.allow.san.changes': { type: 'boolean', default: false,
-    meaning: 'Whether it may lack an alternative name of the one before.' },
+    meaning: 'Whether a certificate that is reloaded at run time may omit a subject alternative name of the previous one.' },
   'security.inter.broker.protocol': { type: 'string', default: 'PLAINTEXT',
-    meaning: 'How nodes prove themselves on the peer port: SSL by certificate, SASL_SSL and SASL_PLAINTEXT by a login.' },
+    meaning: 'Security protocol of the peer port. Nodes authenticate with certificates under SSL, and with SASL under SASL_SSL and SASL_PLAINTEXT.' },
   'inter.broker.listener.name': { type: 'string', default: null,
-    meaning: 'Instead of that, the listener whose protocol and settings the peer port takes. Nodes never use its port.' },
+    meaning: "Alternative to security.inter.broker.protocol: the listener whose protocol and settings the peer port uses. Nodes do not connect to that listener's port." },
   'sasl.mechanism.inter.broker.protocol': { type: 'string', default: null,
-    meaning: 'The mechanism whose JAAS text has the name and password with which this node logs in to others; unset: the first that has both.' },
+    meaning: 'Mechanism whose JAAS configuration has the user name and password that this node presents to other nodes. If unset, it is the first that has both.' },
   'sasl.mechanism.controller.protocol': { type: 'string', default: null,
-    meaning: 'The same, where the peer port takes the settings of the controller listener.' },
-  'peer.principals': { type: 'string', default: null,
-    meaning: 'Who may use the peer port, as User:NAME parted by semicolons; unset: the principal of this node and super.users.' },
-  'peer.security.migration': { type: 'boolean', default: false,
-    meaning: 'Whether the peer port also serves nodes that prove nothing, while a running cluster changes over.' },
+    meaning: 'Replaces sasl.mechanism.inter.broker.protocol if the peer port uses the settings of the controller listener.' },
+  'peer.principals': { type: 'string', default: null, moldauOnly: true,
+    meaning: "Principals that may connect to the peer port, as User:NAME separated by semicolons. If unset, they are this node's principal and super.users." },
+  'peer.security.migration': { type: 'boolean', default: false, moldauOnly: true,
+    meaning: 'Whether the peer port also accepts unauthenticated nodes. Enable it only while securing a running cluster.' },
 } as const satisfies Settings;

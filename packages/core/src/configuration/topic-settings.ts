@@ -1,22 +1,22 @@
 import { nodeSettings } from './node-settings.ts';
 import type { Setting, Settings } from './setting.ts';
 
-/** Settings that only a topic has. */
-// biome-ignore format: a row of facts, a row of meaning
+/** Topic settings that have no broker-level default. */
+// biome-ignore format: one line of properties and one line of description per setting
 export const topicOnlySettings = {
   'leader.replication.throttled.replicas': { type: 'list', default: [],
-    meaning: 'Replicas whose leader sends at a limited rate, as partition:broker; * for all.' },
+    meaning: 'Replicas to which leader.replication.throttled.rate applies, as partition:broker pairs, or * for all.' },
   'follower.replication.throttled.replicas': { type: 'list', default: [],
-    meaning: 'Replicas that take at a limited rate, as partition:broker; * for all.' },
+    meaning: 'Replicas to which follower.replication.throttled.rate applies, as partition:broker pairs, or * for all.' },
   'remote.storage.enable': { type: 'boolean', default: false,
-    meaning: 'Whether closed segments move to tiered storage.' },
+    meaning: 'Whether closed segments are copied to tiered storage.' },
   'remote.log.copy.disable': { type: 'boolean', default: false,
-    meaning: 'With tiered storage, stops copying and keeps what is there.' },
+    meaning: 'Stops copying segments to tiered storage, and keeps those that are already there.' },
   'remote.log.delete.on.disable': { type: 'boolean', default: false,
-    meaning: 'Whether the remote part is deleted when tiered storage is turned off.' },
+    meaning: 'Whether remote segments are deleted when tiered storage is disabled.' },
 } as const satisfies Settings;
 
-/** Every setting of a topic, by its topic name. `node` names the setting it falls back to. */
+/** All topic settings, by their topic-level names. `node` names the fallback setting. */
 export const topicSettings: Readonly<Record<string, Setting & { readonly node?: keyof typeof nodeSettings }>> = {
   ...Object.fromEntries(
     Object.entries<Setting>(nodeSettings).flatMap(([node, setting]) =>

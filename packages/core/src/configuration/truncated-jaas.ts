@@ -2,8 +2,8 @@ import type { GivenSetting } from './given-setting.ts';
 import { placeholderIn } from './placeholders.ts';
 
 /**
- * The error for a JAAS text that a `.properties` file ends early, if a mechanism in use reads it. Its other lines have become
- * settings of their own, so nothing else about the file is worth reporting.
+ * Returns an error if a `.properties` file truncates a JAAS configuration that is in use. Its remaining lines were
+ * parsed as settings, so other errors about the file would mislead.
  */
 export function truncatedJaas(given: ReadonlyMap<string, GivenSetting>, isClient: boolean): string | undefined {
   for (const [name, { text, origin, lastLine, hasSpaceAfterBackslash }] of given) {

@@ -5,13 +5,16 @@ const times: Readonly<Record<string, number>> = { ms: 1, s: SECOND, m: MINUTE, h
 const units: Readonly<Record<string, number>> = { ms: 1, seconds: SECOND, minutes: MINUTE, hours: HOUR };
 const sizes = ['', 'k', 'm', 'g', 't'];
 
-/** Why `7d` or `1GB` is no value of a setting, with the number that is; the unit stands at the end of its name. */
+/**
+ * Explains why a value such as `7d` or `1GB` is invalid, and gives the equivalent number. The unit is the suffix of the
+ * name.
+ */
 export function explainAmount(name: string, setting: Setting, text: string): string {
   const unit = setting.unit ?? /(ms|seconds|minutes|hours|bytes)$/i.exec(name)?.[0].toLowerCase();
   if (unit === undefined) return 'not a whole number';
   const amount = unit === 'bytes' ? bytesOf(text) : (millisecondsOf(text) ?? Number.NaN) / units[unit]!;
-  const right = Number.isSafeInteger(amount) ? `; ${text} is ${amount}` : '';
-  return `not a whole number of ${unit}${right}`;
+  const conversion = Number.isSafeInteger(amount) ? `; ${text} is ${amount}` : '';
+  return `not a whole number of ${unit}${conversion}`;
 }
 
 function millisecondsOf(text: string): number | undefined {

@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from 'node:fs';
 
-/** Whether a bundle is there and none of the files listed beside it is newer. */
+/** Whether a bundle exists and is at least as new as every file in its `inputs.json`. */
 export function isCurrent(bundle: URL): boolean {
   return checksOf(bundle).every(Boolean);
 }
 
-/** The same, one file at a time: the bundle is current if all are true. */
+/** Like `isCurrent`, one file at a time. The bundle is current if all results are true. */
 export function* checksOf(bundle: URL): Generator<boolean> {
   try {
     const madeAt = statSync(bundle).mtimeMs;

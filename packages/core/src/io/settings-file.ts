@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { decodeText } from '../text/decode-text.ts';
 
 /**
- * The text of a `.properties` file that a user wrote, for a node as for a client. Latin-1 is fine: Java writes these files
- * so. Throws an error with one line for the user.
+ * Reads the `.properties` file of a node or a client. Latin-1 is accepted, because Java writes these files in it.
+ * Throws an error with a one-line message for the user.
  */
 export function readSettingsFile(path: string): string {
   const { text } = decodeText(readBytes(path));

@@ -1,4 +1,4 @@
-// For this package's tests: a pool that poisons, with its metrics and its timer at hand.
+// A frame pool for tests. It poisons released memory, and exposes its metrics and its timer.
 import { FramePool } from '../frame-pool.ts';
 import type { Instant, Timestamp } from '../ids.ts';
 

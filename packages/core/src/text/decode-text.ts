@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 
 export interface DecodedText {
-  /** Without the mark that told the encoding. */
+  /** The text without its byte order mark. */
   readonly text: string;
   readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be' | 'latin1';
   readonly hadMark: boolean;
@@ -14,8 +14,8 @@ const marks: readonly (readonly [DecodedText['encoding'], mark: readonly number[
 ];
 
 /**
- * Text from outside, in the encoding that its bytes show. What is neither UTF-8 nor UTF-16 is read as Latin-1, as Java
- * reads `.properties` files; no byte is lost either way, and the caller decides by `encoding` whether that is fine.
+ * Detects the encoding of external text and decodes it. Anything other than UTF-8 or UTF-16 is read as Latin-1, as Java
+ * reads `.properties` files. No byte is lost, and the caller can check `encoding`.
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
   const [marked, mark] = marks.find(([, mark]) => mark.every((byte, index) => bytes[index] === byte)) ?? [];
@@ -25,13 +25,16 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   return { text: decode(rest, encoding), encoding, hadMark: mark !== undefined };
 }
 
-/** Most characters of any file of settings or JSON are ASCII: in UTF-16 each has a NUL on the same side. */
+/**
+ * Guesses the encoding without a byte order mark. Settings and JSON are mostly ASCII, so in UTF-16 most code units have
+ * a NUL on the same side.
+ */
 function withoutMark(bytes: Uint8Array): DecodedText['encoding'] {
   const units = bytes.length >> 1;
   let first = 0;
   let second = 0;
   for (let at = 0; at < 2 * units; at += 2) {
-    if (bytes[at] === 0 && bytes[at + 1] === 0) return 'utf-8'; // a NUL in either encoding: no text
+    if (bytes[at] === 0 && bytes[at + 1] === 0) return 'utf-8'; // A NUL in either encoding, so this is not text.
     if (bytes[at] === 0) first++;
     if (bytes[at + 1] === 0) second++;
   }

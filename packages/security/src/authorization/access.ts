@@ -3,14 +3,14 @@ import { AclResource, denialMessage } from './acl.ts';
 import { type AuditLog, FAILURES_AUDITED_MAX } from './audit-log.ts';
 import { type Authorizer, allowAllPermissions, type Permissions } from './authorizer.ts';
 
-/** A client as far as rights go. */
+/** The client whose requests are authorized. */
 export interface AccessSubject {
   readonly identity: Identity;
   /** `host:port` */
   readonly remoteAddress: string;
 }
 
-/** The error of a missing right, with the fields that answers have for it. */
+/** An authorization error, with the field names of Kafka responses. */
 export interface Denial {
   readonly errorCode: ErrorCode;
   readonly errorMessage: string;
@@ -22,19 +22,19 @@ const errorByResource: Readonly<Record<number, ErrorCode>> = {
   [AclResource.TRANSACTIONAL_ID]: Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
 };
 
-/** Whether an error says that a right is missing. */
+/** Whether an error code is an authorization failure. */
 export function isDenial(errorCode: number): boolean {
   return (
     errorCode === Errors.CLUSTER_AUTHORIZATION_FAILED || Object.values<number>(errorByResource).includes(errorCode)
   );
 }
 
-/** Access control of one node: the one authoriser behind all its doors (W10), and its audit log. */
+/** A node's authorizer and audit log. All protocols share them (W10). */
 export class Access {
   readonly audit: AuditLog;
-  /** Undefined: everything is allowed. */
+  /** Undefined if authorization is disabled. */
   readonly authorizer: Authorizer | undefined;
-  readonly #rights = new WeakMap<AccessSubject, Permissions>();
+  readonly #permissions = new WeakMap<AccessSubject, Permissions>();
 
   constructor(audit: AuditLog, authorizer?: Authorizer) {
     this.audit = audit;
@@ -45,52 +45,56 @@ export class Access {
     return this.authorizer !== undefined;
   }
 
-  /** Who asks again with the same object gets what was learnt the last time. */
-  permissionsOf(by: AccessSubject): Permissions {
-    let rights = this.#rights.get(by);
-    if (rights === undefined) {
-      const { identity, remoteAddress } = by;
-      rights = this.authorizer?.permissionsOf(identity, remoteAddress) ?? allowAllPermissions(identity, remoteAddress);
-      this.#rights.set(by, rights);
+  /** Returns the client's permissions. They are cached for as long as the caller reuses the same subject object. */
+  permissionsOf(subject: AccessSubject): Permissions {
+    let permissions = this.#permissions.get(subject);
+    if (permissions === undefined) {
+      const { identity, remoteAddress } = subject;
+      permissions =
+        this.authorizer?.permissionsOf(identity, remoteAddress) ?? allowAllPermissions(identity, remoteAddress);
+      this.#permissions.set(subject, permissions);
     }
-    return rights;
+    return permissions;
   }
 
-  /** For one request, named as in the audit log. Undefined: there is nothing to judge. */
-  forRequest(by: AccessSubject, request: string): RequestAccess | undefined {
-    return this.authorizer && new RequestAccess(this.permissionsOf(by), this.audit, request);
+  /** Starts authorizing one request, named as in the audit log. Returns undefined if authorization is disabled. */
+  forRequest(subject: AccessSubject, request: string): RequestAccess | undefined {
+    return this.authorizer && new RequestAccess(this.permissionsOf(subject), this.audit, request);
   }
 
-  /** The sentence that names the right, if it is missing. */
-  check(by: AccessSubject, request: string, operation: number, type: number, name: string): string | undefined {
-    return this.forRequest(by, request)?.authorize(operation, type, name)?.errorMessage;
+  /** Authorizes a single operation. Returns the error message if it is denied. */
+  check(subject: AccessSubject, request: string, operation: number, type: number, name: string): string | undefined {
+    return this.forRequest(subject, request)?.authorize(operation, type, name)?.errorMessage;
   }
 }
 
-/** Judges the things that one request names. What only filters a list asks `rights`, and leaves no line in the audit log. */
+/** Authorizes and audits the resources of one request. To filter a list without audit lines, use `permissions`. */
 export class RequestAccess {
   readonly permissions: Permissions;
   readonly #audit: AuditLog;
   readonly #request: string;
-  #refusals = 0;
+  #denials = 0;
 
-  constructor(rights: Permissions, audit: AuditLog, request: string) {
-    this.permissions = rights;
+  constructor(permissions: Permissions, audit: AuditLog, request: string) {
+    this.permissions = permissions;
     this.#audit = audit;
     this.#request = request;
   }
 
-  /** For a right that another one can stand in for: a no is not yet a refusal. */
+  /** Checks a permission that has an alternative, so a negative result is not audited as a denial. */
   tryAuthorize(operation: number, type: number, name: string): boolean {
     if (!this.permissions.may(operation, type, name)) return false;
     if (this.#audit.level === 'all') this.#audit.decision(this.permissions, this.#request, operation, type, name);
     return true;
   }
 
-  /** Undefined: the right is there. `shownAs`: what the client calls the thing, where it must not learn the name. */
+  /**
+   * Returns undefined if the operation is allowed. `shownAs` replaces the name in the error if the client must not
+   * learn it.
+   */
   authorize(operation: number, type: number, name: string, shownAs = name): Denial | undefined {
     if (this.tryAuthorize(operation, type, name)) return undefined;
-    if (this.#refusals++ < FAILURES_AUDITED_MAX)
+    if (this.#denials++ < FAILURES_AUDITED_MAX)
       this.#audit.decision(this.permissions, this.#request, operation, type, name);
     return {
       errorCode: errorByResource[type] ?? Errors.CLUSTER_AUTHORIZATION_FAILED,

@@ -1,33 +1,33 @@
 import { invariant, type Uuid } from '@moldau/core';
 import { type AclEntry, type AclFilter, entryKey, matchesFilter, Pattern, WILDCARD } from './acl.ts';
 
-/** The entries of one name and pattern, by principal and id. */
+/** The ACLs of one resource pattern, by principal and id. */
 export type EntriesOfName = ReadonlyMap<string, ReadonlyMap<Uuid, AclEntry>>;
 
-/** The access control list for those who only read it. */
+/** A read-only view of the ACLs. */
 export type AclSource = Omit<AclIndex, 'add' | 'remove'>;
 
 type Names = Map<string, Map<string, Map<Uuid, AclEntry>>>;
 
-/** The entries of one type of resource. */
-interface Shelf {
+/** The ACLs of one resource type. */
+interface TypeIndex {
   readonly literal: Names;
   readonly prefixed: Names;
-  /** How many entries have a prefix of each length: a name is looked up once for each length. */
+  /** The number of prefixed ACLs per prefix length. A name is looked up once for each length. */
   readonly prefixLengths: Map<number, number>;
 }
 
-/** All entries, found by id and by the names they cover. It is the only place where they are kept. */
+/** The only store of ACLs, indexed by id and by resource name. */
 export class AclIndex {
   readonly #entries = new Map<Uuid, AclEntry>();
-  readonly #shelves = new Map<number, Shelf>();
+  readonly #byType = new Map<number, TypeIndex>();
   #changes = 0;
 
   get size(): number {
     return this.#entries.size;
   }
 
-  /** Rises with each change of this index. */
+  /** A counter that increases with every change. */
   get changes(): number {
     return this.#changes;
   }
@@ -41,10 +41,10 @@ export class AclIndex {
     return this.#entries.entries();
   }
 
-  /** Of an entry that says the same. */
+  /** Returns the id of an identical ACL, if there is one. */
   idOf(entry: AclEntry): Uuid | undefined {
-    const shelf = this.#shelves.get(entry.resourceType);
-    const similar = shelf && namesFor(shelf, entry).get(entry.resourceName)?.get(entry.principal);
+    const index = this.#byType.get(entry.resourceType);
+    const similar = index && namesFor(index, entry).get(entry.resourceName)?.get(entry.principal);
     const key = entryKey(entry);
     for (const [id, other] of similar ?? []) if (entryKey(other) === key) return id;
     return undefined;
@@ -54,19 +54,19 @@ export class AclIndex {
     return [...this.#entries].filter(([, entry]) => matchesFilter(filter, entry));
   }
 
-  /** What covers a name, for anybody: the name itself, its prefixes, the wildcard. None of them is empty. */
+  /** Returns the non-empty sets of ACLs that match a name, for any principal: literal, prefixed and wildcard. */
   covering(type: number, name: string): EntriesOfName[] {
     const found: EntriesOfName[] = [];
-    const shelf = this.#shelves.get(type);
-    if (shelf === undefined) return found;
-    const own = name === WILDCARD ? undefined : shelf.literal.get(name);
-    if (own !== undefined) found.push(own);
-    for (const length of shelf.prefixLengths.keys()) {
-      const entries = length > name.length ? undefined : shelf.prefixed.get(name.slice(0, length));
+    const index = this.#byType.get(type);
+    if (index === undefined) return found;
+    const literalAcls = name === WILDCARD ? undefined : index.literal.get(name);
+    if (literalAcls !== undefined) found.push(literalAcls);
+    for (const length of index.prefixLengths.keys()) {
+      const entries = length > name.length ? undefined : index.prefixed.get(name.slice(0, length));
       if (entries !== undefined) found.push(entries);
     }
-    const ofAll = shelf.literal.get(WILDCARD);
-    if (ofAll !== undefined) found.push(ofAll);
+    const wildcardAcls = index.literal.get(WILDCARD);
+    if (wildcardAcls !== undefined) found.push(wildcardAcls);
     return found;
   }
 
@@ -74,26 +74,26 @@ export class AclIndex {
     invariant(!this.#entries.has(id), `access control entry ${id} exists already`);
     const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = given;
     const entry = { resourceType, resourceName, patternType, principal, host, operation, permissionType };
-    const shelf = made(this.#shelves, resourceType, emptyShelf);
-    const ofName = made(namesFor(shelf, entry), resourceName, () => new Map());
-    made(ofName, principal, () => new Map()).set(id, entry);
-    countPrefix(shelf, entry, 1);
+    const index = getOrCreate(this.#byType, resourceType, emptyIndex);
+    const ofName = getOrCreate(namesFor(index, entry), resourceName, () => new Map());
+    getOrCreate(ofName, principal, () => new Map()).set(id, entry);
+    countPrefix(index, entry, 1);
     this.#entries.set(id, entry);
     this.#changes++;
   }
 
-  /** Undefined where no entry has this id. */
+  /** Returns the removed ACL, or undefined if the id is unknown. */
   remove(id: Uuid): AclEntry | undefined {
     const entry = this.#entries.get(id);
     if (entry === undefined) return undefined;
-    const shelf = this.#shelves.get(entry.resourceType)!;
-    const names = namesFor(shelf, entry);
+    const index = this.#byType.get(entry.resourceType)!;
+    const names = namesFor(index, entry);
     const ofName = names.get(entry.resourceName)!;
     const ofPrincipal = ofName.get(entry.principal)!;
     ofPrincipal.delete(id);
     if (ofPrincipal.size === 0) ofName.delete(entry.principal);
     if (ofName.size === 0) names.delete(entry.resourceName);
-    countPrefix(shelf, entry, -1);
+    countPrefix(index, entry, -1);
     this.#entries.delete(id);
     this.#changes++;
     return entry;
@@ -106,22 +106,22 @@ export class AclIndex {
   }
 }
 
-function emptyShelf(): Shelf {
+function emptyIndex(): TypeIndex {
   return { literal: new Map(), prefixed: new Map(), prefixLengths: new Map() };
 }
 
-function namesFor(shelf: Shelf, { patternType }: AclEntry): Names {
-  return patternType === Pattern.PREFIXED ? shelf.prefixed : shelf.literal;
+function namesFor(index: TypeIndex, { patternType }: AclEntry): Names {
+  return patternType === Pattern.PREFIXED ? index.prefixed : index.literal;
 }
 
-function countPrefix({ prefixLengths }: Shelf, { patternType, resourceName }: AclEntry, by: number): void {
+function countPrefix({ prefixLengths }: TypeIndex, { patternType, resourceName }: AclEntry, by: number): void {
   if (patternType !== Pattern.PREFIXED) return;
   const count = (prefixLengths.get(resourceName.length) ?? 0) + by;
   if (count === 0) prefixLengths.delete(resourceName.length);
   else prefixLengths.set(resourceName.length, count);
 }
 
-function made<Key, Value>(map: Map<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
+function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
   if (!map.has(key)) map.set(key, make());
   return map.get(key)!;
 }

@@ -1,4 +1,4 @@
-// The words of access control, with Kafka's numbers.
+// The ACL model, with Kafka's numeric codes.
 import { hostRange } from './client-host.ts';
 
 export const Operation = {
@@ -29,18 +29,18 @@ export const AclResource = {
   USER: 7,
 } as const;
 
-/** MATCH is for filters: it finds whatever covers a name. */
+/** MATCH is valid only in filters. It finds all ACLs that apply to a name. */
 export const Pattern = { ANY: 1, MATCH: 2, LITERAL: 3, PREFIXED: 4 } as const;
 
 export const Permission = { ANY: 1, DENY: 2, ALLOW: 3 } as const;
 
-/** The one name of the resource CLUSTER. */
+/** The only valid name of the CLUSTER resource. */
 export const CLUSTER_NAME = 'kafka-cluster';
-/** As a literal name or a host it stands for all. */
+/** As a literal resource name or a host, it matches everything. */
 export const WILDCARD = '*';
 export const EVERY_PRINCIPAL = 'User:*';
 
-/** One line of the access control list. */
+/** One ACL binding. */
 export interface AclEntry {
   readonly resourceType: number;
   readonly resourceName: string;
@@ -51,7 +51,7 @@ export interface AclEntry {
   readonly permissionType: number;
 }
 
-/** Null and ANY match all. */
+/** Null and ANY match everything. */
 export interface AclFilter {
   readonly resourceType: number;
   readonly resourceName: string | null;
@@ -75,32 +75,32 @@ export const ANY_ACL: AclFilter = {
 type Words = Readonly<Record<string, number>>;
 
 const ANY = 1;
-/** The sentence is repeated for each partition of a request. No topic has a longer name. */
-const NAME_TOLD_MAX = 249;
+/** The length limit of a name in a denial, which is repeated for each partition. No topic has a longer name. */
+const NAME_IN_MESSAGE_MAX = 249;
 
-/** `READ` for 3 of `Operation`; `UNKNOWN` for a number that has no word. */
+/** Returns the name of a code, such as `READ` for operation 3, or `UNKNOWN`. */
 export function wordOf(words: Words, number: number): string {
   return Object.keys(words).find((word) => words[word] === number) ?? 'UNKNOWN';
 }
 
-/** However people write it: `DESCRIBE_CONFIGS`, `DescribeConfigs`, `describe-configs`. */
+/** Returns the code of a name in any spelling: `DESCRIBE_CONFIGS`, `DescribeConfigs` or `describe-configs`. */
 export function numberOf(words: Words, word: string): number | undefined {
   const bare = (text: string) => text.replace(/[-_]/g, '').toUpperCase();
   return Object.entries(words).find(([known]) => bare(known) === bare(word))?.[1];
 }
 
-/** As a sentence names it: `topic web`, `the cluster`. */
+/** Describes a resource for a message: `topic web`, `the cluster`. */
 export function resourceText(type: number, name: string): string {
   if (type === AclResource.CLUSTER) return 'the cluster';
   return `${wordOf(AclResource, type).toLowerCase().replace('_', ' ')} ${name}`;
 }
 
-/** What a refused client is told. It says nothing of whether the thing exists. */
+/** The error message of a denied request. It does not reveal whether the resource exists. */
 export function denialMessage(principal: string, operation: number, type: number, name: string): string {
-  return `${principal} needs ${wordOf(Operation, operation)} on ${resourceText(type, name.slice(0, NAME_TOLD_MAX))}`;
+  return `${principal} needs ${wordOf(Operation, operation)} on ${resourceText(type, name.slice(0, NAME_IN_MESSAGE_MAX))}`;
 }
 
-/** As Kafka's audit log writes an entry. */
+/** Formats an ACL as Kafka's audit log does. */
 export function entryText(entry: AclEntry): string {
   const fields = [
     `resourceType=${wordOf(AclResource, entry.resourceType)}`,
@@ -114,13 +114,13 @@ export function entryText(entry: AclEntry): string {
   return `StandardAcl[${fields.join(', ')}]`;
 }
 
-/** The same for entries that say the same, and for no others. */
+/** Returns a key that is equal exactly for identical ACLs. */
 export function entryKey(entry: AclEntry): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = entry;
   return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType]);
 }
 
-/** Why this cannot be an entry. */
+/** Returns why the ACL is invalid, or undefined. */
 export function entryFault(entry: AclEntry): string | undefined {
   const { resourceType, resourceName, patternType, principal, host } = entry;
   const unknown = unknownNumber(entry, [ANY]);
@@ -135,12 +135,12 @@ export function entryFault(entry: AclEntry): string | undefined {
   return undefined;
 }
 
-/** Why this cannot be a filter. */
+/** Returns why the filter is invalid, or undefined. */
 export function filterFault(filter: AclFilter): string | undefined {
   return unknownNumber(filter, []);
 }
 
-function unknownNumber(given: AclFilter, barred: readonly number[]): string | undefined {
+function unknownNumber(given: AclFilter, excluded: readonly number[]): string | undefined {
   const fields = [
     ['resource type', AclResource, given.resourceType],
     ['pattern', Pattern, given.patternType],
@@ -148,7 +148,7 @@ function unknownNumber(given: AclFilter, barred: readonly number[]): string | un
     ['permission', Permission, given.permissionType],
   ] as const;
   for (const [field, words, number] of fields) {
-    const known = Object.entries(words).filter(([, other]) => !barred.includes(other));
+    const known = Object.entries(words).filter(([, other]) => !excluded.includes(other));
     if (known.some(([, other]) => other === number)) continue;
     return `the ${field} ${wordOf(words, number)} (${number}) is none of ${known.map(([word]) => word).join(', ')}`;
   }
@@ -156,11 +156,11 @@ function unknownNumber(given: AclFilter, barred: readonly number[]): string | un
 }
 
 export function matchesFilter(filter: AclFilter, entry: AclEntry): boolean {
-  const fits = (wanted: number, given: number) => wanted === ANY || wanted === given;
+  const matches = (wanted: number, given: number) => wanted === ANY || wanted === given;
   return (
-    fits(filter.resourceType, entry.resourceType) &&
-    fits(filter.operation, entry.operation) &&
-    fits(filter.permissionType, entry.permissionType) &&
+    matches(filter.resourceType, entry.resourceType) &&
+    matches(filter.operation, entry.operation) &&
+    matches(filter.permissionType, entry.permissionType) &&
     (filter.principal === null || filter.principal === entry.principal) &&
     (filter.host === null || filter.host === entry.host) &&
     matchesName(filter, entry)

@@ -3,7 +3,7 @@ import { AclResource, entryText, Operation, wordOf } from './acl.ts';
 import type { Permissions } from './authorizer.ts';
 import { clientHost } from './client-host.ts';
 
-/** audit.log: which verdicts are written. Refused logins and changes always are. */
+/** The setting audit.log: which authorization decisions are written. Failed authentications and changes always are. */
 export type AuditLevel = 'denied' | 'all' | 'off';
 
 export interface AuditLine {
@@ -11,20 +11,20 @@ export interface AuditLine {
   readonly kind: 'denied' | 'allowed' | 'login' | 'change';
   readonly principal: string;
   readonly host: string;
-  /** As it stands in the log. */
+  /** The line as it is written to the log. */
   readonly text: string;
-  /** How often it happened within the second after `at`. */
+  /** The number of occurrences within one second after `at`. */
   readonly count: number;
 }
 
 export interface FailedAuthentication {
-  /** As the client gave it, if it came so far. */
+  /** The user name that the client claimed, if the exchange got that far. */
   readonly user?: string | undefined;
   /** `host:port` */
   readonly address: string;
   readonly listener: string;
   readonly mechanism: string;
-  /** For the operator: it may say more than the client is told, but no secret. */
+  /** The cause, for the operator. It may reveal more than the client's error message, but never a secret. */
   readonly reason: string;
 }
 
@@ -35,34 +35,34 @@ export interface Change {
   readonly clientId: string | null;
   /** The name of the API. */
   readonly request: string;
-  /** As `created topic web`. */
+  /** For example `created topic web`. */
   readonly what: string;
   /** `NONE`, or the name of the error. */
   readonly result: string;
 }
 
-/** Of what one request was refused or has failed at. A few bytes of it make a line, and anybody may send them. */
+/** The maximum number of denials and failures audited per request. Any client can cause a line with a few bytes. */
 export const FAILURES_AUDITED_MAX = 1000;
 
-/** Kafka's name, for which collectors of logs look. */
+/** Kafka's logger name, which log collectors filter on. */
 const LOGGER = 'kafka.authorizer.logger';
-/** Lines in memory; equal ones are found among these. */
-const KEPT_MAX = 1000;
-const EQUAL_WITHIN_MS = 1000;
-/** Of a name that a client made up. */
+/** The number of lines kept in memory. Duplicates are detected among them. */
+const LINES_MAX = 1000;
+const DEDUPLICATION_MS = 1000;
+/** The length limit for a name that a client supplied. */
 const NAME_LENGTH_MAX = 300;
 const TEXT_LENGTH_MAX = 2000;
 
-type Kept = { -readonly [Field in keyof AuditLine]: AuditLine[Field] };
+type MutableLine = { -readonly [Field in keyof AuditLine]: AuditLine[Field] };
 
-/** Who was refused, and who changed what. A node has one. */
+/** A node's log of denied requests, failed authentications and administrative changes. */
 export class AuditLog {
   readonly level: AuditLevel;
   readonly #logger: Logger;
   readonly #clock: Clock;
-  readonly #kept: Kept[] = [];
-  /** By their text, the oldest first. */
-  readonly #recent = new Map<string, { readonly line: Kept; readonly until: Instant }>();
+  readonly #lines: MutableLine[] = [];
+  /** Recent lines by their text, oldest first. */
+  readonly #recent = new Map<string, { readonly line: MutableLine; readonly until: Instant }>();
 
   constructor(level: AuditLevel, { logger, clock }: { readonly logger: Logger; readonly clock: Clock }) {
     this.level = level;
@@ -70,32 +70,32 @@ export class AuditLog {
     this.#clock = clock;
   }
 
-  /** What `rights` say of one thing that a request names. */
-  decision(rights: Permissions, request: string, operation: number, type: number, name: string): void {
+  /** Audits the authorization decision for one resource of a request. */
+  decision(permissions: Permissions, request: string, operation: number, type: number, name: string): void {
     if (this.level === 'off') return;
-    const { allowed, rule, entry } = rights.decide(operation, type, name);
+    const { allowed, rule, entry } = permissions.decide(operation, type, name);
     if (allowed && this.level !== 'all') return;
-    const { principal, host } = rights;
+    const { principal, host } = permissions;
     const text =
       `Principal = ${principal} is ${allowed ? 'Allowed' : 'Denied'} operation = ${wordOf(Operation, operation)} ` +
-      `from host = ${host} on resource = ${resourceWord(type)}:LITERAL:${cut(name, NAME_LENGTH_MAX)} ` +
+      `from host = ${host} on resource = ${resourceWord(type)}:LITERAL:${truncate(name, NAME_LENGTH_MAX)} ` +
       `for request = ${request} with resourceRefCount = 1 ` +
       `based on rule ${entry === undefined ? rule : `${rule}(acl=${entryText(entry)})`}`;
     this.#write(allowed ? 'allowed' : 'denied', principal, host, text);
   }
 
   authenticationFailed({ user, address, listener, mechanism, reason }: FailedAuthentication): void {
-    const principal = user === undefined ? 'unknown' : `User:${cut(user, NAME_LENGTH_MAX)}`;
+    const principal = user === undefined ? 'unknown' : `User:${truncate(user, NAME_LENGTH_MAX)}`;
     const host = clientHost(address);
     const text =
       `Principal = ${principal} is Denied login from host = ${host} on listener = ${listener} ` +
-      `with mechanism = ${cut(mechanism, NAME_LENGTH_MAX)}: ${reason}`;
+      `with mechanism = ${truncate(mechanism, NAME_LENGTH_MAX)}: ${reason}`;
     this.#write('login', principal, host, text);
   }
 
   change({ principal, address, clientId, request, what, result }: Change): void {
     const host = clientHost(address);
-    const client = clientId ? ` with client id = ${cut(clientId, NAME_LENGTH_MAX)}` : '';
+    const client = clientId ? ` with client id = ${truncate(clientId, NAME_LENGTH_MAX)}` : '';
     const text =
       `Principal = ${principal} from host = ${host}${client} for request = ${request} ` +
       `with result = ${result}: ${what}`;
@@ -104,31 +104,31 @@ export class AuditLog {
 
   /** The newest first. */
   newest(count: number): AuditLine[] {
-    return this.#kept
-      .slice(Math.max(0, this.#kept.length - count))
+    return this.#lines
+      .slice(Math.max(0, this.#lines.length - count))
       .reverse()
       .map((line) => ({ ...line }));
   }
 
   #write(kind: AuditLine['kind'], principal: string, host: string, raw: string): void {
-    const text = escaped(cut(raw, TEXT_LENGTH_MAX));
+    const text = escaped(truncate(raw, TEXT_LENGTH_MAX));
     const line = { at: this.#clock.wall(), kind, principal: escaped(principal), host, text, count: 1 };
-    // Each change counts: a topic may be made, deleted and made again within a second.
+    // Changes are never deduplicated: a topic may be created, deleted and created again within a second.
     if (kind !== 'change' && this.#isRepeated(line)) return;
-    if (this.#kept.push(line) > KEPT_MAX) this.#kept.shift();
+    if (this.#lines.push(line) > LINES_MAX) this.#lines.shift();
     (this.#logger.audit ?? this.#logger.info).call(this.#logger, text, { logger: LOGGER });
   }
 
-  #isRepeated(line: Kept): boolean {
+  #isRepeated(line: MutableLine): boolean {
     const now = this.#clock.now();
     for (const [text, { until }] of this.#recent) {
-      if (until > now && this.#recent.size < KEPT_MAX) break;
+      if (until > now && this.#recent.size < LINES_MAX) break;
       this.#recent.delete(text);
     }
-    const equal = this.#recent.get(line.text);
-    if (equal !== undefined) equal.line.count++;
-    else this.#recent.set(line.text, { line, until: (now + EQUAL_WITHIN_MS) as Instant });
-    return equal !== undefined;
+    const duplicate = this.#recent.get(line.text);
+    if (duplicate !== undefined) duplicate.line.count++;
+    else this.#recent.set(line.text, { line, until: (now + DEDUPLICATION_MS) as Instant });
+    return duplicate !== undefined;
   }
 }
 
@@ -139,11 +139,11 @@ function resourceWord(type: number): string {
     .replace(/(?:^|_)(\w)/g, (_, letter: string) => letter.toUpperCase());
 }
 
-function cut(text: string, lengthMax: number): string {
+function truncate(text: string, lengthMax: number): string {
   return text.length <= lengthMax ? text : `${text.slice(0, lengthMax)}…`;
 }
 
-/** No name can begin a line of its own, steer a terminal, or turn the direction of writing. */
+/** Escapes characters that could forge a log line, control a terminal or reverse the text direction. */
 function escaped(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (character) => {
     return `\\u${character.codePointAt(0)!.toString(16).padStart(4, '0')}`;

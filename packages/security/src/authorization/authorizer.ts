@@ -4,45 +4,48 @@ import type { AclSource } from './acl-index.ts';
 import { clientHost, coversHost } from './client-host.ts';
 import { rolesByPrincipal } from './roles.ts';
 
-/** What a node's own file says. */
+/** The static configuration of the authorizer. */
 export interface AuthorizerOptions {
   readonly superUsers: readonly string[];
   /** allow.everyone.if.no.acl.found */
   readonly allowIfNoAcl: boolean;
 }
 
-/** What the cluster says, and may change at any time. */
+/** The ACLs and role assignments of the cluster, which may change at any time. */
 export interface AuthorizationSource {
-  /** Asked at each question, so it must be cheap. The other two are asked again only when it has changed. */
+  /** Called for every check, so it must be cheap. The other methods are called again only after it changes. */
   revision(): number;
   acls(): AclSource;
   /** role.members */
   roleMembers(): readonly string[];
 }
 
-/** A verdict and what it rests on. */
+/** An authorization decision and the reason for it. */
 export interface Explanation {
   readonly allowed: boolean;
-  /** Kafka's names. */
+  /** The rule that decided, by Kafka's names. */
   readonly rule: 'SuperUser' | 'MatchingAcl' | 'DefaultAllow' | 'DefaultDeny';
-  /** The one that decided, with MatchingAcl. */
+  /** The ACL that decided, if the rule is MatchingAcl. */
   readonly entry?: AclEntry;
-  /** All that cover the name, for whomever. */
+  /** All ACLs that match the resource, for any principal. */
   readonly covering: readonly AclEntry[];
   /** The principal, then its roles. */
   readonly principals: readonly string[];
 }
 
-/** What one identity may do from one host. It follows the entries: keep it for as long as the connection lasts (W16). */
+/**
+ * The permissions of one identity from one host. They track ACL changes, so keep them for the life of the connection
+ * (W16).
+ */
 export interface Permissions {
   readonly principal: string;
   readonly host: string;
   may(operation: number, type: number, name: string): boolean;
-  /** Whether there could be a name of this type for which `may` says yes. */
+  /** Whether the operation is allowed on at least one possible resource of this type. */
   mayOnSome(operation: number, type: number): boolean;
-  /** The bit `1 << operation` for each allowed one of those that this type of resource has (KIP-430). */
+  /** Returns the authorized operations on a resource as a bit mask of `1 << operation` (KIP-430). */
   operations(type: number, name: string): number;
-  /** Without `covering`, which may be long. */
+  /** Like `explain`, without the potentially long list of matching ACLs. */
   decide(operation: number, type: number, name: string): Pick<Explanation, 'allowed' | 'rule' | 'entry'>;
   explain(operation: number, type: number, name: string): Explanation;
 }
@@ -53,7 +56,7 @@ const bits = (...operations: number[]) => operations.reduce((sum, operation) => 
 
 const EVERY_OPERATION = 0xffff;
 
-/** The operations that each type of resource has. */
+/** The bit mask of the operations that each resource type supports. */
 export const OPERATIONS_OF: Readonly<Record<number, number>> = {
   [AclResource.TOPIC]: bits(READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS),
   [AclResource.GROUP]: bits(READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS),
@@ -67,84 +70,84 @@ export const OPERATIONS_OF: Readonly<Record<number, number>> = {
 
 const INCLUDE_DESCRIBE = bits(READ, WRITE, DELETE, ALTER);
 
-/** Names whose operations one `Rights` remembers for each type, and how long they may be: no topic has a longer one. */
-const KNOWN_NAMES_MAX = 1024;
-const KNOWN_LENGTH_MAX = 249;
+/** The limits of the decision cache: names per resource type, and name length. No topic has a longer name. */
+const CACHED_NAMES_MAX = 1024;
+const CACHED_LENGTH_MAX = 249;
 
-/** No entry that people write names it, or begins with it. */
+/** A name that no real ACL matches, either literally or as a prefix. */
 const NO_NAME = '\0';
 
-/** Entries and roles at one time. There is a new one when either has changed. */
-interface Grounds {
+/** A snapshot of the ACLs and roles. It is replaced whenever either changes. */
+interface AclSnapshot {
   readonly acls: AclSource;
   readonly changes: number;
   readonly members: string;
   readonly roles: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Judges as Kafka's StandardAuthorizer does, with roles beside the principal. */
+/** Authorizes like Kafka's StandardAuthorizer, and also matches ACLs against the principal's roles. */
 export class Authorizer {
   readonly options: AuthorizerOptions;
   readonly #source: AuthorizationSource;
   #revision: number | undefined;
-  #grounds: Grounds | undefined;
+  #snapshot: AclSnapshot | undefined;
 
   constructor(options: AuthorizerOptions, source: AuthorizationSource) {
     this.options = options;
     this.#source = source;
   }
 
-  /** `address`: `host:port`, or the host alone. */
+  /** `address` is `host:port`, or only the host. */
   permissionsOf(identity: Identity, address: string): Permissions {
-    return new JudgedRights(this, identity, clientHost(address));
+    return new AclPermissions(this, identity, clientHost(address));
   }
 
-  /** The same object for as long as entries and roles stay the same. */
-  grounds(): Grounds {
+  /** Returns the same object until the ACLs or roles change. */
+  snapshot(): AclSnapshot {
     const revision = this.#source.revision();
     if (revision !== this.#revision) {
       this.#revision = revision;
-      this.#grounds = this.#look();
+      this.#snapshot = this.#takeSnapshot();
     }
-    return this.#grounds!;
+    return this.#snapshot!;
   }
 
-  #look(): Grounds {
-    const former = this.#grounds;
+  #takeSnapshot(): AclSnapshot {
+    const previous = this.#snapshot;
     const acls = this.#source.acls();
     const pairs = this.#source.roleMembers();
     const members = pairs.join();
-    if (former?.acls === acls && former.changes === acls.changes && former.members === members) return former;
+    if (previous?.acls === acls && previous.changes === acls.changes && previous.members === members) return previous;
     return { acls, changes: acls.changes, members, roles: rolesByPrincipal(pairs) };
   }
 }
 
-/** For a node without an authoriser. */
+/** The permissions on a node without an authorizer. */
 export function allowAllPermissions({ principal }: Identity, address: string): Permissions {
-  const verdict = { allowed: true, rule: 'DefaultAllow' } as const;
+  const decision = { allowed: true, rule: 'DefaultAllow' } as const;
   return {
     principal,
     host: clientHost(address),
     may: () => true,
     mayOnSome: () => true,
     operations: (type) => OPERATIONS_OF[type] ?? 0,
-    decide: () => verdict,
-    explain: () => ({ ...verdict, covering: [], principals: [principal] }),
+    decide: () => decision,
+    explain: () => ({ ...decision, covering: [], principals: [principal] }),
   };
 }
 
-class JudgedRights implements Permissions {
+class AclPermissions implements Permissions {
   readonly principal: string;
   readonly host: string;
   readonly #authorizer: Authorizer;
   readonly #identity: Identity;
   readonly #isSuperUser: boolean;
-  /** What the fields below were made from. */
-  #grounds: Grounds | undefined;
-  /** Whose entries count: the principal, its roles, everybody. */
+  /** The snapshot that the fields below were derived from. */
+  #snapshot: AclSnapshot | undefined;
+  /** The principals whose ACLs apply: the client, its roles, and the wildcard principal. */
   #principals: readonly string[] = [];
-  /** The allowed operations, by type and name. */
-  #known: (Map<string, number> | undefined)[] = [];
+  /** Caches the allowed operations by resource type and name. */
+  #cache: (Map<string, number> | undefined)[] = [];
 
   constructor(authorizer: Authorizer, identity: Identity, host: string) {
     this.principal = identity.principal;
@@ -164,7 +167,7 @@ class JudgedRights implements Permissions {
       if (entry.resourceType !== type || !this.#principals.includes(entry.principal)) continue;
       if (entry.patternType === Pattern.LITERAL && entry.resourceName === WILDCARD) continue;
       const name = entry.patternType === Pattern.PREFIXED ? entry.resourceName + NO_NAME : entry.resourceName;
-      if ((this.#judge(type, name) & (1 << operation)) !== 0) return true;
+      if ((this.#evaluate(type, name) & (1 << operation)) !== 0) return true;
     }
     return false;
   }
@@ -177,7 +180,7 @@ class JudgedRights implements Permissions {
     if (this.#isSuperUser) return { allowed: true, rule: 'SuperUser' };
     const allowed = this.may(operation, type, name);
     const permission = allowed ? Permission.ALLOW : Permission.DENY;
-    const entry = this.#counting(this.#current().acls.covering(type, name)).find(
+    const entry = this.#applicable(this.#current().acls.covering(type, name)).find(
       (one) => one.permissionType === permission && (operationsIn(one) & (1 << operation)) !== 0,
     );
     if (entry !== undefined) return { allowed, rule: 'MatchingAcl', entry };
@@ -194,58 +197,58 @@ class JudgedRights implements Permissions {
   #allowed(type: number, name: string): number {
     if (this.#isSuperUser) return EVERY_OPERATION;
     this.#current();
-    return this.#known[type]?.get(name) ?? this.#learn(type, name);
+    return this.#cache[type]?.get(name) ?? this.#evaluateAndCache(type, name);
   }
 
-  #learn(type: number, name: string): number {
-    const allowed = this.#judge(type, name);
-    if (name.length > KNOWN_LENGTH_MAX) return allowed;
-    this.#known[type] ??= new Map();
-    const known = this.#known[type];
-    if (known.size === KNOWN_NAMES_MAX) known.clear();
-    known.set(name, allowed);
+  #evaluateAndCache(type: number, name: string): number {
+    const allowed = this.#evaluate(type, name);
+    if (name.length > CACHED_LENGTH_MAX) return allowed;
+    this.#cache[type] ??= new Map();
+    const cache = this.#cache[type];
+    if (cache.size === CACHED_NAMES_MAX) cache.clear();
+    cache.set(name, allowed);
     return allowed;
   }
 
-  #judge(type: number, name: string): number {
+  #evaluate(type: number, name: string): number {
     const covering = this.#current().acls.covering(type, name);
     if (covering.length === 0) return this.#authorizer.options.allowIfNoAcl ? EVERY_OPERATION : 0;
     let allowed = 0;
     let denied = 0;
-    for (const entry of this.#counting(covering)) {
+    for (const entry of this.#applicable(covering)) {
       if (entry.permissionType === Permission.ALLOW) allowed |= operationsIn(entry);
       else denied |= operationsIn(entry);
     }
     return allowed & ~denied;
   }
 
-  /** Those that are about this client. */
-  #counting(covering: ReturnType<AclSource['covering']>): AclEntry[] {
-    const counting: AclEntry[] = [];
+  /** Selects the ACLs that apply to this client's principals and host. */
+  #applicable(covering: ReturnType<AclSource['covering']>): AclEntry[] {
+    const applicable: AclEntry[] = [];
     for (const ofName of covering) {
       for (const principal of this.#principals) {
         const entries = ofName.get(principal);
         if (entries === undefined) continue;
         for (const entry of entries.values())
-          if (entry.host === WILDCARD || coversHost(entry.host, this.host)) counting.push(entry);
+          if (entry.host === WILDCARD || coversHost(entry.host, this.host)) applicable.push(entry);
       }
     }
-    return counting;
+    return applicable;
   }
 
-  #current(): Grounds {
-    const grounds = this.#authorizer.grounds();
-    if (grounds !== this.#grounds) {
-      const roles = new Set([...this.#identity.roles, ...(grounds.roles.get(this.principal) ?? [])]);
-      this.#grounds = grounds;
+  #current(): AclSnapshot {
+    const snapshot = this.#authorizer.snapshot();
+    if (snapshot !== this.#snapshot) {
+      const roles = new Set([...this.#identity.roles, ...(snapshot.roles.get(this.principal) ?? [])]);
+      this.#snapshot = snapshot;
       this.#principals = [this.principal, ...roles, EVERY_PRINCIPAL];
-      this.#known = [];
+      this.#cache = [];
     }
-    return grounds;
+    return snapshot;
   }
 }
 
-/** Who may use or change a thing may see it. A Deny includes nothing. */
+/** Returns the operations that an ACL covers. Allowing use or modification implies Describe. A Deny implies nothing. */
 function operationsIn({ operation, permissionType }: AclEntry): number {
   if (operation === ALL) return EVERY_OPERATION;
   const own = 1 << operation;

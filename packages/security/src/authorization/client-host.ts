@@ -2,8 +2,8 @@ const IPV4 = /^\d{1,3}(?:\.\d{1,3}){3}$/;
 const IPV4_IN_IPV6 = /^::ffff:(?=\d+\.)/i;
 
 /**
- * The host of `host:port`, `[host]:port` or a bare host, as Java writes it, for entries that were made for Kafka hold that:
- * IPv6 with all eight groups, and IPv4 as itself where it came to a socket of both families.
+ * Extracts the host from `host:port`, `[host]:port` or a bare host. It uses Java's format, which ACLs written for Kafka
+ * contain: IPv6 with all eight groups, and an IPv4-mapped address as plain IPv4.
  */
 export function clientHost(address: string): string {
   const inBrackets = /^\[(.*)\](?::\d+)?$/.exec(address)?.[1];
@@ -12,26 +12,26 @@ export function clientHost(address: string): string {
   return withoutPort ?? groupsOf(host)?.join(':') ?? host;
 }
 
-/** Whether the host of an entry means this client: its address, or a range around it, as `10.0.0.0/8`. */
-export function coversHost(ofEntry: string, host: string): boolean {
-  if (ofEntry === host) return true;
-  if (!ofEntry.includes('/')) return ofEntry.includes(':') && clientHost(ofEntry) === host;
-  const [range, own] = [hostRange(ofEntry), bitsOf(host)];
-  return range !== undefined && range.width === own?.length && own.startsWith(range.prefix);
+/** Whether an ACL's host matches a client, as an address or as a CIDR range such as `10.0.0.0/8`. */
+export function coversHost(aclHost: string, host: string): boolean {
+  if (aclHost === host) return true;
+  if (!aclHost.includes('/')) return aclHost.includes(':') && clientHost(aclHost) === host;
+  const [range, hostBits] = [hostRange(aclHost), bitsOf(host)];
+  return range !== undefined && range.width === hostBits?.length && hostBits.startsWith(range.prefix);
 }
 
-/** Whether any client can have this host of an entry. Host names are never resolved. */
-export function canMatchHost(ofEntry: string): boolean {
-  if (ofEntry === '*') return true;
-  if (ofEntry.includes('/')) return hostRange(ofEntry) !== undefined;
-  const host = clientHost(ofEntry);
+/** Whether an ACL's host can match any client. Host names are never resolved. */
+export function canMatchHost(aclHost: string): boolean {
+  if (aclHost === '*') return true;
+  if (aclHost.includes('/')) return hostRange(aclHost) !== undefined;
+  const host = clientHost(aclHost);
   const isAddress = IPV4.test(host)
     ? host.split('.').every((octet) => String(Number(octet) % 256) === octet)
     : groupsOf(host) !== undefined;
-  return isAddress && !/^[0.:]+$/.test(host) && coversHost(ofEntry, host);
+  return isAddress && !/^[0.:]+$/.test(host) && coversHost(aclHost, host);
 }
 
-/** The bits that all its addresses begin with, and how many an address has. Undefined: it is no range. */
+/** Parses a CIDR range into its prefix bits and the address width. Returns undefined if it is invalid. */
 export function hostRange(text: string): { readonly prefix: string; readonly width: number } | undefined {
   const [, first = '', length] = /^(.*)\/(\d{1,3})$/.exec(text) ?? [];
   const bits = bitsOf(first);
@@ -39,7 +39,7 @@ export function hostRange(text: string): { readonly prefix: string; readonly wid
   return { prefix: bits.slice(0, Number(length)), width: bits.length };
 }
 
-/** The eight groups of an IPv6 address, without noughts in front. */
+/** Returns the eight groups of an IPv6 address, without leading zeros. */
 function groupsOf(host: string): string[] | undefined {
   const halves = host.replace(/%.*/, '').split('::');
   const [front = [], back = []] = halves.map((half) => (half === '' ? [] : half.split(':')));

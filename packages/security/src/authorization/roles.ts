@@ -1,4 +1,4 @@
-/** What the principal of a role begins with. */
+/** The prefix of a role's principal. */
 export const ROLE = 'Role:';
 
 /** The roles of each principal, from the pairs of `role.members`: `ops:alice` gives `User:alice` the role `Role:ops`. */

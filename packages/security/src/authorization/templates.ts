@@ -1,6 +1,6 @@
 import { type AclEntry, AclResource, CLUSTER_NAME, Operation, Pattern, Permission, WILDCARD } from './acl.ts';
 
-/** What people usually grant, each in a sentence. */
+/** The ACL templates for common use cases, with their descriptions. */
 export const TEMPLATES = {
   reader: 'reads a topic, as a member of a group if one is named',
   writer: 'writes to a topic and may create it, in transactions if a transactional id is named',
@@ -11,14 +11,17 @@ export const TEMPLATES = {
 
 export type TemplateName = keyof typeof TEMPLATES;
 
-/** A name that ends in `*` is a prefix; `*` alone means all. */
+/** The parameters of a template. A name that ends in `*` is a prefix, and `*` alone matches everything. */
 export interface Grant {
   readonly principal: string;
   readonly topic?: string | undefined;
   readonly group?: string | undefined;
   readonly transactionalId?: string | undefined;
   readonly host?: string | undefined;
-  /** An operator may move partitions. That takes ALTER on the cluster, which also changes entries and users. */
+  /**
+   * Lets an operator reassign partitions. This requires ALTER on the cluster, which also allows changing ACLs and
+   * users.
+   */
   readonly moves?: boolean | undefined;
 }
 
@@ -54,7 +57,7 @@ const rowsOf: Readonly<Record<TemplateName, (grant: Grant) => Row[]>> = {
   ],
 };
 
-/** The ordinary entries that a template stands for. What it has no use for is refused, not dropped. */
+/** Expands a template into ACLs. A parameter that the template does not use is rejected rather than ignored. */
 export function templateEntries(template: TemplateName, grant: Grant): AclEntry[] | { readonly error: string } {
   const { principal, host = WILDCARD } = grant;
   const rows = rowsOf[template](grant);

@@ -1,4 +1,4 @@
-// ASN.1 in its distinguished encoding, as far as certificates and PKCS12 files need it.
+// The subset of ASN.1 DER that certificates and PKCS12 files need.
 
 export const Tag = {
   BOOLEAN: 0x01,
@@ -11,7 +11,7 @@ export const Tag = {
   GENERALIZED_TIME: 0x18,
   SEQUENCE: 0x30,
   SET: 0x31,
-  /** Plus the number of the field: one that holds bytes, one that holds other values. */
+  /** Context-specific tags, primitive and constructed. Add the field number. */
   FIELD: 0x80,
   NESTED_FIELD: 0xa0,
 } as const;
@@ -21,11 +21,11 @@ export class MalformedDer extends Error {}
 export interface DerValue {
   readonly tag: number;
   readonly content: Buffer;
-  /** With tag and length. */
+  /** The complete encoding, including tag and length. */
   readonly whole: Buffer;
 }
 
-/** The value that the bytes begin with. Its length is checked against them, and nothing inside it is read. */
+/** Reads the first value in `bytes` and checks its length. It does not parse the content. */
 export function readDer(bytes: Buffer): DerValue {
   const [tag, first] = bytes;
   if (tag === undefined || first === undefined) throw new MalformedDer('it ends too early');
@@ -37,7 +37,7 @@ export function readDer(bytes: Buffer): DerValue {
   return { tag, content: bytes.subarray(2 + lengthBytes, end), whole: bytes.subarray(0, end) };
 }
 
-/** The bytes of a value that has to be there, and of this kind. */
+/** Returns the content of a value. Throws if the value is missing or has another tag. */
 export function contentOf(value: DerValue | undefined, tag: number): Buffer {
   if (value?.tag !== tag) throw new MalformedDer('a value is missing or of another kind');
   return value.content;
@@ -50,7 +50,7 @@ export function partsOf(value: DerValue | undefined, tag: number = Tag.SEQUENCE)
   return parts;
 }
 
-/** As `2.5.4.3`. */
+/** Decodes an object identifier, such as `2.5.4.3`. */
 export function identifierOf(value: DerValue | undefined): string {
   const bytes = contentOf(value, Tag.OBJECT_IDENTIFIER);
   if (bytes.length > 128) throw new MalformedDer('an identifier is too long');
@@ -73,7 +73,7 @@ export function integerOf(value: DerValue | undefined): number {
   return bytes.readUIntBE(0, bytes.length);
 }
 
-/** One value of up to 65,535 bytes. */
+/** Encodes one value of up to 65,535 bytes. */
 export function writeDer(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const content = Buffer.concat(parts);
   const { length } = content;

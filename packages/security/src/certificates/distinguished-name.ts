@@ -23,7 +23,7 @@ const encodings: Readonly<Record<number, BufferEncoding>> = {
   30: 'utf16le',
 };
 
-/** The subject of a certificate in DER as Java writes it (RFC 2253), for that is what existing ACLs hold. */
+/** Formats the subject of a DER certificate as Java does (RFC 2253), because existing ACLs contain that form. */
 export function distinguishedName(certificate: Buffer): string {
   return partsOf(subjectIn(certificate))
     .map((part) => partsOf(part, Tag.SET).map(attributeText).join('+'))
@@ -45,7 +45,7 @@ function attributeText(attribute: DerValue): string {
   return `${keyword ?? identifier}=${text === undefined ? `#${value?.whole.toString('hex')}` : escaped(text)}`;
 }
 
-/** Undefined for what is no text: different bytes must not become the same name. */
+/** Returns undefined for invalid text, because different bytes must not map to the same name. */
 function textOf({ tag, content }: DerValue): string | undefined {
   const encoding = encodings[tag];
   if (encoding === undefined || (encoding === 'utf16le' && content.length % 2 === 1)) return undefined;

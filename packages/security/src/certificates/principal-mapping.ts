@@ -1,10 +1,10 @@
-/** The name of the user that a subject stands for. Undefined: no rule matches. */
+/** Maps a certificate subject to a user name. Returns undefined if no rule matches. */
 export type PrincipalMapping = (subject: string) => string | undefined;
 
 const SUBJECT_CHARACTERS_MAX = 1024;
 const oneRule = /\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/sy;
 
-/** Reads `ssl.principal.mapping.rules`: the first rule that matches the whole subject counts. */
+/** Parses `ssl.principal.mapping.rules`. The first rule that matches the whole subject applies. */
 export function principalMapping(text: string): PrincipalMapping | { readonly error: string } {
   const rules: PrincipalMapping[] = [];
   const all = text.trim() || 'DEFAULT';
@@ -29,9 +29,9 @@ export function principalMapping(text: string): PrincipalMapping | { readonly er
 function rule(pattern: string, replacement: string, letters: string | undefined): PrincipalMapping {
   const ignoresCase = pattern.startsWith('(?i)');
   const source = ignoresCase ? pattern.slice(4) : pattern;
-  // JavaScript would take these of Java as plain letters, and match other subjects.
-  const foreign = /\\[AEGHQRVXZhpPz]|&&/.exec(source.replaceAll('\\\\', ''));
-  if (foreign !== null) throw new Error(`${foreign[0]} in '${pattern}' is known to Java only`);
+  // JavaScript would read this Java syntax as literal characters, and match different subjects.
+  const javaOnly = /\\[AEGHQRVXZhpPz]|&&/.exec(source.replaceAll('\\\\', ''));
+  if (javaOnly !== null) throw new Error(`${javaOnly[0]} in '${pattern}' is known to Java only`);
   const whole = new RegExp(`^(?:${new RegExp(source).source})$`, ignoresCase ? 'i' : '');
   return (subject) => {
     const match = whole.exec(subject);

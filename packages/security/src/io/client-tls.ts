@@ -7,8 +7,8 @@ import { TlsFault } from './tls-fault.ts';
 import type { TlsSource } from './tls-source.ts';
 
 /**
- * How a client with TLS begins each connection. Reads its files at once, and throws INVALID_CONFIG for what is wrong with them.
- * `refused` hears of each handshake that trying again cannot mend.
+ * Returns the function that starts TLS on a client's connections. It reads the key files immediately, and throws
+ * INVALID_CONFIG if they are unusable. `onRejected` is called for each handshake failure that a retry cannot fix.
  */
 export function clientTls(
   configuration: ClientConfiguration,

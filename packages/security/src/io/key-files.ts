@@ -8,16 +8,16 @@ import type { TlsSettingName, TlsSource } from './tls-source.ts';
 
 export interface Keystore {
   readonly key: KeyObject;
-  /** That of the key, then those of its issuers. */
+  /** The key's certificate, followed by those of its issuers. */
   readonly chain: readonly [own: X509Certificate, ...issuers: X509Certificate[]];
-  /** The setting, and its file. */
+  /** The setting and its file, for messages. */
   readonly where: string;
   readonly isReadByOthers: boolean;
 }
 
 type Store = 'keystore' | 'truststore';
 
-/** What a file or a text holds: keys as PEM text or in DER. */
+/** The contents of a file or an inline value. Keys are PEM text or DER. */
 interface Contents {
   readonly keys: readonly (string | Buffer)[];
   readonly certificates: readonly X509Certificate[];
@@ -25,11 +25,11 @@ interface Contents {
   readonly isReadByOthers?: boolean;
 }
 
-/** All public authorities together are a twentieth of it. */
+/** About twenty times the size of a bundle of all public CAs. */
 const FILE_BYTES_MAX = 4 * 1024 * 1024;
 const JAVA_MAGIC = /^(?:feedfeed|cececece)/;
 
-/** Undefined where the settings name none. Throws a TlsFault. */
+/** Returns undefined if no keystore is configured. Throws a TlsFault. */
 export function readKeystore(source: TlsSource): Keystore | undefined {
   const contents = withKeyFile(
     source,
@@ -42,7 +42,7 @@ export function readKeystore(source: TlsSource): Keystore | undefined {
       `${where} holds ${keys.length} private keys and ${certificates.length} certificates`,
       'it takes one key with its certificate; name a separate key file in ssl.keystore.key.location',
     );
-  const key = unlock(keys[0]!, source, where);
+  const key = decryptKey(keys[0]!, source, where);
   const own = certificates.find((certificate) => certificate.checkPrivateKey(key));
   if (own === undefined)
     throw new TlsFault(
@@ -52,7 +52,7 @@ export function readKeystore(source: TlsSource): Keystore | undefined {
   return { key, chain: [own, ...certificates.filter((other) => other !== own)], where, isReadByOthers };
 }
 
-/** Undefined where the settings name none. Throws a TlsFault. */
+/** Returns undefined if no truststore is configured. Throws a TlsFault. */
 export function readTruststore(source: TlsSource): readonly X509Certificate[] | undefined {
   const contents = contentsOf(source, 'truststore', ['ssl.truststore.certificates']);
   if (contents?.certificates.length === 0)
@@ -117,7 +117,7 @@ function fromBase64(text: string): Buffer | undefined {
   return /^[A-Za-z\d+/]+={0,2}$/.test(digits) ? Buffer.from(digits, 'base64') : undefined;
 }
 
-/** One certificate, or one unencrypted key. */
+/** Parses a single DER certificate or unencrypted key. */
 function inDer(bytes: Buffer): Omit<Contents, 'where'> | undefined {
   const asKey = (type: 'pkcs8' | 'pkcs1' | 'sec1') => () => ({
     keys: [createPrivateKey({ key: bytes, format: 'der', type }).export({ format: 'der', type: 'pkcs8' })],
@@ -188,7 +188,7 @@ function certificateIn(der: Buffer, where: string): X509Certificate {
   }
 }
 
-function unlock(key: string | Buffer, source: TlsSource, where: string): KeyObject {
+function decryptKey(key: string | Buffer, source: TlsSource, where: string): KeyObject {
   const password = source.value('ssl.key.password') ?? source.value('ssl.keystore.password');
   const form = typeof key === 'string' ? {} : ({ format: 'der', type: 'pkcs8' } as const);
   try {

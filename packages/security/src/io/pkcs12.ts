@@ -1,4 +1,4 @@
-// RFC 7292. Node reads no truststore, and of a keystore it would also trust every authority inside.
+// A PKCS12 reader (RFC 7292). Node.js cannot read a PKCS12 truststore, and it would trust every CA in a keystore.
 import { createDecipheriv, createHmac, hash, pbkdf2Sync, timingSafeEqual } from 'node:crypto';
 import {
   contentOf,
@@ -11,7 +11,7 @@ import {
   Tag,
 } from '../certificates/der.ts';
 
-/** In DER. A key may still be encrypted, which Node undoes. */
+/** The DER contents. A key may still be encrypted, and Node.js decrypts it later. */
 export interface Pkcs12 {
   readonly certificates: readonly Buffer[];
   readonly keys: readonly Buffer[];
@@ -30,7 +30,7 @@ const Id = {
   tripleDes: '1.2.840.113549.1.12.1.3',
 } as const;
 
-/** As digests, and as the HMAC of PBKDF2. */
+/** The digests by OID, both plain and as the HMAC of PBKDF2. */
 const digests: Readonly<Record<string, string>> = {
   '1.3.14.3.2.26': 'sha1',
   '2.16.840.1.101.3.4.2.1': 'sha256',
@@ -48,7 +48,7 @@ const ciphers: Readonly<Record<string, readonly [name: string, keyBytes: number]
   '2.16.840.1.101.3.4.1.42': ['aes-256-cbc', 32],
 };
 
-/** Tools take 2,048 to 600,000. The node stands still while it counts. */
+/** Common tools use 2,048 to 600,000 iterations. Key derivation blocks the event loop. */
 const ITERATIONS_MAX = 1_000_000;
 const Purpose = { key: 1, iv: 2, mac: 3 } as const;
 
@@ -65,7 +65,7 @@ export function readPkcs12(bytes: Buffer, password: string): Pkcs12 {
   };
 }
 
-/** Of a pair of a kind and a value. */
+/** Returns the value of a (type, value) pair. */
 function inside(pair: DerValue | undefined): DerValue {
   return readDer(contentOf(partsOf(pair)[1], Tag.NESTED_FIELD));
 }
@@ -74,15 +74,15 @@ function checkMac(mac: DerValue, checked: Buffer, password: string): void {
   const [info, salt, count] = partsOf(mac);
   const [algorithm, value] = partsOf(info);
   const digest = known(digests, algorithm);
-  const recipe = {
+  const kdf = {
     digest,
     password,
     salt: contentOf(salt, Tag.OCTET_STRING),
     iterations: count ? iterations(count) : 1,
   };
-  const found = createHmac(digest, derive(recipe, Purpose.mac)).update(checked).digest();
-  const told = contentOf(value, Tag.OCTET_STRING);
-  if (told.length !== found.length || !timingSafeEqual(told, found)) throw new WrongPassword();
+  const found = createHmac(digest, derive(kdf, Purpose.mac)).update(checked).digest();
+  const expected = contentOf(value, Tag.OCTET_STRING);
+  if (expected.length !== found.length || !timingSafeEqual(expected, found)) throw new WrongPassword();
 }
 
 function open(safe: DerValue, password: string): Buffer {
@@ -104,13 +104,13 @@ function secretsOf(algorithm: DerValue | undefined, password: string): [cipher: 
   const [kind, parameters] = partsOf(algorithm);
   const [first, second] = partsOf(parameters);
   if (identifierOf(kind) === Id.tripleDes) {
-    const recipe = {
+    const kdf = {
       digest: 'sha1',
       password,
       salt: contentOf(first, Tag.OCTET_STRING),
       iterations: iterations(second),
     };
-    return ['des-ede3-cbc', derive(recipe, Purpose.key, 24), derive(recipe, Purpose.iv, 8)];
+    return ['des-ede3-cbc', derive(kdf, Purpose.key, 24), derive(kdf, Purpose.iv, 8)];
   }
   if (identifierOf(kind) !== Id.pbes2 || identifierOf(partsOf(first)[0]) !== Id.pbkdf2)
     throw new MalformedDer('it is encrypted with RC2 or another old cipher');
@@ -135,15 +135,15 @@ function iterations(value: DerValue | undefined): number {
   return count;
 }
 
-interface Recipe {
+interface KdfParameters {
   readonly digest: string;
   readonly password: string;
   readonly salt: Buffer;
   readonly iterations: number;
 }
 
-/** Appendix B.2. Without `length`: as many bytes as the digest has. */
-function derive({ digest, password, salt, iterations }: Recipe, purpose: number, length?: number): Buffer {
+/** The key derivation of RFC 7292, appendix B.2. `length` defaults to the size of the digest. */
+function derive({ digest, password, salt, iterations }: KdfParameters, purpose: number, length?: number): Buffer {
   const blockBytes = digest === 'sha1' || digest === 'sha256' ? 64 : 128;
   const repeated = (bytes: Buffer) =>
     bytes.length === 0 ? bytes : Buffer.alloc(blockBytes * Math.ceil(bytes.length / blockBytes), bytes);

@@ -5,18 +5,24 @@ import { TlsFault } from './tls-fault.ts';
 
 export const HANDSHAKE_MS = 10_000;
 
-export interface Dialing {
+export interface OutgoingTlsOptions {
   readonly context: TlsContext;
-  /** A certificate that is good for every host: a node reaches itself by any address. */
+  /**
+   * The node's own certificate, which is accepted for any host name, because a node may reach itself by any address.
+   */
   readonly own?: Buffer | undefined;
   readonly onRejected: (fault: TlsFault) => void;
 }
 
 /**
- * The handshake of a connection that this side has made to `host:port`. Rejects with a TlsFault where trying again cannot help.
- * In TLS 1.3 a server judges our certificate only afterwards: `refused` hears of that too.
+ * Performs the TLS handshake on an outgoing connection. Rejects with a TlsFault if a retry cannot help. In TLS 1.3 the
+ * server validates the client certificate after the handshake, so `onRejected` may also be called later.
  */
-export function startTls(socket: Socket, address: string, { context, own, onRejected }: Dialing): Promise<TLSSocket> {
+export function startTls(
+  socket: Socket,
+  address: string,
+  { context, own, onRejected }: OutgoingTlsOptions,
+): Promise<TLSSocket> {
   const host = address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return new Promise((resolve, reject) => {
     const secure = connect({
@@ -25,9 +31,9 @@ export function startTls(socket: Socket, address: string, { context, own, onReje
       ...(isIP(host) === 0 && { servername: host }),
       secureContext: context.outgoing,
       ALPNProtocols: ['h2'],
-      rejectUnauthorized: true, // whatever NODE_TLS_REJECT_UNAUTHORIZED says
-      checkServerIdentity: (name, shown) =>
-        context.checksHost && !own?.equals(shown.raw) ? checkServerIdentity(name, shown) : undefined,
+      rejectUnauthorized: true, // regardless of NODE_TLS_REJECT_UNAUTHORIZED
+      checkServerIdentity: (name, presented) =>
+        context.checksHost && !own?.equals(presented.raw) ? checkServerIdentity(name, presented) : undefined,
     });
     const timer = setTimeout(() => secure.destroy(new Error('no answer to the TLS handshake')), HANDSHAKE_MS).unref();
     secure.once('secureConnect', () => {

@@ -4,13 +4,13 @@ import { type Keystore, readKeystore, readTruststore } from './key-files.ts';
 import { TlsFault } from './tls-fault.ts';
 import type { TlsSource } from './tls-source.ts';
 
-/** All that the `ssl.*` settings of a listener or a client come to. */
+/** The result of the `ssl.*` settings of a listener or a client. */
 export interface TlsContext {
   readonly keystore: Keystore | undefined;
   readonly truststore: readonly X509Certificate[] | undefined;
-  /** For a server. They hold the private key. */
+  /** The options for a TLS server. They contain the private key. */
   readonly options: SecureContextOptions;
-  /** For connections that this side makes. */
+  /** The context for outgoing connections. */
   readonly outgoing: SecureContext;
   readonly checksHost: boolean;
 }
@@ -18,7 +18,7 @@ export interface TlsContext {
 const VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
 type Version = (typeof VERSIONS)[number];
 
-/** Reads the files. Throws a TlsFault for whatever cannot be honoured (W12). */
+/** Reads the key files. Throws a TlsFault for any setting that cannot be applied (W12). */
 export function tlsContext(source: TlsSource): TlsContext {
   if (source.value('ssl.engine.factory.class') !== null)
     throw new TlsFault(
@@ -40,7 +40,7 @@ export function tlsContext(source: TlsSource): TlsContext {
     maxVersion: versions.at(-1),
     ...(ciphers.length > 0 && { ciphers: ciphers.join(':') }),
     ...(keystore && { key: keystore.key.export({ type: 'pkcs8', format: 'pem' }), cert: keystore.chain.join('') }),
-    // As in Java whatever is in the truststore counts, be it no root.
+    // As in Java, every certificate in the truststore is trusted, even if it is not a root.
     ...(truststore && { ca: truststore.map(String), allowPartialTrustChain: true }),
   };
   const isCapped = source.value('ssl.protocol') === 'TLSv1.2' && versions[0] === 'TLSv1.2';
@@ -56,7 +56,7 @@ export function tlsContext(source: TlsSource): TlsContext {
   }
 }
 
-/** Those that are enabled and have a cipher suite, the oldest first. */
+/** Returns the enabled TLS versions that have a cipher suite, oldest first. */
 function versionsOf(source: TlsSource, ciphers: readonly string[]): Version[] {
   const enabled = source.value('ssl.enabled.protocols');
   const isKnown = (word: string) => VERSIONS.some((version) => version === word);
@@ -78,7 +78,7 @@ function versionsOf(source: TlsSource, ciphers: readonly string[]): Version[] {
   );
 }
 
-/** OpenSSL's name for Java's. Those of TLS 1.3 are the same. */
+/** Converts Java's name of a cipher suite to OpenSSL's. The TLS 1.3 names are identical. */
 function cipherOf(suite: string, source: TlsSource): string {
   const [, exchange, cipher = ''] = /^TLS_(\w+)_WITH_(\w+)$/.exec(suite) ?? [];
   const rest = cipher.replace(/^AES_/, 'AES').replace('_CBC', '').replace('POLY1305_SHA256', 'POLY1305');

@@ -1,4 +1,4 @@
-/** A setting of TLS that cannot be honoured: what is wrong, and the line that mends it. Neither holds a secret. */
+/** A TLS configuration error, with its cause and remedy. Neither contains a secret. */
 export class TlsFault extends Error {
   readonly what: string;
   readonly hint: string;

@@ -5,6 +5,6 @@ export type TlsSettingName = keyof typeof commonTlsSettings;
 /** The `ssl.*` settings of one listener or one client. */
 export interface TlsSource {
   value<Name extends TlsSettingName>(name: Name): Configuration[Name];
-  /** As its user gave it, for messages. */
+  /** The name under which the user gave the setting, for messages. */
   nameOf(name: TlsSettingName): string;
 }

@@ -1,21 +1,24 @@
 import type { QuotaKey, QuotaSource } from './quota.ts';
 import type { QuotaEntity } from './quota-entity.ts';
 
-/** Who uses a broker: a client by its user and the name that it gives itself, or an address that connects. */
+/** The party that is charged against a quota: a user with a client id, or an IP address. */
 export type Payer = { readonly user: string; readonly clientId: string } | { readonly ip: string };
 
 export interface AppliedQuota {
   readonly limit: number;
-  /** All payers with these names share one account. It has no default: a default gives an account to each. */
+  /**
+   * The entity whose payers share one account. It has no null part, because a default quota gives each name its own
+   * account.
+   */
   readonly holder: QuotaEntity;
 }
 
-/** Kafka's quotas name a user without its type. */
+/** Kafka's quotas identify a user by name, without the principal type. */
 export function payerOf(principal: string, clientId: string | null | undefined): Payer {
   return { user: principal.slice(principal.indexOf(':') + 1), clientId: clientId ?? '' };
 }
 
-/** The nearest entity that has this limit decides; each key is looked up for itself. */
+/** Returns the quota of the most specific entity that has this key. Each key is resolved independently. */
 export function appliedQuota(quotas: QuotaSource, key: QuotaKey, payer: Payer): AppliedQuota | undefined {
   for (const entity of candidates(payer)) {
     const limit = quotas.of(entity)?.get(key);
@@ -25,7 +28,7 @@ export function appliedQuota(quotas: QuotaSource, key: QuotaKey, payer: Payer): 
   return undefined;
 }
 
-/** In Kafka's order. */
+/** The entities that may apply, in Kafka's order of precedence. */
 function candidates(payer: Payer): QuotaEntity[] {
   if ('ip' in payer) return [payer, { ip: null }];
   const { clientId } = payer;

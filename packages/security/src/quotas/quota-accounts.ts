@@ -5,21 +5,21 @@ import { QuotaAccount } from './quota-account.ts';
 import { entityKey, type QuotaEntity } from './quota-entity.ts';
 import type { QuotaWindow } from './rate-window.ts';
 
-/** How one account stands on one broker. */
+/** The usage of one quota account on one broker. */
 export interface AccountUse {
   readonly key: QuotaKey;
-  /** Who shares the account. */
+  /** The entity whose clients share the account. */
   readonly entity: QuotaEntity;
   readonly limit: number;
-  /** A second, over the window; in the unit of the limit. */
+  /** The usage per second over the window, in the unit of the limit. */
   readonly rate: number;
-  /** How long its clients have to wait now. */
+  /** The current throttle time of its clients. */
   readonly throttleMs: number;
 }
 
-interface Kept {
+interface AccountEntry {
   readonly key: QuotaKey;
-  /** The first who used it. */
+  /** The first payer that used the account. */
   readonly payer: Payer;
   readonly holder: QuotaEntity;
   readonly account: QuotaAccount;
@@ -27,16 +27,19 @@ interface Kept {
 
 const IDLE_MS = 10 * 60_000;
 const REVIEW_MS = 60_000;
-/** Clients choose their names, and a default gives an account to each. Beyond these the oldest make way. */
+/**
+ * Clients choose their own ids, and a default quota creates an account for each. Beyond this limit the oldest are
+ * evicted.
+ */
 const ACCOUNTS_MAX = 20_000;
-/** Longer ones count by their beginning. */
+/** Longer client ids are truncated. */
 const CLIENT_ID_LENGTH_MAX = 1000;
 
-/** The accounts of one node. They follow the limits of the cluster, and those that nobody uses are forgotten. */
+/** The quota accounts of one node. They track the cluster's quota changes, and idle accounts expire. */
 export class QuotaAccounts {
   readonly #quotas: () => QuotaSource;
   readonly #window: QuotaWindow;
-  readonly #kept = new Map<string, Kept>();
+  readonly #accounts = new Map<string, AccountEntry>();
   #revision = 0;
   #reviewAt = 0;
   #generation = 0;
@@ -46,7 +49,7 @@ export class QuotaAccounts {
     this.#window = window;
   }
 
-  /** What `of` has answered holds for as long as this stays the same. */
+  /** A result of `of` may be cached for as long as this value is unchanged. */
   generation(now: Instant): number {
     this.#review(now);
     return this.#generation;
@@ -54,27 +57,27 @@ export class QuotaAccounts {
 
   size(now: Instant): number {
     this.#review(now);
-    return this.#kept.size;
+    return this.#accounts.size;
   }
 
-  /** Undefined where no quota limits this payer. */
+  /** Returns the payer's account, or undefined if no quota applies. */
   of(key: QuotaKey, payer: Payer, now: Instant): QuotaAccount | undefined {
     this.#review(now);
     const quota = appliedQuota(this.#quotas(), key, payer);
     if (quota === undefined) return undefined;
     const holder = shortened(quota.holder);
     const name = `${key} ${entityKey(holder)}`;
-    if (!this.#kept.has(name)) {
-      if (this.#kept.size >= ACCOUNTS_MAX) this.#forget(this.#kept.keys().next().value!);
+    if (!this.#accounts.has(name)) {
+      if (this.#accounts.size >= ACCOUNTS_MAX) this.#remove(this.#accounts.keys().next().value!);
       const account = new QuotaAccount(key, quota.limit, this.#window, now);
-      this.#kept.set(name, { key, payer: shortened(payer), holder, account });
+      this.#accounts.set(name, { key, payer: shortened(payer), holder, account });
     }
-    return this.#kept.get(name)!.account;
+    return this.#accounts.get(name)!.account;
   }
 
   use(now: Instant): AccountUse[] {
     this.#review(now);
-    return Array.from(this.#kept.values(), ({ key, holder: entity, account }) => {
+    return Array.from(this.#accounts.values(), ({ key, holder: entity, account }) => {
       const throttleMs = account.waitMs(now, key === 'connection_creation_rate' ? 1 : 0);
       return { key, entity, limit: account.limit, rate: account.rate(now), throttleMs };
     });
@@ -88,16 +91,16 @@ export class QuotaAccounts {
     this.#reviewAt = now + REVIEW_MS;
     if (hasChanged) this.#generation++;
     const idleMs = Math.max(IDLE_MS, this.#window.samples * this.#window.sampleMs);
-    for (const [name, { key, payer, holder, account }] of this.#kept) {
+    for (const [name, { key, payer, holder, account }] of this.#accounts) {
       const quota = hasChanged ? appliedQuota(quotas, key, payer) : { holder, limit: account.limit };
       const isSame = quota !== undefined && (!hasChanged || entityKey(quota.holder) === entityKey(holder));
       if (isSame && !account.isIdle(idleMs, now)) account.changeLimit(quota.limit, now);
-      else this.#forget(name);
+      else this.#remove(name);
     }
   }
 
-  #forget(name: string): void {
-    this.#kept.delete(name);
+  #remove(name: string): void {
+    this.#accounts.delete(name);
     this.#generation++;
   }
 }
@@ -105,5 +108,5 @@ export class QuotaAccounts {
 function shortened<Names extends QuotaEntity>(names: Names): Names {
   const { clientId } = names;
   if (!clientId || clientId.length <= CLIENT_ID_LENGTH_MAX) return names;
-  return { ...names, clientId: [...clientId.slice(0, CLIENT_ID_LENGTH_MAX)].join('') }; // a slice would keep the whole text
+  return { ...names, clientId: [...clientId.slice(0, CLIENT_ID_LENGTH_MAX)].join('') }; // A slice would retain the whole string.
 }

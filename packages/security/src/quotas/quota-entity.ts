@@ -1,12 +1,12 @@
-/** Whom a quota is for. A part that is null stands for everybody who has no quota of their own. */
+/** The entity that a quota applies to. A null part is the default for all names without a quota of their own. */
 export interface QuotaEntity {
-  /** Without `User:`. */
+  /** The user name, without the prefix `User:`. */
   readonly user?: string | null;
   readonly clientId?: string | null;
   readonly ip?: string | null;
 }
 
-/** One part of an entity, as Kafka's messages and records have it. */
+/** One component of an entity, as in Kafka's requests and metadata records. */
 export interface EntityPart {
   readonly entityType: string;
   readonly entityName: string | null;
@@ -35,7 +35,7 @@ export function entityOf(parts: readonly EntityPart[]): QuotaEntity {
   );
 }
 
-/** Why nobody can have a quota by these parts, or undefined. */
+/** Returns why these components are not a valid quota entity, or undefined. */
 export function entityFault(parts: readonly EntityPart[]): string | undefined {
   if (parts.length === 0) return 'a quota belongs to a user, a client id or an address; none is named';
   for (const { entityType, entityName } of parts) {
@@ -45,15 +45,15 @@ export function entityFault(parts: readonly EntityPart[]): string | undefined {
   const { ip, ...others } = entityOf(parts);
   if (ip === undefined) return undefined;
   if (Object.keys(others).length > 0) return 'a quota of an address cannot name a user or client id too';
-  return ip !== null && usualAddress(ip) === undefined ? `'${ip}' is no IP address` : undefined;
+  return ip !== null && canonicalAddress(ip) === undefined ? `'${ip}' is no IP address` : undefined;
 }
 
-/** The same text for the same entity, however its address is written. */
+/** Returns a key that identifies the entity, however its IP address is written. */
 export function entityKey({ user, clientId, ip }: QuotaEntity): string {
-  return JSON.stringify({ user, clientId, ip: ip && (usualAddress(ip) ?? ip) });
+  return JSON.stringify({ user, clientId, ip: ip && (canonicalAddress(ip) ?? ip) });
 }
 
-/** As `user alice, default client id`. */
+/** Describes an entity, such as `user alice, default client id`. */
 export function entityText(entity: QuotaEntity): string {
   const texts = entityParts(entity).map(({ entityType, entityName }) => {
     const type = entityType.replace('-', ' ');
@@ -65,7 +65,7 @@ export function entityText(entity: QuotaEntity): string {
 const OCTET = '(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const ipv4 = new RegExp(`^(?:::ffff:)?((?:${OCTET}\\.){3}${OCTET})$`, 'i');
 
-function usualAddress(text: string): string | undefined {
+function canonicalAddress(text: string): string | undefined {
   const [, four] = ipv4.exec(text) ?? [];
   if (four !== undefined || !/^[\da-f:.]+$/i.test(text)) return four;
   return URL.parse(`http://[${text}]`)?.hostname.slice(1, -1);

@@ -6,11 +6,11 @@ export interface QuotaWindow {
   readonly sampleMs: number;
 }
 
-/** How much was used a second: over the whole samples of the window, and the begun part of the last. */
+/** Measures a rate per second over the complete samples of the window and the elapsed part of the current one. */
 export class RateWindow {
   readonly #window: QuotaWindow;
   readonly #since: Instant;
-  /** Those in which something was used, the oldest first. */
+  /** The non-empty samples, oldest first. */
   readonly #samples: { readonly number: number; amount: number }[] = [];
 
   constructor(window: QuotaWindow, since: Instant) {
@@ -28,7 +28,7 @@ export class RateWindow {
     }
   }
 
-  /** A window that is younger than its length is measured over its age, and over one sample at least. */
+  /** Until a whole window has elapsed, the rate is measured over the elapsed time, but at least one sample. */
   rate(now: Instant): number {
     const { samples, sampleMs } = this.#window;
     const first = Math.max(0, this.#numberAt(now) - samples + 1);

@@ -13,7 +13,10 @@ import { bearerClient, plainClient, scramClient } from './client-exchanges.ts';
 import type { ClientExchange, SaslMechanism } from './exchange.ts';
 import { isSameSecret } from './scram-keys.ts';
 
-/** A token for OAUTHBEARER, or what gives one. A function is asked for each login: it should keep a token while that is fresh. */
+/**
+ * An OAUTHBEARER token, or a function that provides one. The function is called for each authentication, so it should
+ * cache its token.
+ */
 export type TokenSource = string | (() => string | Promise<string>);
 
 export interface ClientAuthenticatorOptions {
@@ -23,20 +26,24 @@ export interface ClientAuthenticatorOptions {
   readonly readFile: (path: string) => Promise<Buffer>;
 }
 
-/** An exchange for one login at a broker, which is told when it is refused; or why the same was refused there before. */
+/**
+ * Starts an exchange with a broker. Returns `rejected` instead if that broker has recently rejected the same
+ * credential.
+ */
 export type ClientAuthenticator = (
   address: string,
 ) => Promise<(ClientExchange & { onRejected(why: string): void }) | { readonly rejected: string }>;
 
-/** Makes the exchange for one login, and tells what it rests on. */
-type Prover = () => Promise<{ readonly exchange: ClientExchange; readonly secret: Secret }>;
+/** Creates one SASL exchange, and returns it with the secret that it uses. */
+type ExchangeFactory = () => Promise<{ readonly exchange: ClientExchange; readonly secret: Secret }>;
 
 /** A rejection may be temporary: a user is created again, or a broker loads a new key of the issuer. */
 const REJECTION_BACKOFF_MS = 5000;
 
 /**
- * How a client logs in; undefined for one that does not. A credential that a broker has rejected is sent to it again only after a
- * back-off. Throws INVALID_CONFIG for settings that contradict each other: a client never goes on without the login that it was given (W12).
+ * Returns the client's authenticator, or undefined without SASL. A rejected credential is resent to a broker only after
+ * a backoff. Throws INVALID_CONFIG for contradictory settings, because a client must never ignore credentials that it
+ * was given (W12).
  */
 export function clientAuthenticator(
   configuration: ClientConfiguration,
@@ -44,30 +51,30 @@ export function clientAuthenticator(
 ): ClientAuthenticator | undefined {
   const file = configuration['sasl.oauthbearer.token.file'];
   const inFile = file === null ? undefined : async () => decodeText(await options.readFile(file)).text;
-  const prove = proverOf(configuration, options.token ?? inFile, options.random);
-  if (prove === undefined) return undefined;
-  const refusals = new Map<string, { readonly secret: Secret; readonly why: string; readonly until: number }>();
+  const createExchange = exchangeFactoryOf(configuration, options.token ?? inFile, options.random);
+  if (createExchange === undefined) return undefined;
+  const rejections = new Map<string, { readonly secret: Secret; readonly why: string; readonly until: number }>();
   return async (address) => {
-    const { exchange, secret } = await prove();
-    const former = refusals.get(address);
-    const isBackingOff = former !== undefined && options.clock.now() < former.until;
-    if (isBackingOff && isSameSecret(former.secret.reveal(), secret.reveal())) return { rejected: former.why };
+    const { exchange, secret } = await createExchange();
+    const previous = rejections.get(address);
+    const isBackingOff = previous !== undefined && options.clock.now() < previous.until;
+    if (isBackingOff && isSameSecret(previous.secret.reveal(), secret.reveal())) return { rejected: previous.why };
     return {
       ...exchange,
       onRejected: (why) =>
-        void refusals.set(address, { secret, why, until: options.clock.now() + REJECTION_BACKOFF_MS }),
+        void rejections.set(address, { secret, why, until: options.clock.now() + REJECTION_BACKOFF_MS }),
     };
   };
 }
 
-function proverOf(
+function exchangeFactoryOf(
   configuration: ClientConfiguration,
   token: TokenSource | undefined,
   random: Pick<Random, 'bytes'>,
-): Prover | undefined {
+): ExchangeFactory | undefined {
   const { 'security.protocol': protocol, username, password: given } = configuration;
   if (!hasSasl(protocol)) {
-    // Kafka's files often keep a JAAS text beside a protocol that needs none.
+    // Kafka client files often keep a JAAS configuration even with a protocol that does not use it.
     if (username === null && given === null && token === undefined) return undefined;
     throw invalid(`a login with security.protocol=${protocol}`, 'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS');
   }
@@ -75,7 +82,7 @@ function proverOf(
   const mechanism: SaslMechanism =
     configuration['sasl.mechanism'] ??
     (token !== undefined ? 'OAUTHBEARER' : jaas?.isPlain ? 'PLAIN' : 'SCRAM-SHA-512');
-  if (mechanism === 'OAUTHBEARER') return tokenProver(token);
+  if (mechanism === 'OAUTHBEARER') return tokenExchangeFactory(token);
   if (token !== undefined) throw invalid(`a token with sasl.mechanism=${mechanism}`, 'tokens need OAUTHBEARER');
   const { user = username, password = given } = (username === null && jaas?.own) || {
     user: undefined,
@@ -92,7 +99,7 @@ function proverOf(
   });
 }
 
-function tokenProver(source: TokenSource | undefined): Prover {
+function tokenExchangeFactory(source: TokenSource | undefined): ExchangeFactory {
   if (typeof source !== 'function' && (typeof source !== 'string' || source === ''))
     throw invalid(
       'OAUTHBEARER without a token',

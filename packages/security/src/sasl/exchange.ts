@@ -4,22 +4,22 @@ export const saslMechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTH
 
 export type SaslMechanism = (typeof saslMechanisms)[number];
 
-/** What a client has proved. */
+/** The result of a successful authentication. */
 export interface Authentication {
   readonly identity: Identity;
-  /** When its token ends. */
+  /** When the token expires. */
   readonly endsAt?: Timestamp;
-  /** Whether the credential that it was checked against is still the user's. Without it that cannot change. */
+  /** Whether the user still has the credential that was verified. Undefined if the credential cannot change. */
   readonly isCurrent?: () => boolean;
 }
 
 export interface AuthenticationFailure {
   readonly kind: 'rejected';
-  /** For the audit log. The client hears less: it must not learn who exists. */
+  /** The cause, for the audit log. The client gets a generic message, so that it cannot learn which users exist. */
   readonly reason: string;
-  /** Who it claimed to be. */
+  /** The user name that the client claimed. */
   readonly user?: string | undefined;
-  /** Nothing was judged: the same may succeed later. */
+  /** The credential could not be verified, so the same attempt may succeed later. */
   readonly isRetriable?: boolean;
 }
 
@@ -27,22 +27,31 @@ export type AuthenticationResult =
   | { readonly kind: 'accepted'; readonly token: Buffer; readonly login: Authentication }
   | AuthenticationFailure;
 
-/** `token` goes to the client. A challenge with a `refusal` tells it why it fails: many clients then just hang up. */
+/**
+ * `token` is sent to the client. A challenge with a `failure` carries an error, after which many clients just
+ * disconnect.
+ */
 export type ExchangeStep =
   | { readonly kind: 'challenge'; readonly token: Buffer; readonly failure?: AuthenticationFailure }
   | AuthenticationResult;
 
-/** The server's side of one login. It takes no token after a verdict, and none before the former one is answered. */
+/**
+ * The server side of a SASL exchange. Do not pass a token after the result, or before the previous token has been
+ * handled.
+ */
 export interface ServerExchange {
-  /** `done` comes once, maybe within the call. */
+  /** `done` is called once, possibly synchronously. */
   take(token: Buffer, done: (step: ExchangeStep) => void): void;
 }
 
-/** The client's side of one login. */
+/** The client side of a SASL exchange. */
 export interface ClientExchange {
   readonly mechanism: SaslMechanism;
   readonly first: Buffer;
-  /** What to say to a token of the server. Undefined: logged in. Throws a MoldauError for a server that is not to be trusted. */
+  /**
+   * Returns the response to a server token, or undefined once authenticated. Throws a MoldauError if the server cannot
+   * be trusted.
+   */
   next(token: Buffer): Buffer | undefined;
 }
 
@@ -56,18 +65,18 @@ export function userIdentity(user: string, roles: readonly string[] = []): Ident
   return { principal: `User:${user}`, roles };
 }
 
-/** Undefined for bytes that are no UTF-8: different ones must not become the same name. */
+/** Returns undefined for invalid UTF-8, because different bytes must not map to the same name. */
 export function textOf(token: Buffer): string | undefined {
   const text = token.toString();
   return Buffer.from(text).equals(token) ? text : undefined;
 }
 
-/** A name as the headers of SCRAM and OAUTHBEARER carry it (RFC 5801, section 4). */
+/** Escapes a name for a SCRAM or OAUTHBEARER header (RFC 5801, section 4). */
 export function saslName(name: string): string {
   return name.replaceAll('=', '=3D').replaceAll(',', '=2C');
 }
 
-/** Undefined where `=` stands for nothing. */
+/** Reverses `saslName`. Returns undefined for an invalid escape sequence. */
 export function fromSaslName(text: string): string | undefined {
   return /=(?!2C|3D)/.test(text) ? undefined : text.replaceAll('=2C', ',').replaceAll('=3D', '=');
 }

@@ -18,53 +18,59 @@ import { scramServer } from './scram-server.ts';
 export interface ListenerAuthenticatorOptions extends Pick<Ports, 'clock' | 'timers' | 'random' | 'offload'> {
   readonly listener: string;
   readonly mechanisms: readonly SaslMechanism[];
-  /** The users of PLAIN that a JAAS text lists. */
+  /** The PLAIN users from the JAAS configuration. */
   readonly listed: ReadonlyMap<string, Secret>;
   readonly credentials: CredentialSource;
-  /** There is one with OAUTHBEARER. */
+  /** Set if OAUTHBEARER is enabled. */
   readonly validateToken: ValidateToken | undefined;
   /** connections.max.reauth.ms */
   readonly reauthMs: (mechanism: SaslMechanism) => number;
   readonly failureDelayMs: number;
   readonly plainNeedsTls: boolean;
-  /** Of what a client sends before it is logged in. */
+  /** The size limit of a message before authentication. */
   readonly messageBytesMax: number;
-  readonly audit: (refused: FailedAuthentication) => void;
-  /** `LOGIN_MS` by default. */
+  readonly audit: (failure: FailedAuthentication) => void;
+  /** The authentication timeout. The default is `AUTHENTICATION_TIMEOUT_MS`. */
   readonly loginMs?: number | undefined;
 }
 
-/** Where a login comes from. */
+/** The connection on which a client authenticates. */
 export interface ClientOrigin {
   /** `host:port` */
   readonly address: string;
   readonly isEncrypted: boolean;
 }
 
-/** `message` is for the client. It is the same for an unknown user and a wrong password. */
+/** The `message` of a rejection is sent to the client. It is the same for an unknown user and a wrong password. */
 export type AuthenticationResponse<Step extends ExchangeStep = ExchangeStep> =
   | Exclude<Step, AuthenticationFailure>
-  | RefusedAnswer;
+  | RejectionResponse;
 
-interface RefusedAnswer {
+interface RejectionResponse {
   readonly kind: 'rejected';
   readonly message: string;
-  /** The node could not judge. Clients give up at a refusal, so a door breaks off instead where it can. */
+  /**
+   * The node could not verify the credential. Clients treat a rejection as fatal, so the caller should close the
+   * connection instead if it can.
+   */
   readonly isRetriable?: boolean;
 }
 
 /** `revoked`: the user's credential was changed or removed. */
 export type SessionEnd = 'revoked' | 'expired';
 
-/** A connection that has not logged in by then is closed. */
-const LOGIN_MS = 10_000;
-/** After a revocation nothing new is served, but answers may leave for so long: a user may have changed the own password. */
+/** A connection that has not authenticated within this time is closed. */
+const AUTHENTICATION_TIMEOUT_MS = 10_000;
+/**
+ * After a revocation, no new request is served, but pending responses may be sent for this long. A user may have
+ * changed their own password.
+ */
 export const REVOCATION_GRACE_MS = 100;
 
-const CANNOT_JUDGE = 'this node cannot check logins at the moment; try again';
+const CANNOT_VERIFY = 'this node cannot check logins at the moment; try again';
 const NEEDS_TLS = 'a password or a token in the clear needs TLS';
 
-/** Who may log in at one listener, by whatever protocol, and whose login has to end (W10). */
+/** Authenticates the clients of one listener for all protocols, and ends sessions that expire or are revoked (W10). */
 export class ListenerAuthenticator {
   readonly listener: string;
   readonly mechanisms: readonly SaslMechanism[];
@@ -73,7 +79,7 @@ export class ListenerAuthenticator {
   readonly loginMs: number;
   readonly #options: ListenerAuthenticatorOptions;
   readonly #passwords: Passwords;
-  /** Sessions that rest on a credential of the cluster, by principal. */
+  /** The revocation checks of the sessions that depend on a stored SCRAM credential, by principal. */
   readonly #watched = new Map<string, Set<() => void>>();
 
   constructor(options: ListenerAuthenticatorOptions) {
@@ -81,13 +87,14 @@ export class ListenerAuthenticator {
     this.listener = options.listener;
     this.mechanisms = mechanisms;
     this.messageBytesMax = options.messageBytesMax;
-    this.loginMs = options.loginMs ?? LOGIN_MS;
+    this.loginMs = options.loginMs ?? AUTHENTICATION_TIMEOUT_MS;
     this.#options = options;
     const scram = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
-    // An operator changes the credential that the listener offers, and may forget the other.
+    // Prefer the mechanisms that the listener offers: an operator updates those credentials, and may forget the other
+    // one.
     const offered = scram.filter((name) => mechanisms.includes(name));
-    const counting = mechanisms.includes('PLAIN') ? [...new Set([...offered, ...scram])] : offered;
-    this.#passwords = { listed, credentials, offload, mechanisms: counting };
+    const passwordMechanisms = mechanisms.includes('PLAIN') ? [...new Set([...offered, ...scram])] : offered;
+    this.#passwords = { listed, credentials, offload, mechanisms: passwordMechanisms };
   }
 
   get acceptsPasswords(): boolean {
@@ -98,7 +105,7 @@ export class ListenerAuthenticator {
     return this.#options.validateToken !== undefined;
   }
 
-  /** Undefined for one that is not offered here. */
+  /** Returns the mechanism if it is enabled. Otherwise it audits the attempt and returns undefined. */
   offered(mechanism: string, from: ClientOrigin): SaslMechanism | undefined {
     const found = this.mechanisms.find((name) => name === mechanism);
     if (found === undefined) this.#audit(rejected('that mechanism is not offered'), mechanism, from);
@@ -106,56 +113,62 @@ export class ListenerAuthenticator {
   }
 
   /**
-   * Takes the tokens of one login. Refusals are written to the audit log and answered late. `objection`: what else speaks
-   * against a login that was proved.
+   * Returns the function that handles the tokens of one exchange. Rejections are audited and delayed. `objection` may
+   * return a reason to reject a client whose credential is valid.
    */
   exchange(
     mechanism: SaslMechanism,
     from: ClientOrigin,
     objection: (login: Authentication) => string | undefined,
-  ): (token: Buffer, done: (answer: AuthenticationResponse) => void) => void {
+  ): (token: Buffer, done: (response: AuthenticationResponse) => void) => void {
     const exchange = this.#server(mechanism);
-    const isBarred = mechanism === 'PLAIN' && this.#options.plainNeedsTls && !isHidden(from);
+    const lacksTls = mechanism === 'PLAIN' && this.#options.plainNeedsTls && !isConfidential(from);
     let isAudited = false;
     return (token, done) => {
-      if (isBarred) return this.#refuse(rejected(NEEDS_TLS), mechanism, from, NEEDS_TLS, done);
+      if (lacksTls) return this.#reject(rejected(NEEDS_TLS), mechanism, from, NEEDS_TLS, done);
       exchange.take(token, (step) => {
         if (step.kind === 'challenge') {
           if (step.failure === undefined) return done(step);
           isAudited = true;
-          return this.#refuse(step.failure, mechanism, from, '', () => done(step));
+          return this.#reject(step.failure, mechanism, from, '', () => done(step));
         }
-        if (isAudited) return done({ kind: 'rejected', message: sentenceOf(mechanism) });
+        if (isAudited) return done({ kind: 'rejected', message: rejectionMessage(mechanism) });
         const why = step.kind === 'accepted' ? objection(step.login) : undefined;
         if (why === undefined || step.kind !== 'accepted') return this.#conclude(step, mechanism, from, done);
-        this.#refuse(rejected(why, userOf(step.login)), mechanism, from, why, done);
+        this.#reject(rejected(why, userOf(step.login)), mechanism, from, why, done);
       });
     };
   }
 
-  /** A password or a token that came in one piece, as over http. `shown` may be the value of a header `authorization`. */
+  /**
+   * Verifies a password or token without a SASL exchange, as over HTTP. `presented` may be the value of an
+   * `authorization` header.
+   */
   check(
-    shown: PresentedCredential | Secret,
+    presented: PresentedCredential | Secret,
     from: ClientOrigin,
-    done: (answer: AuthenticationResponse<AuthenticationResult>, mechanism: SaslMechanism) => void,
+    done: (response: AuthenticationResponse<AuthenticationResult>, mechanism: SaslMechanism) => void,
   ): void {
-    const read = 'reveal' in shown ? readAuthorization(shown) : shown;
+    const read = 'reveal' in presented ? readAuthorization(presented) : presented;
     const mechanism = read !== undefined && 'token' in read ? 'OAUTHBEARER' : 'PLAIN';
-    const answer = (given: AuthenticationResponse<AuthenticationResult>) => done(given, mechanism);
-    const refuse = (why: string) =>
-      this.#refuse(rejected(why, read && 'user' in read ? read.user : undefined), mechanism, from, why, answer);
-    const conclude = (verdict: AuthenticationResult) => this.#conclude(verdict, mechanism, from, answer);
+    const respond = (given: AuthenticationResponse<AuthenticationResult>) => done(given, mechanism);
+    const reject = (why: string) =>
+      this.#reject(rejected(why, read && 'user' in read ? read.user : undefined), mechanism, from, why, respond);
+    const conclude = (result: AuthenticationResult) => this.#conclude(result, mechanism, from, respond);
     if (read === undefined)
-      return refuse("authorization is neither 'Basic' with name and password nor 'Bearer' with a token");
-    if (!isHidden(from)) return refuse(NEEDS_TLS);
+      return reject("authorization is neither 'Basic' with name and password nor 'Bearer' with a token");
+    if (!isConfidential(from)) return reject(NEEDS_TLS);
     const { validateToken } = this.#options;
     if ('token' in read)
-      return validateToken ? validateToken(read.token, conclude) : refuse('no tokens are taken here');
-    if (!this.acceptsPasswords) return refuse('no passwords are taken here');
+      return validateToken ? validateToken(read.token, conclude) : reject('no tokens are taken here');
+    if (!this.acceptsPasswords) return reject('no passwords are taken here');
     checkPassword(this.#passwords, read.user, read.password, conclude);
   }
 
-  /** How long a login counts from now; 0: for as long as its credential does. Without a mechanism only its token limits it. */
+  /**
+   * Returns the session lifetime from now, or 0 if it is unlimited. Without a mechanism, only the token's expiry limits
+   * it.
+   */
   lifetimeMs({ endsAt }: Authentication, mechanism?: SaslMechanism): number {
     const { clock, reauthMs } = this.#options;
     const limits = [mechanism === undefined ? 0 : reauthMs(mechanism), endsAt ? Math.max(endsAt - clock.wall(), 1) : 0];
@@ -163,26 +176,26 @@ export class ListenerAuthenticator {
     return Number.isFinite(shortest) ? Math.min(Math.floor(shortest), Number.MAX_SAFE_INTEGER) : 0;
   }
 
-  /** Tells when a login stops to count. One that has expired may still be revoked. */
+  /** Calls `ended` when the session expires or is revoked. An expired session may still be revoked afterward. */
   watch(login: Authentication, lifetimeMs: number, ended: (why: SessionEnd) => void): Timer {
     const { principal } = login.identity;
     const expiry = lifetimeMs === 0 ? undefined : this.after(lifetimeMs, () => ended('expired'));
     const cancel = () => {
       expiry?.cancel();
       const others = this.#watched.get(principal);
-      if (others?.delete(look) && others.size === 0) this.#watched.delete(principal);
+      if (others?.delete(checkRevoked) && others.size === 0) this.#watched.delete(principal);
     };
-    const look = () => {
+    const checkRevoked = () => {
       if (login.isCurrent?.()) return;
       cancel();
       ended('revoked');
     };
-    if (login.isCurrent) this.#watched.set(principal, (this.#watched.get(principal) ?? new Set()).add(look));
+    if (login.isCurrent) this.#watched.set(principal, (this.#watched.get(principal) ?? new Set()).add(checkRevoked));
     return { cancel };
   }
 
   credentialsChanged(users: Iterable<string>): void {
-    for (const user of users) for (const look of [...(this.#watched.get(`User:${user}`) ?? [])]) look();
+    for (const user of users) for (const checkRevoked of [...(this.#watched.get(`User:${user}`) ?? [])]) checkRevoked();
   }
 
   after(ms: number, callback: () => void): Timer {
@@ -190,12 +203,12 @@ export class ListenerAuthenticator {
     return timers.at((clock.now() + ms) as Instant, callback);
   }
 
-  /** For a client that has never tried. */
+  /** The error message for a client that has not tried to authenticate. */
   get authenticationRequiredMessage(): string {
     return `listener ${this.listener} wants a login, with ${this.mechanisms.join(' or ')}`;
   }
 
-  /** A client asked for something before it had logged in. */
+  /** Audits a request that a client sent before it authenticated. */
   auditUnauthenticated(from: ClientOrigin, what: string): void {
     this.#audit(rejected(`no login before ${what}`), 'none', from);
   }
@@ -207,26 +220,26 @@ export class ListenerAuthenticator {
   }
 
   #conclude(
-    verdict: AuthenticationResult,
+    result: AuthenticationResult,
     mechanism: SaslMechanism,
     from: ClientOrigin,
-    done: (answer: AuthenticationResponse<AuthenticationResult>) => void,
+    done: (response: AuthenticationResponse<AuthenticationResult>) => void,
   ): void {
-    if (verdict.kind === 'accepted' && verdict.login.isCurrent?.() !== false) return done(verdict);
-    const refusal =
-      verdict.kind === 'rejected' ? verdict : rejected('its credential has just changed', userOf(verdict.login));
-    this.#refuse(refusal, mechanism, from, sentenceOf(mechanism), done);
+    if (result.kind === 'accepted' && result.login.isCurrent?.() !== false) return done(result);
+    const failure =
+      result.kind === 'rejected' ? result : rejected('its credential has just changed', userOf(result.login));
+    this.#reject(failure, mechanism, from, rejectionMessage(mechanism), done);
   }
 
-  #refuse(
-    refusal: AuthenticationFailure,
+  #reject(
+    failure: AuthenticationFailure,
     mechanism: string,
     from: ClientOrigin,
     message: string,
-    done: (answer: RefusedAnswer) => void,
+    done: (response: RejectionResponse) => void,
   ): void {
-    this.#audit(refusal, mechanism, from);
-    const words = refusal.isRetriable ? { message: CANNOT_JUDGE, isRetriable: true } : { message };
+    this.#audit(failure, mechanism, from);
+    const words = failure.isRetriable ? { message: CANNOT_VERIFY, isRetriable: true } : { message };
     this.after(this.#options.failureDelayMs, () => done({ kind: 'rejected', ...words }));
   }
 
@@ -235,7 +248,7 @@ export class ListenerAuthenticator {
   }
 }
 
-function sentenceOf(mechanism: SaslMechanism): string {
+function rejectionMessage(mechanism: SaslMechanism): string {
   return mechanism === 'OAUTHBEARER' ? 'the token is not accepted' : 'the user is unknown or the password is wrong';
 }
 
@@ -243,7 +256,7 @@ function userOf({ identity }: Authentication): string {
   return identity.principal.slice('User:'.length);
 }
 
-/** Nobody on the way can read along. */
-function isHidden({ address, isEncrypted }: ClientOrigin): boolean {
+/** Whether the connection is safe from eavesdropping, because it is encrypted or local. */
+function isConfidential({ address, isEncrypted }: ClientOrigin): boolean {
   return isEncrypted || /^(?:\[?(?:::ffff:)?127\.[\d.]+\]?|\[::1\]):\d+$/.test(address);
 }

@@ -1,10 +1,10 @@
 import { Secret } from '@moldau/core';
 import { textOf } from './exchange.ts';
 
-/** What a client shows in one piece, without an exchange. */
+/** A credential that a client presents in a single message, without a SASL exchange. */
 export type PresentedCredential = { readonly user: string; readonly password: Secret } | { readonly token: Secret };
 
-/** The value of a header `authorization`: Basic (RFC 7617) or Bearer (RFC 6750). Undefined for anything else. */
+/** Parses an `authorization` header: Basic (RFC 7617) or Bearer (RFC 6750). Returns undefined for anything else. */
 export function readAuthorization(value: Secret): PresentedCredential | undefined {
   const [, scheme = '', text = ''] = /^(basic|bearer) +(\S+)$/i.exec(value.reveal()) ?? [];
   if (scheme.toLowerCase() === 'bearer') return { token: new Secret(text) };

@@ -7,7 +7,7 @@ import type {
   SessionEnd,
 } from './listener-authenticator.ts';
 
-/** What a client is told for one token. */
+/** The server's response to one SASL token. */
 export type SaslStep =
   | Exclude<AuthenticationResponse, { readonly kind: 'accepted' }>
   | { readonly kind: 'accepted'; readonly token: Buffer; readonly identity: Identity; readonly lifetimeMs: number };
@@ -19,9 +19,12 @@ interface Session {
   readonly watch: Timer;
 }
 
-/** The logins of one connection: the first, and those that prolong it, by the same mechanism and as the same user (KIP-368). */
+/**
+ * The SASL state of one connection: its first authentication and any reauthentication, which must keep the mechanism
+ * and the user (KIP-368).
+ */
 export class SaslSession {
-  readonly #logins: ListenerAuthenticator;
+  readonly #authenticator: ListenerAuthenticator;
   readonly #from: ClientOrigin;
   readonly #ended: (why: SessionEnd) => void;
   #session: Session | undefined;
@@ -29,42 +32,42 @@ export class SaslSession {
     | { readonly mechanism: SaslMechanism; readonly take: ReturnType<ListenerAuthenticator['exchange']> }
     | undefined;
 
-  constructor(logins: ListenerAuthenticator, from: ClientOrigin, ended: (why: SessionEnd) => void) {
-    this.#logins = logins;
+  constructor(authenticator: ListenerAuthenticator, from: ClientOrigin, ended: (why: SessionEnd) => void) {
+    this.#authenticator = authenticator;
     this.#from = from;
     this.#ended = ended;
   }
 
-  /** Its last login was given a lifetime. */
+  /** Whether the current session has a limited lifetime. */
   get hasEnd(): boolean {
     return (this.#session?.lifetimeMs ?? 0) > 0;
   }
 
-  /** Gives up an exchange that is under way. False: that mechanism is not offered. */
+  /** Starts an exchange, and abandons any in progress. Returns false if the mechanism is not enabled. */
   begin(name: string): boolean {
-    const mechanism = this.#logins.offered(name, this.#from);
+    const mechanism = this.#authenticator.offered(name, this.#from);
     const objection = ({ identity }: Authentication) => {
-      const former = this.#session;
-      const isSame = former?.mechanism === mechanism && former?.identity.principal === identity.principal;
-      return former === undefined || isSame ? undefined : 'a connection keeps its user and its mechanism';
+      const previous = this.#session;
+      const isSame = previous?.mechanism === mechanism && previous?.identity.principal === identity.principal;
+      return previous === undefined || isSame ? undefined : 'a connection keeps its user and its mechanism';
     };
-    this.#exchange = mechanism && { mechanism, take: this.#logins.exchange(mechanism, this.#from, objection) };
+    this.#exchange = mechanism && { mechanism, take: this.#authenticator.exchange(mechanism, this.#from, objection) };
     return mechanism !== undefined;
   }
 
-  /** One at a time, after `begin` and until a verdict. `done` does not come for an exchange that was given up. */
+  /** Handles one token at a time, from `begin` until the result. `done` is not called for an abandoned exchange. */
   take(token: Buffer, done: (step: SaslStep) => void): void {
     const exchange = this.#exchange!;
-    exchange.take(token, (answer) => {
+    exchange.take(token, (response) => {
       if (exchange !== this.#exchange) return;
-      if (answer.kind !== 'challenge') this.#exchange = undefined;
-      if (answer.kind !== 'accepted') return done(answer);
-      const [{ login }, { mechanism }] = [answer, exchange];
-      const lifetimeMs = this.#logins.lifetimeMs(login, mechanism);
+      if (response.kind !== 'challenge') this.#exchange = undefined;
+      if (response.kind !== 'accepted') return done(response);
+      const [{ login }, { mechanism }] = [response, exchange];
+      const lifetimeMs = this.#authenticator.lifetimeMs(login, mechanism);
       this.#session?.watch.cancel();
-      const watch = this.#logins.watch(login, lifetimeMs, this.#ended);
+      const watch = this.#authenticator.watch(login, lifetimeMs, this.#ended);
       this.#session = { identity: login.identity, mechanism, lifetimeMs, watch };
-      done({ kind: 'accepted', token: answer.token, identity: login.identity, lifetimeMs });
+      done({ kind: 'accepted', token: response.token, identity: login.identity, lifetimeMs });
     });
   }
 

@@ -1,7 +1,7 @@
 import { createHmac, hash, pbkdf2Sync, timingSafeEqual } from 'node:crypto';
 import type { Random, Secret } from '@moldau/core';
 
-/** With Kafka's number for each. */
+/** The SCRAM mechanisms, with Kafka's code for each. */
 export const scramMechanisms = {
   'SCRAM-SHA-256': { code: 1, hash: 'sha256', keyBytes: 32 },
   'SCRAM-SHA-512': { code: 2, hash: 'sha512', keyBytes: 64 },
@@ -12,7 +12,7 @@ export type ScramMechanism = keyof typeof scramMechanisms;
 export const SCRAM_ITERATIONS_MIN = 4096;
 export const SCRAM_ITERATIONS_MAX = 16_384;
 
-/** What a server keeps of a password (RFC 5802, section 3). It checks a login, and cannot make one. */
+/** What a server stores for a password (RFC 5802, section 3). It can verify a client, but not impersonate one. */
 export interface ScramCredential {
   readonly salt: Uint8Array;
   readonly storedKey: Uint8Array;
@@ -22,11 +22,11 @@ export interface ScramCredential {
 
 export interface CredentialSource {
   get(user: string, mechanism: ScramMechanism): ScramCredential | undefined;
-  /** That of the first user by name. */
+  /** Returns the credential of the alphabetically first user. */
   first(mechanism: ScramMechanism): ScramCredential | undefined;
 }
 
-/** The task of `Offload` that does what `saltPassword` does. */
+/** The name of the `Offload` task that runs `saltPassword`. */
 export const SALT_PASSWORD = 'salt-password';
 
 export interface Salting {
@@ -46,7 +46,7 @@ export function scramMechanismOf(code: number): ScramMechanism | undefined {
   return (Object.keys(scramMechanisms) as ScramMechanism[]).find((name) => scramMechanisms[name].code === code);
 }
 
-/** Takes milliseconds. As in Kafka, the password counts as its UTF-8, without SASLprep. */
+/** Blocks for several milliseconds. As in Kafka, the password is used as UTF-8, without SASLprep. */
 export function saltPassword({ mechanism, password, salt, iterations }: Salting): Buffer {
   const { hash: digest, keyBytes } = scramMechanisms[mechanism];
   return pbkdf2Sync(password.reveal(), salt, iterations, keyBytes, digest);
@@ -62,7 +62,10 @@ export function scramCredential(
   return { salt, storedKey, serverKey: sign(mechanism, saltedPassword, 'Server Key'), iterations };
 }
 
-/** Credentials for passwords that a file names. All are salted at once, so that no later answer is slower for a known user. */
+/**
+ * Creates credentials for passwords from a file. All are salted up front, so that response times do not reveal known
+ * users.
+ */
 export function passwordCredentials(
   passwords: ReadonlyMap<string, Secret>,
   random: Pick<Random, 'bytes'>,
@@ -81,22 +84,22 @@ export function passwordCredentials(
 }
 
 /**
- * Stands in for the credential of an unknown user, and fits no password. Its salt looks like a real one and is the same on
- * every broker, but no outsider can compute it: so an exchange does not tell who exists.
+ * Returns a fake credential for an unknown user, which matches no password. Its salt looks real and is the same on
+ * every broker, but an outsider cannot compute it. An exchange therefore does not reveal which users exist.
  */
 export function decoyCredential(
   credentials: CredentialSource,
   user: string,
   mechanism: ScramMechanism,
 ): ScramCredential {
-  const nothing = Buffer.alloc(scramMechanisms[mechanism].keyBytes);
+  const zeros = Buffer.alloc(scramMechanisms[mechanism].keyBytes);
   const model = credentials.first(mechanism);
-  const { storedKey = nothing, iterations = SCRAM_ITERATIONS_MIN } = model ?? {};
-  const modelSalt = Buffer.from(model?.salt ?? nothing);
+  const { storedKey = zeros, iterations = SCRAM_ITERATIONS_MIN } = model ?? {};
+  const modelSalt = Buffer.from(model?.salt ?? zeros);
   const drawn = Buffer.alloc(modelSalt.length, sign('SCRAM-SHA-512', storedKey, user));
-  const isText = /^[0-9a-z]+$/.test(modelSalt.toString('latin1')); // as Kafka's tools make them
+  const isText = /^[0-9a-z]+$/.test(modelSalt.toString('latin1')); // Kafka's tools generate such salts.
   const salt = isText ? drawn.map((byte) => (byte % 36).toString(36).charCodeAt(0)) : drawn;
-  return { salt, storedKey: nothing, serverKey: nothing, iterations };
+  return { salt, storedKey: zeros, serverKey: zeros, iterations };
 }
 
 export function clientKeyOf(mechanism: ScramMechanism, saltedPassword: Uint8Array): Buffer {
@@ -115,7 +118,7 @@ export function exclusiveOr(one: Uint8Array, other: Uint8Array): Buffer {
   return Buffer.from(one.map((byte, index) => byte ^ (other[index] ?? 0)));
 }
 
-/** Takes as long wherever they differ, and whatever their lengths. */
+/** A constant-time comparison, even for different lengths. */
 export function isSameSecret(one: Uint8Array | string, other: Uint8Array | string): boolean {
   return timingSafeEqual(hash('sha256', one, 'buffer'), hash('sha256', other, 'buffer'));
 }

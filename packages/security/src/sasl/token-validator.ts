@@ -1,4 +1,4 @@
-// The entrance `@moldau/security/tokens`: only a node with OAUTHBEARER loads it, and jose with it.
+// The entry point `@moldau/security/tokens`. It is separate so that only a node with OAUTHBEARER loads jose.
 import type { Clock, Instant, Logger, Secret, Timer, Timers, Timestamp } from '@moldau/core';
 import {
   createLocalJWKSet,
@@ -12,12 +12,12 @@ import type { ValidateToken } from './bearer-server.ts';
 import { type AuthenticationResult, NO_TOKEN, rejected, userIdentity } from './exchange.ts';
 
 export interface TokenValidatorOptions {
-  /** The text of the issuer's key set. Rejects with a sentence for the operator. */
+  /** Reads the issuer's JWKS. Rejects with a message for the operator. */
   readonly readKeys: () => Promise<string>;
   readonly refreshMs: number;
-  /** Undefined: any. */
+  /** If undefined, any issuer is accepted. */
   readonly issuer: string | undefined;
-  /** Empty: any. */
+  /** If empty, any `aud` claim is accepted. */
   readonly audiences: readonly string[];
   readonly skewSeconds: number;
   readonly userClaim: string;
@@ -27,27 +27,33 @@ export interface TokenValidatorOptions {
   readonly logger: Logger;
 }
 
-/** Signatures by a private key only. A token does not choose: with HS256 the public key would sign, with `none` nothing. */
+/**
+ * Only asymmetric algorithms are allowed. With HS256 a token could be signed with the public key, and with `none` not
+ * at all.
+ */
 const algorithms = [
   ...['RS', 'PS', 'ES'].flatMap((kind) => [256, 384, 512].map((bits) => kind + bits)),
   'EdDSA',
   'Ed25519',
 ];
 
-/** Anybody can name an unknown key: the issuer is asked for it no more often. */
+/** The minimum interval between refreshes for an unknown key id, because any client can send one. */
 const UNKNOWN_KEY_PAUSE_MS = 60_000;
-/** After a failed read. While the node has earlier keys, it doubles with each failure up to the pause above. */
+/**
+ * The delay after a failed refresh. While earlier keys are available, it doubles with each failure, up to the interval
+ * above.
+ */
 const RETRY_MS = 1000;
 const ABSENT_KEY_IDS_MAX = 16;
 
-/** Judges signed tokens (RFC 7519) by the keys of their issuer. Without keys it refuses all. */
+/** Validates JWTs (RFC 7519) against the issuer's keys. Without keys it rejects every token. */
 export class TokenValidator {
   readonly #options: TokenValidatorOptions;
   #keys: JWTVerifyGetKey | undefined;
   #reading: Promise<string | undefined> | undefined;
-  #mayAskAt = Number.NEGATIVE_INFINITY;
+  #nextUnknownKeyRefreshAt = Number.NEGATIVE_INFINITY;
   #next: Timer | undefined;
-  /** Reads in a row that have failed. */
+  /** The number of consecutive failed refreshes. */
   #failures = 0;
   /** Key ids that tokens were waiting for during the last read, and that the issuer did not have. */
   readonly #absentKeyIds = new Set<string | undefined>();
@@ -57,7 +63,10 @@ export class TokenValidator {
     this.#options = options;
   }
 
-  /** Reads the keys now, and from then on when it is due. Resolves to why it could not; the former keys stay then. */
+  /**
+   * Refreshes the keys now and then periodically. Resolves to the cause of a failure, in which case the previous keys
+   * stay in use.
+   */
   refresh(): Promise<string | undefined> {
     this.#reading ??= this.#read().finally(() => {
       this.#reading = undefined;
@@ -65,7 +74,7 @@ export class TokenValidator {
     return this.#reading;
   }
 
-  readonly validate: ValidateToken = (token, done) => void this.#verdict(token).then(done);
+  readonly validate: ValidateToken = (token, done) => void this.#validate(token).then(done);
 
   close(): void {
     this.#isClosed = true;
@@ -88,20 +97,20 @@ export class TokenValidator {
       logger.warn(`the keys of tokens cannot be read: ${problem}; ${outcome}`);
     this.#failures = problem === undefined ? 0 : this.#failures + 1;
     const backoffMs = RETRY_MS * 2 ** (this.#failures - 1);
-    const againMs = this.#keys === undefined ? RETRY_MS : Math.min(backoffMs, refreshMs, UNKNOWN_KEY_PAUSE_MS);
+    const retryMs = this.#keys === undefined ? RETRY_MS : Math.min(backoffMs, refreshMs, UNKNOWN_KEY_PAUSE_MS);
     this.#next = timers.at(
-      (clock.now() + (this.#failures > 0 ? againMs : refreshMs)) as Instant,
+      (clock.now() + (this.#failures > 0 ? retryMs : refreshMs)) as Instant,
       () => void this.refresh(),
     );
     return problem;
   }
 
-  async #verdict(token: Secret): Promise<AuthenticationResult> {
+  async #validate(token: Secret): Promise<AuthenticationResult> {
     if (this.#keys === undefined) await this.#reading;
     if (this.#keys === undefined)
       return { ...rejected('the keys of the issuer could not be read yet'), isRetriable: true };
     try {
-      return this.#holder(await this.#claims(token, this.#keys));
+      return this.#authenticate(await this.#claims(token, this.#keys));
     } catch (error) {
       return error instanceof errors.JWKSNoMatchingKey ? this.#withUnknownKey(token) : rejected(reasonOf(error));
     }
@@ -110,13 +119,13 @@ export class TokenValidator {
   /** The issuer may have rotated its keys. The token is at fault only if a fresh key set lacks its key too. */
   async #withUnknownKey(token: Secret): Promise<AuthenticationResult> {
     const { clock } = this.#options;
-    if (clock.now() >= this.#mayAskAt) {
-      this.#mayAskAt = clock.now() + UNKNOWN_KEY_PAUSE_MS;
+    if (clock.now() >= this.#nextUnknownKeyRefreshAt) {
+      this.#nextUnknownKeyRefreshAt = clock.now() + UNKNOWN_KEY_PAUSE_MS;
       void this.refresh();
     }
     const isFresh = this.#reading !== undefined && (await this.#reading) === undefined;
     try {
-      return this.#holder(await this.#claims(token, this.#keys!));
+      return this.#authenticate(await this.#claims(token, this.#keys!));
     } catch (error) {
       if (!(error instanceof errors.JWKSNoMatchingKey)) return rejected(reasonOf(error));
       const { kid } = decodeProtectedHeader(token.reveal());
@@ -140,14 +149,14 @@ export class TokenValidator {
     return payload;
   }
 
-  #holder(claims: JWTPayload): AuthenticationResult {
+  #authenticate(claims: JWTPayload): AuthenticationResult {
     const { userClaim, rolesClaim, skewSeconds, clock } = this.#options;
     const user = claimIn(claims, userClaim);
     if (typeof user !== 'string' || user.trim() === '') return rejected(`the token names no user in '${userClaim}'`);
     const listed = rolesClaim === undefined ? [] : claimIn(claims, rolesClaim);
     const names = typeof listed === 'string' ? listed.split(' ') : Array.isArray(listed) ? listed : [];
     const roles = names.filter((name) => typeof name === 'string' && name !== '').map((name) => `Role:${name}`);
-    // A token that is good only thanks to the skew has the rest of the skew.
+    // A token that is valid only because of the allowed clock skew lasts until the skew ends.
     const end = claims.exp! * 1000;
     const endsAt = (end > clock.wall() ? end : end + skewSeconds * 1000) as Timestamp;
     return { kind: 'accepted', token: NO_TOKEN, login: { identity: userIdentity(user, roles), endsAt } };
@@ -158,18 +167,18 @@ function keySet(text: string): JWTVerifyGetKey {
   try {
     return createLocalJWKSet(JSON.parse(text));
   } catch {
-    throw new Error('what is there is no JSON Web Key Set, {"keys": […]}'); // the parser would quote it
+    throw new Error('what is there is no JSON Web Key Set, {"keys": […]}'); // The parser's own error would quote the text.
   }
 }
 
-/** By its whole name, which may be a URL; else dots lead into objects. */
+/** Looks up a claim by its full name, which may be a URL, and otherwise as a dotted path. */
 function claimIn(claims: JWTPayload, name: string): unknown {
   const own = (holder: unknown, key: string) =>
     typeof holder === 'object' && holder !== null && Object.hasOwn(holder, key) ? (holder as never)[key] : undefined;
   return own(claims, name) ?? name.split('.').reduce<unknown>(own, claims);
 }
 
-/** In our words: nothing of a token may reach a log. */
+/** Describes a validation error without the library's message, because no part of a token may reach a log. */
 function reasonOf(error: unknown): string {
   if (error instanceof errors.JWTExpired) return 'the token has ended';
   if (error instanceof errors.JWTClaimValidationFailed) {

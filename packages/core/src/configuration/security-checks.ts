@@ -7,64 +7,67 @@ import { mappedProtocols, SECURITY_PROTOCOLS, securityProtocolNamed } from './se
 import type { Setting, Settings } from './setting.ts';
 
 const MAP = 'listener.security.protocol.map';
-const HTTP_LOGINS = 'listener.name.http.sasl.enabled.mechanisms';
+const HTTP_MECHANISMS = 'listener.name.http.sasl.enabled.mechanisms';
 const notPlain = /^(?!plaintext$)./i;
 
 type Given = ReadonlyMap<string, GivenSetting>;
 
-/** One line for each protection that a node was asked for and that its other settings leave without effect. */
-export function missingOnNode(given: Given): string[] {
+/** Returns one error for each requested security feature that the node's other settings would disable. */
+export function securityErrors(given: Given): string[] {
   const unknown = securedListeners(given).flatMap(({ name, protocol }) =>
     securityProtocolNamed(protocol) === undefined
       ? `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`
       : [],
   );
   const unmapped = withoutProtocol(given, (name) => isSecured(given) || isMeantToBeSecured(given, name));
-  return [...unmapped, ...withoutAuthorizer(given), ...foreignBuilder(given), ...placeholders(given), ...unknown];
+  return [...unmapped, ...withoutAuthorizer(given), ...customPrincipalBuilder(given), ...placeholders(given), ...unknown];
 }
 
-/** Its name says so, or the node was given a key or passwords. Kafka too lets only a controller listener go without a protocol. */
+/**
+ * Whether the listener's name or the node's keys and passwords suggest that it should be secured. Kafka also lets only
+ * a controller listener omit its protocol.
+ */
 function isMeantToBeSecured(given: Given, listener: string): boolean {
   const hasKeys = [...given].some(
     ([name, { text }]) => /(?:ssl\.keystore\.(?:location|key)|sasl\.jaas\.config)$/.test(name) && text.trim() !== '',
   );
-  const isOfControllers = usedListeners(given, ['controller.listener.names']).has(listener);
-  return /^(?:SSL|SASL|TLS)/.test(listener) || (hasKeys && !isOfControllers);
+  const isControllerListener = usedListeners(given, ['controller.listener.names']).has(listener);
+  return /^(?:SSL|SASL|TLS)/.test(listener) || (hasKeys && !isControllerListener);
 }
 
-/** Settings that do nothing without TLS or a login. Files of open clusters have them, with any value, and have to start. */
-export function isOfTlsOrLogin(name: string): boolean {
+/** Whether a setting matters only with TLS or SASL. An unsecured node must start whatever value such a setting has. */
+export function isTlsOrSaslSetting(name: string): boolean {
   return /^(?:ssl\.|sasl\.|listener\.name\.|connections\.max\.reauth\.ms$|connection\.failed\.authentication\.)/.test(
     name,
   );
 }
 
-/** Tells of a setting whether the protection that it belongs to is off. */
-export function idleOnNode(given: Given): (name: string) => boolean {
-  const hasRights = Boolean(given.get('authorizer.class.name')?.text.trim());
-  const isOpen = !isSecured(given) && !given.has(HTTP_LOGINS);
+/** Returns a predicate for the settings whose security feature is disabled on this node. */
+export function disabledSecuritySettings(given: Given): (name: string) => boolean {
+  const hasAuthorizer = Boolean(given.get('authorizer.class.name')?.text.trim());
+  const isOpen = !isSecured(given) && !given.has(HTTP_MECHANISMS);
   return (name) =>
     isOpen &&
-    (isOfTlsOrLogin(name) || (!hasRights && /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/.test(name)));
+    (isTlsOrSaslSetting(name) || (!hasAuthorizer && /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/.test(name)));
 }
 
-/** Lines for whoever has forgotten the protocol of a listener. */
-export function unusedOnNode(given: Given): string[] {
-  const isIdle = idleOnNode(given);
-  const origins = [...given].flatMap(([name, { origin }]) => (isOfTlsOrLogin(name) && isIdle(name) ? origin : []));
+/** Returns warnings for a configuration that seems to have forgotten a listener's security protocol. */
+export function securityWarnings(given: Given): string[] {
+  const isIdle = disabledSecuritySettings(given);
+  const origins = [...given].flatMap(([name, { origin }]) => (isTlsOrSaslSetting(name) && isIdle(name) ? origin : []));
   const unused = `${origins.join(', ')}: without effect, for every listener is PLAINTEXT; ${MAP} gives one TLS or a login`;
   return [...withoutProtocol(given, (name) => /SSL|SASL|TLS/.test(name)), ...(origins.length > 0 ? [unused] : [])];
 }
 
-/** Who writes this expects a cluster that is closed. */
+/** An operator who sets allow.everyone.if.no.acl.found=false expects authorization to be enabled. */
 function withoutAuthorizer(given: Given): string[] {
   const closed = given.get('allow.everyone.if.no.acl.found');
   if (closed?.text.trim().toLowerCase() !== 'false' || given.get('authorizer.class.name')?.text.trim()) return [];
   return [`${closed.origin}: without an authoriser everything is allowed; add authorizer.class.name=moldau`];
 }
 
-/** Such a class would have said who a client is: entries that deny would miss their users. */
-function foreignBuilder(given: Given): string[] {
+/** A custom builder would produce other principals. Ignoring it would make Deny ACLs miss their users. */
+function customPrincipalBuilder(given: Given): string[] {
   const { origin, text = '' } = given.get('principal.builder.class') ?? {};
   if (!isSecured(given) || /^$|\.DefaultKafkaPrincipalBuilder$/.test(text.trim())) return [];
   return [
@@ -72,10 +75,12 @@ function foreignBuilder(given: Given): string[] {
   ];
 }
 
-/** A provider of Kafka or a shell would have filled them in. Taken literally, a placeholder is a password that anybody can guess. */
+/**
+ * Rejects placeholders that a Kafka config provider or a shell should have expanded. They would be guessable passwords.
+ */
 function placeholders(given: Given): string[] {
   const providers = (given.get('config.providers')?.text ?? '').split(',').flatMap((name) => name.trim() || []);
-  const [secured, isIdle] = [isSecured(given), idleOnNode(given)];
+  const [secured, isIdle] = [isSecured(given), disabledSecuritySettings(given)];
   return [...given].flatMap(([name, { origin, text }]) => {
     const provider = secured ? providers.find((one) => text.includes(`\${${one}:`)) : undefined;
     const placeholder = isIdle(name) ? undefined : placeholderInCredential(name, text);
@@ -103,15 +108,15 @@ const namingListeners = [
   'control.plane.listener.name',
 ];
 
-/** All names that a listener of this cluster may have, in capitals. */
+/** Returns all listener names that this cluster may use, in upper case. */
 export function listenerNames(given: Given): Set<string> {
   return new Set([...usedListeners(given).keys(), ...protocolsIn(given).keys(), 'PEER', 'HTTP']);
 }
 
-/** Whether any port is to have TLS or a login. */
+/** Whether any port is configured for TLS or SASL. */
 export function isSecured(given: Given): boolean {
-  const amongNodes = given.get('security.inter.broker.protocol')?.text.trim() ?? '';
-  return securedListeners(given).length > 0 || notPlain.test(amongNodes);
+  const interBrokerProtocol = given.get('security.inter.broker.protocol')?.text.trim() ?? '';
+  return securedListeners(given).length > 0 || notPlain.test(interBrokerProtocol);
 }
 
 /** Whether the map gives the peer port or the controller listener TLS or SASL. */
@@ -120,7 +125,7 @@ export function isPeerPortSecured(given: Given): boolean {
   return securedListeners(given).some(({ name }) => names.includes(name));
 }
 
-/** Listeners in use that are not to speak plain text. Kafka's samples also map names that no listener has. */
+/** The listeners in use that are not PLAINTEXT. Kafka's sample files also map names that no listener has. */
 function securedListeners(given: Given) {
   const protocols = protocolsIn(given);
   const mapOrigin = given.get(MAP)?.origin ?? MAP;
@@ -130,17 +135,17 @@ function securedListeners(given: Given) {
   });
 }
 
-/** A name that the map lacks is PLAINTEXT. One line for each of these that `isDoubtful`. */
-function withoutProtocol(given: Given, isDoubtful: (name: string) => boolean): string[] {
+/** Returns one message for each suspicious listener that is missing from the protocol map, and would be PLAINTEXT. */
+function withoutProtocol(given: Given, isSuspicious: (name: string) => boolean): string[] {
   const protocols = protocolsIn(given);
   const listened = namingListeners.filter((setting) => setting !== 'control.plane.listener.name');
   const all = SECURITY_PROTOCOLS.join(', ');
   return [...usedListeners(given, listened)].flatMap(([name, origin]) => {
-    if (protocols.has(name) || !isDoubtful(name)) return [];
-    const mend = /:\d+$/.test(name)
+    if (protocols.has(name) || !isSuspicious(name)) return [];
+    const remedy = /:\d+$/.test(name)
       ? `write SSL://${name.toLowerCase()}, or another of ${all} in front`
       : `add ${name}:SSL or another of ${all} to ${MAP}`;
-    return `${origin}: listener ${name} has no protocol; ${mend}`;
+    return `${origin}: listener ${name} has no protocol; ${remedy}`;
   });
 }
 
@@ -148,7 +153,7 @@ function protocolsIn(given: Given): Map<string, string> {
   return mappedProtocols({ [MAP]: given.get(MAP)?.text.split(',').filter(Boolean) ?? [] });
 }
 
-/** With the setting that names each first. */
+/** Maps each listener name to the origin of the first setting that mentions it. */
 function usedListeners(given: Given, naming: readonly string[] = namingListeners): Map<string, string> {
   const unnamed = { text: networkSettings.listeners.default.join(), origin: given.get(MAP)?.origin ?? 'listeners' };
   const used = new Map<string, string>();

@@ -3,8 +3,8 @@ import type { GivenSetting } from './given-setting.ts';
 import { HOUR, MINUTE } from './setting.ts';
 
 /**
- * Other names of settings, in another unit where `times` is given. Where several names of one setting are given in the
- * same place, the setting's own wins, then the first here.
+ * Aliases of settings. `times` converts the unit. If one source gives several names of a setting, the canonical name
+ * takes precedence, and then the first alias in this list.
  */
 const alternativeNames: readonly { readonly name: string; readonly of: string; readonly times?: number }[] = [
   { name: 'broker.id', of: 'node.id' },
@@ -18,25 +18,26 @@ const alternativeNames: readonly { readonly name: string; readonly of: string; r
   { name: 'log.message.timestamp.difference.max.ms', of: 'log.message.timestamp.after.max.ms' },
 ];
 
-/** Host and port were settings of their own before there were listeners. */
+/** Kafka had separate host and port settings before it had listeners. */
 const addressNames = ['host.name', 'port'] as const;
 const advertisedNames = ['advertised.host.name', 'advertised.port'] as const;
 
-/** Every name that is read for another; those of addresses are so short that they are like anything. */
-export const otherNames = alternativeNames.map(({ name }) => name);
-export const oldNamesOfAddresses = [...addressNames, ...advertisedNames];
+/** All aliases except the legacy address names, which are too short for typo detection. */
+export const aliasNames = alternativeNames.map(({ name }) => name);
+export const legacyAddressNames = [...addressNames, ...advertisedNames];
 
-/** The own name of a setting, and the value in its unit. */
-export function underOwnName(name: string, text: string): { readonly name: string; readonly text: string } {
+/** Returns the canonical name of a setting, and the value converted to its unit. */
+export function toCanonicalName(name: string, text: string): { readonly name: string; readonly text: string } {
   const other = alternativeNames.find((alternative) => alternative.name === name);
   return other === undefined ? { name, text } : { name: other.of, text: scale(text, other.times) };
 }
 
 /**
- * Puts every setting of one source under its own name and unit; a name that lost to a better one is noted. `secured` has the
- * settings of all sources of a node with TLS or SASL: `port` and `host.name` make a PLAINTEXT listener, which never replaces those.
+ * Converts the settings of one source to canonical names and units, and notes each alias that is overridden. `secured`
+ * holds all settings of a node with TLS or SASL: `port` and `host.name` form a PLAINTEXT listener, which must never
+ * replace a secured one.
  */
-export function withOwnNames(
+export function withCanonicalNames(
   given: ReadonlyMap<string, GivenSetting>,
   notes: string[],
   secured?: ReadonlyMap<string, GivenSetting>,
@@ -46,22 +47,22 @@ export function withOwnNames(
     const other = given.get(name);
     if (other === undefined) continue;
     settings.delete(name);
-    const better = settings.get(of);
-    if (better === undefined) settings.set(of, { ...other, text: scale(other.text, times) });
-    else notes.push(`${other.origin}: not used, ${better.origin} is set too`);
+    const winner = settings.get(of);
+    if (winner === undefined) settings.set(of, { ...other, text: scale(other.text, times) });
+    else notes.push(`${other.origin}: not used, ${winner.origin} is set too`);
   }
   withListener(settings, 'listeners', addressNames, notes, secured);
   withListener(settings, 'advertised.listeners', advertisedNames, notes, secured);
   return settings;
 }
 
-/** Zero and below mean something of their own and have no unit. */
+/** Zero and negative values are sentinels, and are not scaled. */
 function scale(text: string, times = 1): string {
   const value = Number(text);
   return value > 0 && times !== 1 ? String(value * times) : text;
 }
 
-/** Makes one listener of them, unless there are listeners. */
+/** Combines the legacy host and port into one listener, unless listeners are configured. */
 function withListener(
   settings: Map<string, GivenSetting>,
   name: string,
@@ -73,12 +74,12 @@ function withListener(
   const port = settings.get(portName);
   settings.delete(hostName);
   settings.delete(portName);
-  const better = settings.get(name) ?? secured?.get(name);
+  const winner = settings.get(name) ?? secured?.get(name);
   const old = [host, port].filter((setting) => setting !== undefined);
-  if (better !== undefined)
+  if (winner !== undefined)
     pushAll(
       notes,
-      old.map(({ origin }) => `${origin}: not used, ${better.origin} is set too`),
+      old.map(({ origin }) => `${origin}: not used, ${winner.origin} is set too`),
     );
   else if (old[0] !== undefined)
     settings.set(name, { ...old[0], text: `PLAINTEXT://${host?.text ?? ''}:${port?.text ?? '9092'}` });

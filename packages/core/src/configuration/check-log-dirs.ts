@@ -1,0 +1,42 @@
+import { doubtAboutDirectory } from './doubtful-value.ts';
+import type { GivenSetting } from './given-setting.ts';
+
+/** Whether a file or directory exists. */
+export type PathExists = (path: string) => boolean;
+
+/**
+ * Returns one error for each suspicious entry of `log.dirs`. The node would work in such a directory, but its data
+ * would look lost once the setting is corrected. `byDefault` is the installation's default.
+ */
+export function checkLogDirs(
+  given: GivenSetting | undefined,
+  byDefault: GivenSetting | undefined,
+  exists: PathExists,
+): string[] {
+  if (given === undefined) return [];
+  const paths = given.text.split(',').map((path) => path.trim());
+  const problems = paths.filter((path) => !exists(path)).map((path) => newDirectoryProblem(path, given, exists));
+  const reasons = [...problems, dataInDefaultDirectory(given, byDefault, exists)].filter((reason) => reason !== undefined);
+  return reasons.map((reason) => `${given.origin}=${reason}`);
+}
+
+function newDirectoryProblem(path: string, { lostBackslash }: GivenSetting, exists: PathExists): string | undefined {
+  const misread = Buffer.from(path, 'latin1').toString(); // An earlier version decoded the file as Latin-1.
+  if (exists(misread)) return `${path}: its data lies in ${misread}; rename that directory`;
+  const doubt = doubtAboutDirectory(path, lostBackslash);
+  const inOneLine = path.replace(/\p{Cc}/gu, (control) => JSON.stringify(control).slice(1, -1));
+  return doubt === undefined ? undefined : `${inOneLine}: ${doubt}`;
+}
+
+/** Earlier container images wrote to their default directory, regardless of the file and `KAFKA_LOG_DIRS`. */
+function dataInDefaultDirectory(
+  { text, origin }: GivenSetting,
+  byDefault: GivenSetting | undefined,
+  exists: PathExists,
+): string | undefined {
+  if (byDefault === undefined || /^(--set|MOLDAU_)/.test(origin)) return undefined;
+  const [here, there] = [text, byDefault.text].map((path) => exists(`${path.trim()}/state.mdb`));
+  return there && !here
+    ? `${text}: the data of this node lies in ${byDefault.text}; move it, or name that directory`
+    : undefined;
+}
