@@ -119,7 +119,8 @@ export class FrameReader {
     const mayPool = start.length >= SIZE_BYTES && whole <= start.length * POOLED_GROWTH_FACTOR;
     this.#pooled = mayPool ? this.#memory?.take(whole) : undefined;
     this.#partial =
-      this.#pooled?.bytes ?? Buffer.allocUnsafeSlow(Math.min(whole, Math.max(start.length * GROWTH_FACTOR, SIZE_BYTES)));
+      this.#pooled?.bytes ??
+      Buffer.allocUnsafeSlow(Math.min(whole, Math.max(start.length * GROWTH_FACTOR, SIZE_BYTES)));
     this.#length = start.copy(this.#partial);
   }
 

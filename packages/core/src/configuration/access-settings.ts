@@ -33,13 +33,15 @@ export const accessSettings = {
     scope: 'cluster-wide',
     form: { pattern: /^[^:\s]+:(?!User:)\S/, says: 'each is a role and the name of a user, as ops:alice' },
     moldauOnly: true,
-    meaning: 'Role assignments as ROLE:USER pairs, such as `ops:alice,ops:bob`. Changing them requires the Alter permission on the cluster.',
+    meaning:
+      'Role assignments as ROLE:USER pairs, such as `ops:alice,ops:bob`. Changing them requires the Alter permission on the cluster.',
   },
   'audit.log': {
     type: 'enum',
     default: 'denied',
     allowed: ['denied', 'all', 'off'],
     moldauOnly: true,
-    meaning: 'Which authorization decisions are written to the audit log. Administrative changes and failed authentications are always written.',
+    meaning:
+      'Which authorization decisions are written to the audit log. Administrative changes and failed authentications are always written.',
   },
 } as const satisfies Settings;

@@ -16,7 +16,9 @@ export function checkLogDirs(
   if (given === undefined) return [];
   const paths = given.text.split(',').map((path) => path.trim());
   const problems = paths.filter((path) => !exists(path)).map((path) => newDirectoryProblem(path, given, exists));
-  const reasons = [...problems, dataInDefaultDirectory(given, byDefault, exists)].filter((reason) => reason !== undefined);
+  const reasons = [...problems, dataInDefaultDirectory(given, byDefault, exists)].filter(
+    (reason) => reason !== undefined,
+  );
   return reasons.map((reason) => `${given.origin}=${reason}`);
 }
 

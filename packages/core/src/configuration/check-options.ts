@@ -65,7 +65,8 @@ export function unknownOption(option: string, names: readonly string[], all: rea
   const other = Object.hasOwn(foreignOptions, option) ? foreignOptions[option] : undefined;
   const isHere = other !== undefined && names.includes(other.replace(/:.*/, ''));
   const suggestion = isHere ? other : nearestName(option, names);
-  const hint = suggestion === undefined ? all.length > 0 && `there are ${all.join(', ')}` : `did you mean ${suggestion}?`;
+  const hint =
+    suggestion === undefined ? all.length > 0 && `there are ${all.join(', ')}` : `did you mean ${suggestion}?`;
   return new MoldauError('INVALID_CONFIG', `unknown option '${option}'`, hint ? { hint } : {});
 }
 

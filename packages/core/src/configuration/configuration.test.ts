@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { clientConfiguration } from './client-configuration.ts';
 import { clientSettings } from './client-settings.ts';
 import { defaultConfiguration, resolveTopicConfiguration } from './configuration.ts';
+import { idleSettings } from './idle-settings.ts';
 import { nodeSettings } from './node-settings.ts';
 import { formatSetting, parseSetting, parseValue } from './parse-setting.ts';
+import { reasonWithoutEffect } from './reason-without-effect.ts';
 import { type Setting, UNBOUNDED } from './setting.ts';
 import { topicSettings } from './topic-settings.ts';
 
@@ -81,6 +83,10 @@ describe('the table', () => {
 
   test('every row says what it means in one sentence', () => {
     for (const { name, setting } of rows) expect(setting.meaning, name).toMatch(/^[A-Z][^\n]*\.$/);
+  });
+
+  test('a setting is listed as idle only if it has no effect', () => {
+    expect(Object.keys(idleSettings).filter((name) => reasonWithoutEffect(name) === undefined)).toEqual([]);
   });
 
   test('no limit prints as Java prints it', () => {

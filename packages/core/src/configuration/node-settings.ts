@@ -11,7 +11,16 @@ import { tlsSettings } from './tls-settings.ts';
 
 /** The node settings by subject. Each table becomes one or more sections of docs/reference/configuration.md. */
 export const nodeSettingTables = {
- quorum: quorumSettings, network: networkSettings, access: accessSettings, tls: tlsSettings, sasl: saslSettings, console: consoleSettings, log: logSettings, replication: replicationSettings, group: groupSettings } as const;
+  quorum: quorumSettings,
+  network: networkSettings,
+  access: accessSettings,
+  tls: tlsSettings,
+  sasl: saslSettings,
+  console: consoleSettings,
+  log: logSettings,
+  replication: replicationSettings,
+  group: groupSettings,
+} as const;
 
 /** Every setting of a node, by Kafka's property name. */
 export const nodeSettings = {

@@ -31,10 +31,16 @@ export function readSettings(
   const values: Record<string, SettingValue> = {};
   const notes: string[] = [];
   const errors: string[] = [];
-  const truncatedPem = [...given].find(([name, { text }]) => definitionOf(settings, name)?.sensitive && isTruncatedPem(text));
+  const truncatedPem = [...given].find(
+    ([name, { text }]) => definitionOf(settings, name)?.sensitive && isTruncatedPem(text),
+  );
   // The remaining lines of the key were parsed as setting names, and must not appear in any message.
   if (truncatedPem !== undefined)
-    return { values, notes, errors: [`${truncatedPem[1].origin}: the PEM text breaks off; end each line but the last with \\`] };
+    return {
+      values,
+      notes,
+      errors: [`${truncatedPem[1].origin}: the PEM text breaks off; end each line but the last with \\`],
+    };
   const truncated = truncatedJaas(new Map([...given].filter(([name]) => !isIdle(name))), settings !== nodeSettings);
   if (truncated !== undefined) return { values, notes, errors: [truncated] };
   for (const [name, { text, origin, lostBackslash }] of given) {

@@ -20,7 +20,13 @@ export function securityErrors(given: Given): string[] {
       : [],
   );
   const unmapped = withoutProtocol(given, (name) => isSecured(given) || isMeantToBeSecured(given, name));
-  return [...unmapped, ...withoutAuthorizer(given), ...customPrincipalBuilder(given), ...placeholders(given), ...unknown];
+  return [
+    ...unmapped,
+    ...withoutAuthorizer(given),
+    ...customPrincipalBuilder(given),
+    ...placeholders(given),
+    ...unknown,
+  ];
 }
 
 /**
@@ -48,7 +54,8 @@ export function disabledSecuritySettings(given: Given): (name: string) => boolea
   const isOpen = !isSecured(given) && !given.has(HTTP_MECHANISMS);
   return (name) =>
     isOpen &&
-    (isTlsOrSaslSetting(name) || (!hasAuthorizer && /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/.test(name)));
+    (isTlsOrSaslSetting(name) ||
+      (!hasAuthorizer && /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/.test(name)));
 }
 
 /** Returns warnings for a configuration that seems to have forgotten a listener's security protocol. */

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { clientSettings } from './client-settings.ts';
 import { nodeSettings } from './node-settings.ts';
 import { resolveClientConfiguration, resolveConfiguration } from './resolve-configuration.ts';
-import { otherNames } from './setting-aliases.ts';
+import { aliasNames } from './setting-aliases.ts';
 import { settingNames } from './setting-names.ts';
 
 test('no two names differ only in what does not matter', () => {
-  for (const names of [new Set([...Object.keys(nodeSettings), ...otherNames]), new Set(Object.keys(clientSettings))])
+  for (const names of [new Set([...Object.keys(nodeSettings), ...aliasNames]), new Set(Object.keys(clientSettings))])
     expect(settingNames(names).size).toBe(names.size);
 });
 

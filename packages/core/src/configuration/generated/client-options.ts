@@ -6,131 +6,131 @@ type Value<Name extends keyof typeof clientSettings> = ValueOf<(typeof clientSet
 
 /** Client settings as the SDK takes them: `{ lingerMs: 5, acks: 'all' }`. */
 export interface ClientOptions {
-  /** Any brokers of the cluster, as host:port; the rest is learnt from them. Default: `127.0.0.1:9092`. */
+  /** Brokers for the initial connection, as host:port. The client discovers the rest of the cluster from them. Default: `127.0.0.1:9092`. */
   readonly bootstrapServers?: Value<'bootstrap.servers'>;
   /** Name of the client. Brokers use it for quotas and in the audit log. Default: empty. */
   readonly clientId?: Value<'client.id'>;
-  /** Where this client stands; a broker may send a consumer to a replica in the same rack. Default: empty. */
+  /** Rack of this client. A broker may redirect a consumer to a replica in the same rack. Default: empty. */
   readonly clientRack?: Value<'client.rack'>;
-  /** A request without an answer for this long counts as failed and may be retried. Default: `30000`. */
+  /** Maximum time to wait for a response. After that the request fails and may be retried. Default: `30000`. */
   readonly requestTimeoutMs?: Value<'request.timeout.ms'>;
-  /** Time for a call of an admin client or consumer, retries included. Default: `60000`. */
+  /** Default timeout of admin and consumer calls, including retries. Default: `60000`. */
   readonly defaultApiTimeoutMs?: Value<'default.api.timeout.ms'>;
-  /** How often a failed request is sent again; delivery.timeout.ms ends it sooner. Default: `2147483647`. */
+  /** Maximum number of retries of a failed request. Retries also stop when delivery.timeout.ms expires. Default: `2147483647`. */
   readonly retries?: Value<'retries'>;
-  /** Pause before the first retry; doubles with each. Default: `100`. */
+  /** Delay before the first retry. It doubles with each further retry. Default: `100`. */
   readonly retryBackoffMs?: Value<'retry.backoff.ms'>;
-  /** Longest pause between retries. Default: `1000`. */
+  /** Maximum delay between retries. Default: `1000`. */
   readonly retryBackoffMaxMs?: Value<'retry.backoff.max.ms'>;
-  /** Pause before a lost connection is opened again; doubles with each failure. Default: `50`. */
+  /** Delay before reconnecting to a broker. It doubles with each consecutive failure. Default: `50`. */
   readonly reconnectBackoffMs?: Value<'reconnect.backoff.ms'>;
-  /** Longest pause between such attempts. Default: `1000`. */
+  /** Maximum delay between attempts to reconnect. Default: `1000`. */
   readonly reconnectBackoffMaxMs?: Value<'reconnect.backoff.max.ms'>;
-  /** Maximum time for the handshakes of an outgoing connection; doubles with each timeout in a row. Requests fail over after 2 s while the setup continues. A DNS lookup is never cut short. Default: `10000`. */
+  /** Maximum time for the handshakes of an outgoing connection. It doubles with each consecutive timeout. Requests fail over after 2 s while the setup continues. A DNS lookup is never interrupted. Default: `10000`. */
   readonly socketConnectionSetupTimeoutMs?: Value<'socket.connection.setup.timeout.ms'>;
-  /** Upper limit of socket.connection.setup.timeout.ms, also for the first attempt. A TLS handshake never has more than 10 s. Default: `30000`. */
+  /** Upper limit of socket.connection.setup.timeout.ms, which also applies to the first attempt. A TLS handshake is always limited to 10 s. Default: `30000`. */
   readonly socketConnectionSetupTimeoutMaxMs?: Value<'socket.connection.setup.timeout.max.ms'>;
-  /** A connection unused for this long is closed. Default: `540000`. */
+  /** Time after which the client closes an idle connection. Default: `540000`. */
   readonly connectionsMaxIdleMs?: Value<'connections.max.idle.ms'>;
-  /** What is known of the cluster is asked for again after this time. Default: `300000`. */
+  /** Time after which the client refreshes its cluster metadata. Default: `300000`. */
   readonly metadataMaxAgeMs?: Value<'metadata.max.age.ms'>;
-  /** What the listener speaks: with SSL it has TLS, with SASL it wants a login. Default: `PLAINTEXT`. */
+  /** Protocol of the listener that the client connects to. SSL enables TLS, and SASL enables authentication. Default: `PLAINTEXT`. */
   readonly securityProtocol?: Value<'security.protocol'>;
-  /** File with the private key and its certificates, as PEM or PKCS12. Default: unset. */
+  /** File with the private key and its certificate chain, in PEM or PKCS12 format. Default: unset. */
   readonly sslKeystoreLocation?: Value<'ssl.keystore.location'>;
-  /** File with the private key, where ssl.keystore.location holds only the certificates, as tls.key beside tls.crt. Default: unset. */
+  /** File with the private key, if ssl.keystore.location contains only certificates, as with tls.key and tls.crt. Default: unset. */
   readonly sslKeystoreKeyLocation?: Value<'ssl.keystore.key.location'>;
-  /** PEM or PKCS12; with JKS the first bytes of the file decide between these two. Default: `JKS`. */
+  /** Format of the keystore: PEM or PKCS12. With JKS, one of these two is detected from the file. Default: `JKS`. */
   readonly sslKeystoreType?: Value<'ssl.keystore.type'>;
   /** Password of a PKCS12 keystore. Default: unset. */
   readonly sslKeystorePassword?: Value<'ssl.keystore.password'> | string;
   /** Password of an encrypted PEM key. Default: unset. */
   readonly sslKeyPassword?: Value<'ssl.key.password'> | string;
-  /** The private key as PEM text, instead of a file. Default: unset. */
+  /** Private key as PEM text, instead of a keystore file. Default: unset. */
   readonly sslKeystoreKey?: Value<'ssl.keystore.key'> | string;
-  /** The certificate of that key and those of its issuers, as PEM text. Default: unset. */
+  /** Certificate chain of ssl.keystore.key as PEM text. Default: unset. */
   readonly sslKeystoreCertificateChain?: Value<'ssl.keystore.certificate.chain'> | string;
-  /** File with the trusted authorities, as PEM or PKCS12; unset: those of Node.js, for outgoing connections only. Default: unset. */
+  /** File with the trusted CA certificates, in PEM or PKCS12 format. If unset, outgoing connections trust the CAs of Node.js. Default: unset. */
   readonly sslTruststoreLocation?: Value<'ssl.truststore.location'>;
-  /** PEM or PKCS12; with JKS the first bytes of the file decide between these two. Default: `JKS`. */
+  /** Format of the truststore: PEM or PKCS12. With JKS, one of these two is detected from the file. Default: `JKS`. */
   readonly sslTruststoreType?: Value<'ssl.truststore.type'>;
   /** Password of a PKCS12 truststore. Default: unset. */
   readonly sslTruststorePassword?: Value<'ssl.truststore.password'> | string;
-  /** The trusted authorities as PEM text, instead of a file. Default: unset. */
+  /** Trusted CA certificates as PEM text, instead of a truststore file. Default: unset. */
   readonly sslTruststoreCertificates?: Value<'ssl.truststore.certificates'> | string;
-  /** Versions of TLS that may be agreed; older ones than these are refused. Default: `TLSv1.2,TLSv1.3`. */
+  /** TLS versions that may be negotiated. Versions before TLSv1.2 are not supported. Default: `TLSv1.2,TLSv1.3`. */
   readonly sslEnabledProtocols?: Value<'ssl.enabled.protocols'>;
-  /** The newest version that an outgoing connection offers. Default: `TLSv1.3`. */
+  /** Newest TLS version that an outgoing connection offers. Default: `TLSv1.3`. */
   readonly sslProtocol?: Value<'ssl.protocol'>;
-  /** Cipher suites that may be agreed, by their names in Java; empty: those of Node.js. Default: empty. */
+  /** Cipher suites that may be negotiated, by their Java names. If empty, the defaults of Node.js apply. Default: empty. */
   readonly sslCipherSuites?: Value<'ssl.cipher.suites'>;
-  /** With https an outgoing connection wants the name of its host in the certificate; empty turns that off. Default: `https`. */
+  /** With https, an outgoing connection verifies the host name against the certificate. An empty value disables the check. Default: `https`. */
   readonly sslEndpointIdentificationAlgorithm?: Value<'ssl.endpoint.identification.algorithm'>;
-  /** Refused beside TLS: the class would have decided whom to trust. Default: unset. */
+  /** Not supported. With TLS it is rejected instead of ignored, because the class could decide which certificates are trusted. Default: unset. */
   readonly sslEngineFactoryClass?: Value<'ssl.engine.factory.class'>;
-  /** How to log in; unset: OAUTHBEARER with a token, PLAIN with a PlainLoginModule, else SCRAM-SHA-512. Default: unset. */
+  /** SASL mechanism. If unset, it is OAUTHBEARER with a token, PLAIN with a PlainLoginModule, and otherwise SCRAM-SHA-512. Default: unset. */
   readonly saslMechanism?: Value<'sasl.mechanism'>;
-  /** Who logs in. Default: unset. */
+  /** User name for PLAIN or SCRAM authentication. Default: unset. */
   readonly username?: Value<'username'>;
-  /** The password of that user. Default: unset. */
+  /** Password for PLAIN or SCRAM authentication. Default: unset. */
   readonly password?: Value<'password'> | string;
-  /** Both as Kafka's clients take them: a login module with username and password. Default: unset. */
+  /** JAAS login module with username and password, in the format of Kafka's clients. Default: unset. */
   readonly saslJaasConfig?: Value<'sasl.jaas.config'> | string;
-  /** A file that holds the token to log in with. It is read anew for each login. Default: unset. */
+  /** File that contains the OAUTHBEARER token. It is reread for each authentication. Default: unset. */
   readonly saslOauthbearerTokenFile?: Value<'sasl.oauthbearer.token.file'>;
-  /** Who must have a record before it counts as sent: all in-sync replicas, the leader, or nobody. Default: `all`. */
+  /** Which replicas must have a record before the send succeeds: all in-sync replicas (all), only the leader (1), or none (0). Default: `all`. */
   readonly acks?: Value<'acks'> | 0 | 1 | -1;
-  /** Whether retries can neither double nor reorder records. Default: `true`. */
+  /** Whether the producer is idempotent, so that retries neither duplicate nor reorder records. Default: `true`. */
   readonly enableIdempotence?: Value<'enable.idempotence'>;
-  /** Name under which a producer writes transactions and fences its predecessor. Default: unset. */
+  /** Enables transactions. A new producer with this id fences the previous one. Default: unset. */
   readonly transactionalId?: Value<'transactional.id'>;
-  /** A transaction open for this long is aborted. Default: `60000`. */
+  /** Maximum time that a transaction may stay open before the coordinator aborts it. Default: `60000`. */
   readonly transactionTimeoutMs?: Value<'transaction.timeout.ms'>;
-  /** How long a record waits for others to share a batch. Default: `5`. */
+  /** Maximum time that the producer waits for more records to fill a batch. Default: `5`. */
   readonly lingerMs?: Value<'linger.ms'>;
-  /** A batch is sent when it is this large; a larger record travels alone. Default: `16384`. */
+  /** Size in bytes at which a batch is sent. A larger record gets a batch of its own. Default: `16384`. */
   readonly batchSize?: Value<'batch.size'>;
-  /** Records not yet sent at most; beyond it send waits. Default: `33554432`. */
+  /** Maximum bytes of records that the producer buffers. When the buffer is full, `send()` waits. Default: `33554432`. */
   readonly bufferMemory?: Value<'buffer.memory'>;
-  /** How long send waits for room or metadata before it fails. Default: `60000`. */
+  /** Maximum time that `send()` waits for buffer space or metadata before it fails. Default: `60000`. */
   readonly maxBlockMs?: Value<'max.block.ms'>;
-  /** A larger record fails at once; a request holds at most this much, and never more than the 60 MiB that consumers can unpack. Default: `1048576`. */
+  /** Maximum size of a produce request in bytes. A larger record fails immediately. It is capped at the 60 MiB that consumers can decompress. Default: `1048576`. */
   readonly maxRequestSize?: Value<'max.request.size'>;
-  /** A record not acknowledged this long after send fails. Default: `120000`. */
+  /** Maximum time between `send()` and the acknowledgment, including retries. After that the record fails. Default: `120000`. */
   readonly deliveryTimeoutMs?: Value<'delivery.timeout.ms'>;
-  /** Requests sent to a broker before the first is answered; at most 5 with idempotence. Default: `5`. */
+  /** Maximum number of unacknowledged requests to one broker. With idempotence the limit is 5. Default: `5`. */
   readonly maxInFlightRequestsPerConnection?: Value<'max.in.flight.requests.per.connection'>;
-  /** Compression of batches. Default: `none`. */
+  /** Codec with which the producer compresses record batches. Default: `none`. */
   readonly compressionType?: Value<'compression.type'>;
-  /** Group whose members share the partitions and whose offsets are kept. Default: unset. */
+  /** Consumer group to join. Its members share the partitions, and offsets are committed under this id. Default: unset. */
   readonly groupId?: Value<'group.id'>;
-  /** Fixed name of a member, so that its restart moves no partitions. Default: unset. */
+  /** Makes the consumer a static member with this id, so that restarting it causes no rebalance. Default: unset. */
   readonly groupInstanceId?: Value<'group.instance.id'>;
-  /** Whether members assign partitions among themselves or the broker does. **Changes nothing**: the SDK always uses the consumer protocol (KIP-848). Default: `classic`. */
+  /** Rebalance protocol: members assign the partitions (classic), or the coordinator does (consumer). **No effect**: the SDK always uses the consumer protocol (KIP-848). Default: `classic`. */
   readonly groupProtocol?: Value<'group.protocol'>;
-  /** Where a consumer begins without a valid offset; none fails instead. Default: `latest`. */
+  /** Where a consumer starts if it has no valid offset. With none it fails instead. Default: `latest`. */
   readonly autoOffsetReset?: Value<'auto.offset.reset'>;
-  /** Whether records of open and aborted transactions are seen. Default: `read_committed`. */
+  /** With read_committed, a consumer does not receive records of open or aborted transactions. Default: `read_committed`. */
   readonly isolationLevel?: Value<'isolation.level'>;
-  /** The broker answers as soon as it has this much. Default: `1`. */
+  /** Minimum bytes that the broker collects before it responds to a fetch. Default: `1`. */
   readonly fetchMinBytes?: Value<'fetch.min.bytes'>;
-  /** The broker answers after this time even with less. Default: `500`. */
+  /** Maximum time that the broker waits for fetch.min.bytes before it responds. Default: `500`. */
   readonly fetchMaxWaitMs?: Value<'fetch.max.wait.ms'>;
-  /** Largest answer; a larger first batch still comes whole. Default: `52428800`. */
+  /** Maximum size of a fetch response. The first batch is returned even if it is larger. Default: `52428800`. */
   readonly fetchMaxBytes?: Value<'fetch.max.bytes'>;
-  /** Most bytes of one partition per answer; a larger first batch still comes whole. Default: `1048576`. */
+  /** Maximum bytes per partition in a fetch response. The first batch is returned even if it is larger. Default: `1048576`. */
   readonly maxPartitionFetchBytes?: Value<'max.partition.fetch.bytes'>;
-  /** Records handed over at a time at most. Default: `500`. */
+  /** Maximum number of records that one poll returns. Default: `500`. */
   readonly maxPollRecords?: Value<'max.poll.records'>;
-  /** A consumer that takes no records, or whose handlers in run all stay away, for this long leaves its group. Default: `300000`. */
+  /** Maximum time between polls. A consumer that exceeds it leaves the group. Under `run()` it limits the time in which no handler returns. Default: `300000`. */
   readonly maxPollIntervalMs?: Value<'max.poll.interval.ms'>;
-  /** A member silent for this long leaves its group. **Changes nothing**: brokers set it for all members of a group, by group.consumer.*. Default: `45000`. */
+  /** Time without a heartbeat after which a member is removed from its group. **No effect**: brokers set it for all members of a group, by group.consumer.*. Default: `45000`. */
   readonly sessionTimeoutMs?: Value<'session.timeout.ms'>;
-  /** How often a member reports to its coordinator. **Changes nothing**: brokers set it for all members of a group, by group.consumer.*. Default: `3000`. */
+  /** Interval between heartbeats to the group coordinator. **No effect**: brokers set it for all members of a group, by group.consumer.*. Default: `3000`. */
   readonly heartbeatIntervalMs?: Value<'heartbeat.interval.ms'>;
-  /** Whether offsets of records handed over are committed by themselves. Default: `true`. */
+  /** Whether the consumer automatically commits the offsets of the records that it has delivered. Default: `true`. */
   readonly enableAutoCommit?: Value<'enable.auto.commit'>;
-  /** How often that happens. Default: `5000`. */
+  /** Interval between automatic offset commits. Default: `5000`. */
   readonly autoCommitIntervalMs?: Value<'auto.commit.interval.ms'>;
 }
 
