@@ -60,10 +60,11 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       const { error } = this.#results[slot];
       // An idempotent producer takes a final rejection as proof that the batch is not in the log, and may send its
       // records again with a new epoch.
-      // A deposed leader cannot know that: its successor may have appended the batch (I1).
+      // A deposed leader cannot know that: its successor may have appended the batch (I1). Nor can a new leader, while
+      // its predecessor may be elected again with the batch in its log.
       if (acks !== 0 && isFinalRejection(error) && isIdempotent(entry.batches))
         target.confirmLeadership(partition!, (leads) =>
-          this.settled(slot, leads ? error : Errors.NOT_LEADER_OR_FOLLOWER),
+          this.settled(slot, leads && hasConverged(partition!) ? error : Errors.NOT_LEADER_OR_FOLLOWER),
         );
       else if (acks === 0 || error !== Errors.NONE) this.settled(slot, error);
     }
@@ -94,6 +95,10 @@ export class DelayedAppend implements AppendWaiter, Expiring {
 
 function isFinalRejection(error: ErrorCode): boolean {
   return error !== Errors.NONE && !errorInfo(error).retriable;
+}
+
+function hasConverged({ role, minInsyncReplicas }: Partition): boolean {
+  return role.kind === 'leader' && !role.mayHaveDivergentReplica(minInsyncReplicas);
 }
 
 function withError(result: LeaderAppend, error: ErrorCode, message: string | undefined): LeaderAppend {

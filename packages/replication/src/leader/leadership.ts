@@ -104,6 +104,16 @@ export class Leadership {
     return advanceHighWatermark(current, this.#isr, minInsyncReplicas, (id) => this.position(id));
   }
 
+  /**
+   * Whether a replica that can be elected may still have a batch of an earlier epoch that this log lacks. A replica has
+   * a position only after it has truncated such batches. Below `minInsyncReplicas`, replicas outside the ISR are eligible.
+   */
+  mayHaveDivergentReplica(minInsyncReplicas: number): boolean {
+    if (this.leaderEpoch === 0) return false;
+    const { isr, maximalIsr } = this.#isr;
+    return isr.length < minInsyncReplicas || maximalIsr.some((id) => id !== this.#self && this.position(id) < 0);
+  }
+
   /** The smallest flushed offset of all replicas, or undefined if one cannot read compacted logs. See `ReplicaLog`. */
   allHave(peers: Pick<ReplicaPeers, 'takesGaps'>): Offset | undefined {
     let least = Number.POSITIVE_INFINITY;

@@ -66,7 +66,7 @@ export const producerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/src/leader/delayed-append.ts',
-        from: 'leads ? error : Errors.NOT_LEADER_OR_FOLLOWER',
+        from: 'leads && hasConverged(partition!) ? error : Errors.NOT_LEADER_OR_FOLLOWER',
         to: 'error',
       },
     ],
@@ -89,5 +89,11 @@ export const producerMutants: readonly Mutant[] = [
       },
     ],
     test: 'broker/src/api/groups/membership-service.test.ts',
+  },
+  {
+    id: 125,
+    name: 'a new leader rejects a batch that its predecessor can still commit',
+    edits: [{ file: 'replication/src/leader/delayed-append.ts', from: ' && hasConverged(partition!)', to: '' }],
+    test: 'broker/src/api/records/deposed-leader.test.ts',
   },
 ];

@@ -144,7 +144,7 @@ test('a consumer can validate a committed position of an older epoch while nothi
   expect(endOfEpoch(client, 1)).toMatchObject({ errorCode: NONE, leaderEpoch: 1, endOffset: 2 });
 });
 
-function produce(client: KafkaClient, baseSequence: number) {
+function produce(client: KafkaClient, baseSequence: number, timeoutMs = 5000) {
   const records = encodeBatch({
     records: [{ timestamp: 0 as Timestamp, value: Buffer.from('x') }],
     producerId: 7 as ProducerId,
@@ -152,8 +152,7 @@ function produce(client: KafkaClient, baseSequence: number) {
     baseSequence,
   });
   const topicData = [{ topicId: WEB, name: '', partitionData: [{ index: 0, records }] }];
-  return client.call('produce', { acks: -1, timeoutMs: 5000, topicData }).responses[0]!.partitionResponses[0]!
-    .errorCode;
+  return client.call('produce', { acks: -1, timeoutMs, topicData }).responses[0]!.partitionResponses[0]!.errorCode;
 }
 
 describe('a batch with a gap in its sequence numbers', () => {
@@ -195,5 +194,42 @@ describe.each([
     depose(cluster);
     expect(produce(cluster.broker(2).connect(), 0)).toBe(NONE);
     expect(produce(client, 0)).toBe(NOT_LEADER_OR_FOLLOWER);
+  });
+});
+
+describe('a batch that only the previous leader has', () => {
+  /** Broker 1 appends it and loses its peers. Broker 2 takes over while broker 1 is still in the ISR. */
+  function startWithUncommittedBatch() {
+    const { cluster, client } = start();
+    for (const id of [2, 3]) cluster.world.cut(cluster.broker(1).node, cluster.broker(id).node);
+    expect(produce(client, 0, 100)).toBe(Errors.REQUEST_TIMED_OUT);
+    change(cluster, [1, 2, 3], 2);
+    cluster.broker(2).log(WEB).refusal = { error: Errors.MESSAGE_TOO_LARGE };
+    return { cluster, client, successor: cluster.broker(2).connect() };
+  }
+
+  test('is not rejected while that broker can be elected again and commit it', () => {
+    const { cluster, client, successor } = startWithUncommittedBatch();
+    const error = produce(successor, 0);
+    change(cluster, [1, 2, 3], 1);
+    cluster.world.heal();
+    cluster.run(2000);
+    expect(listOffset(client, -1)).toMatchObject({ errorCode: NONE, offset: 3 });
+    expect(error).toBe(NOT_LEADER_OR_FOLLOWER);
+  });
+
+  test('is rejected once that broker has truncated it', () => {
+    const { cluster, successor } = startWithUncommittedBatch();
+    cluster.world.heal();
+    cluster.run(2000);
+    expect(cluster.broker(1).log(WEB).endOffset).toBe(2);
+    expect(produce(successor, 0)).toBe(Errors.MESSAGE_TOO_LARGE);
+  });
+
+  test('is rejected once that broker has left the ISR, although only the controller confirms the leadership', () => {
+    const { cluster, successor } = startWithUncommittedBatch();
+    change(cluster, [2, 3]);
+    cluster.world.cut(cluster.broker(2).node, cluster.broker(3).node);
+    expect(produce(successor, 0)).toBe(Errors.MESSAGE_TOO_LARGE);
   });
 });
