@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
 
-/** Needs a Docker engine and the image of `npm run image`, so `npm run containers` asks for it by name. */
+/** Needs a Docker engine and the image of `npm run image`, so `npm run containers` selects it by name. */
 const containers = {
   name: 'containers',
   include: ['test/compose/*.test.ts'],
@@ -12,7 +12,7 @@ const containers = {
   hookTimeout: 180_000,
 };
 
-/** Installs the package `moldau` from the registry's other packages, so `npm run test:package` asks for it by name. */
+/** Installs the package `moldau` from the registry's other packages, so `npm run test:package` selects it by name. */
 const installed = {
   name: 'package',
   include: ['test/package/*.test.ts'],
@@ -21,7 +21,7 @@ const installed = {
   hookTimeout: 300_000,
 };
 
-/** Drives the console in Chromium, so `npm run console` asks for it by name. */
+/** Drives the console in Chromium, so `npm run console` selects it by name. */
 const browser = {
   name: 'console',
   include: ['test/console/*.test.ts'],

@@ -1,4 +1,4 @@
-// Runs on any Node from 18: brings Node 24 and pnpm from npm, installs, hands over. Plain JS, no dependency.
+// Runs on any Node from 18: downloads Node 24 and pnpm from npm, installs the dependencies, and runs the command.
 //
 //   node scripts/bootstrap.js COMMAND ARGS…    a program from node_modules/.bin or the path; `moldau` is our own
 //   node scripts/bootstrap.js pnpm add …       pnpm itself, to change dependencies
@@ -69,11 +69,11 @@ function tools() {
 }
 
 function hasMusl() {
-  process.report.excludeNetwork = true; // it would ask for the names of all open connections
+  process.report.excludeNetwork = true; // it would resolve the host names of all open connections
   return process.platform === 'linux' && process.report.getReport().header.glibcVersionRuntime === undefined;
 }
 
-/** Fills a folder beside and moves it into place whole, so that two at once do no harm. */
+/** Installs into a temporary folder and renames it, so that concurrent runs are safe. */
 function fetchInto(folder, packages) {
   mkdirSync(dirname(folder), { recursive: true });
   const fresh = mkdtempSync(`${folder}.`);
@@ -96,7 +96,7 @@ function fetchInto(folder, packages) {
   }
 }
 
-/** Node 24 and our programs first on the path; nothing that npm said about the Node it ran on. */
+/** Puts Node 24 and the project's programs first on the path, and removes npm's variables about the outer Node. */
 function environment() {
   const env = { ...process.env };
   const path = Object.keys(env).find((key) => key.toUpperCase() === 'PATH') ?? 'PATH';
@@ -129,7 +129,7 @@ function heapFlags() {
   return version.startsWith('24.') && spawnSync(node, [...flags, '--version']).status === 0 ? flags.join(' ') : '';
 }
 
-/** Becomes the program as far as Node can: same streams, signals passed on, same end. */
+/** Runs the program with this process's streams, forwards signals to it, and exits as it does. */
 function run(program, programArgs, options = {}) {
   const child = spawn(program, programArgs, { env, stdio: 'inherit', ...options });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])

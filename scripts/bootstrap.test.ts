@@ -41,7 +41,7 @@ test('a program killed by a signal is seen to be', async () => {
   expect(await once(child, 'exit')).toEqual([null, 'SIGTERM']);
 });
 
-/** What it says on an old Node, on a machine that these properties of `process` describe, where npm reaches nothing. */
+/** Returns the output on an old Node without a registry, with these properties of `process` overridden. */
 async function elsewhere(machine: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'moldau-elsewhere-'));
   const versions = "{ value: { ...process.versions, node: '18.20.0' } }";

@@ -12,7 +12,7 @@ const WEB = 'packages/console/web';
 /** Where a node looks for it, in a checkout and in the package. */
 export const CONSOLE_FILES = 'packages/console/dist';
 
-/** Brotli's best takes half a second more, which a package can afford and a start from changed sources cannot. */
+/** Brotli's best quality takes half a second longer, so it is used for packages but not for a checkout. */
 const QUICK_BROTLI = 5;
 
 /** Builds the page of this checkout, unless it is newer than its sources. Returns whether it did. */
@@ -29,7 +29,7 @@ export async function bundleConsole(): Promise<boolean> {
   return true;
 }
 
-/** A node may serve from the folder meanwhile: the page comes after the files it names, and former files go last. */
+/** A node may be serving the folder, so the assets are written first, then the page, and old files are deleted last. */
 export async function buildConsole(folder: string, quality: number = constants.BROTLI_MAX_QUALITY): Promise<Metafile> {
   const { build } = await import('esbuild');
   const { metafile, outputFiles } = await build({
@@ -62,7 +62,7 @@ export async function buildConsole(folder: string, quality: number = constants.B
   return metafile;
 }
 
-/** Names the built files, and those that the script imports, so that all are asked for at once. */
+/** Lists the built files and the script's imports in the page, so that the browser requests them all at once. */
 function pageOf({ outputs }: Metafile): string {
   const built = (source: string) =>
     Object.entries(outputs).find(([, { entryPoint }]) => entryPoint === `${WEB}/${source}`)!;

@@ -1,8 +1,8 @@
-// Builds a program as many small CommonJS files, so that a node can load one in each turn of its event loop.
+// Builds a program as many small CommonJS files, so that a node can load one per event-loop iteration.
 import { basename, resolve } from 'node:path';
 import type { BuildOptions, Metafile, Plugin } from 'esbuild';
 
-/** Node reads, compiles and runs so much in about 1 ms. A larger module is a part by itself. */
+/** Node reads, compiles and runs this many bytes in about 1 ms. A larger module is a part by itself. */
 const PART_BYTES = 10_000;
 
 export interface Parts {
@@ -49,7 +49,7 @@ export async function buildInParts(program: string, options: BuildOptions & { ab
   return { files, order: [...ofNode, ...files.keys().map((file) => `./${file}`)], metafile };
 }
 
-/** Each module comes behind those that it imports. */
+/** Each module comes after those that it imports. */
 function inRunningOrder(path: string, metafile: Metafile, seen = new Set<string>()): string[] {
   if (seen.has(path)) return [];
   seen.add(path);
@@ -57,7 +57,7 @@ function inRunningOrder(path: string, metafile: Metafile, seen = new Set<string>
   return [...imported.flatMap((each) => inRunningOrder(each.path, metafile, seen)), path];
 }
 
-/** The index of each module that begins a part, but for the first. */
+/** The index of the first module of each part, except the first part. */
 function endsOfParts(sizes: readonly number[]): number[] {
   const ends: number[] = [];
   let bytes = 0;
@@ -71,7 +71,7 @@ function endsOfParts(sizes: readonly number[]): number[] {
   return ends;
 }
 
-/** What only unused code imports late would make files all the same. */
+/** esbuild would otherwise emit files for dynamic imports in unused code. */
 const withoutLateImports: Plugin = {
   name: 'without-late-imports',
   setup({ onResolve }) {

@@ -1,4 +1,4 @@
-// What a node runs only for a visitor of its console: programs beside its own, which neither slow its start nor fill its memory.
+// Bundles the code that a node loads only when its console is used, so that it costs no startup time or memory.
 import { mkdirSync, readdirSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -14,7 +14,7 @@ const bundle = new URL('../packages/server/dist/main.js', import.meta.url);
 const folder = dirname(fileURLToPath(bundle));
 const root = dirname(import.meta.dirname);
 
-/** Our modules find native packages from where they stand, and still do so from within the bundle. */
+/** Modules resolve native packages relative to their source file, so the bundle keeps each module's original URL. */
 const knowsItsPlace: Plugin = {
   name: 'knows-its-place',
   setup({ onLoad }) {
@@ -38,7 +38,7 @@ export async function setup(): Promise<void> {
 }
 
 /**
- * Returns whether there was anything to do. The bundle becomes as old as the sources were when they were read, so that a change
+ * Returns whether there was anything to do. The bundle gets the time at which the sources were read, so that a change
  * made meanwhile makes it outdated.
  */
 async function bundleNode(): Promise<boolean> {

@@ -6,16 +6,20 @@ import type { Finding, SourceFile } from './tidy.ts';
 
 const PAGE = 'docs/internals/invariants.md';
 /** The letters of the page's tables. */
-const code = /(?<![\w'-])[RPSILKN]\d{1,2}\b/g;
-/** What stands before a path on the page. */
+const code = /(?<![\w'-])[RPSILKNGXW]\d{1,2}\b/g;
+/** The folders that the page's paths are relative to. */
 const folders = ['packages', 'packages/simulator/src'];
 
 /** Codes without a line on the page, and lines whose guard is gone. */
 export function findUnknownInvariants(root: string, files: Iterable<SourceFile>): Finding[] {
-  const rows = [...readFileSync(join(root, PAGE), 'utf8').matchAll(/^\| (\w+) \| .* \| `([^`]+)` \|$/gm)];
+  const rows = [...readFileSync(join(root, PAGE), 'utf8').matchAll(/^\| (\w+) \| .* \| (`[^|]+`) \|$/gm)];
   const known = new Set(rows.map(([, name]) => name));
-  const unguarded = rows.flatMap(([, name, guard = '']) =>
-    folders.some((folder) => existsSync(join(root, folder, guard))) ? [] : [`${PAGE}: ${name}: there is no ${guard}`],
+  const unguarded = rows.flatMap(([, name, guards = '']) =>
+    guards
+      .replaceAll('`', '')
+      .split(', ')
+      .filter((guard) => !folders.some((folder) => existsSync(join(root, folder, guard))))
+      .map((guard) => `${PAGE}: ${name}: there is no ${guard}`),
   );
   const unknown = [...files].flatMap(({ path, text }) =>
     path.startsWith('packages/')

@@ -17,7 +17,7 @@ export function compileChecksum(): void {
   if (madeAt < statSync(SOURCE).mtimeMs) writeChecksum(root);
 }
 
-/** `home`: the root of the checkout or of a package. False where it cannot be made; a slower routine serves then. */
+/** `home`: the root of the checkout or of a package. Returns false if it cannot be compiled; a slower routine is then used. */
 export function writeChecksum(home: string, compiler: string = process.env.CC || 'cc'): boolean {
   if (process.platform !== 'linux' || process.arch !== 'x64') return false;
   const addon = join(home, CHECKSUM_ADDON);

@@ -1,5 +1,5 @@
-// Which lines of the replicated heart the simulator reaches: `npm run sim:coverage -- [--seeds N]`. Prints a row for each
-// package and the least covered files; exit code 1 when a package is below its mark.
+// Measures which lines of the replication code the simulator reaches: `npm run sim:coverage -- [--seeds N]`. Prints a row for each
+// package and the least covered files; exit code 1 when a package is below the minimum.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
@@ -66,7 +66,7 @@ const percent = (lines: readonly Lines[]): number => {
   );
 };
 
-/** For each script what every thread says of it. */
+/** Returns each thread's coverage ranges, by script URL. */
 function simulate(directory: string): Map<string, Range[][]> {
   const program = join(root, 'packages/simulator/src/main.ts');
   const seeds = process.argv.length > 2 ? process.argv.slice(2) : ['--seeds', '200'];

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { stop } from 'esbuild';
-import { debianLicences } from './image/debian-licences.ts';
+import { debianLicenses } from './image/debian-licenses.ts';
 import { type Processor, writeRoot } from './image/write-root.ts';
 
 const processors: Readonly<Record<string, Processor>> = { 'linux/amd64': 'x64', 'linux/arm64': 'arm64' };
@@ -26,7 +26,7 @@ const processor = processors[platform];
 if (processor === undefined)
   throw new Error(`--platform ${platform}: give it one of ${Object.keys(processors).join(', ')}`);
 
-/** The builder of today; where it is missing, the engine has one of its own. */
+/** Uses BuildKit if it is installed, and otherwise the engine's legacy builder. */
 const hasBuildx = spawnSync('docker', ['buildx', 'version']).status === 0;
 
 const folder = mkdtempSync(join(tmpdir(), 'moldau-image-'));
@@ -35,10 +35,10 @@ try {
   await stop();
   const texts = join(folder, 'root/usr/share/doc/debian');
   mkdirSync(texts, { recursive: true });
-  writeFileSync(join(texts, 'copyright'), debianLicences());
+  writeFileSync(join(texts, 'copyright'), debianLicenses());
   const dockerfile = join(folder, 'Dockerfile');
   cpSync(join(root, 'deploy/Dockerfile'), dockerfile);
-  // An engine before 25 does not know it, and asks for the first time after a whole interval.
+  // Engines before version 25 lack this option, and run the first health check after a whole interval.
   if (Number.parseInt(version, 10) < 25)
     writeFileSync(dockerfile, readFileSync(dockerfile, 'utf8').replace(/--start-interval=\S+ /, ''));
   execFileSync('docker', ['build', ...(hasBuildx ? ['--load'] : []), '--platform', platform, '--tag', tag, '.'], {

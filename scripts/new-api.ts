@@ -1,4 +1,4 @@
-// Starts a new request of the Kafka protocol, so that message, table row, handler and test are born together:
+// Starts a new request of the Kafka protocol, by creating its schema, table row, handler and test:
 //
 //   node scripts/bootstrap.js node scripts/new-api.ts 29 security 'Lists access control entries.'
 //
@@ -107,7 +107,7 @@ export function ${constant}(broker: ApiBroker): ApiHandler<'${constant}'> {
 }
 
 function handlerTest(name: string): string {
-  return `import { test } from 'vitest';\n\ntest.todo('${name} keeps its promise');\n`;
+  return `import { test } from 'vitest';\n\ntest.todo('${name} behaves as in Kafka');\n`;
 }
 
 /** The file of a message, in the words of schema.ts; the formatter does the rest. */

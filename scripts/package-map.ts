@@ -1,5 +1,5 @@
-// Who may import whom. It is written three times: here for tidy.ts, in each package.json for pnpm, and for people in
-// docs/internals/architecture.md. This file keeps them equal.
+// The dependencies between packages are listed three times: here for tidy.ts, in each package.json for pnpm, and in
+// docs/internals/architecture.md. This file checks that they agree.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -28,7 +28,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   testing: 'core server client',
 };
 
-/** Where package.json or the docs say something else. */
+/** Returns the differences between `mayImport`, the package.json files and the docs. */
 export function findStrayDependencies(root: string): string[] {
   const page = readFileSync(join(root, 'docs/internals/architecture.md'), 'utf8');
   const drawn = new Map<string, string>();

@@ -11,7 +11,7 @@ function parts(path: string): string[] {
   return Object.keys(optionalDependencies);
 }
 
-/** What there is for a machine ends so: in the codecs, and in the store, whose parts for Linux are for glibc and musl alike. */
+/** The suffixes of the native packages for a platform. The store's Linux package serves both glibc and musl. */
 test.each([
   ['Linux', 'linux-x64-gnu', 'linux-x64'],
   ['Linux on ARM', 'linux-arm64-gnu', 'linux-arm64'],

@@ -10,7 +10,7 @@ if (process.env.BOOTSTRAPPED_CHECKOUT !== realpathSync('.') && !isPrepared()) {
   process.exitCode = status ?? 1;
 }
 
-/** npm asks twice: after it has installed what the clone needs, and before it packs the clone. */
+/** npm runs this twice: after it has installed what the clone needs, and before it packs the clone. */
 function isPrepared() {
   try {
     const madeAt = statSync('dist/moldau/package.json').mtimeMs; // written last

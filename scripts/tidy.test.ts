@@ -6,18 +6,18 @@ function untidy(path: string, ...lines: string[]): string[] {
   return findUntidy([{ path, text: `${lines.join('\n')}\n` }]).map((finding) => finding.replace(/^\S+ /, ''));
 }
 
-describe('a finding says the wanted form', () => {
+describe('each finding includes the remedy', () => {
   test('a package imports only what the map allows', () => {
     expect(untidy('packages/raft/src/log.ts', "import { Log } from '@moldau/storage';")).toEqual([
       'raft may not import storage; allowed are core',
     ]);
     expect(untidy('packages/storage/src/log/log.ts', "import { type Offset } from '@moldau/core';")).toEqual([]);
     expect(untidy('packages/attic/src/log.ts')).toEqual([
-      "package 'attic' is not on the map: give it a line in scripts/tidy.ts",
+      "package 'attic' is unknown: add it to scripts/package-map.ts",
     ]);
   });
 
-  test('secrets are not compared by what stops at the first difference', () => {
+  test('secrets are compared in constant time', () => {
     const path = 'packages/security/src/login.ts';
     for (const code of [
       'proof === wanted',
@@ -26,7 +26,7 @@ describe('a finding says the wanted form', () => {
       'text === listed.reveal()',
     ])
       expect(untidy(path, `const fits = ${code};`), code).toEqual([
-        'the time of this comparison tells of a secret: use isSameSecret',
+        'the duration of this comparison leaks a secret: use isSameSecret',
       ]);
     for (const code of ['password === undefined', "password !== ''", 'proof.length === 32', 'size === proof.length'])
       expect(untidy(path, `const fits = ${code};`), code).toEqual([]);
@@ -62,11 +62,11 @@ describe('a finding says the wanted form', () => {
       'the page may not import ../../src/guard.ts; allowed are shapes and stats',
     ]);
     expect(untidy(path, '<p dangerouslySetInnerHTML={name} />;')).toEqual([
-      'dangerouslySetInnerHTML reads text as markup: give it as a child',
+      'dangerouslySetInnerHTML parses text as HTML: pass the text as a child',
     ]);
   });
 
-  test('files do not import each other in a circle, not even types', () => {
+  test('files do not import each other in a cycle, not even types', () => {
     const files = [
       { path: 'packages/core/src/a.ts', text: "import type { B } from './b.ts';\n" },
       { path: 'packages/core/src/b.ts', text: "import { c } from './deep/c.ts';\n" },
@@ -74,13 +74,13 @@ describe('a finding says the wanted form', () => {
       { path: 'packages/core/src/user.ts', text: "import { a } from './a.ts';\n" },
     ];
     expect(findUntidy(files)).toEqual([
-      'packages/core/src/a.ts: in a circle with packages/core/src/b.ts, packages/core/src/deep/c.ts: ' +
-        'give what ties them a file of its own',
+      'packages/core/src/a.ts: in an import cycle with packages/core/src/b.ts, packages/core/src/deep/c.ts: ' +
+        'move the shared code to its own file',
     ]);
     expect(findUntidy(files.slice(1))).toEqual([]);
   });
 
-  test('an entrance that does I/O is used under io/ only', () => {
+  test('a subpath export that does I/O is used under io/ only', () => {
     const line = "import { GrpcTransport } from '@moldau/rpc/grpc';";
     expect(untidy('packages/server/src/node.ts', line)).toEqual([
       '@moldau/rpc/grpc does I/O: import it under io/ and pass in what it gives',
@@ -88,7 +88,7 @@ describe('a finding says the wanted form', () => {
     expect(untidy('packages/server/src/io/ports.ts', line)).toEqual([]);
   });
 
-  test('outside io/ nothing touches clock, chance, files or process', () => {
+  test('outside io/ no code uses the clock, random numbers, files or the process', () => {
     expect(untidy('packages/broker/src/fetch.ts', "import { readFile } from 'node:fs';")).toEqual([
       'node:fs outside io/: declare a port in core/ports.ts, or use the one there is',
     ]);
@@ -105,23 +105,21 @@ describe('a finding says the wanted form', () => {
     expect(untidy('packages/broker/src/fetch.test.ts', 'setTimeout(done, 1);')).toEqual([]);
   });
 
-  test('files and functions end somewhere, tables of data may go on', () => {
+  test('files and functions have a length limit, but data tables do not', () => {
     const many = (line: string) => Array.from({ length: 501 }, () => line);
     expect(untidy('packages/core/src/a.ts', ...many('let a = 1;'))).toEqual([
-      '501 lines; at most 500: find the second idea and give it its own file',
+      '501 lines; at most 500: split it by job',
     ]);
     expect(untidy('packages/core/src/a.ts', 'export const a = {', ...many("  'b.c': 1,"), '} as const;')).toEqual([]);
     const body = many('    work();').slice(0, 60);
     expect(untidy('packages/core/src/a.ts', 'class A {', '  run(): void {', ...body, '  }', '}')).toEqual([
-      'a function of 62 lines; at most 60: name its steps',
+      'a function of 62 lines; at most 60: extract its steps into functions',
     ]);
     expect(untidy('packages/core/src/a.ts', 'class A {', '  run(): void {', ...body.slice(2), '  }', '}')).toEqual([]);
   });
 
   test('a file is named after its class', () => {
-    expect(untidy('packages/core/src/utils.ts')).toEqual([
-      "'utils.ts' could hold anything: name it after the idea in it",
-    ]);
+    expect(untidy('packages/core/src/utils.ts')).toEqual(["'utils.ts' is too vague: name it after its contents"]);
     expect(untidy('packages/core/src/timeIndex.ts')).toEqual(['write file names in kebab-case']);
     expect(untidy('packages/core/src/index-file.ts', 'export class TimeIndex {}')).toEqual([
       'holds class TimeIndex: name the file after it',

@@ -1,5 +1,5 @@
-// The law of the house, read by a program: who may import whom, where the world may be touched, how long things get,
-// what they are called. It runs as a test; `node scripts/tidy.ts` prints the same. Each finding says the wanted form.
+// Checks the repository's rules: which packages may import which, where I/O is allowed, how long files and functions
+// may be, and how files are named. It runs as a test, and as `node scripts/tidy.ts`. Each finding includes the remedy.
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,7 +11,7 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** One line: where, what, and the wanted form. */
+/** One line with the location, the problem and the remedy. */
 export type Finding = string;
 
 const FILE_LINES_MAX = 500;
@@ -22,17 +22,17 @@ const longFiles: Readonly<Record<string, string>> = {
   'packages/client/src/consumer.ts': 'The reference documentation of the public methods makes up the excess.',
 };
 
-/** Packages that are all shell: they start processes and talk to people. */
+/** Packages that may do I/O anywhere, because they start processes and interact with users. */
 const shells = ['cli', 'testing'];
 
 /** Subpath exports that do no I/O. Every other subpath of a package is assumed to do some. */
-const entrancesWithoutIo = ['/testing', '/shapes'];
+const subpathsWithoutIo = ['/testing', '/shapes'];
 
-/** Where virtual time waits for the real event loop to run promises dry. */
+/** The simulator waits here for the real event loop to run all pending promise callbacks. */
 const besidesIo = ['packages/simulator/src/kernel/async-tasks.ts'];
 
-/** What reaches for the world, and the port that offers it instead. */
-const worldly: readonly (readonly [pattern: RegExp, instead: string])[] = [
+/** Globals that do I/O or are nondeterministic, each with the I/O port to use instead. */
+const impureGlobals: readonly (readonly [pattern: RegExp, instead: string])[] = [
   [/\bDate\.now\b|\bnew Date\(\)|\bperformance\./, 'take the time from the Clock port'],
   [/\bset(?:Timeout|Interval|Immediate)\b/, 'wait through the Timers port'],
   [/\bMath\.random\b|\bcrypto\.(?:random\w*|getRandomValues)\b/, 'draw from the Random port'],
@@ -41,11 +41,11 @@ const worldly: readonly (readonly [pattern: RegExp, instead: string])[] = [
   [/(?:await|return|=) fetch\(/, 'use the Transport port'],
 ];
 
-/** Modules of Node that only compute or load code. Of node:crypto the hashes. */
+/** Node's modules that do no I/O. From node:crypto only the hash functions are allowed. */
 const pureModules = /^node:(?:assert|async_hooks|buffer|events|module|util|zlib)$/;
 const pureCrypto = /^(?:type )?(?:createHash|createHmac|hash|pbkdf2Sync|timingSafeEqual|Hash)$/;
 
-/** `===` stops at the first difference, and its time tells where that is. */
+/** `===` stops at the first difference, so its duration reveals part of a secret. */
 const secretName =
   /(?:(?<!!)\b(?:proof|password|secret|signature)|[a-z](?:Proof|Password|Secret|Signature)|(?:stored|server|client)Key|reveal\(\))/
     .source;
@@ -62,7 +62,7 @@ const checks = [
   imports,
   testSupport,
   browser,
-  world,
+  io,
   fileLength,
   functionLength,
   names,
@@ -71,13 +71,13 @@ const checks = [
   simulatorRunsTheRealThing,
 ];
 
-/** Everything that is not as it should be. */
+/** Returns every violation of the rules. */
 export function findUntidy(files: Iterable<SourceFile>): Finding[] {
   const all = [...files];
-  return [...all.flatMap((file) => checks.flatMap((check) => check(file))), ...circle(all)];
+  return [...all.flatMap((file) => checks.flatMap((check) => check(file))), ...importCycle(all)];
 }
 
-/** The code people write: what a program generated keeps its own form. */
+/** All source files except generated ones. */
 export function* sourceFiles(root: string): Generator<SourceFile> {
   const patterns = ['packages/*/src/**/*.ts', `${WEB}**/*.{ts,tsx}`, 'scripts/*.{js,ts}', 'test/**/*.ts'];
   for (const path of globSync(patterns, { cwd: root }).sort())
@@ -88,13 +88,13 @@ function imports({ path, text }: SourceFile): Finding[] {
   const from = packageOf(path);
   if (from === undefined) return [];
   const allowed = mayImport[from];
-  if (allowed === undefined) return [`${path}: package '${from}' is not on the map: give it a line in scripts/tidy.ts`];
+  if (allowed === undefined) return [`${path}: package '${from}' is unknown: add it to scripts/package-map.ts`];
   return importsIn(text).flatMap(({ module, line }) => {
-    const [, to, entrance] = /^@moldau\/([\w-]+)(\/.+)?$/.exec(module) ?? [];
+    const [, to, subpath] = /^@moldau\/([\w-]+)(\/.+)?$/.exec(module) ?? [];
     if (to === undefined || to === from) return [];
     if (!allowed.split(' ').includes(to))
       return [`${path}:${line}: ${from} may not import ${to}; allowed are ${allowed.replaceAll(' ', ', ') || 'none'}`];
-    if (entrance !== undefined && !entrancesWithoutIo.includes(entrance) && !mayTouchWorld(path))
+    if (subpath !== undefined && !subpathsWithoutIo.includes(subpath) && !mayDoIo(path))
       return [`${path}:${line}: ${module} does I/O: import it under io/ and pass in what it gives`];
     return [];
   });
@@ -108,7 +108,7 @@ function testSupport({ path, text }: SourceFile): Finding[] {
     .map(({ module, line }) => `${path}:${line}: ${module} is test support, which only tests may import`);
 }
 
-/** The page shares shapes, formulas and shell quoting with the node, and nothing else. Whatever it shows stays text. */
+/** The page shares shapes, formulas and shell quoting with the node, and nothing else. It never renders text as HTML. */
 function browser({ path, text }: SourceFile): Finding[] {
   if (!path.startsWith(WEB) || isTest(path)) return [];
   const allowed =
@@ -117,35 +117,39 @@ function browser({ path, text }: SourceFile): Finding[] {
     .filter(({ module }) => !allowed.test(module.startsWith('.') ? join(dirname(path), module) : module))
     .map(({ module, line }) => `${path}:${line}: the page may not import ${module}; allowed are shapes and stats`);
   const markup = /\b(?:dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)\b/.exec(codeIn(text));
-  return markup === null ? findings : [...findings, `${path}: ${markup[0]} reads text as markup: give it as a child`];
+  return markup === null
+    ? findings
+    : [...findings, `${path}: ${markup[0]} parses text as HTML: pass the text as a child`];
 }
 
-/** Files in a circle, types included, can only be read, moved and tested together. Tells of one circle at a time. */
-function circle(files: readonly SourceFile[]): Finding[] {
-  const neighbours = ({ path, text }: SourceFile) =>
+/** Reports one import cycle at a time, including type imports. Files in a cycle cannot be read or tested alone. */
+function importCycle(files: readonly SourceFile[]): Finding[] {
+  const neighbors = ({ path, text }: SourceFile) =>
     importsIn(text).flatMap(({ module }) => (module.startsWith('.') ? join(dirname(path), module) : []));
   const imported = new Map(
     files
       .filter(({ path }) => path.startsWith(WEB) || packageOf(path) !== undefined)
-      .map((file) => [file.path, neighbours(file)]),
+      .map((file) => [file.path, neighbors(file)]),
   );
   const next = (path: string) => imported.get(path)?.find((other) => imported.has(other));
   for (let left = -1; left !== imported.size; ) {
     left = imported.size;
-    for (const path of imported.keys()) if (next(path) === undefined) imported.delete(path); // ends here, so in no circle
+    for (const path of imported.keys()) if (next(path) === undefined) imported.delete(path); // ends here, so it is in no cycle
   }
   const way: string[] = [];
   for (let [path] = imported.keys(); path !== undefined; path = next(path)) {
     const begin = way.indexOf(path);
     if (begin >= 0)
-      return [`${path}: in a circle with ${way.slice(begin + 1).join(', ')}: give what ties them a file of its own`];
+      return [
+        `${path}: in an import cycle with ${way.slice(begin + 1).join(', ')}: move the shared code to its own file`,
+      ];
     way.push(path);
   }
   return [];
 }
 
-function world({ path, text }: SourceFile): Finding[] {
-  if (mayTouchWorld(path)) return [];
+function io({ path, text }: SourceFile): Finding[] {
+  if (mayDoIo(path)) return [];
   const findings = importsIn(text).flatMap(({ module, line, what }) => {
     if (/^\.{1,2}\/(?:.*\/)?io\//.test(module) && basename(path) !== 'index.ts')
       return [`${path}:${line}: ${module} does I/O: let main.ts pass in what it gives`];
@@ -155,7 +159,7 @@ function world({ path, text }: SourceFile): Finding[] {
       : [`${path}:${line}: ${module} outside io/: declare a port in core/ports.ts, or use the one there is`];
   });
   for (const [index, code] of codeIn(text).split('\n').entries())
-    for (const [pattern, instead] of worldly) {
+    for (const [pattern, instead] of impureGlobals) {
       const found = pattern.exec(code);
       if (found) findings.push(`${path}:${index + 1}: ${found[0]} outside io/: ${instead}`);
     }
@@ -166,10 +170,10 @@ function fileLength({ path, text }: SourceFile): Finding[] {
   const lines = text.trimEnd().split('\n').length - linesOfData(text);
   return lines <= FILE_LINES_MAX || path in longFiles
     ? []
-    : [`${path}: ${lines} lines; at most ${FILE_LINES_MAX}: find the second idea and give it its own file`];
+    : [`${path}: ${lines} lines; at most ${FILE_LINES_MAX}: split it by job`];
 }
 
-/** The code is formatted, so a function ends where a brace stands as far in as the line that opens it. */
+/** The code is formatted, so a function ends at the next closing brace with the indentation of its first line. */
 function functionLength({ path, text }: SourceFile): Finding[] {
   if (isTest(path)) return [];
   const lines = codeIn(text).split('\n');
@@ -180,7 +184,9 @@ function functionLength({ path, text }: SourceFile): Finding[] {
     const length = lines.slice(index).findIndex((later) => later.startsWith(end)) + 1;
     return length <= FUNCTION_LINES_MAX
       ? []
-      : [`${path}:${index + 1}: a function of ${length} lines; at most ${FUNCTION_LINES_MAX}: name its steps`];
+      : [
+          `${path}:${index + 1}: a function of ${length} lines; at most ${FUNCTION_LINES_MAX}: extract its steps into functions`,
+        ];
   });
 }
 
@@ -188,7 +194,7 @@ function names({ path, text }: SourceFile): Finding[] {
   const findings = path
     .split('/')
     .filter((part) => vagueNames.test(part.replace(/\..*/, '')))
-    .map((part) => `${path}: '${part}' could hold anything: name it after the idea in it`);
+    .map((part) => `${path}: '${part}' is too vague: name it after its contents`);
   const name = basename(path).replace(/(?:(?:\.\w+)?\.test)?\.[jt]sx?$/, '');
   if (!/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(name)) findings.push(`${path}: write file names in kebab-case`);
   if (packageOf(path) === undefined || isTest(path) || ['index', 'main', 'bin'].includes(name)) return findings;
@@ -205,7 +211,7 @@ function secrets({ path, text }: SourceFile): Finding[] {
     .split('\n')
     .flatMap((code, index) =>
       comparedSecret.test(code)
-        ? `${path}:${index + 1}: the time of this comparison tells of a secret: use isSameSecret`
+        ? `${path}:${index + 1}: the duration of this comparison leaks a secret: use isSameSecret`
         : [],
     );
 }
@@ -278,7 +284,7 @@ function isTest(path: string): boolean {
   return path.startsWith('test/') || path.endsWith('.test.ts');
 }
 
-function mayTouchWorld(path: string): boolean {
+function mayDoIo(path: string): boolean {
   const from = packageOf(path);
   return (
     from === undefined ||
@@ -307,13 +313,13 @@ function importsIn(text: string): Import[] {
   }));
 }
 
-/** The text with comments and what stands in quotes blanked, line by line in place. */
+/** Replaces comments and string literals with spaces, keeping all positions. */
 function codeIn(text: string): string {
   const quiet = /\/\*[\s\S]*?\*\/|\/\/.*|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`/g;
   return text.replace(quiet, (quoted) => quoted.replace(/[^\n]/g, ' '));
 }
 
-/** Lines of tables at the top level: data is as long as it is. */
+/** Counts the lines of top-level data tables, which are exempt from the length limit. */
 function linesOfData(text: string): number {
   const tables = codeIn(text).matchAll(/^(?:export )?const [^\n]*[[{(]\n(?:(?:[ \t)\]}].*)?\n)*?[\])}][^\n]*$/gm);
   return [...tables].reduce((sum, [table]) => (/=>|\breturn\b/.test(table) ? sum : sum + table.split('\n').length), 0);

@@ -5,13 +5,13 @@ import { CHECKSUM_ADDON } from '../compile-checksum.ts';
 import { packages } from '../pack/contents.ts';
 import { writePackage } from '../pack/write-package.ts';
 
-/** By Node's names, as npm's packages say it. */
+/** The CPU architectures, with the names that Node and npm use. */
 export type Processor = 'x64' | 'arm64';
 
 const checkout = join(import.meta.dirname, '../..');
 const HOME = 'opt/moldau';
 
-/** Beside the command and the node: started in containers only. */
+/** Entry points that only containers use. */
 const programs = {
   'ask-readiness': 'packages/server/src/io/ask-readiness.ts',
   'kafka-tools': 'packages/cli/src/kafka-tools/main.ts',
@@ -32,7 +32,7 @@ const links: Readonly<Record<string, string>> = {
   ...Object.fromEntries(kafkaTools.map((tool) => [`opt/kafka/bin/kafka-${tool}.sh`, 'kafka-tool'])),
 };
 
-/** Whoever runs the container writes there: as Docker gives a new volume the rights of its place, in volumes too. */
+/** Any user may write to these folders. Docker copies these permissions to a new volume that is mounted there. */
 const shared = [
   ...['tmp', 'var/lib/moldau', 'data', 'var/lib/kafka/data', 'mnt/shared/config', 'etc/kafka/secrets'],
   ...['home/node', 'opt/kafka/config', 'root'],
@@ -67,7 +67,7 @@ export async function writeRoot(root: string, processor: Processor): Promise<voi
   }
 }
 
-/** For the system of the image, whatever runs this. */
+/** Installs for the image's platform, whatever the build machine's is. */
 function installDependencies(folder: string, processor: Processor): void {
   const words = [
     ...['install', '--prod', '--no-lockfile', '--prefer-offline', '--ignore-scripts'],
@@ -76,7 +76,7 @@ function installDependencies(folder: string, processor: Processor): void {
   ];
   const pnpm = [join(checkout, 'scripts/bootstrap.js'), 'pnpm', '--dir', folder];
   execFileSync(process.execPath, [...pnpm, ...words], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
-  // Those of other versions of Node and other libraries of C, and what pnpm notes for itself.
+  // Binaries for other Node versions and other C libraries, and pnpm's own metadata.
   const unused = ['node_modules/@lmdb/*/!(node.napi.glibc).node', 'node_modules/@koromix/*/musl_*', 'node_modules/.*'];
   for (const path of globSync(unused, { cwd: folder })) rmSync(join(folder, path), { recursive: true });
 }

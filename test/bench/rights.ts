@@ -47,13 +47,13 @@ for (const [i, name] of names.entries()) {
 const configuration = defaultConfiguration({ 'authorizer.class.name': 'moldau' });
 const access = new Access(new AuditLog('denied', {} as never), imageAuthorizer(image, configuration));
 const by = { identity: { principal: 'User:alice', roles: [] }, remoteAddress: '10.0.0.7:5000' };
-const hearing = { authorizer: access.forRequest(by, 'Produce')!, image };
+const context = { authorizer: access.forRequest(by, 'Produce')!, image };
 
 /** As Produce and Fetch ask, by the id of the topic. */
 function askKnown(times: number): number {
   let allowed = 0;
   for (let i = 0; i < times; i++)
-    if (authorizeTopic(hearing, Operation.WRITE, '', ids[i % TOPICS]) === undefined) allowed++;
+    if (authorizeTopic(context, Operation.WRITE, '', ids[i % TOPICS]) === undefined) allowed++;
   return allowed;
 }
 
@@ -61,7 +61,7 @@ function askKnown(times: number): number {
 function askAnew(times: number): number {
   let allowed = 0;
   for (let i = 0; i < times; i++)
-    if (hearing.judge.permissions.may(Operation.WRITE, AclResource.TOPIC, names[i % names.length]!)) allowed++;
+    if (context.authorizer.permissions.may(Operation.WRITE, AclResource.TOPIC, names[i % names.length]!)) allowed++;
   return allowed;
 }
 

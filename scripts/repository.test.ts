@@ -8,19 +8,19 @@ import { findUntidy, sourceFiles } from './tidy.ts';
 
 const root = dirname(import.meta.dirname);
 
-/** What a program prints when it is not content. */
+/** Returns a program's output if it fails, and otherwise an empty string. */
 function complaints(program: string, ...args: string[]): string {
   const done = spawnSync(program, args, { cwd: root, encoding: 'utf8' });
   return done.status === 0 ? '' : `${done.error ?? ''}${done.stdout}${done.stderr}`;
 }
 
-// `npm run types`, `npm run lint` and `node scripts/tidy.ts` say the same.
-describe('the house', { timeout: 120_000 }, () => {
-  test('the types hold, in the code of the docs too', () => {
+// `npm run types`, `npm run lint` and `node scripts/tidy.ts` run the same checks.
+describe('the repository', { timeout: 120_000 }, () => {
+  test('the code and the snippets in the docs pass the type check', () => {
     expect(complaints('tsc', '-p', writeSnippetProject(root))).toBe('');
   });
 
-  test('the types of the console hold in a browser', () => {
+  test('the console passes the type check for a browser', () => {
     expect(complaints('tsc', '-p', 'packages/console/web')).toBe('');
   });
 
@@ -28,11 +28,11 @@ describe('the house', { timeout: 120_000 }, () => {
     expect(complaints('biome', 'check', '--error-on-warnings', '--colors=off', '.')).toBe('');
   });
 
-  test('the house is tidy', () => {
+  test('the rules of tidy.ts hold', () => {
     expect(findUntidy(sourceFiles(root))).toEqual([]);
   });
 
-  test('packages, pnpm and the docs agree on who may import whom', () => {
+  test('packages, pnpm and the docs agree on the dependencies between packages', () => {
     expect(findStrayDependencies(root)).toEqual([]);
   });
 
