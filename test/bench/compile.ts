@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { cachedFolder, debianPackage, install } from '../conformance/installation.ts';
+import { cachedFolder, debianPackage, install } from '../kit/installation.ts';
 
 /** Builds C once for each state of its files and resolves to the result. The first of `sources` includes the others. */
 export async function compile(sources: readonly string[], options: readonly string[]): Promise<string> {

@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Secret } from '../../packages/core/src/index.ts';
 import { plainClient, scramClient } from '../../packages/security/src/index.ts';
-import { commandLine } from '../command-line.ts';
-import { ScratchCluster } from '../conformance/scratch-cluster.ts';
-import { RawClient } from '../logins/raw-client.ts';
+import { commandLine } from '../kit/command-line.ts';
+import { RawClient } from '../kit/raw-client.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
 
 const AT_ONCE = 16;
 

@@ -3,7 +3,7 @@
 // visitors cost producers. `metrics`: how long a scrape of a large cluster takes. `tls`: what TLS costs, beside Apache Kafka.
 // `page`: how soon a browser shows many topics. `console-requests`: how long each holds the loop of a node with many topics.
 // `crowd`: what connections that never end their handshake cost the others. `floor`: the memory of Node and the libraries alone.
-import { commandLine } from '../command-line.ts';
+import { commandLine } from '../kit/command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
 import { measureConsole, measureConsoleRequests } from './measure-console.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
-import { ScratchCluster } from '../conformance/scratch-cluster.ts';
 import { createManyTopics } from '../console/many-topics.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { ConsoleTurns } from './console-turns.ts';
 import { Load, type Stream } from './load/load.ts';
 import { BATCHING } from './measure.ts';

@@ -1,8 +1,8 @@
 import { connect } from '@moldau/client';
 import { Errors } from '../../packages/core/src/index.ts';
-import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
-import { until } from '../chaos/kit/until.ts';
-import { ScratchCluster } from '../conformance/scratch-cluster.ts';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { until } from '../kit/until.ts';
 import { percentile, spread } from './statistics.ts';
 
 const GROUP = 'billing';

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
-import { ScratchCluster } from '../conformance/scratch-cluster.ts';
 import { startChromium } from '../console/chromium.ts';
 import { createManyTopics } from '../console/many-topics.ts';
 import { visitConsole } from '../console/visit.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { spread } from './statistics.ts';
 
 const VISITS = 7;

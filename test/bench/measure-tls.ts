@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { makeAuthority } from '../certificates.ts';
+import { makeAuthority } from '../kit/certificates.ts';
 import { Load } from './load/load.ts';
 import { type Figures, measureThroughput } from './measure.ts';
 import { table } from './report.ts';

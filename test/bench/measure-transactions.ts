@@ -1,4 +1,4 @@
-import { runProgram } from '../conformance/run-program.ts';
+import { runProgram } from '../kit/run-program.ts';
 import { type Latency, librdkafkaProgram } from './load/load.ts';
 import { withTopic } from './measure.ts';
 import { percentile } from './statistics.ts';

@@ -1,7 +1,7 @@
 import { closeSync, ftruncateSync, globSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runProgram } from '../conformance/run-program.ts';
+import { runProgram } from '../kit/run-program.ts';
 
 /**
  * A virtual machine may give free memory back to its host. Whoever writes to it first then pays several times the price of the

@@ -5,7 +5,7 @@ import { defaultConfiguration, type Offset, type TopicId, type Uuid } from '../.
 import { type MetadataRecord, metadataRecord } from '../../packages/kafka-protocol/src/index.ts';
 import { authorizeTopic, ClusterImage, imageAuthorizer } from '../../packages/metadata/src/index.ts';
 import { Access, AclResource, AuditLog, Operation, Pattern, Permission } from '../../packages/security/src/index.ts';
-import { commandLine } from '../command-line.ts';
+import { commandLine } from '../kit/command-line.ts';
 
 const KNOWN_NS_MAX = 50;
 const LOOKED_UP_NS_MAX = 2000;

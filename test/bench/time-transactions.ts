@@ -1,7 +1,7 @@
 import { connect } from '@moldau/client';
 import { Errors } from '../../packages/core/src/index.ts';
-import type { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
-import { kafkaProducerId, type NamedProducer } from '../chaos/kit/kafka-producer-id.ts';
+import type { KafkaConversation } from '../kit/kafka-conversation.ts';
+import { kafkaProducerId, type NamedProducer } from '../kit/kafka-producer-id.ts';
 import { percentile } from './statistics.ts';
 import { startMoldau } from './systems/start-moldau.ts';
 

@@ -1,6 +1,6 @@
 // Real processes, killed, paused, cut off and robbed of what they had not flushed: nothing acknowledged may be lost.
-import { commandLine, refuse } from '../command-line.ts';
-import { debianPackage } from '../conformance/installation.ts';
+import { commandLine, refuse } from '../kit/command-line.ts';
+import { debianPackage } from '../kit/installation.ts';
 import { type Outcome, play } from './play.ts';
 import { scenarios } from './scenarios.ts';
 

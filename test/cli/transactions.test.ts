@@ -1,6 +1,6 @@
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
-import { leaveHanging } from '../chaos/kit/leave-hanging.ts';
+import { leaveHanging } from '../kit/leave-hanging.ts';
 import { moldau } from './moldau.ts';
 
 test('an open transaction is listed, described and aborted, and its producer hears of it', async () => {

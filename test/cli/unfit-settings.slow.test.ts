@@ -1,6 +1,6 @@
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { NodeCluster } from '../node-cluster.ts';
+import { NodeCluster } from '../kit/node-cluster.ts';
 import { moldau } from './moldau.ts';
 
 const IMPATIENT = { defaultApiTimeoutMs: 1500 };

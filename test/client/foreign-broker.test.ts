@@ -5,7 +5,7 @@ import { createServer as createTlsServer } from 'node:tls';
 import { connect } from '@moldau/client';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ClientOptions } from '../../packages/core/src/index.ts';
-import { makeAuthority } from '../certificates.ts';
+import { makeAuthority } from '../kit/certificates.ts';
 import { SecuredNodes } from '../tls/secured-nodes.ts';
 
 const NOT_MOLDAU = /speaks Kafka's protocol but not gRPC.*use a Kafka client/;

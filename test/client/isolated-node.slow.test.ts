@@ -1,6 +1,6 @@
 import type { Cluster, Consumer } from '@moldau/client';
 import { expect, test, vi } from 'vitest';
-import { NodeCluster } from '../node-cluster.ts';
+import { NodeCluster } from '../kit/node-cluster.ts';
 
 const PATIENCE = { timeout: 60_000 };
 const ONE_SHARD = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 };

@@ -3,8 +3,8 @@ import type { Cluster } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { Kafka, logLevel } from 'kafkajs';
 import { expect, test } from 'vitest';
-import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
-import { until } from '../chaos/kit/until.ts';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
+import { until } from '../kit/until.ts';
 
 const topic = 'orders';
 const LAST = 'last';

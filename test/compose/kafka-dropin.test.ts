@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { connect } from '@moldau/client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { debianPackage } from '../conformance/installation.ts';
+import { debianPackage } from '../kit/installation.ts';
 import { ComposeProject, docker } from './compose-project.ts';
 
 const brokers = ['broker-1', 'broker-2', 'broker-3'];

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { debianPackage } from '../conformance/installation.ts';
+import { debianPackage } from '../kit/installation.ts';
 import { docker } from './compose-project.ts';
 
 const name = `moldau-${randomUUID()}`;

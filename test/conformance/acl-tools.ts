@@ -1,4 +1,4 @@
-import { ScratchCluster } from './scratch-cluster.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { type ToolRun, toolTrial } from './tool-trial.ts';
 import type { Trial } from './trial.ts';
 

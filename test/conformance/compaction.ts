@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
-import { inSync } from '../chaos/kit/replica-bytes.ts';
-import { until } from '../chaos/kit/until.ts';
+import { inSync } from '../kit/replica-bytes.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { until } from '../kit/until.ts';
 import { java, startJava } from './clients/java.ts';
 import { dumpFiles } from './dump-files.ts';
 import { KeyedLoad } from './keyed-load.ts';
 import { newestOnDisk } from './newest-on-disk.ts';
-import { ScratchCluster } from './scratch-cluster.ts';
 import type { Trial } from './trial.ts';
 
 export interface CompactionOptions {

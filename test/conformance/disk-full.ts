@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SmallDisk } from '../chaos/kit/small-disk.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { SmallDisk } from '../kit/small-disk.ts';
 import { franzGo } from './clients/franz-go.ts';
 import { java } from './clients/java.ts';
 import { kafkaJs } from './clients/kafkajs.ts';
 import { confluentKafka } from './clients/python.ts';
 import type { ForeignClient, PourOptions, Session } from './foreign-client.ts';
 import { PARTITIONS } from './sample-records.ts';
-import { ScratchCluster } from './scratch-cluster.ts';
 import type { Trial } from './trial.ts';
 import { Witness } from './witness.ts';
 

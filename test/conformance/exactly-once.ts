@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { shardOf } from '@moldau/coordinator';
+import { runProgram } from '../kit/run-program.ts';
 import { kcat } from './clients/kcat.ts';
 import { Copier, type CopierClient, copierPrograms } from './copiers/copier.ts';
-import { runProgram } from './run-program.ts';
 import { kcatSecurity } from './secured.ts';
 import type { Stage, Trial } from './trial.ts';
 

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { mavenJars } from './installation.ts';
+import { mavenJars } from '../kit/installation.ts';
 import type { Stage, Trial } from './trial.ts';
 
 const SOURCE = 'streams-lines';

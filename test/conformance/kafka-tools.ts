@@ -1,5 +1,5 @@
 import { shardOf } from '@moldau/coordinator';
-import { leaveHanging } from '../chaos/kit/leave-hanging.ts';
+import { leaveHanging } from '../kit/leave-hanging.ts';
 import { type ToolRun, toolTrial } from './tool-trial.ts';
 
 const TOPIC = 'kafka-tools';

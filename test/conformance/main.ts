@@ -1,6 +1,7 @@
 // Foreign clients against three real nodes: what they write, read and ask must come out as with Apache Kafka.
 import { join } from 'node:path';
-import { commandLine, refuse } from '../command-line.ts';
+import { commandLine, refuse } from '../kit/command-line.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { aclTools } from './acl-tools.ts';
 import { clientTrial } from './client-trial.ts';
 import { franzGo } from './clients/franz-go.ts';
@@ -27,7 +28,6 @@ import { requestTable } from './request-table.ts';
 import { type Row, report, summary } from './rows.ts';
 import { runTrial } from './run-trial.ts';
 import { sarama } from './sarama/sarama.ts';
-import { ScratchCluster } from './scratch-cluster.ts';
 import { secure } from './secure.ts';
 import { SECURED } from './secured.ts';
 import { storedBytes } from './stored-bytes.ts';

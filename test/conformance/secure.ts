@@ -4,7 +4,8 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from '@moldau/client';
-import { until } from '../chaos/kit/until.ts';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { until } from '../kit/until.ts';
 import { franzGo } from './clients/franz-go.ts';
 import { java } from './clients/java.ts';
 import { kcat } from './clients/kcat.ts';
@@ -13,7 +14,6 @@ import { kafkaPython } from './clients/python.ts';
 import { installPrometheus } from './monitoring/prometheus.ts';
 import { scrapeSecured } from './monitoring/scrape-secured.ts';
 import { metricsPage } from './request-counts.ts';
-import { ScratchCluster } from './scratch-cluster.ts';
 import { sdkSecurity } from './secured.ts';
 import type { Step, Trial } from './trial.ts';
 

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
+import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { type Codec, codecs, type ForeignClient, type Session } from './foreign-client.ts';
 import { sampleRecords } from './sample-records.ts';
-import { ScratchCluster } from './scratch-cluster.ts';
 import type { Trial } from './trial.ts';
 import { WireTap } from './wire-tap.ts';
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
+import { runProgram } from '../kit/run-program.ts';
+import type { ScratchCluster } from '../kit/scratch-cluster.ts';
 import type { AdapterSession } from './adapter-session.ts';
 import { java, javaOptions, startJava } from './clients/java.ts';
 import { GroupMember, memberPrograms } from './members/group-member.ts';
-import { runProgram } from './run-program.ts';
-import type { ScratchCluster } from './scratch-cluster.ts';
 import type { Stage, Trial } from './trial.ts';
 
 /** One of Apache Kafka's console tools, and what it must say. */

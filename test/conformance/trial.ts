@@ -1,4 +1,4 @@
-import type { ScratchCluster } from './scratch-cluster.ts';
+import type { ScratchCluster } from '../kit/scratch-cluster.ts';
 import type { Witness } from './witness.ts';
 
 /** What every trial finds ready. */

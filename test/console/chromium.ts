@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type BrowserServer, chromium } from 'playwright-core';
-import { debianPackage } from '../conformance/installation.ts';
+import { debianPackage } from '../kit/installation.ts';
 
 /** Starts the browser that `CHROMIUM` names, else `chromium` of the path, which root gets from Debian. Visits go to it from then on. */
 export async function startChromium(): Promise<BrowserServer> {

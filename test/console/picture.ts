@@ -2,7 +2,7 @@
 // themes and at 360 px, for whoever changes the page.
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
-import { commandLine } from '../command-line.ts';
+import { commandLine } from '../kit/command-line.ts';
 import { startChromium } from './chromium.ts';
 import { openShop, type Shop } from './shop.ts';
 import { show, views } from './views.ts';

@@ -2,8 +2,8 @@ import type { Cluster } from '@moldau/client';
 import { Errors, type Offset, type Timestamp, type TopicId } from '@moldau/core';
 import { decodeBatch, encodeBatch } from '@moldau/records';
 import { expect } from 'vitest';
-import { until } from '../chaos/kit/until.ts';
 import type { Peer } from '../differential/peer.ts';
+import { until } from '../kit/until.ts';
 
 /** Nothing expires while time stands still. */
 const WAIT_MS = 30_000;

@@ -10,7 +10,7 @@ import {
   readResponseHeader,
   requestFrame,
 } from '../../packages/kafka-protocol/src/index.ts';
-import { within } from '../chaos/kit/until.ts';
+import { within } from '../kit/until.ts';
 
 const SIZE_BYTES = 4;
 

@@ -1,6 +1,6 @@
 import type { TopicId } from '../../packages/core/src/index.ts';
 import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '../../packages/kafka-protocol/src/index.ts';
-import type { NamedProducer } from '../chaos/kit/kafka-producer-id.ts';
+import type { NamedProducer } from '../kit/kafka-producer-id.ts';
 import type { GroupKind, StagedGroup } from './staged-groups.ts';
 import type { TransactionKind } from './staged-transactions.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { apis } from '../../packages/kafka-protocol/src/index.ts';
 import { startCluster } from '../../packages/testing/src/index.ts';
-import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { knownDifferences } from './known-differences.ts';
 import { scenarios } from './scenarios.ts';
 

@@ -1,7 +1,7 @@
 import { Errors, type Timestamp, type TopicId, ZERO_UUID } from '../../packages/core/src/index.ts';
 import type { ApiName } from '../../packages/kafka-protocol/src/index.ts';
 import { encodeBatch } from '../../packages/records/src/index.ts';
-import { until } from '../chaos/kit/until.ts';
+import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { MovedTopic, Stage } from './scenario.ts';
 import { clearGroups, createOffsetsTopic, noGroup } from './staged-groups.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Errors, type TopicId, ZERO_UUID } from '../../packages/core/src/index.ts';
 import { writeAssignment, writeSubscription } from '../../packages/kafka-protocol/src/index.ts';
-import { until } from '../chaos/kit/until.ts';
+import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { Stage } from './scenario.ts';
 

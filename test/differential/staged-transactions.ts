@@ -1,6 +1,6 @@
 import { Errors } from '../../packages/core/src/index.ts';
-import type { NamedProducer } from '../chaos/kit/kafka-producer-id.ts';
-import { until } from '../chaos/kit/until.ts';
+import type { NamedProducer } from '../kit/kafka-producer-id.ts';
+import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { Stage } from './scenario.ts';
 

@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { SeededRandom } from '@moldau/simulator';
 import { connect as connectClient } from '../../packages/client/src/index.ts';
 import { methods } from '../../packages/rpc/src/index.ts';
-import { ALL_TOPICS, frameOf, sized } from '../logins/raw-client.ts';
+import { ALL_TOPICS, frameOf, sized } from '../kit/raw-client.ts';
 import { type Check, GROWTH_MAX, settled } from './fuzz.ts';
 import { damage } from './mutations.ts';
 import { announceLargeFrames } from './strangers.ts';

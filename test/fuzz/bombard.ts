@@ -1,5 +1,5 @@
 import { SeededRandom } from '@moldau/simulator';
-import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { Attacker, type Tally } from './attacker.ts';
 import { mutate } from './mutations.ts';
 import { type KnownTopic, type ServedApi, ValidRequests } from './valid-requests.ts';

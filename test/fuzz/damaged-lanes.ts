@@ -5,7 +5,7 @@ import type { SeededRandom } from '@moldau/simulator';
 import { methods, openStream } from '../../packages/rpc/src/index.ts';
 import { GrpcTransport } from '../../packages/rpc/src/io/grpc.ts';
 import { FrameKind, frameHeader, LANE_PREFACE } from '../../packages/rpc/src/lane/lane-format.ts';
-import { within } from '../chaos/kit/until.ts';
+import { within } from '../kit/until.ts';
 import { prepare } from './bombard.ts';
 import { damage } from './mutations.ts';
 

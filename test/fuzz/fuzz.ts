@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SeededRandom } from '@moldau/simulator';
 import { apis, requestFrame } from '../../packages/kafka-protocol/src/index.ts';
-import { within } from '../chaos/kit/until.ts';
+import { within } from '../kit/until.ts';
 import { bombard, prepare } from './bombard.ts';
 import { sendInLanes } from './damaged-lanes.ts';
 import { heavyRequests } from './heavy-requests.ts';

@@ -1,5 +1,5 @@
 // Damaged Kafka requests at a live node, by the thousand, with an honest client beside them that must not notice.
-import { commandLine, refuse } from '../command-line.ts';
+import { commandLine, refuse } from '../kit/command-line.ts';
 import { fuzzBeforeLogin, LOGIN_SETTINGS } from './before-login.ts';
 import { type Check, fuzz } from './fuzz.ts';
 import { WatchedNode } from './watched-node.ts';

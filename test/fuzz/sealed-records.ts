@@ -2,7 +2,7 @@ import { connect } from '@moldau/client';
 import { Errors, errorInfo, type Timestamp, type TopicId } from '@moldau/core';
 import { type Compression, encodeBatch, HEADER_BYTES, recompressBatch, sealBatch } from '@moldau/records';
 import type { SeededRandom } from '@moldau/simulator';
-import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { damage } from './mutations.ts';
 
 const TOPIC = 'sealed-nonsense';

@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
-import { until, within } from '../chaos/kit/until.ts';
+import { until, within } from '../kit/until.ts';
 import type { Answer, WatchedNode } from './watched-node.ts';
 
 const MiB = 1024 * 1024;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { until } from '../chaos/kit/until.ts';
+import { until } from '../kit/until.ts';
 
 /** `forget`: the longest turn is counted anew from here. `glance`: no garbage is collected first. */
 export type Question = 'tell' | 'forget' | 'glance';

@@ -4,8 +4,8 @@ import type { Cluster } from '@moldau/client';
 import type { ClientRow, Finding, ReassignmentRow, TopicRow } from '@moldau/operations/shapes';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
 import { moldau } from '../cli/moldau.ts';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { everyRoute } from './every-route.ts';
 import { HttpClient } from './http-client.ts';
 

@@ -11,9 +11,9 @@ import { type ConnectOptions, connect } from '../../packages/client/src/index.ts
 import { LANE_PREFACE, type Method, methods } from '../../packages/rpc/src/index.ts';
 import { startCluster } from '../../packages/testing/src/index.ts';
 import { damage } from '../fuzz/mutations.ts';
+import { sized } from '../kit/raw-client.ts';
 import { endingIn } from './issuer.ts';
 import { LoginNode, PLANTED, passwordOf } from './login-node.ts';
-import { sized } from './raw-client.ts';
 
 let node: LoginNode;
 const as = (username: string) => ({ username, password: passwordOf(username) });

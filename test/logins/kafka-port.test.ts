@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Errors, Secret } from '../../packages/core/src/index.ts';
 import { bearerClient, plainClient, scramClient } from '../../packages/security/src/index.ts';
+import { ALL_TOPICS, frameOf, RawClient, sized } from '../kit/raw-client.ts';
 import { endingIn } from './issuer.ts';
 import { BRIEF_MS, LoginNode, PLANTED, passwordOf } from './login-node.ts';
-import { ALL_TOPICS, frameOf, RawClient, sized } from './raw-client.ts';
 
 let node: LoginNode;
 const NAMED = { clientSoftwareName: 'raw', clientSoftwareVersion: '1' };

@@ -5,8 +5,8 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { makeAuthority } from '../certificates.ts';
 import { moldau } from '../cli/moldau.ts';
+import { makeAuthority } from '../kit/certificates.ts';
 import { LoginNode, PLANTED, passwordOf } from './login-node.ts';
 
 const SCRAM = 'org.apache.kafka.common.security.scram.ScramLoginModule';

@@ -10,7 +10,7 @@ import { Errors } from '@moldau/core';
 import { batchBytes, checkBatch } from '@moldau/records';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { compile } from '../bench/compile.ts';
-import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
 
 const NODE = join(import.meta.dirname, '../../packages/server/dist/main.js');
 const VALUE = Buffer.alloc(10_000, 'x');

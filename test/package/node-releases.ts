@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { BROKER_NODE_VERSIONS } from '../../packages/server/src/node-versions.ts';
 import { CLIENT_NODE_VERSION } from '../../scripts/pack/contents.ts';
-import { cachedFolder, install } from '../conformance/installation.ts';
+import { cachedFolder, install } from '../kit/installation.ts';
 import { isFullRun } from './full-run.ts';
 
 const NEWEST = { 22: '22.24.0', 24: '24.24.0', 26: '26.15.1' };

@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { type ClusterNode, readCluster } from '../../packages/cli/src/cluster/cluster-file.ts';
 import { ADMIN, securityFiles } from '../../packages/cli/src/cluster/security-files.ts';
-import { runProgram } from '../conformance/run-program.ts';
+import { runProgram } from '../kit/run-program.ts';
 import { isFullRun } from './full-run.ts';
 import { brokerVersions, clientVersions, nodeBinary } from './node-releases.ts';
 import { sharedProject } from './shared-project.ts';

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import type { TestProject } from 'vitest/node';
-import { debianPackage } from '../conformance/installation.ts';
+import { debianPackage } from '../kit/installation.ts';
 import { newProject } from './new-project.ts';
 import pack from './tarballs.ts';
 

@@ -8,8 +8,8 @@ import { connect } from '@moldau/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProgram } from '../../packages/cli/src/cluster/server-program.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
-import { makeAuthority } from '../certificates.ts';
-import { until } from '../chaos/kit/until.ts';
+import { makeAuthority } from '../kit/certificates.ts';
+import { until } from '../kit/until.ts';
 import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
 
 if (!hasFormerVersion) console.warn('NOT TRIED beside the former version: this copy has no history');

@@ -11,7 +11,7 @@ import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'n
 import { type ClusterOptions, connect } from '@moldau/client';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { type Issued, makeAuthority } from '../certificates.ts';
+import { type Issued, makeAuthority } from '../kit/certificates.ts';
 import { SecuredNodes } from './secured-nodes.ts';
 
 /** ApiVersions 0, with its length. */

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { shownCertificate } from '../../packages/cli/src/secure/shown-certificate.ts';
 import { type ClientOptions, clientConfiguration } from '../../packages/core/src/index.ts';
 import { tlsContext } from '../../packages/security/src/io/tls.ts';
-import { makeAuthority } from '../certificates.ts';
+import { makeAuthority } from '../kit/certificates.ts';
 import { SecuredNodes } from './secured-nodes.ts';
 
 /** A self-signed certificate with an empty subject, and its key. */

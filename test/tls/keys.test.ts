@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { type ClientOptions, clientConfiguration } from '../../packages/core/src/index.ts';
 import { distinguishedName, TlsFault, tlsContext } from '../../packages/security/src/io/tls.ts';
-import { makeAuthority } from '../certificates.ts';
+import { makeAuthority } from '../kit/certificates.ts';
 
 const PASSWORD = 'planted-password';
 const fixture = (name: string) => join(import.meta.dirname, '../fixtures/keys', name);

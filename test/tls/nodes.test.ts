@@ -9,7 +9,7 @@ import { expect, test, vi } from 'vitest';
 import { clientConfiguration, type StreamEnd } from '../../packages/core/src/index.ts';
 import { GrpcTransport, type Secure } from '../../packages/rpc/src/io/grpc.ts';
 import { clientTls } from '../../packages/security/src/io/tls.ts';
-import { makeAuthority } from '../certificates.ts';
+import { makeAuthority } from '../kit/certificates.ts';
 import { type Given, SecuredNodes } from './secured-nodes.ts';
 
 const principals = { 'peer.principals': 'User:CN=node-1;User:CN=node-2;User:CN=node-3' };

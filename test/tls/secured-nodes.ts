@@ -5,7 +5,7 @@ import { type Logger, resolveConfiguration } from '../../packages/core/src/index
 import type { SecurityTimeouts } from '../../packages/server/src/io/authentication/security-timeouts.ts';
 import { Server } from '../../packages/server/src/io/index.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
-import { type Authority, makeAuthority } from '../certificates.ts';
+import { type Authority, makeAuthority } from '../kit/certificates.ts';
 
 export type Given = Readonly<Record<string, string | number | boolean>>;
 

@@ -5,7 +5,7 @@ import { connect as connectPlain } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, test } from 'vitest';
 import type { SecurityTimeouts } from '../../packages/server/src/io/authentication/security-timeouts.ts';
-import { RawClient } from '../logins/raw-client.ts';
+import { RawClient } from '../kit/raw-client.ts';
 import { SecuredNodes } from './secured-nodes.ts';
 
 /** ApiVersions 0, with its length. */

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { platformaticEntrance } from '../../conformance/clients/platformatic.ts';
-import { debianPackage } from '../../conformance/installation.ts';
+import { debianPackage } from '../../kit/installation.ts';
 import { compile } from '../compile.ts';
 
 /** Where records go and what they are like: numbered ones, record n in partition n modulo `partitions`. */

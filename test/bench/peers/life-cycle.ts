@@ -1,6 +1,6 @@
 // What is measured while a cluster of three nodes starts, grows, loses nodes and comes back.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { until } from '../../chaos/kit/until.ts';
+import { until } from '../../kit/until.ts';
 import { Load } from '../load/load.ts';
 import { withTopic } from '../measure.ts';
 import { Admin, type Topic } from '../systems/admin.ts';

@@ -2,8 +2,8 @@
 // `report` instead: the figures of a JSON file go into the manual.
 import { accessSync, constants } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { commandLine, refuse } from '../../command-line.ts';
 import { java } from '../../conformance/clients/java.ts';
+import { commandLine, refuse } from '../../kit/command-line.ts';
 import { calibrate, machine, watchSteal } from '../calibration.ts';
 import { calibrationLine } from '../report.ts';
 import { besideBest } from './compare-peers.ts';

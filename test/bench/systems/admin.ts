@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { Errors } from '../../../packages/core/src/index.ts';
 import type { ApiName, RequestInputOf, ResponseOf } from '../../../packages/kafka-protocol/src/index.ts';
-import { KafkaConversation } from '../../chaos/kit/kafka-conversation.ts';
-import { until } from '../../chaos/kit/until.ts';
+import { KafkaConversation } from '../../kit/kafka-conversation.ts';
+import { until } from '../../kit/until.ts';
 import type { Settings, System } from './system.ts';
 
 export interface Topic {

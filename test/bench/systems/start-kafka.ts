@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { javaOptions, kafkaJars } from '../../conformance/clients/java.ts';
-import { runProgram } from '../../conformance/run-program.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import { type Launch, PARTITIONS, type Settings, type System } from './system.ts';
 
 /** What its own start script gives the broker. */

@@ -1,6 +1,6 @@
 import { readCluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
 import { signalNode, waitUntilGone } from '../../../packages/cli/src/cluster/node-process.ts';
-import { ScratchCluster } from '../../conformance/scratch-cluster.ts';
+import { ScratchCluster } from '../../kit/scratch-cluster.ts';
 import { type Durability, type Launch, PARTITIONS, type Settings, type System } from './system.ts';
 
 const GONE_WITHIN_MS = 60_000;

@@ -1,5 +1,5 @@
 import type { Cluster, MoldauError, TopicPartition } from '@moldau/client';
-import { until } from '../kit/until.ts';
+import { until } from '../../kit/until.ts';
 import { type HistoryLog, partitionName } from './history-log.ts';
 
 /** The copiers read INPUT and write COPIES. Group `readers` subscribes to DATA_PATTERN, which all new partitions match. */

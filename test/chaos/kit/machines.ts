@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, connect } from '@moldau/client';
+import { SmallDisk } from '../../kit/small-disk.ts';
+import { until } from '../../kit/until.ts';
 import { type Layout, Machine } from './machine.ts';
 import { Network } from './network.ts';
-import { SmallDisk } from './small-disk.ts';
-import { until } from './until.ts';
 
 /** Each node is broker and controller. */
 export const THREE_NODES: Layout = { brokers: [1, 2, 3], controllers: [1, 2, 3] };

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Cluster, Producer, ProducerOptions, ProducerRecord } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
+import { within } from '../../kit/until.ts';
 import type { Ledger } from './ledger.ts';
-import { within } from './until.ts';
 
 /** Some thousand records on their way at any time: enough to lose some, little enough to end soon. */
 const BUFFER_BYTES = 1_000_000;

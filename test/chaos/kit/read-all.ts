@@ -1,5 +1,5 @@
 import type { Cluster, ConsumerRecord } from '@moldau/client';
-import { until } from './until.ts';
+import { until } from '../../kit/until.ts';
 
 const POLL_MS = 100;
 /** Without a single record, while there are some to be read. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type Cluster, connect } from '@moldau/client';
-import { until, within } from './until.ts';
+import { until, within } from '../../kit/until.ts';
 
 export interface RealNode {
   readonly id: number;

@@ -1,6 +1,6 @@
 import { ClientHistory, historyChecks } from '@moldau/simulator';
+import { compareReplicas } from '../../kit/replica-bytes.ts';
 import type { Machines } from '../kit/machines.ts';
-import { compareReplicas } from '../kit/replica-bytes.ts';
 import type { FaultKind, PlannedFault } from './fault-plan.ts';
 import { inflict } from './faults.ts';
 import { GapWatch } from './gap-watch.ts';

@@ -1,4 +1,4 @@
-import { until } from '../kit/until.ts';
+import { until } from '../../kit/until.ts';
 import type { Scenario } from '../scenario.ts';
 
 const TOPICS = 100;

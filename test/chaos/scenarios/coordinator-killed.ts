@@ -1,6 +1,6 @@
 import { GroupHistory, GroupMember } from '@moldau/simulator';
+import { until } from '../../kit/until.ts';
 import { memberPorts } from '../kit/member-ports.ts';
-import { until } from '../kit/until.ts';
 import type { Scenario } from '../scenario.ts';
 
 const TOPIC = { name: 'orders', partitions: 10 };

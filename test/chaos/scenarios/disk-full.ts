@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import type { MoldauError } from '@moldau/core';
+import { compareReplicas } from '../../kit/replica-bytes.ts';
+import { SmallDisk } from '../../kit/small-disk.ts';
+import { until, within } from '../../kit/until.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
-import { compareReplicas } from '../kit/replica-bytes.ts';
-import { SmallDisk } from '../kit/small-disk.ts';
-import { until, within } from '../kit/until.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 

@@ -1,7 +1,7 @@
+import { compareReplicas } from '../../kit/replica-bytes.ts';
+import { until } from '../../kit/until.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
-import { compareReplicas } from '../kit/replica-bytes.ts';
-import { until } from '../kit/until.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import kafkajs from 'kafkajs';
+import { compareReplicas } from '../../kit/replica-bytes.ts';
+import { until, within } from '../../kit/until.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import { readAll } from '../kit/read-all.ts';
-import { compareReplicas } from '../kit/replica-bytes.ts';
-import { until, within } from '../kit/until.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 

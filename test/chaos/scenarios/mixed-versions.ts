@@ -1,9 +1,9 @@
 import type { Cluster } from '@moldau/client';
+import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import { OlderVersion } from '../kit/older-version.ts';
 import type { RealCluster } from '../kit/real-cluster.ts';
-import { compareReplicas } from '../kit/replica-bytes.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 

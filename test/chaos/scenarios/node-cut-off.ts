@@ -1,9 +1,9 @@
+import { compareReplicas } from '../../kit/replica-bytes.ts';
+import { until } from '../../kit/until.ts';
 import { CutNode } from '../kit/cut-node.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealNode } from '../kit/real-cluster.ts';
-import { compareReplicas } from '../kit/replica-bytes.ts';
-import { until } from '../kit/until.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 

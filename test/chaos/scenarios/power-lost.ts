@@ -1,10 +1,10 @@
 import type { Cluster } from '@moldau/client';
+import { until } from '../../kit/until.ts';
 import { ForgetfulDisk } from '../kit/forgetful-disk.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import { readAll } from '../kit/read-all.ts';
 import type { RealCluster } from '../kit/real-cluster.ts';
-import { until } from '../kit/until.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario, Stage } from '../scenario.ts';
 

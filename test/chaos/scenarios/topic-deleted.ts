@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
+import { until } from '../../kit/until.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
-import { until } from '../kit/until.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 

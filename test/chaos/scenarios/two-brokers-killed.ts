@@ -1,9 +1,9 @@
 import type { Cluster } from '@moldau/client';
+import { compareReplicas } from '../../kit/replica-bytes.ts';
+import { until } from '../../kit/until.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealCluster } from '../kit/real-cluster.ts';
-import { compareReplicas } from '../kit/replica-bytes.ts';
-import { until } from '../kit/until.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario, Stage } from '../scenario.ts';
 

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { cachedFolder, install, pythonPackage } from '../../kit/installation.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import { AdapterSession } from '../adapter-session.ts';
 import type { ForeignClient } from '../foreign-client.ts';
-import { cachedFolder, install, pythonPackage } from '../installation.ts';
-import { runProgram } from '../run-program.ts';
 
 const source = join(import.meta.dirname, 'franz-go');
 const modules = readFileSync(join(source, 'go.mod'), 'utf8');

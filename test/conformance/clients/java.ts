@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mavenJars } from '../../kit/installation.ts';
 import { AdapterSession } from '../adapter-session.ts';
 import type { ForeignClient } from '../foreign-client.ts';
-import { mavenJars } from '../installation.ts';
 
 const pom = join(import.meta.dirname, 'pom.xml');
 const version = /<version>(\d+\.\d+\.\d+)</.exec(readFileSync(pom, 'utf8'))![1]!;

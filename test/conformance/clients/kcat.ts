@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { debianPackage } from '../../kit/installation.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import type { ForeignClient, ReadRecord, SentRecord, Session } from '../foreign-client.ts';
-import { debianPackage } from '../installation.ts';
-import { runProgram } from '../run-program.ts';
 import { PARTITIONS } from '../sample-records.ts';
 
 // Unlikely in any record, so that keys and values may hold whatever they like.

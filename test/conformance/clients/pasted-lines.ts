@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { install, pythonPackage } from '../installation.ts';
+import { install, pythonPackage } from '../../kit/installation.ts';
 import { goProgram } from './franz-go.ts';
 import { javaOptions } from './java.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { cachedFolder, install } from '../../kit/installation.ts';
 import type { Codec, ForeignClient, Place, ReadRecord, SentRecord, Session } from '../foreign-client.ts';
-import { cachedFolder, install } from '../installation.ts';
 
 const PACKAGE = '@platformatic/kafka';
 const VERSION = '2.15.0';

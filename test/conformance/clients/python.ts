@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { debianPackage, pythonPackage } from '../../kit/installation.ts';
 import { AdapterSession } from '../adapter-session.ts';
 import type { ForeignClient, SentRecord } from '../foreign-client.ts';
-import { debianPackage, pythonPackage } from '../installation.ts';
 
 interface PythonClient extends Pick<ForeignClient, 'name' | 'sayable'> {
   readonly version: string;

@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
+import { mavenJars } from '../../kit/installation.ts';
+import type { ScratchCluster } from '../../kit/scratch-cluster.ts';
 import { BackgroundProgram } from '../background-program.ts';
-import { mavenJars } from '../installation.ts';
-import type { ScratchCluster } from '../scratch-cluster.ts';
 
 export const CONNECT_VERSION = '4.4.0';
 

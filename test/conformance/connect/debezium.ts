@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Consumer, connect } from '@moldau/client';
-import { mavenJars } from '../installation.ts';
+import { mavenJars } from '../../kit/installation.ts';
 import type { Stage, Step, Trial } from '../trial.ts';
 import { CONNECT_VERSION, ConnectWorkers, connectJars } from './connect-workers.ts';
 import { installPostgres, Postgres } from './postgres.ts';

@@ -2,9 +2,9 @@ import { chownSync, globSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
+import { debianPackage } from '../../kit/installation.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import { BackgroundProgram } from '../background-program.ts';
-import { debianPackage } from '../installation.ts';
-import { runProgram } from '../run-program.ts';
 
 /** Debian keeps the server's programs outside the PATH. */
 const SERVERS = '/usr/lib/postgresql/*/bin/postgres';

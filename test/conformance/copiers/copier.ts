@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { pythonPackage } from '../../kit/installation.ts';
 import { builtAdapter } from '../clients/franz-go.ts';
 import { javaOptions } from '../clients/java.ts';
-import { pythonPackage } from '../installation.ts';
 import { SECURED } from '../secured.ts';
 
 /** Where it copies from and to, under a name that is both its group and its transactional id. */

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import kafkajs from 'kafkajs';
+import { cachedFolder, install } from '../../kit/installation.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import { goProgram } from '../clients/franz-go.ts';
 import { java, javaOptions } from '../clients/java.ts';
 import { kcat } from '../clients/kcat.ts';
 import { confluentKafka, debianKafkaPython, kafkaPython } from '../clients/python.ts';
-import { cachedFolder, install } from '../installation.ts';
-import { runProgram } from '../run-program.ts';
 
 /** One login, and the records that are written under it. For OAUTHBEARER `user` and `password` are those at the issuer. */
 export interface Attempt {

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { pythonPackage } from '../../kit/installation.ts';
 import { javaOptions } from '../clients/java.ts';
-import { pythonPackage } from '../installation.ts';
 
 /** What a member tells: a line each, with the time in front. */
 export type MemberEvent = { readonly at: number; readonly member: number } & (

@@ -1,5 +1,5 @@
-import { until } from '../../chaos/kit/until.ts';
-import type { ScratchCluster } from '../scratch-cluster.ts';
+import type { ScratchCluster } from '../../kit/scratch-cluster.ts';
+import { until } from '../../kit/until.ts';
 import { Prometheus } from './prometheus.ts';
 import { noneIsEmpty } from './queries.ts';
 

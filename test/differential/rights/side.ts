@@ -1,7 +1,7 @@
 import type { Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
 import { Errors, type TopicId } from '../../../packages/core/src/index.ts';
 import { type ApiName, apis } from '../../../packages/kafka-protocol/src/index.ts';
-import { until } from '../../chaos/kit/until.ts';
+import { until } from '../../kit/until.ts';
 import { Peer } from '../peer.ts';
 import type { Stage } from '../scenario.ts';
 import { stageGroup } from '../staged-groups.ts';

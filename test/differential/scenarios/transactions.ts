@@ -1,6 +1,6 @@
 import type { TopicId } from '../../../packages/core/src/index.ts';
 import type { ApiName, RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
-import type { NamedProducer } from '../../chaos/kit/kafka-producer-id.ts';
+import type { NamedProducer } from '../../kit/kafka-producer-id.ts';
 import { type Ask, newest, ofFollower, type Stage, scenario, since, within } from '../scenario.ts';
 import type { GroupKind } from '../staged-groups.ts';
 import { announcement, noProducer, transactionKinds } from '../staged-transactions.ts';

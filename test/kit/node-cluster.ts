@@ -5,8 +5,8 @@ import { type Cluster, type ConnectOptions, connect } from '@moldau/client';
 import type { Configuration, Logger } from '@moldau/core';
 import { Server } from '@moldau/server/io';
 import { vi } from 'vitest';
-import { freePorts } from '../packages/testing/src/free-ports.ts';
-import { type GivenSettings, nodeConfigurations, portsFor } from '../packages/testing/src/node-configurations.ts';
+import { freePorts } from '../../packages/testing/src/free-ports.ts';
+import { type GivenSettings, nodeConfigurations, portsFor } from '../../packages/testing/src/node-configurations.ts';
 
 /** Three nodes in this process. A test starts each with its own settings, and can cut one off from its peers. */
 export class NodeCluster implements AsyncDisposable {

@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { newAuthority, newCertificate } from '../packages/cli/src/secure/certificates.ts';
+import { newAuthority, newCertificate } from '../../packages/cli/src/secure/certificates.ts';
 
 /** Paths of PEM files. */
 export interface Issued {
