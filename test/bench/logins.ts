@@ -1,8 +1,8 @@
 // Logins a second at one broker: each on a new connection to Kafka's port.
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { Secret } from '../../packages/core/src/index.ts';
-import { plainClient, scramClient } from '../../packages/security/src/index.ts';
+import { Secret } from '@moldau/core';
+import { plainClient, scramClient } from '@moldau/security';
 import { commandLine } from '../kit/command-line.ts';
 import { RawClient } from '../kit/raw-client.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';

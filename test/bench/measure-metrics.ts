@@ -1,5 +1,5 @@
 import { connect } from '@moldau/client';
-import { Errors } from '../../packages/core/src/index.ts';
+import { Errors } from '@moldau/core';
 import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { until } from '../kit/until.ts';

@@ -1,10 +1,10 @@
 // What a right costs: on the data path, where it is remembered, and looked up among many entries.
 import { PerformanceObserver } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { defaultConfiguration, type Offset, type TopicId, type Uuid } from '../../packages/core/src/index.ts';
-import { type MetadataRecord, metadataRecord } from '../../packages/kafka-protocol/src/index.ts';
-import { authorizeTopic, ClusterImage, imageAuthorizer } from '../../packages/metadata/src/index.ts';
-import { Access, AclResource, AuditLog, Operation, Pattern, Permission } from '../../packages/security/src/index.ts';
+import { defaultConfiguration, type Offset, type TopicId, type Uuid } from '@moldau/core';
+import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
+import { authorizeTopic, ClusterImage, imageAuthorizer } from '@moldau/metadata';
+import { Access, AclResource, AuditLog, Operation, Pattern, Permission } from '@moldau/security';
 import { commandLine } from '../kit/command-line.ts';
 
 const KNOWN_NS_MAX = 50;

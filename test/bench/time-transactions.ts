@@ -1,5 +1,5 @@
 import { connect } from '@moldau/client';
-import { Errors } from '../../packages/core/src/index.ts';
+import { Errors } from '@moldau/core';
 import type { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { kafkaProducerId, type NamedProducer } from '../kit/kafka-producer-id.ts';
 import { percentile } from './statistics.ts';

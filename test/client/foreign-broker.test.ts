@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { type AddressInfo, connect as connectTcp, createServer, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { connect } from '@moldau/client';
+import type { ClientOptions } from '@moldau/core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { ClientOptions } from '../../packages/core/src/index.ts';
 import { makeAuthority } from '../kit/certificates.ts';
 import { SecuredNodes } from '../tls/secured-nodes.ts';
 

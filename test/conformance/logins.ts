@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import type { Cluster } from '../../packages/client/src/index.ts';
-import type { Logger } from '../../packages/core/src/index.ts';
-import { startCluster } from '../../packages/testing/src/index.ts';
+import type { Cluster } from '@moldau/client';
+import type { Logger } from '@moldau/core';
+import { startCluster } from '@moldau/testing';
 import { readTopic } from '../../packages/testing/src/read-topic.ts';
 import { endingIn, Issuer } from '../logins/issuer.ts';
 import { java } from './clients/java.ts';

@@ -1,4 +1,4 @@
-import type { ApiName } from '../../packages/kafka-protocol/src/index.ts';
+import type { ApiName } from '@moldau/kafka-protocol';
 import {
   abilities,
   chosenDefaults,

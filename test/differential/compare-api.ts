@@ -1,4 +1,4 @@
-import { Errors } from '../../packages/core/src/index.ts';
+import { Errors } from '@moldau/core';
 import {
   type Api,
   type ApiName,
@@ -8,7 +8,7 @@ import {
   isIn,
   readResponseHeader,
   requestFrame,
-} from '../../packages/kafka-protocol/src/index.ts';
+} from '@moldau/kafka-protocol';
 import { compareAnswers, type Difference } from './compare-answers.ts';
 import { damages } from './damages.ts';
 import { generatedQuestions } from './generated-questions.ts';

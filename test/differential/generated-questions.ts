@@ -1,5 +1,5 @@
+import { type ApiName, apis, type Field } from '@moldau/kafka-protocol';
 import fc from 'fast-check';
-import { type ApiName, apis, type Field } from '../../packages/kafka-protocol/src/index.ts';
 import { arbitraryMessage } from '../../packages/kafka-protocol/src/testing/arbitrary-message.ts';
 import type { Question } from './scenario.ts';
 

@@ -1,4 +1,4 @@
-import type { ApiName } from '../../packages/kafka-protocol/src/index.ts';
+import type { ApiName } from '@moldau/kafka-protocol';
 
 const HASHED = 'Kafka answers in the order of a hash table, Moldau in the order of the request';
 const AT_ONCE = 'Kafka gives up before it begins, Moldau takes no time for the usual time';

@@ -1,8 +1,8 @@
 // The same questions to Moldau and to Apache Kafka, in every version of every API we serve.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Errors } from '../../packages/core/src/index.ts';
-import { type ApiName, apis } from '../../packages/kafka-protocol/src/index.ts';
+import { Errors } from '@moldau/core';
+import { type ApiName, apis } from '@moldau/kafka-protocol';
 import { startKafka } from '../bench/systems/start-kafka.ts';
 import { startMoldau } from '../bench/systems/start-moldau.ts';
 import { java } from '../conformance/clients/java.ts';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { Errors, type TopicId } from '../../packages/core/src/index.ts';
+import { Errors, type TopicId } from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -9,7 +9,7 @@ import {
   type ResponseOf,
   readResponseHeader,
   requestFrame,
-} from '../../packages/kafka-protocol/src/index.ts';
+} from '@moldau/kafka-protocol';
 import { within } from '../kit/until.ts';
 
 const SIZE_BYTES = 4;

@@ -1,5 +1,5 @@
-import type { TopicId } from '../../packages/core/src/index.ts';
-import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '../../packages/kafka-protocol/src/index.ts';
+import type { TopicId } from '@moldau/core';
+import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
 import type { NamedProducer } from '../kit/kafka-producer-id.ts';
 import type { GroupKind, StagedGroup } from './staged-groups.ts';
 import type { TransactionKind } from './staged-transactions.ts';

@@ -1,6 +1,6 @@
+import { apis } from '@moldau/kafka-protocol';
+import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
-import { apis } from '../../packages/kafka-protocol/src/index.ts';
-import { startCluster } from '../../packages/testing/src/index.ts';
 import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { knownDifferences } from './known-differences.ts';
 import { scenarios } from './scenarios.ts';

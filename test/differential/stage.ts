@@ -1,6 +1,6 @@
-import { Errors, type Timestamp, type TopicId, ZERO_UUID } from '../../packages/core/src/index.ts';
-import type { ApiName } from '../../packages/kafka-protocol/src/index.ts';
-import { encodeBatch } from '../../packages/records/src/index.ts';
+import { Errors, type Timestamp, type TopicId, ZERO_UUID } from '@moldau/core';
+import type { ApiName } from '@moldau/kafka-protocol';
+import { encodeBatch } from '@moldau/records';
 import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { MovedTopic, Stage } from './scenario.ts';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { Errors, type TopicId, ZERO_UUID } from '../../packages/core/src/index.ts';
-import { writeAssignment, writeSubscription } from '../../packages/kafka-protocol/src/index.ts';
+import { Errors, type TopicId, ZERO_UUID } from '@moldau/core';
+import { writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
 import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { Stage } from './scenario.ts';

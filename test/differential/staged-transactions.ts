@@ -1,4 +1,4 @@
-import { Errors } from '../../packages/core/src/index.ts';
+import { Errors } from '@moldau/core';
 import type { NamedProducer } from '../kit/kafka-producer-id.ts';
 import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';

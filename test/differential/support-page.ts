@@ -1,4 +1,4 @@
-import { apiByKey, apis } from '../../packages/kafka-protocol/src/index.ts';
+import { apiByKey, apis } from '@moldau/kafka-protocol';
 import type { Comparison } from './compare-api.ts';
 import { knownDifferences } from './known-differences.ts';
 import { abilities, chosenDefaults, chosenDifferences, varyingFields, wordings } from './varying-fields.ts';

@@ -1,4 +1,4 @@
-import { apis } from '../../packages/kafka-protocol/src/index.ts';
+import { apis } from '@moldau/kafka-protocol';
 
 /**
  * Everything that two brokers cannot have in common, by its field, for one API alone where that stands before it. Only

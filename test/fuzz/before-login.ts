@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
+import { connect as connectClient } from '@moldau/client';
+import { methods } from '@moldau/rpc';
 import { SeededRandom } from '@moldau/simulator';
-import { connect as connectClient } from '../../packages/client/src/index.ts';
-import { methods } from '../../packages/rpc/src/index.ts';
 import { ALL_TOPICS, frameOf, sized } from '../kit/raw-client.ts';
 import { type Check, GROWTH_MAX, settled } from './fuzz.ts';
 import { damage } from './mutations.ts';

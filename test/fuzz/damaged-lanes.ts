@@ -1,9 +1,9 @@
 import { connect } from 'node:net';
 import { type Timestamp, type Uuid, uuidToBytes } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
+import { methods, openStream } from '@moldau/rpc';
+import { GrpcTransport } from '@moldau/rpc/grpc';
 import type { SeededRandom } from '@moldau/simulator';
-import { methods, openStream } from '../../packages/rpc/src/index.ts';
-import { GrpcTransport } from '../../packages/rpc/src/io/grpc.ts';
 import { FrameKind, frameHeader, LANE_PREFACE } from '../../packages/rpc/src/lane/lane-format.ts';
 import { within } from '../kit/until.ts';
 import { prepare } from './bombard.ts';

@@ -1,4 +1,4 @@
-import { type Api, apiByKey, type Field, isIn, requestFrame } from '../../packages/kafka-protocol/src/index.ts';
+import { type Api, apiByKey, type Field, isIn, requestFrame } from '@moldau/kafka-protocol';
 import type { KnownTopic, ServedApi } from './valid-requests.ts';
 
 const variants = ['the same', 'different'] as const;

@@ -1,13 +1,6 @@
+import { type Api, apiByKey, type Field, isIn, isNullableIn, requestFrame } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
 import type { SeededRandom } from '@moldau/simulator';
-import {
-  type Api,
-  apiByKey,
-  type Field,
-  isIn,
-  isNullableIn,
-  requestFrame,
-} from '../../packages/kafka-protocol/src/index.ts';
 
 /** Topics that stay: requests that name them get further than to 'unknown topic'. */
 export interface KnownTopic {

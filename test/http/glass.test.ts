@@ -1,9 +1,9 @@
 // The glass and the events show a visitor what it may describe, and nothing else.
 import { connect } from '@moldau/client';
+import type { ClusterEvents, GlassRow } from '@moldau/console';
 import type { LiveEvent } from '@moldau/operations/shapes';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
-import type { ClusterEvents, GlassRow } from '../../packages/console/src/index.ts';
 import { HttpClient } from './http-client.ts';
 
 const patiently = { timeout: 20_000, interval: 50 };

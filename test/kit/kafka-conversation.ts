@@ -10,7 +10,7 @@ import {
   type ResponseOf,
   readResponseHeader,
   requestFrame,
-} from '../../packages/kafka-protocol/src/index.ts';
+} from '@moldau/kafka-protocol';
 import { within } from './until.ts';
 
 /** One request after the other over a connection of its own, as a well-behaved client does it. */

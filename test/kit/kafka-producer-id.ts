@@ -1,4 +1,4 @@
-import { Errors } from '../../packages/core/src/index.ts';
+import { Errors } from '@moldau/core';
 import { KafkaConversation } from './kafka-conversation.ts';
 import { until } from './until.ts';
 

@@ -1,6 +1,6 @@
 import { connect } from '@moldau/client';
-import { Errors, type ProducerId, type Timestamp } from '../../packages/core/src/index.ts';
-import { encodeBatch } from '../../packages/records/src/index.ts';
+import { Errors, type ProducerId, type Timestamp } from '@moldau/core';
+import { encodeBatch } from '@moldau/records';
 import { KafkaConversation } from './kafka-conversation.ts';
 import { kafkaProducerId } from './kafka-producer-id.ts';
 import { until } from './until.ts';

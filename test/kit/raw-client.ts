@@ -9,8 +9,8 @@ import {
   type ResponseOf,
   readResponseHeader,
   requestFrame,
-} from '../../packages/kafka-protocol/src/index.ts';
-import type { ClientExchange } from '../../packages/security/src/index.ts';
+} from '@moldau/kafka-protocol';
+import type { ClientExchange } from '@moldau/security';
 
 /** A connection to Kafka's port that sends what it is told, in turn or not. */
 export class RawClient implements Disposable {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect as connectHttp2, type OutgoingHttpHeaders } from 'node:http2';
 import { connect, type Socket } from 'node:net';
 import { type ErrorCode, errorInfo } from '@moldau/core';
-import type { ApiName, RequestInputOf, ResponseOf } from '../../packages/kafka-protocol/src/index.ts';
+import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { KafkaConversation } from '../kit/kafka-conversation.ts';
 
 export const CLOSED = 'connection closed';

@@ -1,8 +1,8 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Errors, Secret } from '@moldau/core';
+import { bearerClient, plainClient, scramClient } from '@moldau/security';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { Errors, Secret } from '../../packages/core/src/index.ts';
-import { bearerClient, plainClient, scramClient } from '../../packages/security/src/index.ts';
 import { ALL_TOPICS, frameOf, RawClient, sized } from '../kit/raw-client.ts';
 import { endingIn } from './issuer.ts';
 import { BRIEF_MS, LoginNode, PLANTED, passwordOf } from './login-node.ts';

@@ -1,4 +1,4 @@
-import { type Cluster, type ConnectOptions, connect } from '../../packages/client/src/index.ts';
+import { type Cluster, type ConnectOptions, connect } from '@moldau/client';
 import { type Given, SecuredNodes } from '../tls/secured-nodes.ts';
 import { Issuer } from './issuer.ts';
 

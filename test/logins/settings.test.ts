@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connect } from '@moldau/client';
+import { nodeSettings, type Settings } from '@moldau/core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { connect } from '../../packages/client/src/index.ts';
-import { nodeSettings, type Settings } from '../../packages/core/src/index.ts';
 import { type Given, SecuredNodes } from '../tls/secured-nodes.ts';
 import { Issuer } from './issuer.ts';
 import { PLANTED } from './login-node.ts';

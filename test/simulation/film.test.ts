@@ -1,5 +1,5 @@
+import { readRecording } from '@moldau/console';
 import { expect, test } from 'vitest';
-import { readRecording } from '../../packages/console/src/index.ts';
 import { FilmRecorder } from '../../packages/simulator/src/film/film-recorder.ts';
 import { runSeed } from '../../packages/simulator/src/run/run-seed.ts';
 

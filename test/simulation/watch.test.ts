@@ -1,8 +1,8 @@
 // `Broker.Watch` of whole nodes, and what the console makes of a node that is paused, ends, or does not know the method.
 import { type Ports, uuidToBytes } from '@moldau/core';
+import { type messages, methods, openStream } from '@moldau/rpc';
 import { expect, test } from 'vitest';
 import { NodeWatch } from '../../packages/console/src/glass/node-watch.ts';
-import { type messages, methods, openStream } from '../../packages/rpc/src/index.ts';
 import { startStory } from './start-story.ts';
 
 async function story() {

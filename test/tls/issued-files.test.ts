@@ -5,10 +5,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { connect } from '@moldau/client';
+import { type ClientOptions, clientConfiguration } from '@moldau/core';
+import { tlsContext } from '@moldau/security/tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { shownCertificate } from '../../packages/cli/src/secure/shown-certificate.ts';
-import { type ClientOptions, clientConfiguration } from '../../packages/core/src/index.ts';
-import { tlsContext } from '../../packages/security/src/io/tls.ts';
 import { makeAuthority } from '../kit/certificates.ts';
 import { SecuredNodes } from './secured-nodes.ts';
 

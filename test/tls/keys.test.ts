@@ -2,9 +2,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type ClientOptions, clientConfiguration } from '@moldau/core';
+import { distinguishedName, TlsFault, tlsContext } from '@moldau/security/tls';
 import { afterAll, expect, test } from 'vitest';
-import { type ClientOptions, clientConfiguration } from '../../packages/core/src/index.ts';
-import { distinguishedName, TlsFault, tlsContext } from '../../packages/security/src/io/tls.ts';
 import { makeAuthority } from '../kit/certificates.ts';
 
 const PASSWORD = 'planted-password';

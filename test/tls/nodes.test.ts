@@ -5,10 +5,10 @@ import { connect as connectPlain } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from '@moldau/client';
+import { clientConfiguration, type StreamEnd } from '@moldau/core';
+import { GrpcTransport, type Secure } from '@moldau/rpc/grpc';
+import { clientTls } from '@moldau/security/tls';
 import { expect, test, vi } from 'vitest';
-import { clientConfiguration, type StreamEnd } from '../../packages/core/src/index.ts';
-import { GrpcTransport, type Secure } from '../../packages/rpc/src/io/grpc.ts';
-import { clientTls } from '../../packages/security/src/io/tls.ts';
 import { makeAuthority } from '../kit/certificates.ts';
 import { type Given, SecuredNodes } from './secured-nodes.ts';
 

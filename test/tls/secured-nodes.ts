@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Logger, resolveConfiguration } from '../../packages/core/src/index.ts';
+import { type Logger, resolveConfiguration } from '@moldau/core';
+import { Server } from '@moldau/server/io';
 import type { SecurityTimeouts } from '../../packages/server/src/io/authentication/security-timeouts.ts';
-import { Server } from '../../packages/server/src/io/index.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
 import { type Authority, makeAuthority } from '../kit/certificates.ts';
 

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
-import { Errors } from '../../../packages/core/src/index.ts';
-import type { ApiName, RequestInputOf, ResponseOf } from '../../../packages/kafka-protocol/src/index.ts';
+import { Errors } from '@moldau/core';
+import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { KafkaConversation } from '../../kit/kafka-conversation.ts';
 import { until } from '../../kit/until.ts';
 import type { Settings, System } from './system.ts';

@@ -1,5 +1,5 @@
-import { Errors, type Timestamp } from '../../../packages/core/src/index.ts';
-import { decodeBatch, encodeBatch } from '../../../packages/records/src/index.ts';
+import { Errors, type Timestamp } from '@moldau/core';
+import { decodeBatch, encodeBatch } from '@moldau/records';
 import type { Admin, Topic } from './admin.ts';
 
 const ALL = -1;

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
-import { Errors } from '../../../packages/core/src/index.ts';
+import { Errors } from '@moldau/core';
 import { KafkaConversation } from '../../kit/kafka-conversation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import type { ScratchCluster } from '../../kit/scratch-cluster.ts';

@@ -1,4 +1,4 @@
-import type { ApiName } from '../../../packages/kafka-protocol/src/index.ts';
+import type { ApiName } from '@moldau/kafka-protocol';
 
 /** By API: how the answers differ, and why that is meant. */
 const known: { readonly [Name in ApiName]?: readonly (readonly [difference: RegExp, reason: string])[] } = {

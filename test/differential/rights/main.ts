@@ -1,8 +1,8 @@
 // The same entries in Moldau and in Apache Kafka's own authoriser, and the same questions by users who have a right, lack it,
 // or are denied it, about things that are there and things that are not.
-import { apis } from '../../../packages/kafka-protocol/src/index.ts';
+import { apis } from '@moldau/kafka-protocol';
+import { startCluster } from '@moldau/testing';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
-import { startCluster } from '../../../packages/testing/src/index.ts';
 import { startKafka } from '../../bench/systems/start-kafka.ts';
 import { java } from '../../conformance/clients/java.ts';
 import { commandLine, refuse } from '../../kit/command-line.ts';

@@ -1,7 +1,7 @@
+import type { ProducerId, Timestamp } from '@moldau/core';
+import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
+import { encodeBatch } from '@moldau/records';
 import { authorizationRequests, type Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
-import type { ProducerId, Timestamp } from '../../../packages/core/src/index.ts';
-import type { ApiName, RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
-import { encodeBatch } from '../../../packages/records/src/index.ts';
 import { HIDDEN_TOPIC } from './users.ts';
 
 export interface Question {

@@ -1,6 +1,6 @@
+import { Errors, type TopicId } from '@moldau/core';
+import { type ApiName, apis } from '@moldau/kafka-protocol';
 import type { Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
-import { Errors, type TopicId } from '../../../packages/core/src/index.ts';
-import { type ApiName, apis } from '../../../packages/kafka-protocol/src/index.ts';
 import { until } from '../../kit/until.ts';
 import { Peer } from '../peer.ts';
 import type { Stage } from '../scenario.ts';

@@ -7,7 +7,7 @@ import {
   Pattern,
   Permission,
   wordOf,
-} from '../../../packages/security/src/index.ts';
+} from '@moldau/security';
 
 const { TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID } = AclResource;
 const { ALLOW, DENY } = Permission;

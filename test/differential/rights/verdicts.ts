@@ -1,5 +1,5 @@
-import type { ApiName } from '../../../packages/kafka-protocol/src/index.ts';
-import { isDenial } from '../../../packages/security/src/index.ts';
+import type { ApiName } from '@moldau/kafka-protocol';
+import { isDenial } from '@moldau/security';
 import { compareAnswers } from '../compare-answers.ts';
 
 /** Fields that say what a part of an answer is about. */

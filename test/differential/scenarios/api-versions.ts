@@ -1,4 +1,4 @@
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { type Ask, scenario } from '../scenario.ts';
 
 function client(clientSoftwareName: string, clientSoftwareVersion = '1.0'): Ask<'apiVersions'> {

@@ -1,4 +1,4 @@
-import { type RequestInputOf, writeAssignment, writeSubscription } from '../../../packages/kafka-protocol/src/index.ts';
+import { type RequestInputOf, writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
 import { type Ask, about, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
 import { INSTANCE, type StagedGroup } from '../staged-groups.ts';
 import { byEverybody } from './members.ts';

@@ -1,5 +1,5 @@
-import type { ProducerId } from '../../../packages/core/src/index.ts';
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import type { ProducerId } from '@moldau/core';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { type Ask, newest, scenario, since } from '../scenario.ts';
 
 const OTHER_NODE = 99;

@@ -1,5 +1,5 @@
-import type { TopicId } from '../../../packages/core/src/index.ts';
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import type { TopicId } from '@moldau/core';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { type Ask, about, newest, ofFollower, type Stage, scenario } from '../scenario.ts';
 import { INSTANCE } from '../staged-groups.ts';
 import { byEverybody } from './members.ts';

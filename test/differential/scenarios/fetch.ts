@@ -1,5 +1,5 @@
-import type { TopicId } from '../../../packages/core/src/index.ts';
-import { apis, type RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import type { TopicId } from '@moldau/core';
+import { apis, type RequestInputOf } from '@moldau/kafka-protocol';
 import { type Ask, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
 
 type Request = RequestInputOf<'fetch'>;

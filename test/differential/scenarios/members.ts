@@ -1,4 +1,4 @@
-import type { ApiName, RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import { about, type Question, type Stage } from '../scenario.ts';
 import { type GroupKind, INSTANCE, type StagedGroup } from '../staged-groups.ts';
 

@@ -1,4 +1,4 @@
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { type Ask, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
 
 const TIMEOUT_MS = 20_000;

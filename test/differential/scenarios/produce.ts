@@ -1,6 +1,6 @@
-import type { ProducerId, Timestamp, TopicId } from '../../../packages/core/src/index.ts';
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
-import { encodeBatch } from '../../../packages/records/src/index.ts';
+import type { ProducerId, Timestamp, TopicId } from '@moldau/core';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
+import { encodeBatch } from '@moldau/records';
 import { type Ask, newest, type Stage, scenario } from '../scenario.ts';
 import { batchOf, STAGE_TIME } from '../stage.ts';
 

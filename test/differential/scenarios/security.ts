@@ -1,6 +1,6 @@
 // What a change leaves behind is there for the questions after it, and for the API that describes it.
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
-import { AclResource, Operation, Pattern, Permission } from '../../../packages/security/src/index.ts';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
+import { AclResource, Operation, Pattern, Permission } from '@moldau/security';
 import { type Ask, newest, scenario } from '../scenario.ts';
 
 type Creation = RequestInputOf<'createAcls'>['creations'][number];

@@ -1,5 +1,5 @@
-import { formatSetting, idleSettings, nodeSettings, type Setting } from '../../../packages/core/src/index.ts';
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import { formatSetting, idleSettings, nodeSettings, type Setting } from '@moldau/core';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { type Ask, newest, scenario } from '../scenario.ts';
 
 const TOPIC = 2;

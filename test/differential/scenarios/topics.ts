@@ -1,5 +1,5 @@
-import { type TopicId, ZERO_UUID } from '../../../packages/core/src/index.ts';
-import type { RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import { type TopicId, ZERO_UUID } from '@moldau/core';
+import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { type Ask, newest, scenario, since } from '../scenario.ts';
 
 type NewTopic = RequestInputOf<'createTopics'>['topics'][number];

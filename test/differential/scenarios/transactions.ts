@@ -1,5 +1,5 @@
-import type { TopicId } from '../../../packages/core/src/index.ts';
-import type { ApiName, RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import type { TopicId } from '@moldau/core';
+import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import type { NamedProducer } from '../../kit/kafka-producer-id.ts';
 import { type Ask, newest, ofFollower, type Stage, scenario, since, within } from '../scenario.ts';
 import type { GroupKind } from '../staged-groups.ts';
