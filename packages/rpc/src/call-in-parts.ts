@@ -4,14 +4,14 @@ import type { Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 import { openStream, serveStream } from './typed-stream.ts';
 
-/** Takes an answer that comes in parts. */
+/** Receives a response that is sent in parts. */
 export interface PartSink<Part> {
   part(part: Part): void;
-  /** Comes once. Not whole: parts may be missing. */
+  /** Called once. If `isWhole` is false, parts may be missing. */
   end(isWhole: boolean): void;
 }
 
-/** One request on a stream, for an answer that is too long to be written or read in one turn of the loop. */
+/** Sends one request whose response is too large to write or read in one event-loop iteration. */
 export function callInParts<Request, Part>(
   transport: Transport,
   address: string,
@@ -39,35 +39,35 @@ export function callInParts<Request, Part>(
   stream.end();
 }
 
-/** The other side of `callInParts`. Parts do not wait for the reader, so `serve` has to bound its answer. */
+/** The server side of `callInParts`. There is no backpressure, so `serve` must bound its response. */
 export function serveInParts<Request, Part>(
   method: Method<Request, Part>,
   serve: (request: Request, sink: PartSink<Sendable<Part>>) => void,
 ): StreamAcceptor {
   return serveStream(method, (stream) => {
-    let state: 'waiting' | 'asked' | 'over' = 'waiting';
+    let state: 'waiting' | 'serving' | 'closed' = 'waiting';
     const sink: PartSink<Sendable<Part>> = {
       part(part) {
-        if (state !== 'over') stream.send(part);
+        if (state !== 'closed') stream.send(part);
       },
       end(isWhole) {
-        if (state === 'over') return;
-        state = 'over';
+        if (state === 'closed') return;
+        state = 'closed';
         if (isWhole) stream.end();
         else stream.cancel();
       },
     };
     return {
       message(request) {
-        if (state !== 'waiting') return sink.end(false); // there is one request
-        state = 'asked';
+        if (state !== 'waiting') return sink.end(false); // Only one request is allowed.
+        state = 'serving';
         serve(request, sink);
       },
       ended() {
         if (state === 'waiting') sink.end(false);
       },
       closed() {
-        state = 'over';
+        state = 'closed';
       },
     };
   });

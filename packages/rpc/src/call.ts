@@ -7,13 +7,13 @@ export interface CallOptions {
   readonly timeoutMs: number;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** `control` unless said otherwise. */
+  /** The default is `control`. */
   readonly traffic?: Traffic;
 }
 
 /**
- * Calls a unary method. `done` comes exactly once, in an event of its own: with the response, or with why there is none;
- * then the peer may still process the request, unless it was `unreachable`. A deadline that passes counts as `unavailable`.
+ * Calls a unary method. `done` is called exactly once and asynchronously, with the response or an error. After an error
+ * the peer may still process the request, unless it is `unreachable`. A timeout is reported as `unavailable`.
  */
 export function call<Request, Response>(
   transport: Transport,

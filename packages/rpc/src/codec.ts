@@ -3,26 +3,26 @@ import { RequestReader } from './request-reader.ts';
 import { type Bytes, bytesLength, PartsWriter, uncopiedLength, varintBytes, WireReader, WireWriter } from './wire.ts';
 
 /**
- * One protobuf message. A decoded one is a plain object with every field set, to proto3's default where the sender
- * left it out; only a field that is a message itself may be missing. Its `bytes` are views on the input.
+ * The codec of one protobuf message. A decoded message is a plain object in which omitted fields have their proto3
+ * defaults. Only nested messages may be undefined. `bytes` fields are views of the input.
  */
 export interface Codec<Message> {
   readonly name: string;
   readonly fields: readonly Field[];
   encode(value: Sendable<Message>): Buffer;
-  /** The same bytes in pieces. Regions and long `bytes` are pieces themselves, not copies. */
+  /** Encodes into several parts. File regions and long `bytes` values become parts without being copied. */
   encodeParts(value: Sendable<Message>): Part[];
   /** Throws MalformedMessage. Streams opened or served by this package catch it and end with `failed`. */
   decode(bytes: Uint8Array): Message;
-  /** The same within the limits for a client's request. */
+  /** Like `decode`, and enforces the limits for client requests. */
   decodeRequest(bytes: Uint8Array): Message;
-  /** The given fields, the others at proto3's defaults. */
+  /** Creates a message with the given fields. The others have their proto3 defaults. */
   create(fields?: Partial<Message>): Message;
 }
 
 /**
- * What may be sent where a decoded message has type `Message`: arrays may be read-only, and `bytes` may come in pieces,
- * which saves joining record batches before they are copied into the message.
+ * The input type for encoding `Message`. Arrays may be read-only, and `bytes` may be given in parts, so that record
+ * batches need not be joined first.
  */
 export type Sendable<Message> = Message extends Uint8Array
   ? Bytes
@@ -34,18 +34,18 @@ export type Sendable<Message> = Message extends Uint8Array
         ? { readonly [Name in keyof Message]: Sendable<Message[Name]> }
         : Message;
 
-/** Number on the wire, name, type (a codec stands for its message), and shape; a `map` goes from string to string. */
+/** A field's number, name, type (a codec for a nested message) and shape. A `map` maps strings to strings. */
 export type Field = readonly [number: number, name: string, type: FieldType, shape?: 'repeated' | 'map'];
 // biome-ignore lint/suspicious/noExplicitAny: a table refers to codecs of every message
 export type FieldType = Scalar | Codec<any>;
 export type Scalar = 'int32' | 'int64' | 'bool' | 'string' | 'bytes';
 
-/** The codec of a message from the table of its fields. Tables are generated from `protos/`. */
+/** Creates a codec from a table of fields. The tables are generated from `protos/`. */
 export function message<Message extends object>(name: string, fields: readonly Field[]): Codec<Message> {
   return new TableCodec(name, fields) as unknown as Codec<Message>;
 }
 
-/** Bytes that are not the message they should be, or hold an int64 beyond 2^53. */
+/** The bytes are not a valid message, or contain an int64 beyond 2^53. */
 export class MalformedMessage extends Error {
   override readonly name = 'MalformedMessage';
 }
@@ -61,23 +61,23 @@ class TableCodec implements Codec<Value> {
   readonly name: string;
   readonly fields: readonly Field[];
   readonly #byNumber: (Field | undefined)[] = [];
-  /** Every field at its default, those of `#collections` to be replaced: nobody may share them. */
-  readonly #blank: Value = {};
+  /** A template with all defaults. `create` replaces the fields in `#collections`, which must not be shared. */
+  readonly #template: Value = {};
   readonly #collections: readonly Field[];
-  /** Fields that are `bytes`, or messages with some. */
-  readonly #holders: readonly Field[];
+  /** The fields that are `bytes`, or messages that contain such a field. */
+  readonly #bytesFields: readonly Field[];
 
   constructor(name: string, fields: readonly Field[]) {
     this.name = name;
     this.fields = fields;
     this.#collections = fields.filter(([, , , shape]) => shape !== undefined);
-    this.#holders = fields.filter(
-      ([, , type]) => type === 'bytes' || (type instanceof TableCodec && type.#holders.length > 0),
+    this.#bytesFields = fields.filter(
+      ([, , type]) => type === 'bytes' || (type instanceof TableCodec && type.#bytesFields.length > 0),
     );
     for (const field of fields) {
       const [number, name, type, shape] = field;
       this.#byNumber[number] = field;
-      this.#blank[name] = defaultOf(type, shape);
+      this.#template[name] = defaultOf(type, shape);
     }
   }
 
@@ -111,14 +111,16 @@ class TableCodec implements Codec<Value> {
   }
 
   create(fields?: Value): Value {
-    // A copy of one object has the same shape each time, which is faster than setting field after field.
-    const value: Value = { ...this.#blank };
+    // Copying one object always gives the same hidden class, which is faster than setting each field.
+    const value: Value = { ...this.#template };
     for (const [, name, type, shape] of this.#collections) value[name] = defaultOf(type, shape);
     if (fields !== undefined) for (const [, name] of this.fields) value[name] = fields[name] ?? value[name];
     return value;
   }
 
-  /** Encoded size in bytes. Inner messages are measured once for each level above them; ours are three deep at most. */
+  /**
+   * Returns the encoded size. A nested message is measured once per level above it, and ours are at most three deep.
+   */
   measure(value: Value): number {
     let total = 0;
     for (const [number, name, type, shape] of this.fields) {
@@ -137,7 +139,7 @@ class TableCodec implements Codec<Value> {
 
   #uncopied(value: Value): number {
     let total = 0;
-    for (const [, name, type, shape] of this.#holders)
+    for (const [, name, type, shape] of this.#bytesFields)
       for (const item of shape === 'repeated' ? value[name] : [value[name]])
         if (item) total += type === 'bytes' ? uncopiedLength(item) : (type as TableCodec).#uncopied(item);
     return total;
@@ -195,7 +197,7 @@ function isPacked(type: FieldType): type is 'int32' | 'int64' | 'bool' {
   return type === 'int32' || type === 'int64' || type === 'bool';
 }
 
-/** Proto3 leaves such a field out. */
+/** Proto3 omits a field that has its default value. */
 function isDefault(type: FieldType, content: Content): boolean {
   return !content || (type === 'bytes' && bytesLength(content) === 0);
 }
@@ -253,7 +255,7 @@ function packedBytes(type: 'int32' | 'int64' | 'bool', items: readonly (number |
   return total;
 }
 
-/** Whoever sends a fraction or too large a number has a bug; better here than as another number at the peer. */
+/** A fraction or an out-of-range number is a bug in the sender. Throw instead of delivering a different number. */
 function integer(type: 'int32' | 'int64' | 'bool', value: number | boolean): number {
   const number = Number(value);
   if (type === 'int32' ? number !== (number | 0) : !Number.isSafeInteger(number))

@@ -1,9 +1,9 @@
 import { LONG_STRINGS_BYTES_MAX, SHORT_STRING_BYTES_MAX, TOO_MANY_LONG_STRINGS } from '@moldau/core';
 import { WireReader } from './wire.ts';
 
-/** Elements of all repeated fields and maps. Two bytes of a message can become an object of a hundred. */
+/** The limit for the elements of all repeated fields and maps. Two bytes of input can become a 100-byte object. */
 const ITEMS_MAX = 150_000;
-/** As on Kafka's protocol, the three replicas of a partition count as one item. */
+/** As in the Kafka protocol, the three replica ids of a partition count as one item. */
 const NUMBERS_PER_ITEM = 3;
 /** Protobuf lets a sender repeat any field, known or not, which costs time but no memory. */
 const FIELDS_MAX = 1_000_000;

@@ -3,20 +3,20 @@ import type { Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 import { serveStream } from './typed-stream.ts';
 
-/** An acceptor from a function that answers by calling `reply` once, at any time; after a break the answer is dropped. */
+/** Serves a unary method. `serve` calls `reply` once, at any time. The response is dropped if the stream has broken. */
 export function serveUnary<Request, Response>(
   method: Method<Request, Response>,
   serve: (request: Request, peer: Peer, reply: (response: Sendable<Response>) => void) => void,
 ): StreamAcceptor {
   return serveStream(method, (stream, peer) => {
-    let state: 'waiting' | 'asked' | 'over' = 'waiting';
+    let state: 'waiting' | 'serving' | 'closed' = 'waiting';
     return {
       message(request) {
         if (state !== 'waiting') return stream.cancel(); // a unary call has one message
-        state = 'asked';
+        state = 'serving';
         serve(request, peer, (response) => {
-          if (state === 'over') return;
-          state = 'over';
+          if (state === 'closed') return;
+          state = 'closed';
           stream.send(response);
           stream.end();
         });
@@ -25,7 +25,7 @@ export function serveUnary<Request, Response>(
         if (state === 'waiting') stream.cancel();
       },
       closed() {
-        state = 'over';
+        state = 'closed';
       },
     };
   });

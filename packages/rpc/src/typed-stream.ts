@@ -7,7 +7,7 @@ const PEER_METHODS = '/moldau.peer.';
 
 /** A MessageStream that sends messages of one type. */
 export interface TypedStream<Sent> {
-  /** False: over the credit, wait for `drained` before the next. */
+  /** If it returns false, wait for `drained` before sending more. */
   send(message: Sendable<Sent>): boolean;
   end(): void;
   cancel(reason?: string): void;
@@ -15,16 +15,16 @@ export interface TypedStream<Sent> {
   resume(): void;
 }
 
-/** A StreamHandler that takes messages of one type. */
+/** A StreamHandler that receives messages of one type. */
 export interface TypedHandler<Received> {
-  /** `hold`: on the frame that the `bytes` fields of the message lie in. */
+  /** `hold` keeps alive the frame that the message's `bytes` fields point into. */
   message(message: Received, hold?: Hold): void;
   ended?(): void;
   drained?(): void;
   closed(end: StreamEnd): void;
 }
 
-/** Opens a stream of a method. A malformed answer ends it with `failed`. */
+/** Opens a stream for a method. A malformed response ends it with `failed`. */
 export function openStream<Request, Response>(
   transport: Transport,
   address: string,
@@ -37,7 +37,9 @@ export function openStream<Request, Response>(
   return typed(stream, method.request);
 }
 
-/** An acceptor for Services: `accept` answers who takes the requests. A malformed one ends the stream with `failed`. */
+/**
+ * Serves a streaming method. `accept` returns the request handler. A malformed request ends the stream with `failed`.
+ */
 export function serveStream<Request, Response>(
   method: Method<Request, Response>,
   accept: (stream: TypedStream<Response>, peer: Peer) => TypedHandler<Request>,

@@ -1,10 +1,13 @@
-// Protobuf's primitives on a Buffer. int64 is a plain number here: what lies beyond 2^53 is refused, never rounded.
+// Reads and writes protobuf primitives. An int64 is a plain number, and a value beyond 2^53 is rejected rather than
+// rounded.
 import { invariant, isRegion, type Part } from '@moldau/core';
 
-/** Content of a `bytes` field to send; pieces are joined in the message itself. Regions are for a PartsWriter only. */
+/**
+ * The value of a `bytes` field to send. Parts are concatenated on the wire. Only a PartsWriter accepts file regions.
+ */
 export type Bytes = Uint8Array | readonly Part[];
 
-/** A shorter piece is copied faster than the system takes one more buffer. */
+/** Copying a shorter part is cheaper than passing one more buffer to the system call. */
 const PART_BYTES_MIN = 2048;
 const TWO_28 = 2 ** 28;
 const TWO_31 = 2 ** 31;
@@ -27,7 +30,7 @@ export function bytesLength(bytes: Bytes): number {
   return total;
 }
 
-/** How much of it a PartsWriter leaves where it is. */
+/** The number of bytes that a PartsWriter references instead of copying. */
 export function uncopiedLength(bytes: Bytes): number {
   if (bytes instanceof Uint8Array) return isCopied(bytes) ? 0 : bytes.length;
   let total = 0;
@@ -39,7 +42,7 @@ function isCopied(piece: Part): boolean {
   return piece.length < PART_BYTES_MIN && !isRegion(piece);
 }
 
-/** Writes into a buffer whose size was computed before. */
+/** Writes into a buffer of precomputed size. */
 export class WireWriter {
   readonly buffer: Buffer;
   #at = 0;
@@ -86,7 +89,10 @@ export class WireWriter {
   }
 }
 
-/** Leaves long pieces of `bytes` where they are. Its buffer takes all else, and is cut where they belong. */
+/**
+ * References long `bytes` values instead of copying them. Everything else goes into its buffer, which is split around
+ * them.
+ */
 export class PartsWriter extends WireWriter {
   readonly #parts: Part[] = [];
   #cutAt = 0;
@@ -97,7 +103,7 @@ export class PartsWriter extends WireWriter {
     this.#parts.push(piece);
   }
 
-  /** The whole message, once it is written. */
+  /** Returns the parts of the completed message. */
   finish(): Part[] {
     this.#cut();
     return this.#parts;
@@ -109,7 +115,7 @@ export class PartsWriter extends WireWriter {
   }
 }
 
-/** Reads a Buffer up to `end`; throws a RangeError where the bytes are no protobuf message. */
+/** Reads protobuf primitives from a Buffer. Throws a RangeError on malformed input. */
 export class WireReader {
   readonly #buffer: Buffer;
   #at = 0;
@@ -129,7 +135,7 @@ export class WireReader {
   /** Called before each element of a repeated field or a map is read, so that a subclass can limit them. */
   countItem(_isNumber: boolean): void {}
 
-  /** The same for each string. */
+  /** Called before each string is read, so that a subclass can limit them. */
   protected countString(_bytes: number): void {}
 
   /** Unsigned, below 2^32: tags and lengths. */
@@ -144,7 +150,7 @@ export class WireReader {
     return value;
   }
 
-  /** Some write a negative one as 32 bits without a sign. */
+  /** Some encoders write a negative int32 as an unsigned 32-bit value. */
   int32(): number {
     const value = this.int64();
     const cut = value | 0;
@@ -164,7 +170,7 @@ export class WireReader {
     return checked((sign * TWO_28 + middle + TWO_28) * TWO_28 + (low + TWO_28));
   }
 
-  /** Up to `bytes` groups of 7 bits; when the number goes on behind them, the value less 2^28. */
+  /** Reads up to `bytes` groups of 7 bits. If the varint continues after them, it returns the value minus 2^28. */
   #group(bytes: number): number {
     let value = 0;
     for (let i = 0; i < bytes; i++) {
@@ -176,7 +182,7 @@ export class WireReader {
     return value - TWO_28;
   }
 
-  /** Where a length-prefixed field ends that begins here. */
+  /** Reads a length prefix, and returns the position at which the field ends. */
   end(limit: number): number {
     const length = this.uint32();
     if (length > limit - this.#at)
@@ -200,7 +206,7 @@ export class WireReader {
     return text;
   }
 
-  /** A field this version does not know. */
+  /** Skips an unknown field. */
   skip(wireType: number, limit: number): void {
     if (wireType === 0) while ((this.#buffer[this.#at++] ?? 0) > 127);
     else if (wireType === 1) this.#at += 8;

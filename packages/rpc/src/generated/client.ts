@@ -6,9 +6,9 @@ export interface MetadataRequest {
   topics: string[];
   topicIds: Buffer[];
   allTopics: boolean;
-  /** as auto.create.topics.enable allows */
+  /** if auto.create.topics.enable allows it */
   createMissing: boolean;
-  /** with all_topics: internal ones too */
+  /** with all_topics: include internal topics */
   internal: boolean;
 }
 export const MetadataRequest = message<MetadataRequest>('MetadataRequest', [
@@ -84,7 +84,7 @@ export interface MetadataResponse {
   brokers: Broker[];
   topics: Topic[];
   metadataOffset: number;
-  /** of this connection, as User:alice */
+  /** the principal of this connection, such as User:alice */
   principal: string;
 }
 export const MetadataResponse = message<MetadataResponse>('MetadataResponse', [
@@ -97,7 +97,7 @@ export const MetadataResponse = message<MetadataResponse>('MetadataResponse', [
 ]);
 
 export interface ReplicaAssignment {
-  /** the first one leads */
+  /** the first is the preferred leader */
   replicas: number[];
 }
 export const ReplicaAssignment = message<ReplicaAssignment>('ReplicaAssignment', [
@@ -111,7 +111,7 @@ export interface NewTopic {
   /** -1: default.replication.factor */
   replicationFactor: number;
   configs: Map<string, string>;
-  /** instead of the two numbers */
+  /** replaces partitions and replication_factor */
   assignment: ReplicaAssignment[];
 }
 export const NewTopic = message<NewTopic>('NewTopic', [
@@ -122,7 +122,7 @@ export const NewTopic = message<NewTopic>('NewTopic', [
   [5, 'assignment', ReplicaAssignment, 'repeated'],
 ]);
 
-/** What a client calls itself, for quotas. */
+/** The client id, for quotas. */
 export interface Caller {
   id: string;
 }
@@ -169,7 +169,7 @@ export const TopicResult = message<TopicResult>('TopicResult', [
 
 export interface TopicResults {
   topics: TopicResult[];
-  /** when to ask again for those with THROTTLING_QUOTA_EXCEEDED */
+  /** when to retry the topics that failed with THROTTLING_QUOTA_EXCEEDED */
   throttle?: RetryAfter | undefined;
 }
 export const TopicResults = message<TopicResults>('TopicResults', [
@@ -193,7 +193,7 @@ export interface CreatePartitionsRequest {
   /** the new total */
   partitions: number;
   timeoutMs: number;
-  /** of the new ones */
+  /** for the new partitions only */
   assignment: ReplicaAssignment[];
   client?: Caller | undefined;
 }
@@ -208,7 +208,7 @@ export const CreatePartitionsRequest = message<CreatePartitionsRequest>('CreateP
 export interface OffsetQuery {
   topic: string;
   partition: number;
-  /** -1 latest, -2 earliest, -3 of the largest timestamp */
+  /** -1: latest, -2: earliest, -3: the record with the largest timestamp */
   timestamp: number;
 }
 export const OffsetQuery = message<OffsetQuery>('OffsetQuery', [
@@ -230,7 +230,7 @@ export interface OffsetAnswer {
   topic: string;
   partition: number;
   error: number;
-  /** -1: no record that late */
+  /** -1: no record at or after the timestamp */
   offset: number;
   timestamp: number;
   leaderEpoch: number;
@@ -378,7 +378,7 @@ export const TopicPartition = message<TopicPartition>('TopicPartition', [
 
 export interface ElectLeadersRequest {
   unclean: boolean;
-  /** none: all */
+  /** empty: all partitions */
   partitions: TopicPartition[];
   timeoutMs: number;
 }
@@ -419,7 +419,7 @@ export const DescribeReplicasRequest = message<DescribeReplicasRequest>('Describ
 
 export interface ReplicaState {
   id: number;
-  /** -1: not heard of */
+  /** -1: the replica has not fetched yet */
   logEndOffset: number;
   writtenOffset: number;
   flushedOffset: number;
@@ -436,17 +436,17 @@ export const ReplicaState = message<ReplicaState>('ReplicaState', [
   [6, 'caughtUpMsAgo', 'int64'],
 ]);
 
-/** How compaction stands in the leader's log. */
+/** The compaction state of the leader's log. */
 export interface Compaction {
   /** closed segments that were never compacted */
   dirtyBytes: number;
-  /** those that were */
+  /** segments that have been compacted */
   cleanBytes: number;
   /** -1: not since the broker started */
   lastCompactedMs: number;
   /** since the broker started */
   savedBytes: number;
-  /** why it failed the last time; empty: it did not */
+  /** the cause if the last compaction failed, otherwise empty */
   error: string;
 }
 export const Compaction = message<Compaction>('Compaction', [
@@ -465,9 +465,9 @@ export interface PartitionReplicas {
   highWatermark: number;
   logEndOffset: number;
   replicas: ReplicaState[];
-  /** of the leader's log */
+  /** the size of the leader's log */
   bytes: number;
-  /** absent: the topic is not compacted, or the broker is of an older version */
+  /** absent if the topic is not compacted, or the broker runs an older version */
   compaction?: Compaction | undefined;
 }
 export const PartitionReplicas = message<PartitionReplicas>('PartitionReplicas', [
@@ -522,7 +522,7 @@ export interface NewReplicas {
   partition: number;
   /** the preferred leader first */
   replicas: number[];
-  /** instead: back to those from before the move under way */
+  /** cancels the reassignment in progress, which restores the original replicas */
   cancel: boolean;
 }
 export const NewReplicas = message<NewReplicas>('NewReplicas', [
@@ -575,7 +575,7 @@ export const ListPartitionReassignmentsRequest = message<ListPartitionReassignme
 export interface Reassignment {
   topic: string;
   partition: number;
-  /** all of now: the new ones, then those that will go */
+  /** all current replicas: the target replicas, then those being removed */
   replicas: number[];
   adding: number[];
   removing: number[];
@@ -599,7 +599,7 @@ export const ListPartitionReassignmentsResponse = message<ListPartitionReassignm
   [3, 'partitions', Reassignment, 'repeated'],
 ]);
 
-/** One line of the access control list. In a filter an empty field matches all. */
+/** One ACL. In a filter, an empty field matches everything. */
 export interface AccessEntry {
   /** allow, deny */
   permission: string;
@@ -612,7 +612,7 @@ export interface AccessEntry {
   /** topic, group, cluster, transactional-id, delegation-token, user */
   resourceType: string;
   resourceName: string;
-  /** literal, prefixed; in a filter also match: whatever covers the name */
+  /** literal or prefixed; a filter also accepts match, for all ACLs that apply to the name */
   pattern: string;
 }
 export const AccessEntry = message<AccessEntry>('AccessEntry', [
@@ -674,7 +674,7 @@ export const DeleteAclsRequest = message<DeleteAclsRequest>('DeleteAclsRequest',
 ]);
 
 export interface DeleteAclsResponse {
-  /** what each filter has removed */
+  /** the ACLs that each filter deleted */
   results: AccessEntries[];
 }
 export const DeleteAclsResponse = message<DeleteAclsResponse>('DeleteAclsResponse', [
@@ -733,7 +733,7 @@ export const NewScramCredential = message<NewScramCredential>('NewScramCredentia
 export interface AlterUserRequest {
   name: string;
   set: NewScramCredential[];
-  /** mechanisms; not together with set */
+  /** mechanisms; cannot be combined with set */
   remove: string[];
 }
 export const AlterUserRequest = message<AlterUserRequest>('AlterUserRequest', [
@@ -743,9 +743,9 @@ export const AlterUserRequest = message<AlterUserRequest>('AlterUserRequest', [
 ]);
 
 export interface AlterRolesRequest {
-  /** role and user, as ops:alice */
+  /** role and user, such as ops:alice */
   add: string[];
-  /** not together with add */
+  /** cannot be combined with add */
   remove: string[];
 }
 export const AlterRolesRequest = message<AlterRolesRequest>('AlterRolesRequest', [
@@ -757,7 +757,7 @@ export interface QuotaEntityPart {
   /** user, client-id, ip */
   type: string;
   name: string;
-  /** instead of a name: for each who has no quota of their own */
+  /** instead of a name: the default for all without a quota of their own */
   isDefault: boolean;
 }
 export const QuotaEntityPart = message<QuotaEntityPart>('QuotaEntityPart', [
@@ -806,7 +806,7 @@ export const AlterQuotasRequest = message<AlterQuotasRequest>('AlterQuotasReques
 ]);
 
 export interface ExplainAccessRequest {
-  /** principal, operation, resource, and the host; without one only entries for every host count */
+  /** principal, operation, resource and host; without a host, only ACLs for all hosts apply */
   question?: AccessEntry | undefined;
 }
 export const ExplainAccessRequest = message<ExplainAccessRequest>('ExplainAccessRequest', [
@@ -817,11 +817,11 @@ export interface ExplainAccessResponse {
   error: number;
   message: string;
   allowed: boolean;
-  /** SuperUser, MatchingAcl, DefaultAllow, DefaultDeny; NoAuthorizer where no rights are checked */
+  /** SuperUser, MatchingAcl, DefaultAllow, DefaultDeny, or NoAuthorizer if authorization is disabled */
   rule: string;
-  /** the one that decided, with MatchingAcl */
+  /** with MatchingAcl: the ACL that decided */
   entry?: AccessEntry | undefined;
-  /** all that cover the name, for whomever */
+  /** all ACLs that match the resource, for any principal */
   covering: AccessEntry[];
   /** the principal, then its roles by role.members */
   principals: string[];
@@ -839,13 +839,13 @@ export const ExplainAccessResponse = message<ExplainAccessResponse>('ExplainAcce
 export interface AccountUse {
   /** producer_byte_rate, … */
   key: string;
-  /** who shares the account; never a default */
+  /** the entity that shares the account; never a default */
   entity: QuotaEntityPart[];
   /** a decimal number */
   limit: string;
-  /** the same, over the last window */
+  /** a decimal number: the usage over the last window */
   rate: string;
-  /** how long its clients have to wait now */
+  /** the current throttle time of its clients */
   throttleMs: number;
 }
 export const AccountUse = message<AccountUse>('AccountUse', [
@@ -889,7 +889,7 @@ export const DescribeFeaturesResponse = message<DescribeFeaturesResponse>('Descr
 ]);
 
 export interface PartitionBatches {
-  /** 16 bytes, from Cluster.Metadata */
+  /** 16 bytes, from Admin.Metadata */
   topicId: Buffer;
   partition: number;
   records: Buffer;
@@ -900,7 +900,7 @@ export const PartitionBatches = message<PartitionBatches>('PartitionBatches', [
   [3, 'records', 'bytes'],
 ]);
 
-/** What a client calls itself, for quotas. On a stream it holds until a request names another. */
+/** The client id, for quotas. On a stream it applies until a request sets another. */
 export interface ClientName {
   id: string;
 }
@@ -910,11 +910,14 @@ export const ClientName = message<ClientName>('ClientName', [
 
 export interface ProduceRequest {
   correlation: number;
-  /** 0, 1, or -1 for all in-sync replicas. With 0 there is no answer: a broker that does not lead breaks the stream. */
+  /**
+   * 0, 1, or -1 for all in-sync replicas. With 0 there is no response, and a broker that is not the leader breaks the
+   * stream.
+   */
   acks: number;
   timeoutMs: number;
   partitions: PartitionBatches[];
-  /** empty: the records belong to no transaction */
+  /** empty: not transactional */
   transactionalId: string;
   client?: ClientName | undefined;
 }
@@ -927,7 +930,7 @@ export const ProduceRequest = message<ProduceRequest>('ProduceRequest', [
   [6, 'client', ClientName],
 ]);
 
-/** A quota is used up. The broker takes nothing more of this client for so long, so it should send nothing. */
+/** A quota is exceeded. The broker serves no more requests of this client for this long, so the client should pause. */
 export interface Throttle {
   waitMs: number;
 }
@@ -943,10 +946,10 @@ export interface PartitionAck {
   /** -1: the topic keeps the producer's timestamps */
   logAppendTime: number;
   logStartOffset: number;
-  /** with NOT_LEADER_OR_FOLLOWER and FENCED_LEADER_EPOCH: the leader known here, -1: none */
+  /** with NOT_LEADER_OR_FOLLOWER and FENCED_LEADER_EPOCH: the current leader, -1: none */
   leader: number;
   leaderEpoch: number;
-  /** indexes of the records refused */
+  /** the indexes of the rejected records */
   recordErrors: number[];
 }
 export const PartitionAck = message<PartitionAck>('PartitionAck', [
@@ -962,7 +965,7 @@ export const PartitionAck = message<PartitionAck>('PartitionAck', [
 
 export interface ProduceResponse {
   correlation: number;
-  /** in the order asked */
+  /** in request order */
   partitions: PartitionAck[];
   throttle?: Throttle | undefined;
 }
@@ -1033,7 +1036,7 @@ export interface PartitionRecords {
   divergingEndOffset: number;
   leader: number;
   leaderEpoch: number;
-  /** -1: stay */
+  /** -1: keep fetching from this broker */
   preferredReadReplica: number;
   aborted: AbortedTransaction[];
   /** the first batch may begin below fetch_offset */
@@ -1057,7 +1060,7 @@ export const PartitionRecords = message<PartitionRecords>('PartitionRecords', [
 
 export interface FetchResponse {
   correlation: number;
-  /** none for a client that is far beyond its quota */
+  /** empty for a client that has far exceeded its quota */
   partitions: PartitionRecords[];
   throttle?: Throttle | undefined;
 }
@@ -1071,9 +1074,9 @@ export interface InitProducerIdRequest {
   /** empty: idempotent only */
   transactionalId: string;
   transactionTimeoutMs: number;
-  /** -1 at first */
+  /** -1 in the first request */
   producerId: number;
-  /** -1 at first */
+  /** -1 in the first request */
   producerEpoch: number;
 }
 export const InitProducerIdRequest = message<InitProducerIdRequest>('InitProducerIdRequest', [
@@ -1109,7 +1112,7 @@ export interface Coordinator {
   /** or the transactional id */
   group: string;
   error: number;
-  /** -1: none at the moment */
+  /** -1: currently none */
   broker: number;
   host: string;
   port: number;
@@ -1129,7 +1132,7 @@ export const Coordinator = message<Coordinator>('Coordinator', [
 ]);
 
 export interface FindCoordinatorsResponse {
-  /** in the order asked, groups first */
+  /** in request order, groups first */
   coordinators: Coordinator[];
 }
 export const FindCoordinatorsResponse = message<FindCoordinatorsResponse>('FindCoordinatorsResponse', [
@@ -1137,7 +1140,7 @@ export const FindCoordinatorsResponse = message<FindCoordinatorsResponse>('FindC
 ]);
 
 export interface ListGroupsRequest {
-  /** none: all. Case does not matter */
+  /** empty: all states; case-insensitive */
   states: string[];
   /** classic, consumer */
   types: string[];
@@ -1188,11 +1191,11 @@ export const AssignedPartitions = message<AssignedPartitions>('AssignedPartition
 
 export interface GroupMember {
   id: string;
-  /** of a static member */
+  /** set for a static member */
   instanceId: string;
   clientId: string;
   host: string;
-  /** of a classic group only while it is stable */
+  /** for a classic group, set only while it is stable */
   assignment: AssignedPartitions[];
 }
 export const GroupMember = message<GroupMember>('GroupMember', [
@@ -1205,12 +1208,12 @@ export const GroupMember = message<GroupMember>('GroupMember', [
 
 export interface DescribedGroup {
   group: string;
-  /** GROUP_ID_NOT_FOUND (69): there is none */
+  /** GROUP_ID_NOT_FOUND (69) if the group does not exist */
   error: number;
   type: string;
   state: string;
   protocolType: string;
-  /** of a classic group: the protocol that its members agreed on */
+  /** for a classic group: the protocol that its members selected */
   assignor: string;
   members: GroupMember[];
 }
@@ -1225,7 +1228,7 @@ export const DescribedGroup = message<DescribedGroup>('DescribedGroup', [
 ]);
 
 export interface DescribeGroupsResponse {
-  /** in the order asked */
+  /** in request order */
   groups: DescribedGroup[];
 }
 export const DescribeGroupsResponse = message<DescribeGroupsResponse>('DescribeGroupsResponse', [
@@ -1234,7 +1237,7 @@ export const DescribeGroupsResponse = message<DescribeGroupsResponse>('DescribeG
 
 export interface FetchOffsetsRequest {
   groups: string[];
-  /** an error for partitions whose offset is in an open transaction */
+  /** return an error for partitions whose offset is pending in an open transaction */
   requireStable: boolean;
 }
 export const FetchOffsetsRequest = message<FetchOffsetsRequest>('FetchOffsetsRequest', [
@@ -1272,7 +1275,7 @@ export const GroupOffsets = message<GroupOffsets>('GroupOffsets', [
 ]);
 
 export interface FetchOffsetsResponse {
-  /** in the order asked */
+  /** in request order */
   groups: GroupOffsets[];
 }
 export const FetchOffsetsResponse = message<FetchOffsetsResponse>('FetchOffsetsResponse', [
@@ -1295,7 +1298,7 @@ export const OffsetToCommit = message<OffsetToCommit>('OffsetToCommit', [
 export interface CommitOffsetsRequest {
   group: string;
   offsets: OffsetToCommit[];
-  /** how long they are kept at least, whoever uses them; 0: as the brokers' settings say */
+  /** minimum retention of these offsets; 0: the brokers' settings apply */
   retentionMs: number;
 }
 export const CommitOffsetsRequest = message<CommitOffsetsRequest>('CommitOffsetsRequest', [
@@ -1351,7 +1354,7 @@ export const DeletedGroup = message<DeletedGroup>('DeletedGroup', [
 ]);
 
 export interface DeleteGroupsResponse {
-  /** in the order asked */
+  /** in request order */
   groups: DeletedGroup[];
 }
 export const DeleteGroupsResponse = message<DeleteGroupsResponse>('DeleteGroupsResponse', [
@@ -1371,7 +1374,7 @@ export const MemberSubscription = message<MemberSubscription>('MemberSubscriptio
 ]);
 
 export interface MemberPartitions {
-  /** 16 bytes. Left out in requests: the topic that has the name now */
+  /** 16 bytes; if a request omits it, the topic is identified by name */
   topicId: Buffer;
   topic: string;
   partitions: number[];
@@ -1382,7 +1385,7 @@ export const MemberPartitions = message<MemberPartitions>('MemberPartitions', [
   [3, 'partitions', 'int32', 'repeated'],
 ]);
 
-/** All that the member has, and what it was told to take. */
+/** The partitions that a member owns, or that are assigned to it. */
 export interface HeldPartitions {
   topics: MemberPartitions[];
 }
@@ -1410,22 +1413,22 @@ export const MemberOffset = message<MemberOffset>('MemberOffset', [
 
 /** A heartbeat, a commit, or both. */
 export interface MemberRequest {
-  /** this and the next five count in the first message of a stream */
+  /** this field and the next five are read from the first message of a stream */
   group: string;
   /** chosen by the member */
   memberId: string;
-  /** rises with each stream of the member: older ones are shut out */
+  /** increases with each stream of the member, and fences its older streams */
   stream: number;
   instanceId: string;
   clientId: string;
   rack: string;
-  /** 0 joins, -1 leaves, -2 leaves for a while */
+  /** 0: join, -1: leave, -2: leave temporarily (static member) */
   memberEpoch: number;
-  /** number of the heartbeat; 0: none. The next one waits for its answer */
+  /** heartbeat number, 0: none; wait for its response before sending the next */
   heartbeat: number;
-  /** missing: as before */
+  /** absent: unchanged */
   subscription?: MemberSubscription | undefined;
-  /** missing: as before */
+  /** absent: unchanged */
   held?: HeldPartitions | undefined;
   /** number of the commit in `offsets`; 0: none */
   commit: number;
@@ -1458,18 +1461,18 @@ export const MemberOffsetError = message<MemberOffsetError>('MemberOffsetError',
 ]);
 
 export interface MemberResponse {
-  /** the one that is answered; 0: pushed, or the answer to a commit */
+  /** the number of the acknowledged heartbeat; 0: a push, or a commit response */
   heartbeat: number;
   error: number;
   message: string;
   memberEpoch: number;
-  /** until the next heartbeat */
+  /** the time until the next heartbeat */
   heartbeatMs: number;
-  /** missing: as before. The member names at once what it holds */
+  /** absent: unchanged; otherwise the member immediately reports what it owns */
   assignment?: HeldPartitions | undefined;
-  /** the one that is answered */
+  /** the number of the acknowledged commit */
   commit: number;
-  /** of its partitions that were not committed */
+  /** the partitions of that commit that failed */
   errors: MemberOffsetError[];
 }
 export const MemberResponse = message<MemberResponse>('MemberResponse', [
@@ -1485,7 +1488,7 @@ export const MemberResponse = message<MemberResponse>('MemberResponse', [
 
 export interface CommittedRequest {
   group: string;
-  /** empty: asks from outside the group */
+  /** empty: the caller is not a member */
   memberId: string;
   memberEpoch: number;
   topics: MemberPartitions[];
@@ -1534,10 +1537,10 @@ export const AuthenticateRequest = message<AuthenticateRequest>('AuthenticateReq
 
 export interface AuthenticateResponse {
   token: Buffer;
-  /** 33: that mechanism is not offered; 58: refused */
+  /** UNSUPPORTED_SASL_MECHANISM (33) or SASL_AUTHENTICATION_FAILED (58) */
   error: number;
   message: string;
-  /** in the last answer; 0: no end */
+  /** in the last response; 0: unlimited */
   sessionLifetimeMs: number;
 }
 export const AuthenticateResponse = message<AuthenticateResponse>('AuthenticateResponse', [
@@ -1552,7 +1555,7 @@ export interface TransactionOffset {
   partition: number;
   /** of the next record to read */
   offset: number;
-  /** of the record before it; 0, as from a client that omits it: unknown */
+  /** of the previous record; 0 or omitted: unknown */
   leaderEpochPlusOne: number;
 }
 export const TransactionOffset = message<TransactionOffset>('TransactionOffset', [
@@ -1567,7 +1570,7 @@ export interface CommitTransactionOffsetsRequest {
   producerId: number;
   producerEpoch: number;
   group: string;
-  /** empty: asks from outside the group */
+  /** empty: the caller is not a member */
   memberId: string;
   memberEpoch: number;
   offsets: TransactionOffset[];
@@ -1597,7 +1600,7 @@ export const EndTransactionRequest = message<EndTransactionRequest>('EndTransact
 
 export interface EndTransactionResponse {
   error: number;
-  /** to go on with */
+  /** the id and epoch for the next transaction */
   producerId: number;
   producerEpoch: number;
 }
@@ -1608,10 +1611,10 @@ export const EndTransactionResponse = message<EndTransactionResponse>('EndTransa
 ]);
 
 export interface ListTransactionsRequest {
-  /** none: all */
+  /** empty: all states */
   states: string[];
   producerIds: number[];
-  /** only those open for longer */
+  /** only transactions that have been open for longer than this */
   longerThanMs: number;
 }
 export const ListTransactionsRequest = message<ListTransactionsRequest>('ListTransactionsRequest', [
@@ -1649,13 +1652,13 @@ export const DescribeTransactionsRequest = message<DescribeTransactionsRequest>(
 
 export interface DescribedTransaction {
   transactionalId: string;
-  /** TRANSACTIONAL_ID_NOT_FOUND (105): there is none */
+  /** TRANSACTIONAL_ID_NOT_FOUND (105) if the id does not exist */
   error: number;
   state: string;
   producerId: number;
   producerEpoch: number;
   timeoutMs: number;
-  /** ms since 1970, -1: nothing was open yet */
+  /** ms since 1970, -1: no transaction has started yet */
   startedAt: number;
   partitions: AssignedPartitions[];
 }
@@ -1671,7 +1674,7 @@ export const DescribedTransaction = message<DescribedTransaction>('DescribedTran
 ]);
 
 export interface DescribeTransactionsResponse {
-  /** in the order asked */
+  /** in request order */
   transactions: DescribedTransaction[];
 }
 export const DescribeTransactionsResponse = message<DescribeTransactionsResponse>('DescribeTransactionsResponse', [
@@ -1715,7 +1718,7 @@ export const PartitionTransactions = message<PartitionTransactions>('PartitionTr
 ]);
 
 export interface OpenTransactionsResponse {
-  /** in the order asked */
+  /** in request order */
   partitions: PartitionTransactions[];
 }
 export const OpenTransactionsResponse = message<OpenTransactionsResponse>('OpenTransactionsResponse', [
@@ -1744,120 +1747,128 @@ export const AbortHangingResponse = message<AbortHangingResponse>('AbortHangingR
   [1, 'partitions', GroupOffsetResult, 'repeated'],
 ]);
 
-/** The cluster as any live broker sees it, and changes to it. Every call is unary; any broker will do. */
+/** Describes and changes the cluster. Every call is unary, and any broker serves it unless stated otherwise. */
 export const Admin = {
-  /** Brokers and the named topics (all when none is named): what a client needs to find leaders. */
+  /** Returns the brokers and the requested topics, which a client needs to find partition leaders. */
   Metadata: method('/moldau.client.v1.Admin/Metadata', 'unary', MetadataRequest, MetadataResponse),
-  /** Answers when every partition has a leader that serves. */
+  /** Responds once every new partition has a leader that serves requests. */
   CreateTopics: method('/moldau.client.v1.Admin/CreateTopics', 'unary', CreateTopicsRequest, TopicResults),
   DeleteTopics: method('/moldau.client.v1.Admin/DeleteTopics', 'unary', DeleteTopicsRequest, TopicResults),
   CreatePartitions: method('/moldau.client.v1.Admin/CreatePartitions', 'unary', CreatePartitionsRequest, TopicResults),
-  /** First offset at or after a timestamp, or the start or end of the log. */
+  /** Returns the first offset at or after a timestamp, or the start or end of the log. */
   ListOffsets: method('/moldau.client.v1.Admin/ListOffsets', 'unary', ListOffsetsRequest, ListOffsetsResponse),
   DescribeConfigs: method('/moldau.client.v1.Admin/DescribeConfigs', 'unary', DescribeConfigsRequest, DescribeConfigsResponse),
   AlterConfigs: method('/moldau.client.v1.Admin/AlterConfigs', 'unary', AlterConfigsRequest, AlterConfigsResponse),
   DescribeQuorum: method('/moldau.client.v1.Admin/DescribeQuorum', 'unary', DescribeQuorumRequest, DescribeQuorumResponse),
   ElectLeaders: method('/moldau.client.v1.Admin/ElectLeaders', 'unary', ElectLeadersRequest, ElectLeadersResponse),
-  /** What a partition's leader knows of each replica. Ask the leader. */
+  /** Returns the leader's view of each replica. Send it to the partition's leader. */
   DescribeReplicas: method('/moldau.client.v1.Admin/DescribeReplicas', 'unary', DescribeReplicasRequest, DescribeReplicasResponse),
-  /** Directories and disks of the broker that is asked. */
+  /** Returns the log directories and disk space of the receiving broker. */
   DescribeLogDirs: method('/moldau.client.v1.Admin/DescribeLogDirs', 'unary', DescribeLogDirsRequest, DescribeLogDirsResponse),
   /** The finalized feature levels (KIP-584). */
   DescribeFeatures: method('/moldau.client.v1.Admin/DescribeFeatures', 'unary', DescribeFeaturesRequest, DescribeFeaturesResponse),
-  /** Begins moves to other brokers, or calls them off. Answers at once; a move ends when its new replicas are in sync. */
+  /**
+   * Starts or cancels reassignments, and responds immediately. A reassignment completes when its new replicas are in
+   * sync.
+   */
   AlterPartitionReassignments: method('/moldau.client.v1.Admin/AlterPartitionReassignments', 'unary', AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse),
-  /** The moves under way. */
+  /** Lists the reassignments in progress. */
   ListPartitionReassignments: method('/moldau.client.v1.Admin/ListPartitionReassignments', 'unary', ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse),
-  /** The access control entries that fit a filter. */
+  /** Lists the ACLs that match a filter. */
   DescribeAcls: method('/moldau.client.v1.Admin/DescribeAcls', 'unary', DescribeAclsRequest, AccessEntries),
-  /** A result for each entry, in their order. One that exists is a success. */
+  /** Returns one result per ACL, in request order. Creating an existing ACL succeeds. */
   CreateAcls: method('/moldau.client.v1.Admin/CreateAcls', 'unary', CreateAclsRequest, ChangeResults),
-  /** Removes all that fit. An empty filter fits everything. */
+  /** Deletes all ACLs that match the filters. An empty filter matches every ACL. */
   DeleteAcls: method('/moldau.client.v1.Admin/DeleteAcls', 'unary', DeleteAclsRequest, DeleteAclsResponse),
-  /** Whether a principal may do something, and why. */
+  /** Returns whether a principal may perform an operation, and why. */
   ExplainAccess: method('/moldau.client.v1.Admin/ExplainAccess', 'unary', ExplainAccessRequest, ExplainAccessResponse),
-  /** Who has a SCRAM credential; never a salt or key. */
+  /** Lists the users that have a SCRAM credential. It never returns a salt or a key. */
   DescribeUsers: method('/moldau.client.v1.Admin/DescribeUsers', 'unary', DescribeUsersRequest, DescribeUsersResponse),
-  /** Sets or removes credentials of one user, all or none. */
+  /** Atomically sets or removes the credentials of one user. */
   AlterUser: method('/moldau.client.v1.Admin/AlterUser', 'unary', AlterUserRequest, ChangeResult),
-  /** Adds to the setting role.members or takes from it, and leaves the rest. */
+  /** Adds or removes entries of the setting role.members, and keeps the others. */
   AlterRoles: method('/moldau.client.v1.Admin/AlterRoles', 'unary', AlterRolesRequest, ChangeResult),
   DescribeQuotas: method('/moldau.client.v1.Admin/DescribeQuotas', 'unary', DescribeQuotasRequest, DescribeQuotasResponse),
-  /** Sets and removes limits of one entity, all or none. */
+  /** Atomically sets and removes the quotas of one entity. */
   AlterQuotas: method('/moldau.client.v1.Admin/AlterQuotas', 'unary', AlterQuotasRequest, ChangeResult),
-  /** The accounts of the broker that is asked: the thousand that are nearest to their limits. */
+  /** Returns the 1,000 quota accounts of the receiving broker that are closest to their limits. */
   DescribeQuotaUse: method('/moldau.client.v1.Admin/DescribeQuotaUse', 'unary', DescribeQuotasRequest, DescribeQuotaUseResponse),
 };
 
-/** Records in and out, as whole Kafka record batches (magic 2). Requests of one stream are answered in any order. */
+/** Produces and fetches whole Kafka record batches (magic 2). The responses on a stream may arrive in any order. */
 export const Data = {
   Produce: method('/moldau.client.v1.Data/Produce', 'stream', ProduceRequest, ProduceResponse),
   Fetch: method('/moldau.client.v1.Data/Fetch', 'stream', FetchRequest, FetchResponse),
-  /** An id for an idempotent producer, or the id and epoch that go with a transactional one (KIP-98). */
+  /** Allocates the id of an idempotent producer, or the id and epoch of a transactional one (KIP-98). */
   InitProducerId: method('/moldau.client.v1.Data/InitProducerId', 'unary', InitProducerIdRequest, InitProducerIdResponse),
 };
 
 /**
- * Consumer groups, classic ones and those of KIP-848 alike. Only a group's coordinator knows it: other brokers answer
+ * Manages classic and KIP-848 consumer groups. Send a call to the group's coordinator. Other brokers return
  * NOT_COORDINATOR (16).
  */
 export const Groups = {
-  /** Which broker coordinates each group or transactional id, be there such a one or not. Any broker will do. */
+  /** Returns the coordinator of each group or transactional id, whether or not it exists. Any broker serves this call. */
   FindCoordinators: method('/moldau.client.v1.Groups/FindCoordinators', 'unary', FindCoordinatorsRequest, FindCoordinatorsResponse),
-  /** The groups that the asked broker coordinates. */
+  /** Lists the groups that the receiving broker coordinates. */
   List: method('/moldau.client.v1.Groups/List', 'unary', ListGroupsRequest, ListGroupsResponse),
   Describe: method('/moldau.client.v1.Groups/Describe', 'unary', DescribeGroupsRequest, DescribeGroupsResponse),
-  /** What groups have committed. A group without offsets is no error. */
+  /** Returns committed offsets. A group without offsets is not an error. */
   FetchOffsets: method('/moldau.client.v1.Groups/FetchOffsets', 'unary', FetchOffsetsRequest, FetchOffsetsResponse),
-  /** Sets offsets of a group that has no members; makes the group if there is none. */
+  /** Commits offsets for an empty group, and creates the group if it does not exist. */
   CommitOffsets: method('/moldau.client.v1.Groups/CommitOffsets', 'unary', CommitOffsetsRequest, GroupOffsetResults),
   /** Deletes groups that have no members, and their offsets. */
   Delete: method('/moldau.client.v1.Groups/Delete', 'unary', DeleteGroupsRequest, DeleteGroupsResponse),
-  /** Forgets offsets for topics that no member consumes. */
+  /** Deletes committed offsets of topics that no member subscribes to. */
   DeleteOffsets: method('/moldau.client.v1.Groups/DeleteOffsets', 'unary', DeleteOffsetsRequest, GroupOffsetResults),
 };
 
 /**
- * Consumers that share the partitions of their topics as members of a group (KIP-848). Only for the group's coordinator,
- * which Groups.FindCoordinators names.
+ * Consumer group membership (KIP-848). Send these calls to the group's coordinator, which Groups.FindCoordinators
+ * returns.
  */
 export const Membership = {
   /**
-   * One stream for the whole life of a member. New assignments come by themselves. A member whose stream broke and that
-   * opens no other within group.consumer.stream.grace.ms is gone.
+   * One stream for the lifetime of a member. The coordinator pushes new assignments. If the stream breaks, the member
+   * is removed unless it opens another within group.consumer.stream.grace.ms.
    */
   Member: method('/moldau.client.v1.Membership/Member', 'stream', MemberRequest, MemberResponse),
-  /** Where the group goes on. */
+  /** Returns the group's committed offsets. */
   Committed: method('/moldau.client.v1.Membership/Committed', 'unary', CommittedRequest, CommittedResponse),
 };
 
 /**
- * On a listener with SASL every other method ends with status 16 until its connection has logged in here, unless the call
- * carries the metadata `authorization` (docs/security/authentication.md). Other listeners do not have this service.
+ * SASL authentication. On a SASL listener, every other method fails with UNAUTHENTICATED until the connection has
+ * authenticated here, unless the call has `authorization` metadata (docs/security/authentication.md). Other listeners
+ * do not have this service.
  */
 export const Session = {
   /**
-   * One login: a token up, a token down, until the node ends the call. The tokens are those of Kafka's SaslAuthenticate. A
-   * connection has one such call at a time, and calls again before its session ends. Messages must not be compressed.
+   * One SASL exchange. Client and node alternate tokens, as in Kafka's SaslAuthenticate, until the node ends the call.
+   * A connection runs one exchange at a time, and reauthenticates before its session expires. Messages must not be
+   * compressed.
    */
   Authenticate: method('/moldau.client.v1.Session/Authenticate', 'stream', AuthenticateRequest, AuthenticateResponse),
 };
 
 /**
- * Records that count together or not at all (KIP-98, 890). A producer gets its id and epoch by Data.InitProducerId from the
- * coordinator of its transactional id, which Groups.FindCoordinators names. Its partitions join with their first records. Other
- * brokers answer NOT_COORDINATOR (16).
+ * Transactions (KIP-98, KIP-890). A producer calls Data.InitProducerId on the coordinator of its transactional id,
+ * which Groups.FindCoordinators returns. Other brokers return NOT_COORDINATOR (16). A partition joins a transaction
+ * with its first records.
  */
 export const Transactions = {
-  /** Offsets of a group that count with the transaction. Only for the group's coordinator. */
+  /** Commits a group's offsets as part of a transaction. Send it to the group's coordinator. */
   CommitOffsets: method('/moldau.client.v1.Transactions/CommitOffsets', 'unary', CommitTransactionOffsetsRequest, GroupOffsetResults),
-  /** Commits or aborts. Each end gives the producer a new epoch, so the same request may be sent again. */
+  /** Commits or aborts. Each end bumps the producer epoch, so the request can be retried safely. */
   End: method('/moldau.client.v1.Transactions/End', 'unary', EndTransactionRequest, EndTransactionResponse),
-  /** Those that the asked broker coordinates. */
+  /** Lists the transactions that the receiving broker coordinates. */
   List: method('/moldau.client.v1.Transactions/List', 'unary', ListTransactionsRequest, ListTransactionsResponse),
   Describe: method('/moldau.client.v1.Transactions/Describe', 'unary', DescribeTransactionsRequest, DescribeTransactionsResponse),
-  /** Producers with a transaction open in partitions that the asked broker leads. */
+  /** Lists the open transactions in partitions that the receiving broker leads. */
   Open: method('/moldau.client.v1.Transactions/Open', 'unary', OpenTransactionsRequest, OpenTransactionsResponse),
-  /** Aborts in one partition a transaction that no coordinator knows. Others end at their coordinator. */
+  /**
+   * Aborts a hanging transaction, which no coordinator knows, in one partition. End other transactions at their
+   * coordinator.
+   */
   AbortHanging: method('/moldau.client.v1.Transactions/AbortHanging', 'unary', AbortHangingRequest, AbortHangingResponse),
 };

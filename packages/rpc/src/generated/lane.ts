@@ -3,7 +3,7 @@ import { message } from '../codec.ts';
 import { method } from '../method.ts';
 
 export interface OpenLaneRequest {
-  /** its path: /moldau.client.v1.Data/Produce */
+  /** the method's path, such as /moldau.client.v1.Data/Produce */
   method: string;
 }
 export const OpenLaneRequest = message<OpenLaneRequest>('OpenLaneRequest', [
@@ -11,7 +11,7 @@ export const OpenLaneRequest = message<OpenLaneRequest>('OpenLaneRequest', [
 ]);
 
 export interface OpenLaneResponse {
-  /** 32 bytes, good for one lane to this port within 10 s */
+  /** 32 bytes, valid for one lane to this port within 10 s */
   ticket: Buffer;
 }
 export const OpenLaneResponse = message<OpenLaneResponse>('OpenLaneResponse', [
@@ -19,13 +19,13 @@ export const OpenLaneResponse = message<OpenLaneResponse>('OpenLaneResponse', [
 ]);
 
 /**
- * A lane is a connection of its own for one stream of a method that carries records, without HTTP/2 (docs/reference/lane-protocol.md). Client
- * ports and peer ports serve this. Nobody needs it: the methods themselves are served as well.
+ * A lane is a dedicated TCP connection for one record stream, without HTTP/2 (docs/reference/lane-protocol.md). Client
+ * ports and peer ports serve it. Lanes are optional, because the same methods are also served over gRPC.
  */
 export const Lanes = {
   /**
-   * One request and one answer. The node keeps the call open for as long as the lane lives, and the lane ends with it. A
-   * call that ends without an answer offers no lane.
+   * One request and one response. The node keeps the call open while the lane is open, and the lane closes with the
+   * call. If the call ends without a response, no lane is available.
    */
   Open: method('/moldau.lane.v1.Lanes/Open', 'stream', OpenLaneRequest, OpenLaneResponse),
 };

@@ -65,7 +65,7 @@ export const Client = message<Client>('Client', [
 
 export interface ClientsResponse {
   clients: Client[];
-  /** by a clock that never jumps: rates are taken over it */
+  /** monotonic time, for computing rates */
   nowMs: number;
 }
 export const ClientsResponse = message<ClientsResponse>('ClientsResponse', [
@@ -83,7 +83,7 @@ export const AuditRequest = message<AuditRequest>('AuditRequest', [
 export interface AuditLine {
   at: number;
   text: string;
-  /** how often it happened within a second */
+  /** occurrences within one second */
   count: number;
 }
 export const AuditLine = message<AuditLine>('AuditLine', [
@@ -122,7 +122,7 @@ export const WatchedPartition = message<WatchedPartition>('WatchedPartition', [
 export interface WatchRequest {
   /** 1,000 at most */
   partitions: WatchedPartition[];
-  /** between two answers; less than 20 counts as 20 */
+  /** the minimum interval between responses; at least 20 */
   pauseMs: number;
 }
 export const WatchRequest = message<WatchRequest>('WatchRequest', [
@@ -139,9 +139,9 @@ export const WatchedEpoch = message<WatchedEpoch>('WatchedEpoch', [
   [2, 'startOffset', 'int64'],
 ]);
 
-/** A replica as it sees itself. */
+/** A replica's own view of its state. */
 export interface WatchedReplica {
-  /** of its partition in the request */
+  /** the index of its partition in the request */
   place: number;
   /** leader, follower or offline */
   role: string;
@@ -166,15 +166,15 @@ export const WatchedReplica = message<WatchedReplica>('WatchedReplica', [
   [9, 'highWatermark', 'int64'],
 ]);
 
-/** A node in the metadata quorum, as it sees itself. */
+/** A node's own view of its state in the metadata quorum. */
 export interface WatchedMember {
   /** unattached, follower, prospective, candidate, leader or resigned */
   role: string;
   isVoter: boolean;
   epoch: number;
-  /** -1: it knows none */
+  /** -1: unknown */
   leader: number;
-  /** in this epoch; -1: for nobody */
+  /** in this epoch; -1: has not voted */
   votedFor: number;
   logEndOffset: number;
   highWatermark: number;
@@ -190,7 +190,7 @@ export const WatchedMember = message<WatchedMember>('WatchedMember', [
 ]);
 
 export interface WatchResponse {
-  /** of the partitions asked for, those that this node holds */
+  /** the replicas of the requested partitions that this node hosts */
   replicas: WatchedReplica[];
   member?: WatchedMember | undefined;
 }
@@ -213,7 +213,7 @@ export const Endpoint = message<Endpoint>('Endpoint', [
   [4, 'securityProtocol', 'string'],
 ]);
 
-/** Levels of a feature that a version works with (KIP-584). */
+/** The levels of a feature that a broker supports (KIP-584). */
 export interface FeatureRange {
   name: string;
   min: number;
@@ -242,11 +242,11 @@ export interface RegisterBrokerRequest {
   endpoints: Endpoint[];
   /** empty: none */
   rack: string;
-  /** of the last clean shutdown; -1: the last stop was not clean */
+  /** the epoch at the last clean shutdown; -1: the last shutdown was unclean */
   previousBrokerEpoch: number;
-  /** replicas whose directory is gone or damaged below the recovery point */
+  /** replicas whose directory is missing, or corrupt below the recovery point */
   lost: TopicPartitions[];
-  /** none: a version that cannot read compacted logs */
+  /** empty for a version that cannot read compacted logs */
   features: FeatureRange[];
 }
 export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBrokerRequest', [
@@ -264,7 +264,7 @@ export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBro
 export interface RegisterBrokerResponse {
   error: number;
   message: string;
-  /** with NOT_CONTROLLER: who is, -1 when not known */
+  /** with NOT_CONTROLLER: the active controller, -1: unknown */
   leaderId: number;
   /** offset of the registration record */
   brokerEpoch: number;
@@ -293,13 +293,13 @@ export const ReplicaPosition = message<ReplicaPosition>('ReplicaPosition', [
 export interface HeartbeatRequest {
   brokerId: number;
   brokerEpoch: number;
-  /** end of what the broker has applied */
+  /** the end offset of the metadata that the broker has applied */
   metadataOffset: number;
   wantFence: boolean;
   wantShutDown: boolean;
-  /** its disk hangs: move its leaderships (L3) */
+  /** its disk is stalled, so its leaderships should move (L3) */
   wantRelieved: boolean;
-  /** answers to positions_wanted */
+  /** the responses to positions_wanted */
   positions: ReplicaPosition[];
 }
 export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
@@ -317,9 +317,9 @@ export interface HeartbeatResponse {
   leaderId: number;
   caughtUp: boolean;
   fenced: boolean;
-  /** its leaderships and seats have moved: it may stop */
+  /** its leaderships have moved and it has left the ISRs, so it may stop */
   shouldShutDown: boolean;
-  /** asked before an election among replicas in doubt */
+  /** requested before an election among replicas that shut down uncleanly */
   positionsWanted: TopicPartitions[];
 }
 export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse', [
@@ -333,7 +333,7 @@ export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse',
 
 export interface IsrMember {
   brokerId: number;
-  /** the incarnation whose position was seen */
+  /** the incarnation whose position the leader observed */
   brokerEpoch: number;
 }
 export const IsrMember = message<IsrMember>('IsrMember', [
@@ -345,7 +345,7 @@ export interface PartitionProposal {
   topicId: Buffer;
   partition: number;
   leaderEpoch: number;
-  /** the state this proposal was made on; -1 only checks the leadership */
+  /** the state that this proposal is based on; -1 only verifies the leadership */
   partitionEpoch: number;
   isr: IsrMember[];
   /** an uncleanly elected leader has finished its recovery (KIP-704) */
@@ -389,7 +389,7 @@ export const ProposalResult = message<ProposalResult>('ProposalResult', [
 export interface AlterPartitionResponse {
   error: number;
   leaderId: number;
-  /** in the order asked */
+  /** in request order */
   partitions: ProposalResult[];
 }
 export const AlterPartitionResponse = message<AlterPartitionResponse>('AlterPartitionResponse', [
@@ -438,14 +438,14 @@ export interface ForwardRequest {
   /** body without header */
   request: Buffer;
   timeoutMs: number;
-  /** with ForwardOnce; the same at each attempt */
+  /** with ForwardOnce; the same for every retry */
   requestId: Buffer;
-  /** that the client's token gave it */
+  /** the roles from the client's token */
   roles: string[];
   clientId: string;
-  /** the broker asks for itself, as for an internal topic: no right of the client is needed */
+  /** the broker's own request, such as for an internal topic, which needs no client permission */
   isClustersOwn: boolean;
-  /** of a broker that has one; a controller without its own judges by it */
+  /** the broker's authorizer settings, which a controller without an authorizer applies */
   authorizer?: BrokerAuthorizer | undefined;
 }
 export const ForwardRequest = message<ForwardRequest>('ForwardRequest', [
@@ -474,7 +474,7 @@ export const ForwardResponse = message<ForwardResponse>('ForwardResponse', [
 ]);
 
 export interface NodeFiguresRequest {
-  /** those whose traffic and size are wanted */
+  /** the topics whose traffic and size are requested */
   topics: string[];
 }
 export const NodeFiguresRequest = message<NodeFiguresRequest>('NodeFiguresRequest', [
@@ -488,7 +488,7 @@ export interface TopicFigures {
   bytesOut: number;
   recordsIn: number;
   recordsOut: number;
-  /** high watermark less log start, of the partitions it leads */
+  /** high watermark minus log start offset, over the partitions it leads */
   records: number;
   /** size of the partitions it leads */
   leaderBytes: number;
@@ -509,30 +509,30 @@ export const TopicFigures = message<TopicFigures>('TopicFigures', [
 export interface NodeFigures {
   nodeId: number;
   version: string;
-  /** by a clock that never jumps: rates are taken over it */
+  /** monotonic time, for computing rates */
   uptimeMs: number;
-  /** of clients, since the start */
+  /** client traffic since startup */
   bytesIn: number;
   bytesOut: number;
   recordsIn: number;
   recordsOut: number;
   diskTotalBytes: number;
   diskUsableBytes: number;
-  /** since the start */
+  /** since startup */
   cpuMs: number;
   /** resident */
   memoryBytes: number;
   loopDelayP99Micros: number;
-  /** of the last 1024 */
+  /** over the last 1024 samples */
   flushP99Micros: number;
-  /** of the last 1024 */
+  /** over the last 1024 samples */
   produceP99Micros: number;
-  /** age of the oldest flush under way; 0: none */
+  /** age of the oldest flush in progress; 0: none */
   flushRunningMs: number;
   /** on client ports */
   connections: number;
   quorumRole: string;
-  /** those asked for that exist */
+  /** the requested topics that exist */
   topics: TopicFigures[];
 }
 export const NodeFigures = message<NodeFigures>('NodeFigures', [
@@ -558,7 +558,7 @@ export const NodeFigures = message<NodeFigures>('NodeFigures', [
 
 export interface LedOffsetsRequest {
   all: boolean;
-  /** unless all */
+  /** ignored if all is set */
   topics: string[];
 }
 export const LedOffsetsRequest = message<LedOffsetsRequest>('LedOffsetsRequest', [
@@ -566,7 +566,7 @@ export const LedOffsetsRequest = message<LedOffsetsRequest>('LedOffsetsRequest',
   [2, 'topics', 'string', 'repeated'],
 ]);
 
-/** The three lists go together. */
+/** The three lists are parallel. */
 export interface TopicOffsets {
   name: string;
   partitions: number[];
@@ -589,11 +589,11 @@ export const LedOffsets = message<LedOffsets>('LedOffsets', [
 
 export interface GroupFiguresRequest {
   all: boolean;
-  /** unless all */
+  /** ignored if all is set */
   groups: string[];
-  /** a row for each partition */
+  /** include an entry for each partition */
   partitions: boolean;
-  /** the hour of lag, and the commits of each row */
+  /** include the last hour of lag, and each partition's recent commits */
   history: boolean;
 }
 export const GroupFiguresRequest = message<GroupFiguresRequest>('GroupFiguresRequest', [
@@ -606,7 +606,7 @@ export const GroupFiguresRequest = message<GroupFiguresRequest>('GroupFiguresReq
 export interface SeenCommit {
   offset: number;
   at: number;
-  /** behind the last high watermark that was known before it */
+  /** relative to the last high watermark known before the commit */
   lag: number;
 }
 export const SeenCommit = message<SeenCommit>('SeenCommit', [
@@ -622,7 +622,7 @@ export interface GroupPartitionFigures {
   highWatermark: number;
   lag: number;
   verdict: string;
-  /** the last 10, oldest first, one in 10 s at most */
+  /** the last 10, oldest first, at most one per 10 s */
   commits: SeenCommit[];
 }
 export const GroupPartitionFigures = message<GroupPartitionFigures>('GroupPartitionFigures', [
@@ -639,13 +639,13 @@ export interface GroupTopicFigures {
   name: string;
   lag: number;
   verdict: string;
-  /** all of the topic */
+  /** all partitions of the topic */
   partitions: GroupPartitionFigures[];
-  /** one in 10 s, oldest first, an hour at most */
+  /** one sample per 10 s, oldest first, for up to an hour */
   lags: number[];
-  /** wall clock of the last of them */
+  /** the wall-clock time of the last sample */
   lagsEndAt: number;
-  /** records within `over_ms`, the last minute at most */
+  /** records produced within `over_ms`, which is at most a minute */
   written: number;
   read: number;
   /** 0: there are no rates yet */
@@ -673,11 +673,11 @@ export interface GroupFigures {
   /** consumer, connect, …; empty: it has only offsets */
   protocolType: string;
   members: number;
-  /** the sum of what is known */
+  /** the sum over the partitions whose lag is known */
   lag: number;
   /** ok, slow, stalled, rewound, stopped: the worst of its partitions */
   verdict: string;
-  /** those it has committed in */
+  /** the topics with committed offsets */
   topics: GroupTopicFigures[];
 }
 export const GroupFigures = message<GroupFigures>('GroupFigures', [
@@ -694,7 +694,7 @@ export const GroupFigures = message<GroupFigures>('GroupFigures', [
 
 export interface CoordinatedGroups {
   groups: GroupFigures[];
-  /** some groups are missing: their coordinator is not ready yet */
+  /** some groups are missing because their coordinator is still loading */
   loading: boolean;
 }
 export const CoordinatedGroups = message<CoordinatedGroups>('CoordinatedGroups', [
@@ -729,7 +729,7 @@ export interface VoteResponse {
   /** -1: not known */
   leaderId: number;
   granted: boolean;
-  /** the voter has not caught up yet and may have forgotten what it helped to commit */
+  /** the voter has not caught up yet, and may have lost records that it helped to commit */
   provisional: boolean;
 }
 export const VoteResponse = message<VoteResponse>('VoteResponse', [
@@ -800,7 +800,7 @@ export interface QuorumFetchRequest {
   highWatermark: number;
   maxWaitMs: number;
   maxBytes: number;
-  /** highest level that the replica reads; 0: it would stop at a user, ACL or quota */
+  /** the highest level that the replica can read; 0: no user, ACL or quota records */
   securityVersion: number;
 }
 export const QuorumFetchRequest = message<QuorumFetchRequest>('QuorumFetchRequest', [
@@ -842,7 +842,7 @@ export interface QuorumFetchResponse {
   logStartOffset: number;
   /** whole record batches from fetch_offset on */
   records: Buffer;
-  /** truncate to it, then ask again */
+  /** truncate to this point, then fetch again */
   diverging?: EpochEnd | undefined;
   /** fetch it first: the log no longer holds fetch_offset */
   snapshot?: SnapshotId | undefined;
@@ -926,13 +926,13 @@ export interface ReplicaFetchRequest {
   replicaId: number;
   /** in the first message of a stream */
   brokerEpoch: number;
-  /** number of the last answer taken in; 0: none yet */
+  /** the number of the last processed response; 0: none yet */
   acked: number;
   /** added or changed since the last request */
   partitions: ReplicaPartition[];
   /** keys of partitions no longer wanted */
   forgotten: number[];
-  /** of one answer, 0: as before */
+  /** the size limit of a response, 0: unchanged */
   maxBytes: number;
   /** in the first message of a stream: this version reads compacted logs */
   takesGaps: boolean;
@@ -952,22 +952,22 @@ export interface ReplicaRecords {
   /** FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_ID, OFFSET_OUT_OF_RANGE */
   error: number;
   leaderEpoch: number;
-  /** the position this answers; another one by now: drop it */
+  /** the offset that this responds to; the follower discards it if its own has changed */
   fetchOffset: number;
   highWatermark: number;
   logStartOffset: number;
-  /** with diverging_end_offset >= 0: truncate by epoch, then ask again */
+  /** with diverging_end_offset >= 0: truncate by epoch, then fetch again */
   divergingEpoch: number;
   /** -1: none */
   divergingEndOffset: number;
   records: Buffer;
-  /** What compaction did to the leader's log, and to which part of it all replicas have come. 0 from versions without it. */
+  /** The compaction state of the leader's log, and the progress of all replicas. Versions without compaction send 0. */
   gapsBelow: number;
-  /** every replica, out of sync ones too, has flushed everything below */
+  /** every replica, including those outside the ISR, has flushed everything below */
   allHave: number;
-  /** end of the last tombstone or marker that was taken out */
+  /** the end offset of the last tombstone or marker that compaction removed */
   goneTo: number;
-  /** all replicas take gaps, so the log may be compacted */
+  /** all replicas accept gaps, so the log may be compacted */
   compacts: boolean;
   /**
    * The leader's log.durability for this partition: 1 is fsync, 2 is page-cache, and older versions send 0. With fsync the
@@ -1022,7 +1022,7 @@ export interface JoinTransactionRequest {
   producerId: number;
   producerEpoch: number;
   topics: TransactionPartitions[];
-  /** the client has announced the partitions itself */
+  /** the client has added the partitions itself */
   verifyOnly: boolean;
 }
 export const JoinTransactionRequest = message<JoinTransactionRequest>('JoinTransactionRequest', [
@@ -1041,7 +1041,7 @@ export const JoinTransactionResponse = message<JoinTransactionResponse>('JoinTra
 ]);
 
 export interface NumberedJoin {
-  /** names the question in this stream */
+  /** identifies the request in this stream */
   number: number;
   join?: JoinTransactionRequest | undefined;
 }
@@ -1074,11 +1074,11 @@ export const JoinManyResponse = message<JoinManyResponse>('JoinManyResponse', [
 ]);
 
 export interface PartitionMarker {
-  /** names the marker in this stream */
+  /** identifies the marker in this stream */
   number: number;
   topicId: Buffer;
   partition: number;
-  /** refused by a leader of another one */
+  /** a leader with another epoch rejects the marker */
   leaderEpoch: number;
   producerId: number;
   producerEpoch: number;
@@ -1102,7 +1102,7 @@ export interface WriteMarkersRequest {
   /** read from the first message of a stream, like the next two */
   brokerId: number;
   brokerEpoch: number;
-  /** rises with each stream of the broker */
+  /** increases with each stream of the broker */
   stream: number;
   markers: PartitionMarker[];
 }
@@ -1130,94 +1130,98 @@ export const WriteMarkersResponse = message<WriteMarkersResponse>('WriteMarkersR
   [1, 'results', MarkerResult, 'repeated'],
 ]);
 
-/** What the active controller and the consoles of all nodes ask of brokers. */
+/** The calls that the active controller and the consoles of all nodes make to brokers. */
 export const Broker = {
-  /** An answer shows that others can reach the broker, not only it them. */
+  /** A response proves that other nodes can reach the broker, and not only the reverse. */
   Ping: method('/moldau.peer.v1.Broker/Ping', 'unary', PingRequest, PingResponse),
   /**
-   * How replication stands at this node, which may be a controller alone. It tells at once, then whenever something has moved,
-   * and four times a second as a sign of life. A later request takes the place of the former.
+   * Streams the replication state of this node, which may be a dedicated controller. It responds immediately, after
+   * each change, and four times a second as a heartbeat. A later request replaces the previous one.
    */
   Watch: method('/moldau.peer.v1.Broker/Watch', 'stream', WatchRequest, WatchResponse),
   /**
-   * A call of moldau.client.v1 for a visitor of the console. The first message says which, and for whom. All others, both ways,
-   * are the messages of that call.
+   * Proxies a moldau.client.v1 call for a console user. The first message names the method and the principal. All later
+   * messages, in both directions, belong to the proxied call.
    */
   Forward: method('/moldau.peer.v1.Broker/Forward', 'stream', Forwarded, Forwarded),
-  /** One of Kafka's requests that moldau.client.v1 has no call for. It is served within Forward only. */
+  /** Carries a Kafka request that has no equivalent in moldau.client.v1. It is served only within Forward. */
   Ask: method('/moldau.peer.v1.Broker/Ask', 'unary', AskRequest, AskResponse),
-  /** Who is connected to its client ports. */
+  /** Lists the connections to the node's client ports. */
   Clients: method('/moldau.peer.v1.Broker/Clients', 'unary', ClientsRequest, ClientsResponse),
-  /** The last lines of the audit log of this node, which may be a controller alone. */
+  /** Returns the latest audit log lines of this node, which may be a dedicated controller. */
   Audit: method('/moldau.peer.v1.Broker/Audit', 'unary', AuditRequest, AuditResponse),
 };
 
-/** What brokers ask of the active controller. A controller that is not active answers NOT_CONTROLLER with the leader it knows. */
+/**
+ * The calls that brokers make to the active controller. Any other controller returns NOT_CONTROLLER and the leader that
+ * it knows.
+ */
 export const Controller = {
-  /** A broker's new incarnation announces itself and the evidence for the seats it holds (KIP-631, 966). */
+  /**
+   * Registers a new broker incarnation, with the evidence that decides whether it keeps its ISR and ELR memberships
+   * (KIP-631, KIP-966).
+   */
   RegisterBroker: method('/moldau.peer.v1.Controller/RegisterBroker', 'unary', RegisterBrokerRequest, RegisterBrokerResponse),
-  /** One stream for a broker's life: beats up, verdicts down. Its break is a hint that the broker died. */
+  /** One stream of heartbeats for the lifetime of a broker. A broken stream suggests that the broker has failed. */
   Heartbeat: method('/moldau.peer.v1.Controller/Heartbeat', 'stream', HeartbeatRequest, HeartbeatResponse),
   /** A partition leader proposes a new set of in-sync replicas (KIP-497, 903). */
   AlterPartition: method('/moldau.peer.v1.Controller/AlterPartition', 'unary', AlterPartitionRequest, AlterPartitionResponse),
-  /** A block of producer ids, used by nobody else, ever (KIP-98). */
+  /** Allocates a block of producer ids that is never allocated again (KIP-98). */
   AllocateProducerIds: method('/moldau.peer.v1.Controller/AllocateProducerIds', 'unary', AllocateProducerIdsRequest, AllocateProducerIdsResponse),
   /** A client's administrative request in Kafka's encoding, on behalf of its principal (KIP-590). */
   Forward: method('/moldau.peer.v1.Controller/Forward', 'unary', ForwardRequest, ForwardResponse),
-  /** The same, carried out once however often it is asked with one request_id, also by the next controller. */
+  /** Like Forward, but executed at most once per request_id, even across a controller failover. */
   ForwardOnce: method('/moldau.peer.v1.Controller/ForwardOnce', 'unary', ForwardRequest, ForwardResponse),
 };
 
 /**
- * What nodes tell each other for the console and for monitoring. All of it is read from memory, and nothing is decided by it.
- * A figure that is not known is -1. A stream has one request, and an answer in parts.
+ * Statistics that nodes exchange for the console and for monitoring. They are read from memory, and no decision depends
+ * on them. An unknown value is -1. A stream has one request and a response in parts.
  */
 export const Figures = {
-  /** Of the node that is asked. */
+  /** Returns the statistics of the receiving node. */
   Node: method('/moldau.peer.v1.Figures/Node', 'unary', NodeFiguresRequest, NodeFigures),
-  /** Of the partitions that the broker leads. */
+  /** Returns the offsets of the partitions that the broker leads. */
   Offsets: method('/moldau.peer.v1.Figures/Offsets', 'stream', LedOffsetsRequest, LedOffsets),
-  /** Of the groups that the broker coordinates. */
+  /** Returns the lag of the groups that the broker coordinates. */
   Groups: method('/moldau.peer.v1.Figures/Groups', 'stream', GroupFiguresRequest, CoordinatedGroups),
 };
 
-/** The metadata quorum: Raft in Kafka's pull form (KIP-595, 630, 996). Every call is unary. */
+/** The metadata quorum: Kafka's pull-based Raft (KIP-595, KIP-630, KIP-996). Every call is unary. */
 export const Quorum = {
-  /** A candidate asks for a vote, or, with pre_vote, whether it would get one. */
+  /** A candidate requests a vote. With pre_vote, it only checks whether it would get one. */
   Vote: method('/moldau.peer.v1.Quorum/Vote', 'unary', VoteRequest, VoteResponse),
   /** A new leader announces its epoch to the voters that have not fetched from it yet. */
   BeginQuorumEpoch: method('/moldau.peer.v1.Quorum/BeginQuorumEpoch', 'unary', BeginQuorumEpochRequest, BeginQuorumEpochResponse),
-  /** A leader resigns and names who should stand first. */
+  /** A leader resigns and names its preferred successors. */
   EndQuorumEpoch: method('/moldau.peer.v1.Quorum/EndQuorumEpoch', 'unary', EndQuorumEpochRequest, EndQuorumEpochResponse),
-  /** Replicates the metadata log to followers and observers; waits at the leader for news. */
+  /** Replicates the metadata log to followers and observers. The leader holds the request until it has something new. */
   Fetch: method('/moldau.peer.v1.Quorum/Fetch', 'unary', QuorumFetchRequest, QuorumFetchResponse),
-  /** Copies a snapshot piece by piece to a replica whose next offset the leader's log no longer holds. */
+  /** Copies a snapshot in chunks to a replica whose next offset is no longer in the leader's log. */
   FetchSnapshot: method('/moldau.peer.v1.Quorum/FetchSnapshot', 'unary', FetchSnapshotRequest, FetchSnapshotResponse),
 };
 
 /**
- * Followers pull record batches from the leaders of one broker over one stream (KIP-227's incremental sessions, with the
- * stream as the session).
- *
- * The follower tells what changed: partitions to add or leave, and its positions whenever they rise. The written position of
- * a page-cache topic and the flushed one of others travel at once, also while an answer is outstanding. The leader sends one
- * answer at a time: the next only after a request whose `acked` is the number of the last. It speaks when there are records,
- * a higher high watermark than the follower knows, or an error. An answer with nothing but high watermarks has the number of
- * the one before and is not acknowledged.
+ * A follower fetches all partitions that one broker leads over one stream, which acts as an incremental fetch session
+ * (KIP-227). It sends only changes: added and removed partitions, and positions that have advanced. The written
+ * position of a page-cache topic and the flushed position of other topics are sent immediately, even while a response
+ * is outstanding. The leader has one response in flight, and sends the next only after a request has acknowledged it in
+ * `acked`. It responds when it has records, a higher high watermark, or an error. A response with only high watermarks
+ * repeats the previous number and is not acknowledged.
  */
 export const Replication = {
   Fetch: method('/moldau.peer.v1.Replication/Fetch', 'stream', ReplicaFetchRequest, ReplicaFetchResponse),
 };
 
-/** Partitions that take part in transactions: what their leaders and the coordinators have to say to each other. */
+/** The calls between transaction coordinators and the leaders of the partitions in a transaction. */
 export const Participants = {
-  /** Before the first batch of a transaction enters a partition (KIP-890). Answered by the coordinator of the transactional id. */
+  /** A leader sends this to the transaction coordinator before it appends a transaction's first batch (KIP-890). */
   Join: method('/moldau.peer.v1.Participants/Join', 'unary', JoinTransactionRequest, JoinTransactionResponse),
-  /** The same for many transactions, without a call for each. Answers come in any order. */
+  /** Like Join, for many transactions on one stream. Responses may arrive in any order. */
   JoinMany: method('/moldau.peer.v1.Participants/JoinMany', 'stream', JoinManyRequest, JoinManyResponse),
   /**
-   * A coordinator ends transactions in the partitions of another broker. That broker hears only the newest stream of each
-   * coordinator, so that a marker that was delayed cannot end a later transaction. Answers come in any order.
+   * A coordinator writes transaction markers to another broker's partitions. That broker accepts only the newest stream
+   * of each coordinator, so that a delayed marker cannot end a later transaction. Responses may arrive in any order.
    */
   WriteMarkers: method('/moldau.peer.v1.Participants/WriteMarkers', 'stream', WriteMarkersRequest, WriteMarkersResponse),
 };

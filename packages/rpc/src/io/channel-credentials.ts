@@ -2,12 +2,15 @@ import type { Socket } from 'node:net';
 import { CallCredentials, ChannelCredentials, credentials, type experimental } from '@grpc/grpc-js';
 
 /**
- * Does on a new connection to `host:port` what has to come before the first message: TLS, the login of a node. Answers the socket
- * to go on with.
+ * Performs the TLS handshake and node authentication on a new connection to `host:port`. Returns the socket to use from
+ * then on.
  */
 export type Secure = (socket: Socket, address: string) => Promise<Socket>;
 
-/** For a channel of grpc-js to that address. It gets its connections as lanes do, and judges no certificate itself. */
+/**
+ * Creates grpc-js credentials that secure connections with `secure`, as lanes do. They validate no certificate
+ * themselves.
+ */
 export function channelCredentials(address: string, secure: Secure | undefined): ChannelCredentials {
   return secure === undefined ? credentials.createInsecure() : new SecuredChannelCredentials(address, secure);
 }
@@ -31,21 +34,21 @@ class SecuredChannelCredentials extends ChannelCredentials {
   }
 
   override _createSecureConnector(): experimental.SecureConnector {
-    const beginning = new Set<Socket>();
+    const handshaking = new Set<Socket>();
     let isDestroyed = false;
     return {
       connect: async (dialed) => {
         if (isDestroyed) throw new Error('the channel is closed');
-        dialed.on('error', () => {}); // what matters is that it closes
-        beginning.add(dialed);
-        const socket = await this.#secure(dialed, this.#address).finally(() => beginning.delete(dialed));
+        dialed.on('error', () => {}); // The close event reports the failure.
+        handshaking.add(dialed);
+        const socket = await this.#secure(dialed, this.#address).finally(() => handshaking.delete(dialed));
         return { socket, secure: 'encrypted' in socket };
       },
       waitForReady: () => Promise.resolve(),
       getCallCredentials: () => CallCredentials.createEmpty(),
       destroy() {
         isDestroyed = true;
-        for (const socket of beginning) socket.destroy();
+        for (const socket of handshaking) socket.destroy();
       },
     };
   }

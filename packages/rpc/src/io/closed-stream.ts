@@ -1,6 +1,6 @@
 import type { MessageStream, StreamHandler } from '@moldau/core';
 
-/** A stream that could not even be tried. */
+/** A stream that fails as `unreachable` without an attempt to connect. */
 export class ClosedStream implements MessageStream {
   readonly #reason: string;
 

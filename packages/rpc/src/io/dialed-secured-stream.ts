@@ -4,7 +4,7 @@ import type { Secure } from './channel-credentials.ts';
 import { dial } from './dialed-stream.ts';
 import { SecuredStream } from './secured-stream.ts';
 
-/** A connection that this side makes and secures. Nothing that is written leaves before that is done. */
+/** An outgoing connection with TLS or node authentication. Writes are held until it is secured. */
 export class DialedSecuredStream implements ByteStream {
   readonly remoteAddress: string;
   readonly takesRegions = false;
@@ -14,7 +14,7 @@ export class DialedSecuredStream implements ByteStream {
   #stream: SecuredStream | undefined;
   #waiting: ((stream: SecuredStream) => void)[] | undefined = [];
 
-  /** It is in `open` from `receive` until it has closed. */
+  /** The stream is in `open` from `receive` until it closes. */
   constructor(address: string, secure: Secure, open: Set<ByteStream>) {
     this.remoteAddress = address;
     this.#secure = secure;
@@ -49,7 +49,7 @@ export class DialedSecuredStream implements ByteStream {
     }, failed);
   }
 
-  /** Only the greeting of a lane comes early, so that needs no limit. */
+  /** Only a lane's handshake is written before the connection is secured, so the queue needs no limit. */
   write(buffers: readonly Uint8Array[]): boolean {
     if (this.#stream !== undefined) return this.#stream.write(buffers);
     this.#waiting?.push((stream) => stream.write(buffers));

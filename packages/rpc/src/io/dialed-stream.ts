@@ -4,17 +4,20 @@ import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import { socketAddress } from './socket-address.ts';
 
-/** Keeps a quiet connection known to firewalls on its way. */
+/** Keeps firewalls from dropping an idle connection. */
 const KEEP_ALIVE_MS = 10_000;
 
-/** A connection that this side makes. It is made when there is a receiver, and reads right into its memory. */
+/**
+ * An outgoing plaintext connection. It connects when `receive` is called, and reads directly into the receiver's
+ * buffer.
+ */
 export class DialedStream implements ByteStream {
   readonly remoteAddress: string;
   readonly takesRegions = false;
   readonly #open: Set<ByteStream>;
   #socket!: Socket;
 
-  /** It is in `open` from `receive` until it has closed. */
+  /** The stream is in `open` from `receive` until it closes. */
   constructor(address: string, open: Set<ByteStream>) {
     this.remoteAddress = address;
     this.#open = open;
@@ -65,12 +68,12 @@ export class DialedStream implements ByteStream {
   }
 }
 
-/** Connects to the IP addresses that the last gRPC connection to this host used. A failure shows as the close. */
+/** Connects to the IP addresses that the last gRPC connection to this host used. A failure is reported as a close. */
 export function dial(address: string, onread?: OnReadOpts): Socket {
   const options = {
     ...splitAddress(address),
     lookup: hostResolver.lastResult,
-    autoSelectFamily: true, // as gRPC, which tries every address of a name
+    autoSelectFamily: true, // Like gRPC, try every address of a name.
     noDelay: true,
     keepAlive: true,
     keepAliveInitialDelay: KEEP_ALIVE_MS,

@@ -3,18 +3,21 @@ import type { StreamEnd } from '@moldau/core';
 import { endOf } from './grpc-status.ts';
 import { type ClientCall, GrpcStream } from './grpc-stream.ts';
 
-/** The side that opened the stream. It ends with the status that the server gives. */
+/** The client side of a gRPC stream. It ends with the server's status. */
 export class GrpcClientStream extends GrpcStream<ClientCall> {
-  /** `target` is what the channel calls the address: it stands for the peer of a call that never got a connection. */
-  constructor(call: ClientCall, creditBytes: number, target: string, judged = (end: StreamEnd) => end) {
+  /**
+   * `target` is the channel's name for the address. grpc-js reports it as the peer of a call that never got a
+   * connection.
+   */
+  constructor(call: ClientCall, creditBytes: number, target: string, mapEnd = (end: StreamEnd) => end) {
     super(call, creditBytes);
     call.on('status', ({ code, details }) => {
-      // A good end waits until all is read.
-      if (code !== status.OK) this.finish(judged(endOf(code, details, call.getPeer() !== target)));
+      // A successful end is reported only after all messages have been read.
+      if (code !== status.OK) this.finish(mapEnd(endOf(code, details, call.getPeer() !== target)));
     });
   }
 
-  /** For when the connection goes away under it. */
+  /** Ends the stream because its connection is going away. */
   break(message: string): void {
     this.fail({ kind: 'unavailable', message });
   }

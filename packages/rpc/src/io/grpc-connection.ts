@@ -111,7 +111,7 @@ export class GrpcConnection {
 
   /** The signal destroys established sockets too, so this waits until they have closed. */
   #endDialing(): void {
-    // grpc-js may still dial within this turn, and Node connects a socket whose signal was aborted beforehand.
+    // grpc-js may still dial in this event-loop iteration, and Node connects a socket whose signal is already aborted.
     if (this.isClosed && this.#sockets.size === 0) setImmediate(() => this.#dialing.abort());
   }
 

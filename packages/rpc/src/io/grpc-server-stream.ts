@@ -3,11 +3,11 @@ import type { StreamRejection } from '@moldau/core';
 import { statusOfFailure } from './grpc-status.ts';
 import { GrpcStream, type ServerCall } from './grpc-stream.ts';
 
-/** The side that accepted the stream. Its end is the end for both. */
+/** The server side of a gRPC stream. When it ends, the stream ends for both sides. */
 export class GrpcServerStream extends GrpcStream<ServerCall> {
   constructor(call: ServerCall, creditBytes: number, isBroken: () => boolean) {
     super(call, creditBytes);
-    // Comes at every end, also after the status has been sent.
+    // grpc-js emits this at every end, even after the status has been sent.
     call.on('cancelled', () => {
       if (call.writableFinished) this.finish({ kind: 'ok' });
       else if (isBroken()) this.finish({ kind: 'unavailable', message: 'the connection broke' });
@@ -16,11 +16,11 @@ export class GrpcServerStream extends GrpcStream<ServerCall> {
   }
 
   protected override readAll(): void {
-    this.tellEnded();
+    this.notifyEnded();
   }
 
-  protected override abort(reason?: string, refusal?: StreamRejection): void {
+  protected override abort(reason?: string, rejection?: StreamRejection): void {
     const cancelled = { code: status.CANCELLED, details: 'cancelled by the server' };
-    this.call.emit('error', reason === undefined ? cancelled : { code: statusOfFailure(refusal), details: reason });
+    this.call.emit('error', reason === undefined ? cancelled : { code: statusOfFailure(rejection), details: reason });
   }
 }

@@ -16,22 +16,22 @@ import { passThrough } from './pass-through.ts';
 import { socketAddress } from './socket-address.ts';
 
 export interface GrpcServerOptions extends GrpcOptions {
-  /** Open streams of one connection; more are refused. */
+  /** The maximum number of concurrent streams per connection. */
   readonly streamsMax?: number;
-  /** A connection without a stream for so long is closed; below 0, or without it, never. */
+  /** Closes a connection that has had no stream for this long. If unset or negative, idle connections stay open. */
   readonly idleMs?: number;
-  /** Of a port that wants a login. It decides about each stream before anything of that is read. */
+  /** Set on a port that requires authentication. It admits or rejects each stream before any message is read. */
   readonly guard?: PortGuard | undefined;
   /** Called with the connection of each call to one of the services. */
   readonly onCall?: (socket: Socket) => void;
 }
 
-/** Serves streams to gRPC clients on connections that others accept. */
+/** Serves gRPC streams on connections that the caller has accepted. */
 export class GrpcServer {
   readonly #server: Server;
   readonly #injector: ConnectionInjector;
   readonly #creditBytes: number;
-  /** By `endsOf`. */
+  /** The connections by `connectionKey`. */
   readonly #sockets = new Map<string, Socket>();
   readonly #identities = new WeakMap<Socket, Identity>();
   readonly #guard: PortGuard | undefined;
@@ -54,7 +54,7 @@ export class GrpcServer {
     if (this.#guard !== undefined)
       this.#server.register(
         Session.Authenticate.path,
-        this.#loginHandler(this.#guard),
+        this.#authenticateHandler(this.#guard),
         passThrough,
         passThrough,
         'bidi',
@@ -62,14 +62,17 @@ export class GrpcServer {
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
   }
 
-  /** Takes over a connection: a new one, or one whose first bytes were read and put back with `unshift`. `identity` is its certificate's. */
+  /**
+   * Takes over a connection. Bytes that were already read must be put back with `unshift`. `identity` comes from the
+   * client certificate.
+   */
   accept(socket: Socket, identity?: Identity): void {
     if (this.#closed) return void socket.destroy();
     if (identity !== undefined) this.#identities.set(socket, identity);
-    const ends = endsOf(socket);
+    const ends = connectionKey(socket);
     this.#sockets.set(ends, socket);
     socket.once('close', () => this.#sockets.get(ends) === socket && this.#sockets.delete(ends));
-    if (this.#guard !== undefined) this.#putUnder(this.#guard, socket);
+    if (this.#guard !== undefined) this.#attachGuard(this.#guard, socket);
     this.#injector.injectConnection(socket);
   }
 
@@ -88,10 +91,10 @@ export class GrpcServer {
 
   #socketOf(call: ServerCall): Socket | undefined {
     const inner = (call as unknown as { call: ServerInterceptingCallInterface }).call;
-    return this.#sockets.get(endsOf(inner.getConnectionInfo()));
+    return this.#sockets.get(connectionKey(inner.getConnectionInfo()));
   }
 
-  #putUnder(port: PortGuard, socket: Socket): void {
+  #attachGuard(port: PortGuard, socket: Socket): void {
     const guard = port.connected({
       address: socketAddress(socket.remoteAddress, socket.remotePort) ?? 'unknown',
       isEncrypted: 'encrypted' in socket,
@@ -101,9 +104,9 @@ export class GrpcServer {
     socket.once('close', () => guard.closed());
   }
 
-  #loginHandler({ messageBytesMax }: PortGuard) {
+  #authenticateHandler({ messageBytesMax }: PortGuard) {
     return (call: ServerCall) => {
-      keepSmall(call, messageBytesMax);
+      limitUnauthenticated(call, messageBytesMax);
       const socket = this.#socketOf(call);
       const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false);
       const guard = socket && this.#guards.get(socket);
@@ -122,7 +125,7 @@ export class GrpcServer {
         localAddress: socketAddress(socket?.localAddress, socket?.localPort),
         identity: socket && this.#identities.get(socket),
       };
-      // Not at once: grpc-js swallows what a handler throws.
+      // Deferred, because grpc-js swallows exceptions that a handler throws.
       if (this.#guard === undefined) return process.nextTick(() => acceptor(stream, peer));
       const guard = socket && this.#guards.get(socket);
       const [authorization] = call.metadata.get('authorization');
@@ -142,18 +145,19 @@ export class GrpcServer {
 }
 
 /**
- * The client's end alone does not tell connections apart: a system gives one port to several that go to different addresses of this
- * node, and each would act for the user of the last (W9).
+ * The client's address alone is not unique: the kernel reuses a port for connections to different addresses of this
+ * node. They would all act as the user of the last one (W9).
  */
-function endsOf(ends: ReturnType<ServerInterceptingCallInterface['getConnectionInfo']>): string {
+function connectionKey(ends: ReturnType<ServerInterceptingCallInterface['getConnectionInfo']>): string {
   return `${ends.remoteAddress} ${ends.remotePort} ${ends.localAddress} ${ends.localPort}`;
 }
 
 /**
- * grpc-js has one limit for all methods, and unpacks what comes compressed. A stranger could make it hold a hundred megabytes for a
- * hundred kilobytes. It has no option for this, so a test watches these two fields.
+ * Limits the message size and disables decompression before authentication. Otherwise an unauthenticated client could
+ * make grpc-js hold 100 MB by sending 100 kB. It has no per-method option for this, so a test watches these two
+ * internal fields.
  */
-function keepSmall(call: ServerCall, bytesMax: number): void {
+function limitUnauthenticated(call: ServerCall, bytesMax: number): void {
   const inner = (call as unknown as { call: { decoder: { maxReadMessageLength: number }; incomingEncoding: string } })
     .call;
   inner.decoder.maxReadMessageLength = bytesMax;

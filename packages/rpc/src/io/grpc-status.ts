@@ -2,12 +2,12 @@ import { status } from '@grpc/grpc-js';
 import type { StreamEnd, StreamRejection } from '@moldau/core';
 
 /**
- * grpc-js gives status 13 to some streams that ended without any status, as those of a node that stops. Only its words tell them
- * from a failure that the server reports.
+ * grpc-js reports INTERNAL for some streams that ended without a status, such as those of a stopping node. Only the
+ * message distinguishes them from a failure that the server reported.
  */
 const BROKEN_OFF = /^(?:Received RST_STREAM with code|Write error:|Failed to start HTTP\/2 stream)/;
 
-/** What the end of a stream means to us when it came with this status of gRPC; `sent`: it had a connection to go out on. */
+/** Converts a gRPC status to a StreamEnd. `sent` is whether the stream had a connection. */
 export function endOf(code: number, details: string, sent: boolean): StreamEnd {
   if (code === status.OK) return { kind: 'ok' };
   if (code === status.CANCELLED) return { kind: 'cancelled' };
@@ -19,12 +19,15 @@ export function endOf(code: number, details: string, sent: boolean): StreamEnd {
   return { kind: 'failed', message: `${details} (gRPC status ${code})` };
 }
 
-export function statusOfFailure(refusal: StreamRejection | undefined): status {
-  if (refusal === undefined) return status.INTERNAL;
-  return refusal === 'login' ? status.UNAUTHENTICATED : status.PERMISSION_DENIED;
+export function statusOfFailure(rejection: StreamRejection | undefined): status {
+  if (rejection === undefined) return status.INTERNAL;
+  return rejection === 'login' ? status.UNAUTHENTICATED : status.PERMISSION_DENIED;
 }
 
-/** grpc-js tells of its own steps too: `No connection established. Last error: Error: connect …. Resolution note: `. */
+/**
+ * Extracts the cause from a grpc-js message: `No connection established. Last error: Error: connect …. Resolution note:
+ * `.
+ */
 function causeIn(details: string): string {
   const cause = /Last error: (?:Error: )?(.+?)\.? Resolution note/.exec(details)?.[1] ?? details;
   return cause.replace(/ \(\d{4}-\d\d-\S+Z\)$/, '');

@@ -11,27 +11,27 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
   #handler: StreamHandler | undefined;
   #queuedBytes = 0;
   #wantsCredit = false;
-  /** Set once; afterwards the handler hears of this and nothing else. */
+  /** Set once. Afterward the handler receives only `closed`. */
   #end: StreamEnd | undefined;
 
   constructor(call: Call, creditBytes: number) {
     this.call = call;
     this.#creditBytes = creditBytes;
-    call.on('error', () => {}); // the status or the break says the same
+    call.on('error', () => {}); // The status or the cancellation reports the same error.
     call.on('end', () => this.#end ?? this.readAll());
   }
 
-  /** The peer has sent all, and the handler has it. */
+  /** Called when the handler has received all of the peer's messages. */
   protected abstract readAll(): void;
 
-  /** Tells the peer that it is over. */
-  protected abstract abort(reason?: string, refusal?: StreamRejection): void;
+  /** Notifies the peer that the stream is aborted. */
+  protected abstract abort(reason?: string, rejection?: StreamRejection): void;
 
   receive(handler: StreamHandler): void {
     this.#handler = handler;
     this.call.on('data', (message: Buffer) => this.#end ?? handler.message(message));
     this.call.resume();
-    if (this.#end) setImmediate(() => this.#tellClosed());
+    if (this.#end) setImmediate(() => this.#notifyClosed());
   }
 
   send(bytes: Uint8Array): boolean {
@@ -51,11 +51,11 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
     if (!this.#end) this.call.end();
   }
 
-  cancel(reason?: string, refusal?: StreamRejection): void {
+  cancel(reason?: string, rejection?: StreamRejection): void {
     if (this.#end) return;
     this.#end = { kind: 'cancelled' };
-    this.abort(reason, refusal);
-    setImmediate(() => this.#tellClosed());
+    this.abort(reason, rejection);
+    setImmediate(() => this.#notifyClosed());
   }
 
   pause(): void {
@@ -66,18 +66,21 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
     if (this.#handler) this.call.resume();
   }
 
-  protected tellEnded(): void {
+  protected notifyEnded(): void {
     this.#handler?.ended?.();
   }
 
-  /** Only from events of the call, never from within what the handler's owner calls. */
+  /**
+   * Calls the handler synchronously, so it must run only from events, never from a method that the handler's owner
+   * calls.
+   */
   protected finish(end: StreamEnd): void {
     if (this.#end) return;
     this.#end = end;
-    this.#tellClosed();
+    this.#notifyClosed();
   }
 
-  #tellClosed(): void {
+  #notifyClosed(): void {
     const handler = this.#handler;
     this.#handler = undefined;
     if (this.#end) handler?.closed(this.#end);

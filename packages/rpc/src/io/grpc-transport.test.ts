@@ -8,7 +8,7 @@ import { call } from '../call.ts';
 import * as messages from '../messages.ts';
 import * as methods from '../methods.ts';
 import { serveUnary } from '../serve-unary.ts';
-import { transportContract } from '../transport-contract.ts';
+import { transportContract } from '../testing/transport-contract.ts';
 import { GrpcServer, type GrpcServerOptions } from './grpc-server.ts';
 import { GrpcTransport } from './grpc-transport.ts';
 

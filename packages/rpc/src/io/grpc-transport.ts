@@ -3,8 +3,8 @@ import type { MessageStream, StreamEnd, Traffic, Transport } from '@moldau/core'
 import { type HostResolver, hostResolver } from '@moldau/core/host-resolver';
 import {
   ConnectionAuthenticator,
-  type LoginOptions,
   type OpenOnConnection,
+  type SaslClientOptions,
 } from '../session/connection-authenticator.ts';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import type { Secure } from './channel-credentials.ts';
@@ -18,27 +18,27 @@ import { passThrough } from './pass-through.ts';
 export interface GrpcTransportOptions extends GrpcOptions, SetupOptions {
   /** By default the resolver of the process. */
   readonly resolver?: HostResolver;
-  /** What a peer may send ahead on one connection. */
+  /** The HTTP/2 flow control window of a connection. */
   readonly windowBytes?: number;
-  /** Without it connections are plain. */
+  /** Secures each new connection. Without it, connections are plaintext. */
   readonly secure?: Secure | undefined;
-  /** Hears of each stream that an address ends because it does not know who calls. */
+  /** Called for each stream that a peer ends as UNAUTHENTICATED. */
   readonly turnedAway?: (address: string, why: string) => void;
-  /** Each connection logs in with it before its first stream. */
-  readonly login?: LoginOptions | undefined;
+  /** If set, each connection authenticates with SASL before its first stream. */
+  readonly login?: SaslClientOptions | undefined;
 }
 
 export type CutRule = (address: string, method: string) => boolean;
 
 /**
- * Streams over gRPC, one connection for each address and kind of traffic. A connection is made when it is needed and made
- * again after it broke; how often to try again is for the caller to decide.
+ * A Transport over gRPC, with one connection per address and kind of traffic. It connects on demand, also after a
+ * break. Retries and backoff are up to the caller.
  */
 export class GrpcTransport implements Transport {
   readonly #options: GrpcTransportOptions;
   readonly #slots = new Map<string, ConnectionSlot>();
   readonly #streams = new Map<GrpcClientStream, { readonly connection: GrpcConnection; readonly method: string }>();
-  readonly #logins = new WeakMap<GrpcConnection, ConnectionAuthenticator>();
+  readonly #authenticators = new WeakMap<GrpcConnection, ConnectionAuthenticator>();
   #isCut: CutRule | undefined;
   #closed = false;
 
@@ -51,16 +51,16 @@ export class GrpcTransport implements Transport {
     if (this.#closed) return new ClosedStream('this node closes its connections');
     if (this.#isCut?.(address, method)) return new ClosedStream(`the way to ${address} is cut`);
     const connection = this.#slot(address, traffic).connection();
-    return this.#logins.get(connection)?.open(method) ?? this.#open(connection, method);
+    return this.#authenticators.get(connection)?.open(method) ?? this.#open(connection, method);
   }
 
-  #open(connection: GrpcConnection, method: string, judged = (end: StreamEnd) => end): MessageStream {
+  #open(connection: GrpcConnection, method: string, mapEnd = (end: StreamEnd) => end): MessageStream {
     const { client, address } = connection;
     if (connection.isClosed) return new ClosedStream(`no connection to ${address}`);
     const call = client.makeBidiStreamRequest(method, passThrough, passThrough);
     const creditBytes = this.#options.creditBytes ?? CREDIT_BYTES;
     const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget(), (end) =>
-      judged(connection.explain(end)),
+      mapEnd(connection.explain(end)),
     );
     this.#streams.set(stream, { connection, method });
     call.once('status', ({ code, details }) => {
@@ -70,7 +70,7 @@ export class GrpcTransport implements Transport {
     return stream;
   }
 
-  /** A fault made on purpose: breaks the streams that the rule names, and refuses such from now on. Undefined ends that. */
+  /** Injects a network partition: it breaks the streams that match the rule, and fails new ones. Undefined heals it. */
   cut(isCut: CutRule | undefined): void {
     this.#isCut = isCut;
     for (const [
@@ -83,7 +83,7 @@ export class GrpcTransport implements Transport {
       if (isCut?.(address, method)) stream.break(`the way to ${address} is cut`);
   }
 
-  /** Breaks all streams; later ones end as `unavailable`. */
+  /** Breaks all streams. Later streams end as `unreachable`. */
   close(): void {
     this.#closed = true;
     for (const stream of this.#streams.keys()) stream.break('this node closes its connections');
@@ -110,25 +110,25 @@ export class GrpcTransport implements Transport {
     const { resolver = hostResolver, secure, login } = this.#options;
     const channel = {
       ...channelOptions(this.#options),
-      'grpc.use_local_subchannel_pool': 1, // or both kinds of traffic would share one connection
+      'grpc.use_local_subchannel_pool': 1, // Otherwise both kinds of traffic would share one connection.
       'grpc.enable_retries': 0,
       'grpc-node.flow_control_window': this.#options.windowBytes ?? 8 * 1024 * 1024,
     };
     const connection = new GrpcConnection(address, { channel, resolver, secure, settled });
-    const open: OpenOnConnection = (method, judged) => this.#open(connection, method, judged);
-    if (login !== undefined) this.#logins.set(connection, new ConnectionAuthenticator(address, open, login));
+    const open: OpenOnConnection = (method, mapEnd) => this.#open(connection, method, mapEnd);
+    if (login !== undefined) this.#authenticators.set(connection, new ConnectionAuthenticator(address, open, login));
     return connection;
   }
 
   #failWaiting(connection: GrpcConnection, message: string): void {
     const end = { kind: 'unreachable', message, ...(connection.step === 'dns' && { isResolving: true }) } as const;
-    this.#logins.get(connection)?.failWaiting(end);
+    this.#authenticators.get(connection)?.failWaiting(end);
     const waiting = [...this.#streams].filter(([, stream]) => stream.connection === connection);
     for (const [stream] of waiting) stream.fail(end);
   }
 
   #drop(connection: GrpcConnection): void {
-    this.#logins.get(connection)?.close('the connection was closed before its login');
+    this.#authenticators.get(connection)?.close('the connection was closed before its login');
     connection.close();
   }
 }

@@ -25,7 +25,7 @@ export class NetworkTransport implements Transport {
     return this.#lanes.open(address, method, traffic);
   }
 
-  /** See GrpcTransport. A lane begins and ends with a call, so it is cut with it. */
+  /** See `GrpcTransport.cut`. A lane depends on its gRPC call, so it is cut too. */
   cut(isCut: CutRule | undefined): void {
     this.#grpc.cut(isCut);
   }

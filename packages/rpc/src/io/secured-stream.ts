@@ -4,10 +4,10 @@ import { readBuffered } from './buffered-bytes.ts';
 import { socketAddress } from './socket-address.ts';
 
 const HIGH_WATER_BYTES = 1024 * 1024;
-/** A peer that is sent away and takes nothing of its answers for so long does not get them. */
+/** When a connection is closing, a peer that reads nothing for this long loses its pending responses. */
 const UNREAD_MS = 10_000;
 
-/** A connection behind its TLS handshake or its login, of either side. The system cannot send files into it. */
+/** An incoming or outgoing connection after its TLS handshake or authentication. It does not support sendfile. */
 export class SecuredStream implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
@@ -36,23 +36,23 @@ export class SecuredStream implements ByteStream {
     if (socket.closed) setImmediate(() => receiver.closed());
     else socket.once('close', () => receiver.closed());
     socket.pause();
-    // Not now: TLS may be in the middle of handing out what it has decrypted.
+    // Deferred, because TLS may be in the middle of emitting decrypted data.
     setImmediate(() => {
       if (socket.destroyed) return;
-      const begun = readBuffered(socket);
+      const buffered = readBuffered(socket);
       this.readInto(socket, receiver);
       this.#isReading = true;
       if (this.#isPaused) socket.pause();
       else socket.resume();
-      if (begun !== null) deliver(begun, receiver);
+      if (buffered !== null) deliver(buffered, receiver);
     });
   }
 
   write(buffers: readonly Uint8Array[]): boolean {
     const socket = this.#socket;
     if (!socket.writable) return false;
-    socket.cork(); // full records of TLS, and one system call for all of them
-    // An empty write would make TLS hand out what it has read, within this call.
+    socket.cork(); // Fills TLS records, and uses one system call for all buffers.
+    // An empty write would make TLS emit received data synchronously, within this call.
     for (const buffer of buffers) if (buffer.length > 0) socket.write(buffer);
     socket.uncork();
     const isFull = socket.writableLength >= HIGH_WATER_BYTES && socket.writableNeedDrain;
@@ -88,7 +88,7 @@ export class SecuredStream implements ByteStream {
   }
 }
 
-/** For bytes that were read elsewhere. */
+/** Passes bytes that were read into another buffer to a receiver. */
 export function deliver(bytes: Buffer, receiver: ByteReceiver): void {
   for (let at = 0; at < bytes.length; ) {
     const copied = bytes.copy(receiver.room, 0, at);

@@ -1,11 +1,11 @@
 import type { FrameMemory } from '@moldau/core';
 
-/** A shorter frame mostly arrives in one piece. */
+/** A shorter frame usually arrives in one read. */
 const BYTES_MIN = 64 * 1024;
 
 /**
- * For who has no pool, since others keep the records: a long frame that has begun well gets all its memory at once, and is not
- * copied while it grows. That memory is never used again.
+ * Frame memory for a process that cannot pool, because the application keeps the records. A large frame is allocated in
+ * full once enough of it has arrived, so it is not copied as it grows. The memory is never reused.
  */
 export const freshFrames: FrameMemory = {
   take: (bytes) =>

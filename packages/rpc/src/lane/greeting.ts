@@ -1,13 +1,13 @@
 import type { ByteReceiver } from '@moldau/core';
 
 export interface GreetingHandler {
-  /** Answers who takes all that follows; nobody, when the connection is being closed. */
+  /** Returns the receiver of all further bytes, or undefined if the connection is being closed. */
   greeted(greeting: Buffer): ByteReceiver | undefined;
-  /** The connection has closed, and nobody had taken it. */
+  /** The connection closed before a receiver took it over. */
   closed(): void;
 }
 
-/** Reads the first bytes of a connection, and no byte more. */
+/** Reads exactly the handshake bytes at the start of a lane's connection, and then hands over to another receiver. */
 export class Greeting implements ByteReceiver {
   readonly #bytes: Buffer;
   readonly #handler: GreetingHandler;

@@ -8,25 +8,25 @@ import { PendingStream } from './pending-stream.ts';
 
 export interface LaneAttemptOptions extends LaneOptions {
   readonly grpc: Transport;
-  /** Connects to `host:port`. Never throws: a failure shows as the close. */
+  /** Connects to `host:port`. It never throws: a failure is reported as a close. */
   readonly dial: (address: string) => ByteStream;
 }
 
 /** What an attempt reports to its transport. */
 export interface LaneAttemptListener {
   /** The address issued a ticket, and neither accepted nor rejected the lane. */
-  metSilence(): void;
+  handshakeTimedOut(): void;
   opened(): void;
   /** Called with the first message over gRPC, so never for a node that is down or that rejects the client. */
   fellBack(reason: string): void;
 }
 
-/** A lane that is not greeted back within this time does not come about. */
-const GREETING_MS = 2000;
+/** The timeout of the lane handshake. */
+const HANDSHAKE_TIMEOUT_MS = 2000;
 
 /**
- * Gives one stream a lane where it can have one, and gRPC where not. None of its messages leaves before the node has greeted
- * back, so none is lost or sent twice in the change.
+ * Tries to open a lane (a dedicated TCP connection) for one stream, and falls back to gRPC. Messages are held until the
+ * handshake completes, so the fallback neither loses nor duplicates any.
  */
 export class LaneAttempt {
   readonly stream: PendingStream;
@@ -35,7 +35,7 @@ export class LaneAttempt {
   readonly #overGrpc: (reason: string) => void;
   readonly #listener: LaneAttemptListener;
   readonly #call: TypedStream<{ method: string }>;
-  #state: 'asking' | 'greeting' | 'abandoned' | 'settled' = 'asking';
+  #state: 'requesting' | 'greeting' | 'abandoned' | 'settled' = 'requesting';
   #lane: Lane | undefined;
 
   constructor(
@@ -58,32 +58,35 @@ export class LaneAttempt {
     this.#call.send({ method });
   }
 
-  /** Runs to its own end, also for a stream that was given up: or an impatient caller would meet the same silence for ever. */
+  /**
+   * The handshake continues even if the stream is canceled. Otherwise a caller with a short timeout would never learn
+   * that lanes time out at this address.
+   */
   #greet(ticket: Buffer): void {
-    if (this.#state !== 'asking') return;
+    if (this.#state !== 'requesting') return;
     this.#state = 'greeting';
     const { clock, timers, dial } = this.#options;
     const bytes = dial(this.#address);
-    const patience = timers.at((clock.now() + GREETING_MS) as Instant, () => {
-      this.#listener.metSilence();
+    const timeout = timers.at((clock.now() + HANDSHAKE_TIMEOUT_MS) as Instant, () => {
+      this.#listener.handshakeTimedOut();
       bytes.destroy();
-      this.#fallBack(`the handshake timed out after ${GREETING_MS} ms`);
+      this.#fallBack(`the handshake timed out after ${HANDSHAKE_TIMEOUT_MS} ms`);
     });
-    const greeted = (answer: Buffer) => {
-      patience.cancel();
-      if (this.#state === 'greeting' && answer.toString('latin1') === LANE_PREFACE) return this.#take(bytes);
+    const greeted = (response: Buffer) => {
+      timeout.cancel();
+      if (this.#state === 'greeting' && response.toString('latin1') === LANE_PREFACE) return this.#establish(bytes);
       bytes.destroy();
       return undefined;
     };
     const closed = () => {
-      patience.cancel();
+      timeout.cancel();
       this.#fallBack('the connection was closed during the handshake');
     };
     bytes.receive(new Greeting(LANE_PREFACE.length, { greeted, closed }));
     bytes.write([Buffer.from(LANE_PREFACE), ticket]);
   }
 
-  #take(bytes: ByteStream): Lane {
+  #establish(bytes: ByteStream): Lane {
     this.#state = 'settled';
     this.#lane = new Lane('client', bytes, this.#call, this.#options);
     this.#listener.opened();

@@ -1,11 +1,11 @@
-// What both ends of a lane agree on (docs/reference/lane-protocol.md).
+// The wire format of a lane (docs/reference/lane-protocol.md).
 import { Data, Replication } from '../methods.ts';
 
-/** Each side begins with it. As the size of a Kafka request it would be 1.3 GB. */
+/** The first bytes that each side sends. Read as the size of a Kafka request, they would mean 1.3 GB. */
 export const LANE_PREFACE = 'MLD1';
 export const TICKET_BYTES = 32;
 
-/** A frame is its size as an int32, one of these, and the message. */
+/** A frame consists of its size as an int32, its kind, and the message. */
 export const FrameKind = { message: 0, end: 1 } as const;
 export const KIND_BYTES = 1;
 const SIZE_BYTES = 4;

@@ -8,28 +8,28 @@ import { LANE_PREFACE, RECORD_METHODS, TICKET_BYTES } from './lane-format.ts';
 export interface LaneServerOptions extends LaneOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** Bytes that nobody can guess. */
+  /** Returns cryptographically secure random bytes. */
   readonly secret: (length: number) => Buffer;
-  /** Paths of the methods for which lanes are offered; those that carry records unless said otherwise. */
+  /** The paths of the methods for which lanes are offered. The default is those that carry records. */
   readonly methods?: ReadonlySet<string>;
-  /** A connection that has not shown its ticket by then is closed, if that is sooner than tickets expire; below 0: not. */
+  /** Shortens the time in which a connection must present its ticket. It is ignored if negative. */
   readonly idleMs?: number;
 }
 
 const TICKET_MS = 10_000;
-/** Tickets that are neither used nor old. Who asks beyond them gets none, and stays with gRPC. */
+/** The limit of outstanding tickets. Beyond it, a client gets no ticket and stays on gRPC. */
 const TICKETS_MAX = 1024;
 
 type Call = TypedStream<{ ticket: Buffer }>;
 type Admit = (bytes: ByteStream) => Lane;
 
-/** The lanes of one port. A lane is served as if it had come over the connection that asked for its ticket. */
+/** Serves the lanes of one port. A lane has the peer and identity of the connection that requested its ticket. */
 export class LaneServer {
   /** What gRPC serves on this port: the given services, and `Lanes`. */
   readonly services: Services;
   readonly #options: LaneServerOptions;
   readonly #acceptors: Services;
-  /** By the ticket in hex. */
+  /** The outstanding tickets, in hex. */
   readonly #tickets = new Map<string, Admit>();
 
   constructor(services: Services, options: LaneServerOptions) {
@@ -44,21 +44,21 @@ export class LaneServer {
   /** Takes over a connection that begins with the preface of a lane. `onTicket` is called if it presents a valid ticket. */
   accept(bytes: ByteStream, onTicket?: () => void): void {
     const { logger, metrics, idleMs = -1 } = this.#options;
-    const refuse = (why: string) => {
+    const reject = (why: string) => {
       logger.warn(`client ${bytes.remoteAddress} began a lane ${why}; connection closed`);
       metrics.count('lanes_refused', 1);
       bytes.destroy();
       return undefined;
     };
-    const patienceMs = idleMs < 0 ? TICKET_MS : Math.min(idleMs, TICKET_MS);
-    const patience = this.#after(patienceMs, () => refuse('and showed no ticket'));
+    const timeoutMs = idleMs < 0 ? TICKET_MS : Math.min(idleMs, TICKET_MS);
+    const timeout = this.#after(timeoutMs, () => reject('and showed no ticket'));
     const greeted = (greeting: Buffer) => {
-      patience.cancel();
+      timeout.cancel();
       const admit = this.#tickets.get(greeting.toString('hex', LANE_PREFACE.length));
       if (admit !== undefined) onTicket?.();
-      return admit?.(bytes) ?? refuse('with a ticket that is used, old or not from this port');
+      return admit?.(bytes) ?? reject('with a ticket that is used, old or not from this port');
     };
-    bytes.receive(new Greeting(LANE_PREFACE.length + TICKET_BYTES, { greeted, closed: () => patience.cancel() }));
+    bytes.receive(new Greeting(LANE_PREFACE.length + TICKET_BYTES, { greeted, closed: () => timeout.cancel() }));
   }
 
   #serve(call: Call, peer: Peer): TypedHandler<{ method: string }> {
@@ -86,7 +86,7 @@ export class LaneServer {
     };
   }
 
-  /** Sends a ticket; answers how it is withdrawn. */
+  /** Sends a ticket, and returns the function that withdraws it. */
   #offer(call: Call, admit: Admit): () => void {
     const ticket = this.#options.secret(TICKET_BYTES);
     const key = ticket.toString('hex');

@@ -21,23 +21,24 @@ export interface LaneOptions {
   readonly timers: Timers;
   /** A longer message ends the stream. */
   readonly messageBytesMax?: number;
-  /** Where long messages are read into; without it they are left to the collector. */
+  /** The pool for large messages. Without it, they are left to the garbage collector. */
   readonly frames?: FrameMemory;
 }
 
 /** The call of `Lanes.Open` that a lane belongs to. */
 type Call = Pick<MessageStream, 'end' | 'cancel'>;
 
-/** Who cancels leaves the connection to the peer for so long, or the peer could see it break before it hears why. */
+/** After canceling, the connection stays open for this long, so that the peer receives the reason before the close. */
 const LINGER_MS = 1000;
 const BROKEN: StreamEnd = { kind: 'unavailable', message: 'the connection broke' };
 
-/** Takes what arrives for lanes that are over. */
-const nowhere = Buffer.allocUnsafeSlow(64 * 1024);
+/** Discards the bytes that arrive on closed lanes. */
+const discardBuffer = Buffer.allocUnsafeSlow(64 * 1024);
 
 /**
- * One stream on a connection of its own, from the greeting on. Messages and good ends travel here. Cancellations travel on
- * the call, which also notices a silent peer. A side whose connection has closed ends the call, and the other way round.
+ * One stream on a dedicated connection, after the handshake. Messages and normal ends use this connection.
+ * Cancellations use the gRPC call, which also detects a dead peer. When either of the two closes, the other is closed
+ * too.
  */
 export class Lane implements MessageStream, ByteReceiver {
   readonly #side: 'client' | 'server';
@@ -47,14 +48,14 @@ export class Lane implements MessageStream, ByteReceiver {
   readonly #messageBytesMax: number;
   readonly #reader: FrameReader;
   #handler: StreamHandler | undefined;
-  /** Frames that were read while nobody took them, one read's worth at most; those before `#taken` are gone. */
+  /** Frames that arrived while delivery was paused, from at most one read. Those before `#delivered` are done. */
   #waiting: [frame: Buffer, hold: Hold | undefined][] = [];
-  #taken = 0;
+  #delivered = 0;
   #isPaused = false;
   #hasEnded = false;
   #peerHasEnded = false;
   #linger: Timer | undefined;
-  /** Set once; afterwards the handler hears of this and nothing else. */
+  /** Set once. Afterward the handler receives only `closed`. */
   #end: StreamEnd | undefined;
 
   constructor(side: 'client' | 'server', bytes: ByteStream, call: Call, options: LaneOptions) {
@@ -68,8 +69,8 @@ export class Lane implements MessageStream, ByteReceiver {
 
   receive(handler: StreamHandler): void {
     this.#handler = handler;
-    if (this.#end) this.#after(0, () => this.#tellClosed());
-    else this.#goOn();
+    if (this.#end) this.#after(0, () => this.#notifyClosed());
+    else this.#resumeDelivery();
   }
 
   send(bytes: Uint8Array): boolean {
@@ -87,12 +88,15 @@ export class Lane implements MessageStream, ByteReceiver {
     return this.#bytes.write([frameHeader(FrameKind.message, length), ...parts]);
   }
 
-  /** The client closes the connection, when it has read all: a server that did could make the system drop the rest. */
+  /**
+   * The client closes the connection after it has read everything. If the server closed it, the kernel could drop
+   * unread data.
+   */
   end(): void {
     if (this.#end || this.#hasEnded) return;
     this.#hasEnded = true;
     this.#bytes.write([frameHeader(FrameKind.end, 0)]);
-    if (this.#side === 'server') this.#leave({ kind: 'ok' });
+    if (this.#side === 'server') this.#detach({ kind: 'ok' });
   }
 
   cancel(reason?: string): void {
@@ -106,11 +110,11 @@ export class Lane implements MessageStream, ByteReceiver {
 
   resume(): void {
     this.#isPaused = false;
-    this.#goOn();
+    this.#resumeDelivery();
   }
 
   get room(): Buffer {
-    return this.#end ? nowhere : this.#reader.room;
+    return this.#end ? discardBuffer : this.#reader.room;
   }
 
   arrived(bytes: number): void {
@@ -127,43 +131,43 @@ export class Lane implements MessageStream, ByteReceiver {
   closed(): void {
     this.#reader.close();
     this.#linger?.cancel();
-    // A client's end leaves a call open, and a server that has paused would not see the lane close.
+    // Cancel, because a client's `end` only half-closes the call, and a paused server would not see the lane close.
     if (this.#side === 'client' && this.#end?.kind !== 'ok') this.#call.cancel();
     else this.#call.end();
     this.#finish(BROKEN);
   }
 
-  /** The peer has ended or cancelled the call, or its connection broke. */
+  /** The peer has ended or canceled the call, or its connection broke. */
   callClosed(end: StreamEnd): void {
     if (this.#linger === undefined) this.#finish(end.kind === 'ok' ? BROKEN : end);
   }
 
   readonly #frame = (frame: Buffer, hold?: Hold): void => {
     if (this.#end) return;
-    if (this.#isTaking && this.#waiting.length === 0) return this.#tell(frame, hold);
+    if (this.#isDelivering && this.#waiting.length === 0) return this.#deliver(frame, hold);
     if (this.#waiting.push([frame, hold]) === 1) this.#bytes.pause();
   };
 
-  get #isTaking(): boolean {
+  get #isDelivering(): boolean {
     return this.#handler !== undefined && !this.#isPaused && !this.#end;
   }
 
-  #goOn(): void {
-    if (!this.#isTaking) return;
+  #resumeDelivery(): void {
+    if (!this.#isDelivering) return;
     if (this.#waiting.length === 0) this.#bytes.resume();
-    else this.#after(0, () => this.#tellWaiting());
+    else this.#after(0, () => this.#deliverWaiting());
   }
 
-  #tellWaiting(): void {
-    // bounded: a tuple
-    while (this.#isTaking && this.#taken < this.#waiting.length) this.#tell(...this.#waiting[this.#taken++]!);
-    if (this.#taken < this.#waiting.length) return;
+  #deliverWaiting(): void {
+    while (this.#isDelivering && this.#delivered < this.#waiting.length)
+      this.#deliver(...this.#waiting[this.#delivered++]!); // bounded: a tuple
+    if (this.#delivered < this.#waiting.length) return;
     this.#waiting = [];
-    this.#taken = 0;
-    this.#goOn();
+    this.#delivered = 0;
+    this.#resumeDelivery();
   }
 
-  #tell(frame: Buffer, hold: Hold | undefined): void {
+  #deliver(frame: Buffer, hold: Hold | undefined): void {
     if (this.#peerHasEnded) return this.#fail('a frame behind the end of a lane');
     if (frame[0] === FrameKind.message) return this.#handler!.message(frame.subarray(KIND_BYTES), hold);
     if (frame[0] !== FrameKind.end || frame.length > KIND_BYTES)
@@ -181,25 +185,28 @@ export class Lane implements MessageStream, ByteReceiver {
     if (this.#end) return;
     this.#linger = this.#after(LINGER_MS, () => this.#bytes.destroy());
     this.#call.cancel(reason);
-    this.#leave(end);
+    this.#detach(end);
   }
 
-  /** Over for the handler. The connection is read on, to see it close. */
-  #leave(end: StreamEnd): void {
+  /** Ends the stream for the handler. The connection is still read, to detect when it closes. */
+  #detach(end: StreamEnd): void {
     this.#end = end;
     this.#bytes.resume();
-    this.#after(0, () => this.#tellClosed());
+    this.#after(0, () => this.#notifyClosed());
   }
 
-  /** Only from events, never from within what the handler's owner calls. */
+  /**
+   * Calls the handler synchronously, so it must run only from events, never from a method that the handler's owner
+   * calls.
+   */
   #finish(end: StreamEnd): void {
     this.#bytes.destroy();
     if (this.#end) return;
     this.#end = end;
-    this.#tellClosed();
+    this.#notifyClosed();
   }
 
-  #tellClosed(): void {
+  #notifyClosed(): void {
     const handler = this.#handler;
     this.#handler = undefined;
     handler?.closed(this.#end!);

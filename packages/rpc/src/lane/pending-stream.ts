@@ -3,7 +3,7 @@ import { CREDIT_BYTES } from '../stream-limits.ts';
 import { bytesLength } from '../wire.ts';
 import type { LaneOptions } from './lane.ts';
 
-/** A stream whose way is not known yet. It keeps what it is given, and then stands for the stream that goes that way. */
+/** A stream whose underlying stream is not open yet. It buffers calls until `become`, and then delegates. */
 export class PendingStream implements MessageStream {
   readonly #abandon: () => void;
   readonly #options: LaneOptions;
@@ -16,7 +16,7 @@ export class PendingStream implements MessageStream {
   #end: StreamEnd | undefined;
   #onFirstMessage: (() => void) | undefined;
 
-  /** `abandon`: it is cancelled before it has a way; `close` has to follow. */
+  /** `abandon` is called if the stream is canceled before `become`. The owner must then call `close`. */
   constructor(abandon: () => void, options: LaneOptions) {
     this.#abandon = abandon;
     this.#options = options;
@@ -33,7 +33,7 @@ export class PendingStream implements MessageStream {
     if (hasCredit && this.#queuedBytes >= CREDIT_BYTES) this.#handler?.drained?.();
   }
 
-  /** There is no way. */
+  /** Ends the stream because no underlying stream could be opened. */
   close(end: StreamEnd): void {
     this.#end = end;
     this.#queue.length = 0;
@@ -49,12 +49,12 @@ export class PendingStream implements MessageStream {
   }
 
   send(bytes: Uint8Array): boolean {
-    return this.#stream?.send(bytes) ?? this.#keep([bytes]);
+    return this.#stream?.send(bytes) ?? this.#enqueue([bytes]);
   }
 
   sendParts(parts: readonly Uint8Array[]): boolean {
     const stream = this.#stream;
-    if (stream === undefined) return this.#keep(parts);
+    if (stream === undefined) return this.#enqueue(parts);
     return stream.sendParts?.(parts) ?? stream.send(parts.length === 1 ? parts[0]! : Buffer.concat(parts));
   }
 
@@ -92,7 +92,7 @@ export class PendingStream implements MessageStream {
     };
   }
 
-  #keep(parts: readonly Uint8Array[]): boolean {
+  #enqueue(parts: readonly Uint8Array[]): boolean {
     if (this.#end || this.#hasEnded) return true;
     this.#queue.push(parts);
     this.#queuedBytes += bytesLength(parts);

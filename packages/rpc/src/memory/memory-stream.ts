@@ -10,21 +10,21 @@ export interface MemoryTime {
 export class MemoryStream implements MessageStream {
   readonly #time: MemoryTime;
   readonly #isServer: boolean;
-  /** Of its owner; it is among them until its handler has heard of the end. */
+  /** The owner's open streams. This stream is among them until its handler has received `closed`. */
   readonly #open: Set<MemoryStream>;
   #peer: MemoryStream = this;
   #handler: StreamHandler | undefined;
-  /** What the peer has said, and the handler has not heard. */
+  /** The messages from the peer that have not been delivered yet. */
   #inbox: (Buffer | 'ended')[] = [];
   #inboxBytes = 0;
   #wantsCredit = false;
   #isPaused = false;
-  #isDue = false;
+  #isScheduled = false;
   #hasEnded = false;
-  /** Told when the inbox is empty. */
+  /** Delivered once the inbox is empty. */
   #end: StreamEnd | undefined;
 
-  /** With a `client` it is the server's end of that one. */
+  /** If `client` is given, this is the server end of that stream. */
   constructor(time: MemoryTime, open: Set<MemoryStream>, client?: MemoryStream) {
     this.#time = time;
     this.#isServer = client !== undefined;
@@ -65,7 +65,7 @@ export class MemoryStream implements MessageStream {
     this.break({ kind: 'cancelled' }, isExplained ? { kind: 'failed', message: reason } : { kind: 'cancelled' });
   }
 
-  /** What is on its way is lost. An end that has ended keeps its own. */
+  /** Breaks the stream and drops undelivered messages. A side that has already ended keeps its result. */
   break(end: StreamEnd, peerEnd: StreamEnd = end): void {
     const isOver = this.#end !== undefined;
     this.#drop(end);
@@ -88,16 +88,16 @@ export class MemoryStream implements MessageStream {
   }
 
   #wake(): void {
-    if (this.#isDue) return;
-    this.#isDue = true;
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
     const { clock, timers } = this.#time;
     timers.at(clock.now(), () => {
-      this.#isDue = false;
-      this.#tell();
+      this.#isScheduled = false;
+      this.#deliver();
     });
   }
 
-  #tell(): void {
+  #deliver(): void {
     const handler = this.#handler;
     if (handler === undefined) return;
     while (!this.#isPaused && this.#inbox.length > 0) {

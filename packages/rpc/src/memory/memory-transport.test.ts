@@ -1,6 +1,6 @@
 import type { Instant, Services, StreamEnd, Timestamp } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
-import { transportContract } from '../transport-contract.ts';
+import { transportContract } from '../testing/transport-contract.ts';
 import type { MemoryTime } from './memory-stream.ts';
 import { MemoryTransport, type Neighbours } from './memory-transport.ts';
 

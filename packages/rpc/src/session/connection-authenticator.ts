@@ -12,60 +12,66 @@ import { PendingStream } from '../lane/pending-stream.ts';
 import { Session } from '../methods.ts';
 import { openStream } from '../typed-stream.ts';
 
-/** The client's side of one login. */
-interface LoginAttempt {
+/** The client side of one SASL exchange. */
+interface SaslAttempt {
   readonly mechanism: string;
   readonly first: Buffer;
-  /** What to say to a token of the server. Undefined: logged in. Throws a MoldauError for a server that is not to be trusted. */
+  /**
+   * Returns the response to a server token, or undefined once authenticated. Throws a MoldauError if the server cannot
+   * be trusted.
+   */
   next(token: Buffer): Buffer | undefined;
-  /** It has failed, and would fail again. */
+  /** Called when the exchange has failed in a way that a retry would not fix. */
   onRejected(why: string): void;
 }
 
-export interface LoginOptions {
-  /** `refused`: why the same has failed there before. A rejection makes the address unreachable for this once. */
-  readonly attempt: (address: string) => Promise<LoginAttempt | { readonly rejected: string }>;
+export interface SaslClientOptions {
+  /**
+   * Starts an exchange, or returns why this address has rejected the same credential before. If the promise rejects,
+   * the waiting streams end as `unreachable`.
+   */
+  readonly attempt: (address: string) => Promise<SaslAttempt | { readonly rejected: string }>;
   readonly clock: Clock;
   readonly timers: Timers;
 }
 
-/** Opens a stream on one connection. `judged` has the last word on how it has ended. */
-export type OpenOnConnection = (method: string, judged?: (end: StreamEnd) => StreamEnd) => MessageStream;
+/** Opens a stream on one connection. `mapEnd` may replace the stream's end. */
+export type OpenOnConnection = (method: string, mapEnd?: (end: StreamEnd) => StreamEnd) => MessageStream;
 
-const LOGIN_TIMEOUT_MS = 10_000;
-/** Of its lifetime, after which a session is prolonged. */
+const AUTHENTICATION_TIMEOUT_MS = 10_000;
+/** The fraction of its lifetime after which a session reauthenticates. */
 const RENEWAL_SHARE = 0.8;
-/** A token that stays the same has less and less to give. */
+/** The minimum delay before reauthentication. An unchanged token gives ever shorter lifetimes. */
 const RENEWAL_PAUSE_MS = 200;
 
-/** Logs one connection in before its first stream, and again before its session ends. */
+/** Authenticates one connection before its first stream, and again before its session expires. */
 export class ConnectionAuthenticator {
   readonly #address: string;
   readonly #open: OpenOnConnection;
-  readonly #options: LoginOptions;
+  readonly #options: SaslClientOptions;
   readonly #waiting = new Map<PendingStream, string>();
-  /** Stands for the login that counts; a renewal keeps it. */
+  /** Identifies the current session. Reauthentication keeps it. */
   #session: object | undefined;
-  /** Gives up the login that is under way. */
+  /** Aborts the authentication in progress. */
   #abort: ((end: StreamEnd) => void) | undefined;
   #renewal: Timer | undefined;
 
-  constructor(address: string, open: OpenOnConnection, options: LoginOptions) {
+  constructor(address: string, open: OpenOnConnection, options: SaslClientOptions) {
     this.#address = address;
     this.#open = open;
     this.#options = options;
   }
 
   open(method: string): MessageStream {
-    if (this.#session !== undefined) return this.#loggedIn(method);
+    if (this.#session !== undefined) return this.#openAuthenticated(method);
     const abandon = () => this.#waiting.delete(stream) && this.#after(0, () => stream.close({ kind: 'cancelled' }));
     const stream: PendingStream = new PendingStream(abandon, this.#options);
     this.#waiting.set(stream, method);
-    this.#logIn();
+    this.#authenticate();
     return stream;
   }
 
-  /** Gives up the authentication in progress. The next stream starts another. */
+  /** Aborts the authentication in progress. The next stream starts another. */
   failWaiting(end: StreamEnd): void {
     this.#abort?.(end);
   }
@@ -77,8 +83,11 @@ export class ConnectionAuthenticator {
     if (abort !== undefined) this.#after(0, () => abort({ kind: 'unreachable', message }));
   }
 
-  /** The node may not know the login: its session has ended, or gRPC has connected anew. The next stream logs in again. */
-  #loggedIn(method: string): MessageStream {
+  /**
+   * The node may have lost the session, because it expired or gRPC reconnected. The next stream then authenticates
+   * again.
+   */
+  #openAuthenticated(method: string): MessageStream {
     const session = this.#session;
     return this.#open(method, (end) => {
       if (end.kind !== 'failed' || end.refusal !== 'login') return end;
@@ -87,7 +96,7 @@ export class ConnectionAuthenticator {
     });
   }
 
-  #logIn(): void {
+  #authenticate(): void {
     if (this.#abort !== undefined) return;
     this.#renewal?.cancel();
     let exchange: { cancel(): void } | undefined;
@@ -100,7 +109,9 @@ export class ConnectionAuthenticator {
       else this.#failed(outcome);
     };
     const unreachable = (message: string) => finish({ kind: 'unreachable', message });
-    const timeout = this.#after(LOGIN_TIMEOUT_MS, () => unreachable(`no login within ${LOGIN_TIMEOUT_MS} ms`));
+    const timeout = this.#after(AUTHENTICATION_TIMEOUT_MS, () =>
+      unreachable(`no login within ${AUTHENTICATION_TIMEOUT_MS} ms`),
+    );
     this.#abort = finish;
     this.#options.attempt(this.#address).then(
       (attempt) => {
@@ -111,10 +122,10 @@ export class ConnectionAuthenticator {
     );
   }
 
-  /** `done` gets the lifetime of the session, or why there is none. */
-  #exchange(attempt: LoginAttempt, done: (outcome: StreamEnd | number) => void): { cancel(): void } {
+  /** `done` receives the session lifetime, or the failure. */
+  #exchange(attempt: SaslAttempt, done: (outcome: StreamEnd | number) => void): { cancel(): void } {
     const { mechanism } = attempt;
-    const refuse = (message: string) => {
+    const reject = (message: string) => {
       attempt.onRejected(message);
       done({ kind: 'failed', message, refusal: 'login' });
     };
@@ -125,21 +136,21 @@ export class ConnectionAuthenticator {
       'control',
       {
         message({ token, error, message, sessionLifetimeMs }) {
-          if (error === Errors.UNSUPPORTED_SASL_MECHANISM) return refuse(`${message}, not ${mechanism}`);
-          if (error !== Errors.NONE) return refuse(message);
+          if (error === Errors.UNSUPPORTED_SASL_MECHANISM) return reject(`${message}, not ${mechanism}`);
+          if (error !== Errors.NONE) return reject(message);
           try {
-            const answer = attempt.next(token);
-            if (answer === undefined) done(sessionLifetimeMs);
-            else stream.send({ mechanism, token: answer });
+            const response = attempt.next(token);
+            if (response === undefined) done(sessionLifetimeMs);
+            else stream.send({ mechanism, token: response });
           } catch (thrown) {
             if (!(thrown instanceof MoldauError)) throw thrown;
-            refuse(thrown.message.replace(/:[^:]*$/, ''));
+            reject(thrown.message.replace(/:[^:]*$/, ''));
           }
         },
         closed(end) {
           if (end.kind === 'unimplemented')
-            return refuse('this listener wants no login, and would take the client for anybody');
-          if (end.kind === 'failed' && end.refusal === 'login') return done(end); // the port wants TLS first
+            return reject('this listener wants no login, and would take the client for anybody');
+          if (end.kind === 'failed' && end.refusal === 'login') return done(end); // The port requires TLS.
           done({ kind: 'unreachable', message: 'message' in end ? end.message : 'the login broke off' });
         },
       },
@@ -151,11 +162,11 @@ export class ConnectionAuthenticator {
   #accepted(lifetimeMs: number): void {
     this.#session ??= {};
     const renewalMs = lifetimeMs * RENEWAL_SHARE;
-    if (renewalMs >= RENEWAL_PAUSE_MS) this.#renewal = this.#after(renewalMs, () => this.#logIn());
-    for (const [stream, method] of this.#takeWaiting()) stream.become(this.#loggedIn(method));
+    if (renewalMs >= RENEWAL_PAUSE_MS) this.#renewal = this.#after(renewalMs, () => this.#authenticate());
+    for (const [stream, method] of this.#takeWaiting()) stream.become(this.#openAuthenticated(method));
   }
 
-  /** A session that could not be prolonged lasts until the node ends it. */
+  /** After a failed reauthentication, the session lasts until the node ends it. */
   #failed(end: StreamEnd): void {
     for (const [stream] of this.#takeWaiting()) stream.close(end);
   }

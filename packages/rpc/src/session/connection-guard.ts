@@ -1,6 +1,6 @@
 import type { Identity, MessageStream, Secret } from '@moldau/core';
 
-/** A connection of gRPC, as its guard sees it. */
+/** A gRPC connection that must authenticate. */
 export interface GuardedConnection {
   /** `host:port` */
   readonly address: string;
@@ -8,31 +8,31 @@ export interface GuardedConnection {
   close(): void;
 }
 
-/** A stream of which nothing has been read. */
+/** An incoming call whose messages have not been read yet. */
 export interface GuardedCall {
   readonly stream: MessageStream;
   readonly path: string;
-  /** The metadata of that name. */
+  /** The value of the call's `authorization` metadata. */
   readonly authorization: Secret | undefined;
-  /** Its client has sent all that it will, and that was read. */
+  /** Whether the client has half-closed the call and all its messages have been read. */
   readonly isRequestComplete: boolean;
-  /** Hands it to its method. */
+  /** Dispatches the call to its method. */
   serve(identity: Identity): void;
   whenOver(callback: () => void): void;
 }
 
-/** Decides about each stream of one connection. */
+/** Authenticates one connection, and admits or rejects each of its calls. */
 export interface ConnectionGuard {
-  /** A stream of `Session.Authenticate`. */
+  /** Handles a call of `Session.Authenticate`. */
   authenticate(stream: MessageStream): void;
-  /** Any other: it has to be served or cancelled. */
+  /** Handles any other call, which it must either serve or cancel. */
   admit(call: GuardedCall): void;
   closed(): void;
 }
 
-/** Stands before all services of a port. */
+/** Enforces authentication for all services of a port. */
 export interface PortGuard {
-  /** Of a message of `Session.Authenticate`. */
+  /** The size limit of a `Session.Authenticate` message. */
   readonly messageBytesMax: number;
   connected(connection: GuardedConnection): ConnectionGuard;
 }

@@ -5,33 +5,33 @@ export interface TransportUnderTest {
   readonly transport: Transport;
   /** Where `services` are served. */
   readonly address: string;
-  /** Where nobody listens. */
+  /** An address with no listener. */
   readonly silentAddress: string;
-  /** Lets things happen until `condition` holds; rejects when it does not for too long. */
+  /** Runs until `condition` holds. Rejects after a timeout. */
   until(condition: () => boolean): Promise<unknown>;
   close(): Promise<void>;
 }
 
-/** What every Transport owes the nodes that use it (core/ports.ts). `start` serves `services` and connects to them. */
+/** The contract tests of a Transport (core/src/ports.ts). `start` serves `services` and connects to them. */
 export function transportContract(
   name: string,
   start: (services: Services) => TransportUnderTest | Promise<TransportUnderTest>,
 ): void {
   describe(`${name} keeps the transport contract:`, () => {
-    test.each(Object.entries(promises))('%s', async (_, keep) => {
-      const talk = new Talk();
-      talk.net = await start(new Map([['/Test/Talk', (stream) => talk.accept(stream)]]));
+    test.each(Object.entries(cases))('%s', async (_, run) => {
+      const fixture = new Fixture();
+      fixture.net = await start(new Map([['/Test/Talk', (stream) => fixture.accept(stream)]]));
       try {
-        await keep(talk);
+        await run(fixture);
       } finally {
-        await talk.net.close();
+        await fixture.net.close();
       }
     });
   });
 }
 
-/** What a scenario plays with: a way to open streams, and the server's side of the last one. */
-class Talk {
+/** The fixture of one test: it opens streams, and records the server side of the last one. */
+class Fixture {
   net!: TransportUnderTest;
   readonly server = new Recorder();
   accept = (stream: MessageStream): void => void this.server.take(stream);
@@ -40,7 +40,7 @@ class Talk {
     client.take(this.net.transport.open(address, method, 'data'));
 }
 
-const promises: Record<string, (talk: Talk) => Promise<void>> = {
+const cases: Record<string, (fixture: Fixture) => Promise<void>> = {
   async 'messages arrive whole and in order, both ways'({ net, server, open }) {
     const client = new Recorder();
     const sent = Array.from({ length: 300 }, (_, i) => `${i} `.repeat(i));
@@ -52,24 +52,24 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
     expect(client.messages).toEqual(sent);
   },
 
-  async 'after the client has ended, the server may still answer; its end is the end for both'({ net, server, open }) {
+  async 'after the client has ended, the server may still respond; its end is the end for both'({ net, server, open }) {
     const client = new Recorder();
     server.onEnded = () => {
-      server.stream.send(Buffer.from('answer'));
+      server.stream.send(Buffer.from('response'));
       server.stream.end();
     };
     const stream = open(client);
-    stream.send(Buffer.from('question'));
+    stream.send(Buffer.from('request'));
     stream.end();
     await net.until(() => client.closed && server.closed);
-    expect(server.log).toEqual(['question', 'ended', 'closed ok']);
-    expect(client.log).toEqual(['answer', 'closed ok']);
+    expect(server.log).toEqual(['request', 'ended', 'closed ok']);
+    expect(client.log).toEqual(['response', 'closed ok']);
   },
 
   async 'a server may end first'({ net, server, open }) {
     const client = new Recorder();
     server.onMessage = () => server.stream.end();
-    open(client).send(Buffer.from('question'));
+    open(client).send(Buffer.from('request'));
     await net.until(() => client.closed && server.closed);
     expect([client.end.kind, server.end.kind]).toEqual(['ok', 'ok']);
   },
@@ -77,7 +77,7 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
   async 'when the client cancels, it is over for both'({ net, server, open }) {
     const client = new Recorder();
     const stream = open(client);
-    stream.send(Buffer.from('question'));
+    stream.send(Buffer.from('request'));
     await net.until(() => server.messages.length === 1);
     stream.cancel();
     await net.until(() => client.closed && server.closed);
@@ -87,24 +87,24 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
   async 'when the server cancels, it is over for both'({ net, server, open }) {
     const client = new Recorder();
     server.onMessage = () => server.stream.cancel();
-    open(client).send(Buffer.from('question'));
+    open(client).send(Buffer.from('request'));
     await net.until(() => client.closed && server.closed);
     expect([client.end.kind, server.end.kind]).toEqual(['cancelled', 'cancelled']);
   },
 
-  async 'a server that cancels can tell why'({ net, server, open }) {
+  async 'a server that cancels can give a reason'({ net, server, open }) {
     const client = new Recorder();
-    server.onMessage = () => server.stream.cancel('no such question');
-    open(client).send(Buffer.from('question'));
+    server.onMessage = () => server.stream.cancel('no such request');
+    open(client).send(Buffer.from('request'));
     await net.until(() => client.closed && server.closed);
-    expect(client.end).toEqual({ kind: 'failed', message: expect.stringContaining('no such question') });
+    expect(client.end).toEqual({ kind: 'failed', message: expect.stringContaining('no such request') });
   },
 
   async 'an unreachable peer and an unknown method show as the end'({ net, open }) {
     const [unreachable, unknown, nonsense] = [new Recorder(), new Recorder(), new Recorder()];
-    open(unreachable, '/Test/Talk', net.silentAddress).send(Buffer.from('question'));
-    open(unknown, '/Test/Nothing').send(Buffer.from('question'));
-    open(nonsense, '/Test/Talk', 'no address').send(Buffer.from('question'));
+    open(unreachable, '/Test/Talk', net.silentAddress).send(Buffer.from('request'));
+    open(unknown, '/Test/Nothing').send(Buffer.from('request'));
+    open(nonsense, '/Test/Talk', 'no address').send(Buffer.from('request'));
     await net.until(() => unreachable.closed && unknown.closed && nonsense.closed);
     expect([unreachable.log, unknown.log, nonsense.log]).toEqual([
       ['closed unreachable'],
@@ -113,7 +113,7 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
     ]);
   },
 
-  async 'a receiver that pauses makes send answer false; when it goes on, everything arrives'({ net, server, open }) {
+  async 'a receiver that pauses makes send return false; when it resumes, everything arrives'({ net, server, open }) {
     const client = new Recorder();
     server.onMessage = () => server.stream.pause();
     const stream = open(client);
@@ -130,7 +130,7 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
     expect(new Set(server.messages)).toEqual(new Set([piece.toString()]));
   },
 
-  async 'a paused receiver gets the rest before it hears of the end'({ net, server, open }) {
+  async 'a paused receiver gets the rest before the end'({ net, server, open }) {
     const client = new Recorder();
     client.onMessage = () => client.stream.pause();
     server.onMessage = () => {
@@ -138,7 +138,7 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
       server.stream.end();
     };
     const stream = open(client);
-    stream.send(Buffer.from('question'));
+    stream.send(Buffer.from('request'));
     stream.end();
     for (const messages of [['1'], ['1', '2'], ['1', '2', '3']]) {
       await net.until(() => client.messages.length >= messages.length);
@@ -160,9 +160,9 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
     expect(client.messages).toEqual(sent);
   },
 
-  async 'many streams at once do not mix'(talk) {
+  async 'many streams at once do not mix'(fixture) {
     const servers: Recorder[] = [];
-    talk.accept = (stream) => {
+    fixture.accept = (stream) => {
       const echo = new Recorder();
       echo.onMessage = (text) => void echo.stream.send(Buffer.from(text));
       echo.onEnded = () => echo.stream.end();
@@ -171,12 +171,12 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
     };
     const clients = Array.from({ length: 200 }, (_, i) => {
       const client = new Recorder();
-      const stream = talk.open(client);
+      const stream = fixture.open(client);
       for (const text of [`${i} a`, `${i} b`]) stream.send(Buffer.from(text));
       stream.end();
       return client;
     });
-    await talk.net.until(() => clients.every((client) => client.closed));
+    await fixture.net.until(() => clients.every((client) => client.closed));
     expect(servers.length).toBe(200);
     expect(clients.map((client) => client.log)).toEqual(clients.map((_, i) => [`${i} a`, `${i} b`, 'closed ok']));
   },
@@ -185,7 +185,7 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
     const clients = [net.address, net.silentAddress].map((address) => {
       const client = new Recorder();
       const stream = open(client, '/Test/Talk', address);
-      stream.send(Buffer.from('question'));
+      stream.send(Buffer.from('request'));
       stream.resume();
       stream.cancel();
       expect(client.log).toEqual([]);
@@ -196,7 +196,7 @@ const promises: Record<string, (talk: Talk) => Promise<void>> = {
   },
 };
 
-/** Writes down what a stream tells it, and fails a test in which anything comes after the end. */
+/** Records the events of a stream, and fails the test if one follows the end. */
 class Recorder {
   readonly log: string[] = [];
   readonly messages: string[] = [];
