@@ -3,7 +3,7 @@ export { callInParts, type PartSink, serveInParts } from './call-in-parts.ts';
 export { type Codec, MalformedMessage, type Sendable } from './codec.ts';
 export { LANE_PREFACE } from './lane/lane-format.ts';
 export { LaneServer, type LaneServerOptions } from './lane/lane-server.ts';
-export { MemoryTransport, type Neighbours } from './memory/memory-transport.ts';
+export { type InProcessRegistry, MemoryTransport } from './memory/memory-transport.ts';
 export * as messages from './messages.ts';
 export type { Method } from './method.ts';
 export * as methods from './methods.ts';

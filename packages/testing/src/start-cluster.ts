@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Logger, pushAll, StartRefused } from '@moldau/core';
-import type { Neighbours } from '@moldau/server/io';
+import type { InProcessRegistry } from '@moldau/server/io';
 import { freePorts } from './free-ports.ts';
 import { advertisedAddressOf, type GivenSettings, nodeConfigurations, portsFor } from './node-configurations.ts';
 import { type ClusterLogger, nodeLogger } from './node-logger.ts';
@@ -47,7 +47,7 @@ async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClu
     const warn = (text: string) => (logger === silent ? process.emitWarning(text, 'MoldauWarning') : logger.warn(text));
     const ports = await freePorts(portsFor(brokers));
     const configurations = nodeConfigurations(brokers, ports, directory, settings, advertised, warn);
-    const neighbours: Neighbours = new Map();
+    const neighbours: InProcessRegistry = new Map();
     pushAll(
       nodes,
       configurations.map((configuration) => new TestNode(configuration, logger, neighbours)),

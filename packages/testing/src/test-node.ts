@@ -1,5 +1,5 @@
 import type { Configuration, Logger } from '@moldau/core';
-import { type Neighbours, Server } from '@moldau/server/io';
+import { type InProcessRegistry, Server } from '@moldau/server/io';
 
 const READY_TIMEOUT_MS = 30_000;
 const POLL_MS = 2;
@@ -9,10 +9,10 @@ export class TestNode {
   readonly id: number;
   readonly #configuration: Configuration;
   readonly #logger: Logger;
-  readonly #neighbours: Neighbours | undefined;
+  readonly #neighbours: InProcessRegistry | undefined;
   #server: Server | undefined;
 
-  constructor(configuration: Configuration, logger: Logger, neighbours?: Neighbours) {
+  constructor(configuration: Configuration, logger: Logger, neighbours?: InProcessRegistry) {
     this.id = configuration['node.id'];
     this.#configuration = configuration;
     this.#neighbours = neighbours;

@@ -23,7 +23,7 @@ export interface GrpcTransportOptions extends GrpcOptions, SetupOptions {
   /** Secures each new connection. Without it, connections are plaintext. */
   readonly secure?: Secure | undefined;
   /** Called for each stream that a peer ends as UNAUTHENTICATED. */
-  readonly turnedAway?: (address: string, why: string) => void;
+  readonly onUnauthenticated?: (address: string, why: string) => void;
   /** If set, each connection authenticates with SASL before its first stream. */
   readonly login?: SaslClientOptions | undefined;
 }
@@ -65,7 +65,7 @@ export class GrpcTransport implements Transport {
     this.#streams.set(stream, { connection, method });
     call.once('status', ({ code, details }) => {
       this.#streams.delete(stream);
-      if (code === status.UNAUTHENTICATED) this.#options.turnedAway?.(address, details);
+      if (code === status.UNAUTHENTICATED) this.#options.onUnauthenticated?.(address, details);
     });
     return stream;
   }

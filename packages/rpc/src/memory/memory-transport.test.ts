@@ -2,7 +2,7 @@ import type { Instant, Services, StreamEnd, Timestamp } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { transportContract } from '../testing/transport-contract.ts';
 import type { MemoryTime } from './memory-stream.ts';
-import { MemoryTransport, type Neighbours } from './memory-transport.ts';
+import { type InProcessRegistry, MemoryTransport } from './memory-transport.ts';
 
 const time: MemoryTime = {
   clock: { now: () => 0 as Instant, wall: () => 0 as Timestamp },
@@ -16,8 +16,8 @@ const time: MemoryTime = {
 const until = (condition: () => boolean) => vi.waitUntil(condition, { timeout: 5000, interval: 1 });
 
 function pair(services: Services) {
-  const neighbours: Neighbours = new Map();
-  const [client, server] = [new MemoryTransport(neighbours, time), new MemoryTransport(neighbours, time)];
+  const registry: InProcessRegistry = new Map();
+  const [client, server] = [new MemoryTransport(registry, time), new MemoryTransport(registry, time)];
   server.serve('server:1', services);
   return { client, server };
 }

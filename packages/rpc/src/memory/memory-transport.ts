@@ -2,18 +2,18 @@ import type { MessageStream, Services, Transport } from '@moldau/core';
 import { MemoryStream, type MemoryTime } from './memory-stream.ts';
 
 /** The transports that serve in one process, by address. */
-export type Neighbours = Map<string, MemoryTransport>;
+export type InProcessRegistry = Map<string, MemoryTransport>;
 
 /** A Transport without sockets, for nodes in the same process. */
 export class MemoryTransport implements Transport {
-  readonly #registry: Neighbours;
+  readonly #registry: InProcessRegistry;
   readonly #time: MemoryTime;
   readonly #streams = new Set<MemoryStream>();
   #address = 'memory';
   #services: Services = new Map();
   #isClosed = false;
 
-  constructor(registry: Neighbours, time: MemoryTime) {
+  constructor(registry: InProcessRegistry, time: MemoryTime) {
     this.#registry = registry;
     this.#time = time;
   }

@@ -1,4 +1,4 @@
-export type { Neighbours } from '@moldau/rpc';
+export type { InProcessRegistry } from '@moldau/rpc';
 export { ownToken } from './http/console-token.ts';
 export { configurationSources, parseArguments } from './process/configuration-sources.ts';
 export { pinoLogger } from './process/pino-logger.ts';

@@ -11,7 +11,7 @@ import {
   type Uuid,
 } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
-import type { Neighbours } from '@moldau/rpc';
+import type { InProcessRegistry } from '@moldau/rpc';
 import { type DescriptorShares, descriptorShares } from '../descriptor-shares.ts';
 import {
   checkVotersConfigured,
@@ -54,7 +54,7 @@ export interface ServerOptions {
   /** Called when an invariant is violated. By default it exits the process. */
   readonly halt?: Halt;
   /** Set if the whole cluster runs in this process. Quorum and controller requests then use no sockets. */
-  readonly neighbours?: Neighbours | undefined;
+  readonly neighbours?: InProcessRegistry | undefined;
   /** Set for a node of `moldau up`. See `followCuts`. */
   readonly cutFile?: string | undefined;
   readonly timeouts?: SecurityTimeouts;

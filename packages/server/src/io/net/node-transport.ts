@@ -1,5 +1,5 @@
 import type { Configuration, Logger, MessageStream, Services, Traffic, Transport } from '@moldau/core';
-import { MemoryTransport, type Neighbours } from '@moldau/rpc';
+import { type InProcessRegistry, MemoryTransport } from '@moldau/rpc';
 import {
   describeSetupTimeout,
   NetworkTransport,
@@ -23,15 +23,15 @@ export class NodeTransport implements Transport {
   readonly #network: NetworkTransport;
   readonly #memory: MemoryTransport | undefined;
 
-  constructor(options: NodeTransportOptions, neighbours: Neighbours | undefined) {
+  constructor(options: NodeTransportOptions, neighbours: InProcessRegistry | undefined) {
     const logged = new Map<string, string>(); // the node keeps retrying, so each reason is logged once
-    const turnedAway = (address: string, why: string) => {
+    const onUnauthenticated = (address: string, why: string) => {
       if (logged.get(address) !== why) options.logger.warn(`${address} refuses this node: ${why}`);
       logged.set(address, why);
     };
     this.#network = new NetworkTransport({
       ...options,
-      turnedAway,
+      onUnauthenticated,
       setupTimeoutMs: options.configuration['socket.connection.setup.timeout.ms'],
       setupTimeoutMaxMs: options.configuration['socket.connection.setup.timeout.max.ms'],
       setupFailed: setupLogger(options),
