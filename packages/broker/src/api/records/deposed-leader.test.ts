@@ -204,7 +204,7 @@ describe('a batch that only the previous leader has', () => {
     for (const id of [2, 3]) cluster.world.cut(cluster.broker(1).node, cluster.broker(id).node);
     expect(produce(client, 0, 100)).toBe(Errors.REQUEST_TIMED_OUT);
     change(cluster, [1, 2, 3], 2);
-    cluster.broker(2).log(WEB).refusal = { error: Errors.MESSAGE_TOO_LARGE };
+    cluster.broker(2).log(WEB).rejection = { error: Errors.MESSAGE_TOO_LARGE };
     return { cluster, client, successor: cluster.broker(2).connect() };
   }
 
