@@ -46,7 +46,7 @@ const slowFiles = [
   'test/client/{blocked-worker,delivery,examples,killed-worker,regions,word-count}.test.ts',
   'test/logins/grpc-port.test.ts',
   'test/released/former-version.test.ts',
-  'test/simulation/{failing-disk,film,forgotten-producer}.test.ts',
+  'test/simulation/{failing-disk,forgotten-producer,recording}.test.ts',
 ];
 
 const unitFiles = ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'];

@@ -1,12 +1,12 @@
-// Story: a flush fails, and the kernel takes the pages it was for as clean though they are on no disk. The node that starts
-// again reads them, flushes "successfully", and acknowledges what the next power cut takes away.
+// Regression: after a failed flush the kernel marks the pages clean although they are not on disk. The restarted node
+// read them, flushed without an error, and acknowledged records that the next power loss removed.
 import { expect, test } from 'vitest';
-import { startStory } from './start-story.ts';
+import { startScenario } from './start-scenario.ts';
 
 test('what was read after a failed flush is written again before it counts as flushed', async () => {
   const violations: string[] = [];
   const options = { nodes: 3, voters: 3, settings: {} };
-  const { world, history, workload, scheduler } = startStory(3, options, (check) => violations.push(check));
+  const { world, history, workload, scheduler } = startScenario(3, options, (check) => violations.push(check));
   await scheduler.runUntil(5000);
 
   for (const { disk } of world.machines) disk.failNext('fdatasync', 'EIO', { path: `${workload.topic!.name}-0/` });

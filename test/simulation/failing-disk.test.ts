@@ -1,21 +1,23 @@
-// Story: one broker's disk fails or fills up, and the node does not lead the metadata quorum. It used to lead its partitions
-// on by what it knew, acknowledging nothing, until somebody started it again.
+// Regression: the disk of a broker that does not lead the metadata quorum fails or fills up. The broker kept leading
+// its partitions with stale metadata, and acknowledged nothing until it was restarted.
 import type { ClusterWorld } from '@moldau/simulator';
 import { describe, expect, test } from 'vitest';
-import { startStory } from './start-story.ts';
+import { startScenario } from './start-scenario.ts';
 
 type Machine = ClusterWorld['machines'][number];
 
-/** Half a minute after that was done to its disk a leader knows that it is none, and what is sent is acknowledged. */
-async function expectOthersToLead(harm: (leader: Machine) => void, settings = {}): Promise<void> {
+/**
+ * Expects that within half a minute of the disk fault the broker knows it is deposed, and sends are acknowledged again.
+ */
+async function expectOthersToLead(breakDisk: (leader: Machine) => void, settings = {}): Promise<void> {
   const options = { nodes: 4, voters: 3, settings: { 'replica.lag.time.max.ms': 5000, ...settings } };
-  const { world, history, workload, scheduler } = startStory(4, options, (check) => {
+  const { world, history, workload, scheduler } = startScenario(4, options, (check) => {
     throw new Error(check);
   });
   await scheduler.runUntil(5000);
   const leader = world.leader('partition')!;
   expect(leader).not.toBe(world.leader('quorum'));
-  harm(leader);
+  breakDisk(leader);
   await scheduler.runUntil(30_000);
   const before = history.acknowledgedCount;
   await scheduler.runUntil(35_000);

@@ -1,5 +1,5 @@
-// Story: a wall clock jumped ahead by days. The leader then took its idempotent producers for silent ones and forgot them,
-// and a batch whose acknowledgement was lost went into the log a second time. First seen as 'I1 one offset per value'.
+// Regression: a wall clock jumped ahead by days, so the leader expired the state of its active idempotent producers. A
+// batch whose acknowledgment was lost was then appended twice ('I1 one offset per value').
 import { ClientHistory, ClusterWorld, historyChecks, SeededRandom, Workload } from '@moldau/simulator';
 import { expect, test } from 'vitest';
 
@@ -16,10 +16,10 @@ test('a leader whose clock jumps still knows its producers', async () => {
   const client = world.addClient();
   world.startAll();
   workload.start(client, world.addresses);
-  // Retention, and forgetting with it, begins half a minute after a start.
+  // Retention and producer expiration start half a minute after startup.
   await scheduler.runUntil(31_000);
 
-  const leader = () => world.members[world.watch.image.topics.get(workload.topic!.id)!.partitions[0]!.leader - 1]!;
+  const leader = () => world.members[world.monitor.image.topics.get(workload.topic!.id)!.partitions[0]!.leader - 1]!;
   leader().machine.wall.jump(2 * DAY);
   for (let round = 0; round < 4; round++) {
     const { name } = leader().machine;

@@ -1,5 +1,5 @@
-// Story: the leader of a partition moves to another live broker while the SDK writes. With acks=0 no answer says that the
-// former leader takes nothing any more. The producer used to write into the void until its metadata was five minutes old.
+// Regression: leadership moves to another live broker while the SDK produces. With acks=0 no response reports that the
+// old leader rejects records, so the producer kept losing them until its metadata was five minutes old.
 import { Cluster } from '@moldau/client';
 import type { Instant, Ports } from '@moldau/core';
 import { ClusterWorld, SeededRandom } from '@moldau/simulator';
@@ -7,12 +7,12 @@ import { expect, test } from 'vitest';
 
 const PAUSE_MS = 10;
 const RECORDS = 400;
-/** What followers had not fetched when the leader moved, and what was sent before its refusal came back. */
-const UNDER_WAY_MAX = 50;
+/** The records that followers had not fetched when leadership moved, plus those sent before the producer noticed. */
+const IN_FLIGHT_MAX = 50;
 
 test.each([
-  ['0', UNDER_WAY_MAX],
-  ['1', UNDER_WAY_MAX],
+  ['0', IN_FLIGHT_MAX],
+  ['1', IN_FLIGHT_MAX],
   ['all', 0],
 ] as const)('with acks=%s two moves of a leader cost at most %i records', async (acks, lostMax) => {
   const world = new ClusterWorld(new SeededRandom(1), { nodes: 3, voters: 3, settings: {} });
@@ -30,7 +30,7 @@ test.each([
   expect(stored).toBeLessThanOrEqual(RECORDS);
 });
 
-/** Writes while the leader moves there and back. Answers how many records the log has in the end. */
+/** Produces while leadership moves away and back. Resolves to the final number of records in the log. */
 async function write(cluster: Cluster, ports: Ports, acks: '0' | '1' | 'all'): Promise<number> {
   const { admin } = cluster;
   await admin.createTopic({ name: 'web', assignment: [[1, 2, 3]] });
@@ -47,7 +47,7 @@ async function write(cluster: Cluster, ports: Ports, acks: '0' | '1' | 'all'): P
   return end!.offset;
 }
 
-/** The first of the replicas leads from now on. */
+/** Makes the first of the replicas the leader. */
 async function moveLeader({ admin }: Cluster, replicas: readonly number[]): Promise<void> {
   await admin.alterPartitionReassignments([{ topic: 'web', partition: 0, replicas }]);
   await admin.electLeaders({ partitions: [{ topic: 'web', partition: 0 }] });

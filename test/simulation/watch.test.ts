@@ -1,12 +1,12 @@
-// `Broker.Watch` of whole nodes, and what the console makes of a node that is paused, ends, or does not know the method.
+// Tests `Broker.Watch` on complete nodes, and how the console reports a node that is paused, dead or lacks the method.
 import { type Ports, uuidToBytes } from '@moldau/core';
 import { type messages, methods, openStream } from '@moldau/rpc';
 import { expect, test } from 'vitest';
 import { NodeWatch } from '../../packages/console/src/glass/node-watch.ts';
-import { startStory } from './start-story.ts';
+import { startScenario } from './start-scenario.ts';
 
-async function story() {
-  const { world, scheduler, workload, history } = startStory(
+async function scenario() {
+  const { world, scheduler, workload, history } = startScenario(
     1,
     { nodes: 4, voters: 1, separateRoles: true, settings: {} },
     (check) => {
@@ -24,37 +24,37 @@ async function story() {
 }
 
 function watch({ transport }: Ports, node: number, request: messages.peer.WatchRequest) {
-  const heard = { answers: [] as messages.peer.WatchResponse[], end: undefined as unknown };
+  const received = { responses: [] as messages.peer.WatchResponse[], end: undefined as unknown };
   const stream = openStream(transport, `node-${node}:9093`, methods.Broker.Watch, 'control', {
-    message: (answer) => heard.answers.push(answer),
-    closed: (end) => Object.assign(heard, { end }),
+    message: (response) => received.responses.push(response),
+    closed: (end) => Object.assign(received, { end }),
   });
   stream.send(request);
-  return Object.assign(heard, { stream });
+  return Object.assign(received, { stream });
 }
 
 test('a node tells of its replicas as often as it is asked to, of nothing but its life while they rest, and ends with its watcher', async () => {
-  const { world, workload, ports, pass, place } = await story();
+  const { world, workload, ports, pass, place } = await scenario();
   const partitions = [9, 0].map((partition) => ({ topicId: uuidToBytes(place.topicId), partition }));
-  const leader = world.watch.image.partition(place.topicId, 0)!.leader;
+  const leader = world.monitor.image.partition(place.topicId, 0)!.leader;
   const [broker, controller] = [leader, 1].map((node) => watch(ports, node, { partitions, pauseMs: 50 }));
   await pass(1000);
-  expect(broker!.answers.length).toBeGreaterThan(12);
-  expect(broker!.answers.length).toBeLessThanOrEqual(21);
-  const [first, last] = [broker!.answers[0]!.replicas, broker!.answers.at(-1)!.replicas];
+  expect(broker!.responses.length).toBeGreaterThan(12);
+  expect(broker!.responses.length).toBeLessThanOrEqual(21);
+  const [first, last] = [broker!.responses[0]!.replicas, broker!.responses.at(-1)!.replicas];
   expect(last).toMatchObject([{ place: 1, role: 'leader', epochs: [{ epoch: 0, startOffset: 0 }] }]);
   expect(last[0]!.highWatermark).toBeGreaterThan(first[0]!.highWatermark);
-  expect(controller!.answers.at(-1)).toMatchObject({
+  expect(controller!.responses.at(-1)).toMatchObject({
     replicas: [],
     member: { role: 'leader', isVoter: true, votedFor: 1 },
   });
 
   workload.stop();
   await pass(2000);
-  broker!.answers.length = 0;
+  broker!.responses.length = 0;
   await pass(1000);
-  expect(broker!.answers.length).toBeGreaterThanOrEqual(4);
-  expect(broker!.answers.length).toBeLessThan(10);
+  expect(broker!.responses.length).toBeGreaterThanOrEqual(4);
+  expect(broker!.responses.length).toBeLessThan(10);
 
   const { quorum } = world.members[leader - 1]!.running!.node;
   broker!.stream.cancel();
@@ -64,20 +64,20 @@ test('a node tells of its replicas as often as it is asked to, of nothing but it
 });
 
 test('too many partitions are refused', async () => {
-  const { ports, pass } = await story();
-  const heard = watch(ports, 2, {
+  const { ports, pass } = await scenario();
+  const received = watch(ports, 2, {
     partitions: new Array(1001).fill({ topicId: Buffer.alloc(16), partition: 0 }),
     pauseMs: 0,
   });
   await pass(500);
-  expect(heard).toMatchObject({
-    answers: [],
+  expect(received).toMatchObject({
+    responses: [],
     end: { kind: 'failed', message: expect.stringContaining('1000 at most') },
   });
 });
 
 test('the console tells a node that is paused from one that has ended, and both from one of an older version', async () => {
-  const { world, ports, pass, place } = await story();
+  const { world, ports, pass, place } = await scenario();
   const statesAt = (address: string) => {
     const watch = new NodeWatch(ports);
     return async (ms: number) => {
@@ -97,5 +97,5 @@ test('the console tells a node that is paused from one that has ended, and both 
   expect(await states(2000)).toEqual(['heard', 'gone']);
   world.start(machine);
   expect(await states(3000)).toEqual(['gone', 'heard']);
-  expect(await statesAt('node-2:9092')(1000)).toEqual(['awaited', 'older']); // the port for clients has no Watch either
+  expect(await statesAt('node-2:9092')(1000)).toEqual(['awaited', 'older']); // the client port has no Watch method either
 });

@@ -1,9 +1,9 @@
-// `npm run sim`: whole clusters under seeded faults. Exit codes: 0 clean, 1 an invariant broken, 2 no progress, 3 not
-// deterministic, 4 unknown (a seed did not live through enough to prove anything), 64 usage.
+// `npm run sim` runs whole clusters under seeded faults. Exit codes: 0 clean, 1 invariant violated, 2 no progress, 3
+// not deterministic, 4 unknown (too little happened in a seed to prove anything), 64 usage error.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { FilmRecorder } from './film/film-recorder.ts';
 import { onThreads, type RunSeed } from './io/seed-threads.ts';
+import { RunRecorder } from './recording/run-recorder.ts';
 import { type Options, readOptions, USAGE } from './run/command-line.ts';
 import { describeFailure } from './run/describe-failure.ts';
 import { runSeed, type SeedOptions } from './run/run-seed.ts';
@@ -12,9 +12,9 @@ import { shrink } from './run/shrink.ts';
 import { Summary } from './run/summary.ts';
 
 const EXIT_USAGE = 64;
-/** How seeds end. */
+/** The trace hash of each seed. */
 type Hashes = Readonly<Record<number, string>>;
-/** One seed in so many runs twice, to see that nothing but the seed decides. */
+/** One in this many seeds runs twice, to check determinism. */
 const REPEAT_EVERY = 25;
 
 process.exitCode = await main();
@@ -25,7 +25,7 @@ async function main(): Promise<number> {
   try {
     options = readOptions(process.argv.slice(2));
     if (options.hashes !== undefined && !options.accept) accepted = readHashes(options.hashes);
-    if (options.film !== undefined) writeFilm(options.film, ''); // a path that will not do is told before the run
+    if (options.recording !== undefined) writeRecording(options.recording, ''); // an unwritable path fails before the run
   } catch (error) {
     process.stderr.write(`${(error as Error).message}\n${USAGE}\n`);
     return EXIT_USAGE;
@@ -41,7 +41,7 @@ function readHashes(path: string): Hashes {
   }
 }
 
-function writeFilm(path: string, text: string): void {
+function writeRecording(path: string, text: string): void {
   try {
     writeFileSync(path, text);
   } catch (error) {
@@ -61,11 +61,11 @@ async function simulate(
     while (next < seeds && performance.now() < begin + minutes * 60_000) {
       const index = next++;
       const seed = start + index;
-      // Only in this thread can anybody listen.
-      const recorder = options.film === undefined ? undefined : new FilmRecorder();
+      // Listeners work only for a single seed, which runs in this thread.
+      const recorder = options.recording === undefined ? undefined : new RunRecorder();
       const listeners = { ...(options.trace && { onLine: print }), ...(recorder && { onBegin: recorder.begin }) };
       let result = await runSeed(seed, { ...run, ...listeners });
-      if (recorder !== undefined) writeFilm(options.film!, JSON.stringify(recorder.film(result)));
+      if (recorder !== undefined) writeRecording(options.recording!, JSON.stringify(recorder.finish(result)));
       hashes[seed] = result.hash;
       if (index % REPEAT_EVERY === 0) result = await repeat(result, runSeed, run);
       if (result.outcome === 'clean') result = compare(result, accepted[seed]);
@@ -89,14 +89,14 @@ async function repeat(first: SeedResult, runSeed: RunSeed, run: SeedOptions): Pr
   return { ...first, outcome: 'nondeterministic', problem };
 }
 
-/** A seed that goes another way than accepted shows that behaviour has changed, or that this machine decides something. */
+/** A hash that differs from the accepted one means that behavior has changed or depends on this machine. */
 function compare(result: SeedResult, accepted = result.hash): SeedResult {
   if (result.hash === accepted) return result;
   const problem = `it ended in ${accepted} before, now in ${result.hash}; if that is meant: npm run sim:accept`;
   return { ...result, outcome: 'nondeterministic', problem };
 }
 
-/** The same seed with no more faults than it takes to fail in the same way. */
+/** Runs the seed again with only the faults that it needs to fail with the same outcome. */
 async function shrinkFaults({ seed, outcome, planned }: SeedResult, run: SeedOptions): Promise<SeedResult> {
   const onlyFaults = await shrink(planned, async (kept) => {
     const result = await runSeed(seed, { ...run, onlyFaults: kept });

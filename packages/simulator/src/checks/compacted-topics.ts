@@ -1,7 +1,7 @@
 import { isInternalTopic } from '@moldau/metadata';
-import { KEYED_TOPIC } from '../client/keyed-topic.ts';
+import { COMPACTED_TOPIC } from '../client/compacted-topic.ts';
 
-/** Replicas of other topics are equal byte for byte. */
+/** Whether the topic is compacted. The replicas of all other topics are equal byte for byte. */
 export function isCompacted(topic: string): boolean {
-  return topic === KEYED_TOPIC || isInternalTopic(topic);
+  return topic === COMPACTED_TOPIC || isInternalTopic(topic);
 }

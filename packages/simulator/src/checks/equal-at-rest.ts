@@ -6,8 +6,8 @@ import { storedBatches } from './stored-batches.ts';
 import type { Violation } from './violation.ts';
 
 /**
- * P25, I3, R15: when everything has come to rest, replicas are equal byte for byte on their disks and know the same of
- * their producers, and all images are equal.
+ * P25, I3, R15: when the cluster is at rest, replicas are equal byte for byte on disk and have the same producer state,
+ * and all metadata images are equal.
  */
 export function unequalAtRest(
   members: readonly ClusterMember[],
@@ -36,7 +36,7 @@ export function unequalAtRest(
   return undefined;
 }
 
-/** What they have written last. */
+/** Serializes the last batch of each producer in the replica. */
 function producersOf({ running }: ClusterMember, topicId: TopicId, partition: number): string {
   const log = running!.node.logs.get(topicId, partition)!;
   const producers = [...log.producers.lastBatches(log.endOffset)];

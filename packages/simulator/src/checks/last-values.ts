@@ -10,14 +10,14 @@ import {
   producerIdOf,
 } from '@moldau/records';
 
-/** The last that a log says of a key, or the last marker of a producer. */
+/** The latest record of a key, or the latest marker of a producer. */
 interface LastValue {
   readonly offset: Offset;
-  /** Its checksum; undefined: a deletion or a marker, which compaction takes out in time. */
+  /** The checksum of the value. Undefined for a tombstone or a marker, which compaction eventually removes. */
   readonly value: number | undefined;
 }
 
-/** What compaction must not change: what a read_committed reader knows of each key when it has read all batches in order. */
+/** The value of each key after a read_committed consumer has read all batches. Compaction must not change it. */
 export class LastValues {
   readonly #last = new Map<string, LastValue>();
   readonly #open = new Map<ProducerId, Buffer[]>();
@@ -40,7 +40,7 @@ export class LastValues {
     this.#last.set(`the marker of producer ${id}`, { offset: lastOffset(whole), value: undefined });
   }
 
-  /** What this has and the other log lacks, or has otherwise. */
+  /** Describes the first value that `other` lacks or that differs there. */
   missingIn(other: LastValues): string | undefined {
     for (const [key, { offset, value }] of this.#last) {
       const found = other.#last.get(key);

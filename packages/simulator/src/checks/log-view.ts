@@ -2,7 +2,7 @@ import type { LeaderEpoch, Offset } from '@moldau/core';
 import type { Log } from '@moldau/storage';
 import type { InspectedLog } from './observed-log.ts';
 
-/** The log of a running node, for inspection. */
+/** A read-only view of the log of a running node. */
 export class LogView implements InspectedLog {
   readonly #log: Log;
 

@@ -1,22 +1,25 @@
 import type { LeaderEpoch, Offset } from '@moldau/core';
 import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset } from '@moldau/records';
 
-/** What a check may ask of a replica's log; `Log` and the logs of the quorum offer it. */
+/** What a check can read from the log of a partition or of the metadata quorum. */
 export interface InspectedLog {
-  /** Rises whenever something that was in the log is gone. */
+  /** Increases whenever records are removed from the log. */
   readonly generation: number;
   readonly startOffset: Offset;
   readonly endOffset: Offset;
   readonly writtenOffset: Offset;
   readonly flushedOffset: Offset;
-  /** Compaction may have taken records out below. */
+  /** Compaction may have removed records below this offset. */
   readonly gapsBelow: Offset;
   endOffsetForEpoch(epoch: LeaderEpoch): { readonly epoch: LeaderEpoch; readonly endOffset: Offset };
-  /** Whole batches from `from` on; undefined when they are not in memory. */
+  /** Returns whole batches starting at `from`, or undefined if they are not in memory. */
   read(from: Offset, maxBytes: number): Buffer | undefined;
 }
 
-/** The end of a batch. `digest` stands for everything up to here: equal digests, equal logs; undefined where nobody knows. */
+/**
+ * The end of a batch. `digest` covers the whole log up to this point, so equal digests mean equal logs. It is undefined
+ * if the earlier contents are unknown.
+ */
 export interface Mark {
   readonly baseOffset: Offset;
   readonly endOffset: Offset;
@@ -24,10 +27,12 @@ export interface Mark {
   readonly digest: number | undefined;
 }
 
-/** Digests by epoch and offset, from all replicas of one partition: what one of them trimmed another still knows. */
+/**
+ * The digests of all replicas of one partition, by epoch and offset. They remain known after a replica trims its log.
+ */
 export class Digests {
   readonly #known = new Map<string, number>();
-  /** The batches as they were written. */
+  /** The batches as they were written, before any compaction. */
   readonly #batches: Map<string, Buffer> | undefined;
 
   constructor({ keepsBatches = false } = {}) {
@@ -52,14 +57,14 @@ export class Digests {
 /** Follows one replica's log, batch by batch. */
 export class ObservedLog {
   readonly log: InspectedLog;
-  /** Ascending, one per batch. */
+  /** One mark per batch, in ascending order. */
   readonly marks: Mark[] = [];
   readonly #digests: Digests;
   #generation: number;
 
-  #wrong: Mark | undefined;
+  #mismatch: Mark | undefined;
 
-  /** `stored`: the batches that the log begins its life with, for they need not be in memory. */
+  /** `stored` contains the batches that were on disk at startup, because they may not be in memory. */
   constructor(log: InspectedLog, digests: Digests, stored: Buffer = Buffer.alloc(0)) {
     this.log = log;
     this.#digests = digests;
@@ -67,7 +72,7 @@ export class ObservedLog {
     this.#take(stored);
   }
 
-  /** Answers the first new mark that contradicts what another replica holds at the same epoch and offset. */
+  /** Reads new batches. Returns the first mark that differs from another replica's at the same epoch and offset. */
   update(): Mark | undefined {
     const { log } = this;
     if (log.generation !== this.#generation) this.#forgetWhatIsGone();
@@ -76,12 +81,12 @@ export class ObservedLog {
       if (batches === undefined || batches.length === 0) break;
       this.#take(batches);
     }
-    const wrong = this.#wrong;
-    this.#wrong = undefined;
-    return wrong;
+    const mismatch = this.#mismatch;
+    this.#mismatch = undefined;
+    return mismatch;
   }
 
-  /** Something was appended or cut since the last `update`. */
+  /** Whether the log was appended to or truncated since the last `update`. */
   get isBehind(): boolean {
     return this.log.generation !== this.#generation || this.log.endOffset !== this.#end;
   }
@@ -97,9 +102,9 @@ export class ObservedLog {
       const [epoch, endOffset] = [leaderEpochOf(batches, at), nextOffset(batches, at)];
       if (endOffset <= this.#end) continue;
       const known = this.#digests.find(epoch, endOffset);
-      // Behind a file that is missing, or when the log begins within the batch, the others know what came before.
+      // After a missing file, or if the log starts inside this batch, the digest comes from the other replicas.
       const follows = baseOffset(batches, at) === this.#end;
-      // Replicas compact their logs each for itself: there they differ, and only what is left of each key has to be the same.
+      // Replicas compact independently, so their bytes differ here. Only the latest value of each key must match.
       const isCompacted = baseOffset(batches, at) < this.log.gapsBelow;
       digest =
         digest === undefined || !follows || isCompacted
@@ -108,21 +113,21 @@ export class ObservedLog {
       const mark: Mark = { baseOffset: baseOffset(batches, at), endOffset, epoch, digest };
       this.marks.push(mark);
       if (known === undefined) this.#digests.add(mark, batches, at);
-      else if (known !== digest) this.#wrong ??= mark;
+      else if (known !== digest) this.#mismatch ??= mark;
     }
   }
 
-  /** The mark at exactly this offset; undefined within a batch, below the start and beyond the end. */
+  /** Returns the mark at exactly this offset, or undefined inside a batch or outside the log. */
   markAt(endOffset: Offset): Mark | undefined {
     return this.marks[this.#indexOf(endOffset)];
   }
 
-  /** As it was written; undefined where nobody keeps them. */
+  /** Returns the batch as it was written, or undefined if batches are not kept for this partition. */
   batchAt(mark: Mark): Buffer | undefined {
     return this.#digests.batchAt(mark);
   }
 
-  /** Marks in (from, to], by their end offsets. */
+  /** Returns the marks whose end offsets lie in (from, to]. */
   between(from: Offset, to: Offset): Mark[] {
     const marks: Mark[] = [];
     for (let index = this.marks.length - 1; index >= 0; index--) {
@@ -145,20 +150,21 @@ export class ObservedLog {
     return -1;
   }
 
-  /** A log that does not begin at 0 goes on from where the others say that its start is. */
+  /** A log that does not start at offset 0 continues from the digest that other replicas have at its start offset. */
   #digestAtStart(): number | undefined {
     const { startOffset } = this.log;
     if (startOffset === 0) return 0;
     const first = this.#firstEpoch();
     const within = this.#digests.find(first, startOffset);
     if (within !== undefined) return within;
-    // What ended there in an earlier epoch may also have been lost since; then nobody knows which it was.
+    // A batch of an earlier epoch that ended here may have been truncated since. With several candidates the digest is
+    // unknown.
     const earlier = Array.from({ length: first }, (_, epoch) => this.#digests.find(epoch as LeaderEpoch, startOffset));
     const known = earlier.filter((digest) => digest !== undefined);
     return known.length === 1 ? known[0] : undefined;
   }
 
-  /** Of the batches that are left. */
+  /** The leader epoch of the oldest remaining batch. */
   #firstEpoch(): LeaderEpoch {
     const { epoch: last } = this.log.endOffsetForEpoch(Number.MAX_SAFE_INTEGER as LeaderEpoch);
     let first = 0 as LeaderEpoch;
@@ -166,7 +172,7 @@ export class ObservedLog {
     return first;
   }
 
-  /** A batch is still there if the log and its epoch still reach that far. */
+  /** Drops the marks of removed batches. A batch remains if both the log and its epoch still reach its end. */
   #forgetWhatIsGone(): void {
     this.#generation = this.log.generation;
     for (let mark = this.marks.at(-1); mark !== undefined; mark = this.marks.at(-1)) {

@@ -6,7 +6,7 @@ import { SimulatedFile } from '../disk/simulated-file.ts';
 /** The log directory of every simulated node. */
 export const LOG_DIRECTORY = '/data';
 
-/** The segments of a replica as they stand on a disk, in order. */
+/** Returns the segment files of a replica on a disk, in order. */
 export function storedSegments(disk: SimulatedDisk, replica: string): [name: string, file: SimulatedFile][] {
   const logs = disk.tree.root.entries.get(LOG_DIRECTORY.slice(1));
   const directory = logs instanceof Directory ? logs.entries.get(replica) : undefined;
@@ -17,14 +17,14 @@ export function storedSegments(disk: SimulatedDisk, replica: string): [name: str
   return segments.length < 2 ? segments : segments.sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** A cleaned segment is taking the place of others: their files are neither all there nor all gone. */
+/** Whether a cleaned segment is replacing others, so that the set of files is temporarily inconsistent. */
 export function isSwapping(disk: SimulatedDisk, replica: string): boolean {
   const logs = disk.tree.root.entries.get(LOG_DIRECTORY.slice(1));
   const directory = logs instanceof Directory ? logs.entries.get(replica) : undefined;
   return directory instanceof Directory && [...directory.entries.keys()].some((name) => name.endsWith('.log.swap'));
 }
 
-/** The whole batches of a segment, without damage that the node may not have noticed yet. */
+/** The complete batches of a segment, without injected bit flips that the node may not have noticed yet. */
 export interface StoredSegment {
   readonly baseOffset: number;
   readonly batches: Buffer;
@@ -32,16 +32,16 @@ export interface StoredSegment {
 
 export function storedLog(disk: SimulatedDisk, replica: string): StoredSegment[] {
   return storedSegments(disk, replica).map(([name, file]) => {
-    return { baseOffset: Number.parseInt(name, 10), batches: wholeBatches(file.soundContents()) };
+    return { baseOffset: Number.parseInt(name, 10), batches: wholeBatches(file.intactContents()) };
   });
 }
 
-/** The same, one after the other. */
+/** Returns the complete batches of all segments, concatenated. */
 export function storedBatches(disk: SimulatedDisk, replica: string): Buffer {
   return Buffer.concat(storedLog(disk, replica).map(({ batches }) => batches));
 }
 
-/** Only the last may be torn, or cut off. */
+/** Only the last batch can be torn or truncated. */
 function wholeBatches(segment: Buffer): Buffer {
   let end = 0;
   while (end + HEADER_BYTES <= segment.length && end + batchBytes(segment, end) <= segment.length)

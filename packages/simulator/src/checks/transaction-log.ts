@@ -9,30 +9,30 @@ import {
   producerIdOf,
 } from '@moldau/records';
 
-/** What a producer has written since its last marker. */
+/** The batches that a producer has written since its last marker. */
 interface Open {
   readonly epoch: number;
   readonly batches: number[];
 }
 
 export interface LoggedTransactions {
-  /** Where the batches begin that count for who reads committed records only; in their order. */
+  /** The byte positions of the batches that a read_committed consumer sees, in log order. */
   readonly counted: readonly number[];
-  /** Offset of the first record that no marker has decided upon. */
+  /** The first offset of the oldest open transaction. */
   readonly openSince: number | undefined;
-  /** Records of one transaction that another one ends. */
-  readonly wrong: string | undefined;
+  /** Describes a record or marker whose producer epoch does not match its transaction. */
+  readonly problem: string | undefined;
 }
 
 /**
- * What the bytes of a log say of its transactions, read without the code that a broker or a client has for it. `hasOwnEpoch`:
- * whether the transaction of the batch there has an epoch for itself. Then its marker has the next one (KIP-890); undefined
- * where nobody knows.
+ * Parses the transactions of a log without using broker or client code. `hasOwnEpoch` returns whether the transaction
+ * of the batch at a position has its own producer epoch, so that its marker has the next one (KIP-890). It returns
+ * undefined if that is unknown.
  */
 export function readTransactions(log: Buffer, hasOwnEpoch: (at: number) => boolean | undefined): LoggedTransactions {
   const open = new Map<number, Open>();
   const counted: number[] = [];
-  let wrong: string | undefined;
+  let problem: string | undefined;
   for (let at = 0; at < log.length; at += batchBytes(log, at)) {
     if (!isTransactional(log, at)) {
       counted.push(at);
@@ -40,10 +40,10 @@ export function readTransactions(log: Buffer, hasOwnEpoch: (at: number) => boole
     }
     const [id, epoch] = [producerIdOf(log, at), producerEpochOf(log, at)];
     const begun = open.get(id);
-    const place = `at offset ${baseOffset(log, at)} of producer ${id}`;
+    const location = `at offset ${baseOffset(log, at)} of producer ${id}`;
     if (!isControl(log, at)) {
       if (begun !== undefined && begun.epoch !== epoch)
-        wrong ??= `a record ${place} has epoch ${epoch}, in an open transaction of epoch ${begun.epoch}`;
+        problem ??= `a record ${location} has epoch ${epoch}, in an open transaction of epoch ${begun.epoch}`;
       open.set(id, { epoch, batches: [...(begun?.batches ?? []), at] });
       continue;
     }
@@ -51,12 +51,13 @@ export function readTransactions(log: Buffer, hasOwnEpoch: (at: number) => boole
     if (begun === undefined) continue;
     const isCommit = decodeControlRecord(log.subarray(at, at + batchBytes(log, at)))?.type === 'commit';
     const rise = epoch - begun.epoch;
-    const isOfToday = hasOwnEpoch(begun.batches[0]!) ?? rise === 1;
-    const isItsOwn = isOfToday ? rise === 1 : rise === 0 || (rise === 1 && !isCommit);
-    if (!isItsOwn) wrong ??= `a marker ${place} has epoch ${epoch}, and ends a transaction of epoch ${begun.epoch}`;
+    const isVersion2 = hasOwnEpoch(begun.batches[0]!) ?? rise === 1;
+    const isItsOwn = isVersion2 ? rise === 1 : rise === 0 || (rise === 1 && !isCommit);
+    if (!isItsOwn)
+      problem ??= `a marker ${location} has epoch ${epoch}, and ends a transaction of epoch ${begun.epoch}`;
     if (isCommit) pushAll(counted, begun.batches);
   }
   const first = minOf(Array.from(open.values(), ({ batches }) => batches[0]!));
   const openSince = open.size === 0 ? undefined : baseOffset(log, first);
-  return { counted: counted.sort((a, b) => a - b), openSince, wrong };
+  return { counted: counted.sort((a, b) => a - b), openSince, problem };
 }

@@ -10,12 +10,12 @@ const STATES = '__transaction_state';
 /** Empty, CompleteCommit and CompleteAbort. */
 const SETTLED: readonly number[] = [0, 4, 5];
 
-/** X8: when nobody writes any more, no transaction stays open, neither in a partition nor with its coordinator. */
+/** X8: after all producers have stopped, no transaction stays open in a partition or in its coordinator. */
 export class TransactionsAtRest {
   readonly #members: readonly ClusterMember[];
   readonly #agreed: () => ClusterImage;
   readonly #isTransacted: (topic: string) => boolean;
-  /** What was open in a log that had this end. */
+  /** Caches, for each partition, the open transaction that was found at a log end offset. */
   readonly #seen = new Map<string, { readonly end: number; readonly open: string | undefined }>();
 
   /** `isTransacted` selects the topics that clients write in transactions. */

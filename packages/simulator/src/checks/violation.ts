@@ -1,11 +1,11 @@
-/** A property that does not hold. */
+/** A violated invariant. */
 export interface Violation {
-  /** Name of the check, beginning with the invariant's number: `R1 one leader per epoch`. */
+  /** The name of the check, which starts with the invariant's code: `R1 one leader per epoch`. */
   readonly check: string;
   readonly what: string;
 }
 
-/** Ends a run on the spot, so that the trace ends where the property broke. */
+/** Ends a run immediately, so that the trace ends at the violation. */
 export class ViolationError extends Error {
   override readonly name = 'ViolationError';
   readonly violation: Violation;

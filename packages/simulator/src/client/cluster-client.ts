@@ -11,7 +11,9 @@ export interface SimulatedTopic {
 const CALL_MS = 2000;
 const RETRY_MS = 100;
 
-/** What every simulated user needs of a client: any broker answers, the right one is found, and nothing is given up. */
+/**
+ * A minimal client for the simulated workloads. It sends requests to random brokers, finds leaders and retries forever.
+ */
 export class ClusterClient {
   readonly ports: Ports;
   readonly #brokers: readonly string[];
@@ -26,34 +28,34 @@ export class ClusterClient {
     timers.at((clock.now() + ms) as Instant, run);
   }
 
-  /** Asks any broker until one gives an answer that `accepts` takes. */
-  ask<Request, Answer>(
-    method: Method<Request, Answer>,
+  /** Sends the request to random brokers until `accepts` is true for a response. */
+  send<Request, Response>(
+    method: Method<Request, Response>,
     request: Sendable<Request>,
-    accepts: (answer: Answer) => boolean,
-    done: (answer: Answer) => void,
+    accepts: (response: Response) => boolean,
+    done: (response: Response) => void,
   ): void {
     const { transport, clock, timers, random } = this.ports;
     const options: CallOptions = { timeoutMs: CALL_MS, clock, timers };
     const broker = this.#brokers[random.integer(this.#brokers.length)]!;
-    call(transport, broker, method, request, options, (_error, answer) => {
-      if (answer !== undefined && accepts(answer)) done(answer);
-      else this.after(RETRY_MS, () => this.ask(method, request, accepts, done));
+    call(transport, broker, method, request, options, (_error, response) => {
+      if (response !== undefined && accepts(response)) done(response);
+      else this.after(RETRY_MS, () => this.send(method, request, accepts, done));
     });
   }
 
-  /** Address of the broker that leads the partition, as soon as some broker names one. */
+  /** Passes the address of the partition's leader to `done` as soon as a broker reports one. */
   findLeader(topic: SimulatedTopic, partition: number, done: (address: string) => void): void {
     const request = { topics: [topic.name], topicIds: [], allTopics: false, createMissing: false, internal: false };
     let address: string | undefined;
-    const findIn = (answer: { readonly topics: readonly Described[]; readonly brokers: readonly Address[] }) => {
-      const found = answer.topics.find(({ id }) => uuidFromBytes(id) === topic.id);
+    const findIn = (response: { readonly topics: readonly Described[]; readonly brokers: readonly Address[] }) => {
+      const found = response.topics.find(({ id }) => uuidFromBytes(id) === topic.id);
       const leader = found?.partitions.find((each) => each.partition === partition)?.leader;
-      const broker = answer.brokers.find(({ id }) => id === leader);
+      const broker = response.brokers.find(({ id }) => id === leader);
       address = broker && `${broker.host}:${broker.port}`;
       return address !== undefined;
     };
-    this.ask(methods.Admin.Metadata, request, findIn, () => done(address!));
+    this.send(methods.Admin.Metadata, request, findIn, () => done(address!));
   }
 }
 

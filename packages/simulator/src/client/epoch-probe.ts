@@ -6,8 +6,8 @@ const PAUSE_MS = 1000;
 const CALL_MS = 1000;
 
 /**
- * P16: asks leaders for records in an epoch they know to be over. Each broker is asked itself whether it leads, so that an
- * answer with records has no excuse.
+ * P16: fetches from leaders with a stale leader epoch. The probe first reads the current epoch from the same broker, so
+ * a successful response is always a violation.
  */
 export class EpochProbe {
   readonly name = 'P16 a fetch of an old epoch is refused';
@@ -31,9 +31,9 @@ export class EpochProbe {
     const broker = this.#brokers[random.integer(this.#brokers.length)]!;
     const options = { timeoutMs: CALL_MS, clock, timers };
     const request = { topics: [], topicIds: [], allTopics: true, createMissing: false, internal: false };
-    call(transport, broker, methods.Admin.Metadata, request, options, (_error, answer) => {
-      const self = answer?.brokers.find(({ host, port }) => `${host}:${port}` === broker)?.id;
-      const led = answer?.topics.flatMap((topic) =>
+    call(transport, broker, methods.Admin.Metadata, request, options, (_error, response) => {
+      const self = response?.brokers.find(({ host, port }) => `${host}:${port}` === broker)?.id;
+      const led = response?.topics.flatMap((topic) =>
         topic.partitions.map((partition) => ({ ...partition, id: topic.id })),
       );
       const partition = led?.find(({ leader, leaderEpoch }) => leader === self && leaderEpoch > 0);
@@ -42,19 +42,19 @@ export class EpochProbe {
     });
   }
 
-  #fetch(broker: string, asked: { id: Buffer; partition: number; leaderEpoch: number }): void {
+  #fetch(broker: string, target: { id: Buffer; partition: number; leaderEpoch: number }): void {
     const { transport, clock, timers } = this.#ports;
     const options = { timeoutMs: CALL_MS, clock, timers, traffic: 'data' } as const;
-    const place = { topicId: asked.id, partition: asked.partition, fetchOffset: 0, lastFetchedEpoch: NO_EPOCH };
-    const partitions = [{ ...place, leaderEpoch: asked.leaderEpoch - 1, maxBytes: 1000 }];
+    const position = { topicId: target.id, partition: target.partition, fetchOffset: 0, lastFetchedEpoch: NO_EPOCH };
+    const partitions = [{ ...position, leaderEpoch: target.leaderEpoch - 1, maxBytes: 1000 }];
     const limits = { maxWaitMs: 0, minBytes: 0, maxBytes: 1000 };
-    const question = { correlation: 0, readCommitted: false, rack: '', ...limits, partitions };
-    call(transport, broker, methods.Data.Fetch, question, options, (_error, answer) => {
+    const fetchRequest = { correlation: 0, readCommitted: false, rack: '', ...limits, partitions };
+    call(transport, broker, methods.Data.Fetch, fetchRequest, options, (_error, response) => {
       this.#pause();
-      if (answer === undefined) return;
+      if (response === undefined) return;
       this.compared++;
-      if (answer.partitions[0]?.error !== 0) return;
-      const what = `${broker} leads epoch ${asked.leaderEpoch} of partition ${asked.partition} and served the one before`;
+      if (response.partitions[0]?.error !== 0) return;
+      const what = `${broker} leads epoch ${target.leaderEpoch} of partition ${target.partition} and served the one before`;
       throw new ViolationError({ check: this.name, what });
     });
   }

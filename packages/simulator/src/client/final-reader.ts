@@ -1,26 +1,26 @@
 import type { ClientHistory, Send } from '../history/client-history.ts';
-import type { TimedRecord } from '../history/offset-answer.ts';
+import type { TimedRecord } from '../history/expected-offset.ts';
 import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
-import type { OffsetJudge } from './offset-judge.ts';
+import type { ListOffsetsChecker } from './list-offsets-checker.ts';
 import { PartitionReader } from './partition-reader.ts';
 
-/** Reads a partition at rest from end to end, for the last judgement; then its leader must know where each time begins. */
+/** Reads a whole partition at the end of a run for the final checks, then checks its offsets by timestamp. */
 export class FinalReader {
   isDone = false;
 
   constructor(
     client: ClusterClient,
     history: ClientHistory,
-    offsets: OffsetJudge,
+    offsets: ListOffsetsChecker,
     { topic, partition }: { topic: SimulatedTopic; partition: number },
   ) {
     const contents: (TimedRecord & { send: Send })[] = [];
     const reader = new PartitionReader(client, topic, partition, ({ records, highWatermark, logStartOffset }) => {
-      for (const { number, ...place } of records) contents.push({ ...place, send: history.sends[number]! });
+      for (const { number, ...position } of records) contents.push({ ...position, send: history.sends[number]! });
       if (reader.position < highWatermark) return;
       reader.close();
       history.finalRead({ partition, logStartOffset, records: contents });
-      offsets.judge(topic, partition, contents, () => {
+      offsets.check(topic, partition, contents, () => {
         this.isDone = true;
       });
     });

@@ -2,50 +2,50 @@ import type { Instant, Timer } from '@moldau/core';
 import { type Method, openStream, type Sendable, type TypedStream } from '@moldau/rpc';
 import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
 
-/** A stream to whoever leads a partition; one question at a time. */
-export class LeaderStream<Question, Answer> {
+/** A stream to the current leader of a partition, with one request in flight at a time. */
+export class LeaderStream<Request, Response> {
   readonly #client: ClusterClient;
-  readonly #method: Method<Question, Answer>;
+  readonly #method: Method<Request, Response>;
   readonly #topic: SimulatedTopic;
   readonly #partition: number;
-  #stream: TypedStream<Question> | undefined;
-  #waiting: ((answer: Answer | undefined) => void) | undefined;
+  #stream: TypedStream<Request> | undefined;
+  #waiting: ((response: Response | undefined) => void) | undefined;
   #timer: Timer | undefined;
 
-  constructor(client: ClusterClient, method: Method<Question, Answer>, topic: SimulatedTopic, partition: number) {
+  constructor(client: ClusterClient, method: Method<Request, Response>, topic: SimulatedTopic, partition: number) {
     this.#client = client;
     this.#method = method;
     this.#topic = topic;
     this.#partition = partition;
   }
 
-  /** `done` without an answer: the question may have been taken, or may yet be. */
-  ask(question: Sendable<Question>, timeoutMs: number, done: (answer: Answer | undefined) => void): void {
+  /** If `done` gets no response, the request may have been processed or may still be. */
+  send(request: Sendable<Request>, timeoutMs: number, done: (response: Response | undefined) => void): void {
     if (this.#stream === undefined) {
       this.#client.findLeader(this.#topic, this.#partition, (address) => {
         this.#stream = this.#open(address);
-        this.ask(question, timeoutMs, done);
+        this.send(request, timeoutMs, done);
       });
       return;
     }
     const { timers, clock } = this.#client.ports;
     this.#waiting = done;
     this.#timer = timers.at((clock.now() + timeoutMs) as Instant, () => this.leave());
-    this.#stream.send(question);
+    this.#stream.send(request);
   }
 
-  /** This broker is not, or not usefully, the leader: the next question goes to whom the cluster then names. */
+  /** Disconnects from this broker. The next request looks up the leader again. */
   leave(): void {
     const stream = this.#stream;
     this.#stream = undefined;
     stream?.cancel();
-    this.#answer(undefined);
+    this.#complete(undefined);
   }
 
-  #open(address: string): TypedStream<Question> {
+  #open(address: string): TypedStream<Request> {
     const stream = openStream(this.#client.ports.transport, address, this.#method, 'data', {
-      message: (answer) => {
-        if (stream === this.#stream) this.#answer(answer);
+      message: (response) => {
+        if (stream === this.#stream) this.#complete(response);
       },
       closed: () => {
         if (stream === this.#stream) this.leave();
@@ -54,10 +54,10 @@ export class LeaderStream<Question, Answer> {
     return stream;
   }
 
-  #answer(answer: Answer | undefined): void {
+  #complete(response: Response | undefined): void {
     const waiting = this.#waiting;
     this.#waiting = undefined;
     this.#timer?.cancel();
-    waiting?.(answer);
+    waiting?.(response);
   }
 }

@@ -3,13 +3,13 @@ import { type Instant, MoldauError, type Ports } from '@moldau/core';
 
 export interface OperatorOptions {
   readonly brokers: readonly string[];
-  /** Where replicas can be moved to. */
+  /** The brokers to which replicas can be reassigned. */
   readonly brokerIds: readonly number[];
-  /** Created, changed and deleted again and again. */
+  /** The topics that the operator repeatedly creates, changes and deletes. */
   readonly topics: readonly string[];
-  /** A topic with users: it is only moved about, with as many replicas as it has. */
+  /** A topic with other clients. The operator reassigns it but never changes its replication factor. */
   readonly busy: { readonly name: string; readonly partitions: number; readonly replicas: number };
-  /** Mean pause between chores. */
+  /** The mean pause between tasks. */
   readonly pauseMs: number;
 }
 
@@ -18,12 +18,12 @@ type Change = Parameters<Admin['alterConfigs']>[1];
 const CHANGED = { set: { 'log.roll.ms': '5000', 'log.index.interval.bytes': '500' } };
 const RATE = 'leader.replication.throttled.rate';
 const THROTTLED = 'leader.replication.throttled.replicas';
-const CHORE_MS = 4000;
-/** The cluster may be just starting. */
-const PATIENCE_MS = 20_000;
+const TASK_TIMEOUT_MS = 4000;
+/** The cluster may still be starting. */
+const STARTUP_TIMEOUT_MS = 20_000;
 const PARTITIONS_MAX = 3;
 
-/** Somebody who looks after the cluster with the SDK that ships, whatever state it is in. */
+/** Runs random admin operations through the SDK, whatever the state of the cluster. */
 export class Operator {
   readonly #ports: Ports;
   readonly #options: OperatorOptions;
@@ -34,54 +34,54 @@ export class Operator {
   constructor(ports: Ports, options: OperatorOptions) {
     this.#ports = ports;
     this.#options = options;
-    this.#admin = new Cluster({ bootstrap: options.brokers, defaultApiTimeoutMs: CHORE_MS }, ports).admin;
-    this.#work('create all topics', this.#chores['create all topics']!);
+    this.#admin = new Cluster({ bootstrap: options.brokers, defaultApiTimeoutMs: TASK_TIMEOUT_MS }, ports).admin;
+    this.#work('create all topics', this.#tasks['create all topics']!);
   }
 
-  /** Begins nothing new. */
+  /** Starts no more tasks. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** Decides what no rule can decide: who leads these partitions, whatever they may lack. */
+  /** Requests an unclean leader election for these partitions. */
   elect(partitions: readonly { topic: string; partition: number }[]): void {
     this.#work('elect by hand', () => this.#admin.electLeaders({ partitions, unclean: true }));
   }
 
-  /** After `stop`: what it still waits for. */
+  /** After `stop`: describes the unfinished task, or returns undefined. */
   get waitsFor(): string | undefined {
     return this.#busyWith && `the operator waits for an end of '${this.#busyWith}'`;
   }
 
-  /** Chooses its next chore after a while. */
+  /** Runs a random task after a pause. */
   #pause(): void {
     const { timers, clock, random } = this.#ports;
     timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => {
       if (this.#stopped) return;
-      const what = this.#pick(Object.keys(this.#chores));
-      this.#work(what, this.#chores[what]!);
+      const what = this.#pick(Object.keys(this.#tasks));
+      this.#work(what, this.#tasks[what]!);
     });
   }
 
-  #work(what: string, chore: () => Promise<unknown>): void {
+  #work(what: string, task: () => Promise<unknown>): void {
     this.#busyWith = what;
     const done = () => {
       this.#busyWith = undefined;
       this.#pause();
     };
-    // In times like these much is refused; only what is no answer at all is somebody's mistake.
-    void chore().then(done, (error) => {
+    // Many operations fail under faults. Only an error that is not a MoldauError is a bug.
+    void task().then(done, (error) => {
       if (!(error instanceof MoldauError)) throw error;
       done();
     });
   }
 
-  readonly #chores: Readonly<Record<string, () => Promise<unknown>>> = {
+  readonly #tasks: Readonly<Record<string, () => Promise<unknown>>> = {
     'create a topic': () => this.#admin.createTopic(this.#newTopic()),
     'create all topics': () =>
       this.#admin.createTopics(
         this.#options.topics.map((name) => ({ name })),
-        { timeoutMs: PATIENCE_MS },
+        { timeoutMs: STARTUP_TIMEOUT_MS },
       ),
     'try a topic': () => this.#admin.createTopic(this.#newTopic(), { validateOnly: true }),
     'delete a topic': () => this.#admin.deleteTopics([this.#topic]),
@@ -113,8 +113,8 @@ export class Operator {
     'elect a leader': () => this.#admin.electLeaders({ partitions: [this.#busyPartition()] }),
     'move a partition': () =>
       this.#admin.alterPartitionReassignments([{ topic: this.#topic, partition: 0, replicas: this.#nodes(2) }]),
-    'move a busy partition': () => this.#moveBusy(),
-    'move another': () => this.#moveBusy(),
+    'move a busy partition': () => this.#reassignBusy(),
+    'move another': () => this.#reassignBusy(),
     'call a move off': () => this.#admin.alterPartitionReassignments([{ ...this.#busyPartition(), replicas: null }]),
     'look at moves': () => this.#admin.listPartitionReassignments(),
   };
@@ -124,7 +124,7 @@ export class Operator {
     await this.#admin.alterConfigs({ type: 'topic', name: this.#options.busy.name }, replicas);
   }
 
-  #moveBusy(): Promise<unknown> {
+  #reassignBusy(): Promise<unknown> {
     const replicas = this.#nodes(this.#options.busy.replicas);
     return this.#admin.alterPartitionReassignments([{ ...this.#busyPartition(), replicas }]);
   }
@@ -154,7 +154,7 @@ export class Operator {
     return { topic: name, partition: this.#ports.random.integer(partitions) };
   }
 
-  /** So many brokers, in any order. */
+  /** Picks `count` distinct brokers in random order. */
   #nodes(count: number): number[] {
     const left = [...this.#options.brokerIds];
     return Array.from({ length: count }, () => left.splice(this.#ports.random.integer(left.length), 1)[0]!);

@@ -1,12 +1,12 @@
 import { Errors, uuidToBytes } from '@moldau/core';
 import { batchBytes, decodeBatch, isControl, nextOffset } from '@moldau/records';
 import { methods } from '@moldau/rpc';
-import type { TimedRecord } from '../history/offset-answer.ts';
+import type { TimedRecord } from '../history/expected-offset.ts';
 import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
 import { LeaderStream } from './leader-stream.ts';
 import { decodeValue } from './record-value.ts';
 
-/** What one answer of a leader brought; `numbers` are those that `encodeValue` put into the records. */
+/** The contents of one fetch response. `number` is the value that `encodeValue` put into the record. */
 export interface PartitionPart {
   readonly records: readonly (TimedRecord & { readonly key: Buffer | null; readonly number: number })[];
   readonly highWatermark: number;
@@ -14,10 +14,10 @@ export interface PartitionPart {
 }
 
 const WAIT_MS = 500;
-const ANSWER_MS = 3000;
+const RESPONSE_TIMEOUT_MS = 3000;
 const RETRY_MS = 50;
 
-/** Reads one partition from its first record on, part by part, wherever its leader is, until closed. */
+/** Reads one partition from offset 0 until it is closed, following leader changes. */
 export class PartitionReader {
   readonly #client: ClusterClient;
   readonly #topic: SimulatedTopic;
@@ -25,7 +25,7 @@ export class PartitionReader {
   readonly #take: (part: PartitionPart) => void;
   readonly #stream;
   #closed = false;
-  /** Next offset to read. */
+  /** The next offset to read. */
   position = 0;
 
   constructor(client: ClusterClient, topic: SimulatedTopic, partition: number, take: (part: PartitionPart) => void) {
@@ -43,12 +43,12 @@ export class PartitionReader {
 
   #fetch(): void {
     if (this.#closed) return this.#stream.leave();
-    const place = { topicId: uuidToBytes(this.#topic.id), partition: this.#partition, fetchOffset: this.position };
-    const partition = { ...place, leaderEpoch: -1, lastFetchedEpoch: -1, maxBytes: 1 << 18 };
+    const position = { topicId: uuidToBytes(this.#topic.id), partition: this.#partition, fetchOffset: this.position };
+    const partition = { ...position, leaderEpoch: -1, lastFetchedEpoch: -1, maxBytes: 1 << 18 };
     const limits = { maxWaitMs: WAIT_MS, minBytes: 1, maxBytes: 1 << 20 };
-    const question = { correlation: 0, readCommitted: false, rack: '', ...limits, partitions: [partition] };
-    this.#stream.ask(question, ANSWER_MS, (answer) => {
-      const part = answer?.partitions[0];
+    const request = { correlation: 0, readCommitted: false, rack: '', ...limits, partitions: [partition] };
+    this.#stream.send(request, RESPONSE_TIMEOUT_MS, (response) => {
+      const part = response?.partitions[0];
       if (part === undefined || part.error !== Errors.NONE) {
         this.#stream.leave();
         return this.#client.after(RETRY_MS, () => this.#fetch());
@@ -62,11 +62,11 @@ export class PartitionReader {
     const records: PartitionPart['records'][number][] = [];
     for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
       for (const { offset, timestamp, key, value } of isControl(batches, at) ? [] : decodeBatch(batches, at)) {
-        // The first batch may begin below the offset asked for.
+        // The first batch may start below the fetch offset.
         if (offset < this.position) continue;
         records.push({ offset, timestamp, key, number: decodeValue(value) });
       }
-      // Of a compacted batch the last records may be gone, or all.
+      // Compaction may have removed the last records of a batch, or all of them.
       this.position = nextOffset(batches, at);
     }
     return records;

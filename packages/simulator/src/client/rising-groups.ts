@@ -1,6 +1,6 @@
 import { AUDITOR_GROUP, PROCESSOR_GROUP } from './pipeline/pipeline-names.ts';
 
-/** The group in which a transactional producer commits how far it has come. */
+/** The group in which a transactional producer commits its input position. */
 export function groupOf(transactionalId: string): string {
   return `inputs of ${transactionalId}`;
 }

@@ -2,13 +2,13 @@ import type { ClientHistory } from '../history/client-history.ts';
 import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
 import { PartitionReader } from './partition-reader.ts';
 
-/** Follows a partition for the whole run and tells the history what it sees. */
+/** Reads a partition for the whole run and records every read in the history. */
 export class SimulatedConsumer {
   readonly #reader: PartitionReader;
-  /** As the last answer told. */
+  /** The high watermark of the last response. */
   #highWatermark = Number.POSITIVE_INFINITY;
 
-  /** `consumer` is its number in the history. */
+  /** `consumer` identifies it in the history. */
   constructor(
     client: ClusterClient,
     history: ClientHistory,
@@ -21,7 +21,7 @@ export class SimulatedConsumer {
     });
   }
 
-  /** Next offset to read. */
+  /** The next offset to read. */
   get position(): number {
     return this.#reader.position;
   }

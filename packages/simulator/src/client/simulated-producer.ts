@@ -4,22 +4,22 @@ import type { ClientHistory, Send } from '../history/client-history.ts';
 import { encodeValue } from './record-value.ts';
 
 export interface ProducerOptions {
-  /** Number in the history. */
+  /** Identifies the producer in the history. */
   readonly producer: number;
   readonly topic: string;
-  /** Where most of its records go. */
+  /** The partition that gets most of its records. */
   readonly partition: number;
-  /** Of the topic. */
+  /** The partition count of the topic. */
   readonly partitions: number;
   readonly acks: 'all' | 'leader';
-  /** Mean pause between bursts. */
+  /** The mean pause between bursts. */
   readonly pauseMs: number;
   readonly recordsMax: number;
 }
 
 const OLDEST_MS = 10_000;
 
-/** Writes numbered records with the SDK that ships, until told to stop; some requests are for two partitions. */
+/** Writes numbered records with the SDK until it is stopped. Some bursts write to two partitions. */
 export class SimulatedProducer {
   readonly #ports: Ports;
   readonly #history: ClientHistory;
@@ -27,7 +27,7 @@ export class SimulatedProducer {
   readonly #producer: Producer;
   #stopped = false;
   #open = 0;
-  /** Why records were given up; undefined while none were. */
+  /** The last delivery error, if there was one. */
   lastError: string | undefined;
 
   constructor(ports: Ports, brokers: readonly string[], history: ClientHistory, options: ProducerOptions) {
@@ -42,12 +42,12 @@ export class SimulatedProducer {
     this.#pause();
   }
 
-  /** Sends nothing new; what is under way is brought to its end. */
+  /** Stops sending. Records in flight still complete. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** Everything sent has its answer. */
+  /** Whether the producer is stopped and every send has completed. */
   get isIdle(): boolean {
     return this.#stopped && this.#open === 0;
   }
@@ -62,13 +62,13 @@ export class SimulatedProducer {
     const { random } = this.#ports;
     const { producer, topic, partition: home, partitions, acks, recordsMax } = this.#options;
     const other = random.integer(3) === 0 ? random.integer(partitions) : home;
-    // A batch of one record begins and ends at one offset: there mistakes by one show.
+    // A batch of one record starts and ends at the same offset, which exposes off-by-one errors.
     const isLone = random.integer(4) === 0;
     for (let left = isLone ? 1 : 1 + random.integer(recordsMax); left > 0; left--) {
       const partition = left % 2 === 0 ? home : other;
       const send = this.#history.send({ producer, partition, acks, idempotent: acks === 'all' });
       const value = encodeValue(send.number, random.integer(200));
-      // Records come from elsewhere: the newest of them is not the last.
+      // Timestamps are out of order, so the last record does not always have the maximum timestamp.
       const timestamp = this.#ports.clock.wall() - random.integer(OLDEST_MS);
       this.#open++;
       this.#producer.enqueue({ topic, partition, value, timestamp }, (error, at) =>
@@ -78,14 +78,14 @@ export class SimulatedProducer {
     this.#pause();
   }
 
-  /** After an error the record may be there or not. */
+  /** After an error the record may or may not be in the log. */
   #delivered(send: Send, error: unknown, offset = -1): void {
     this.#open--;
     if (error !== undefined) return;
     try {
       this.#history.acknowledge(send, offset);
     } catch (violation) {
-      // The SDK lets nothing that its user throws disturb it, so the run ends with an event of its own.
+      // The SDK catches exceptions from callbacks, so the violation is thrown again from a separate event.
       const { clock, timers } = this.#ports;
       timers.at(clock.now(), () => {
         throw violation;

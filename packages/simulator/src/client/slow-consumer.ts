@@ -4,10 +4,10 @@ import type { ClientHistory } from '../history/client-history.ts';
 import { decodeValue } from './record-value.ts';
 
 export interface SlowConsumerOptions {
-  /** Number in the history. */
+  /** Identifies the consumer in the history. */
   readonly consumer: number;
   readonly topic: string;
-  /** Mean pause between two polls. */
+  /** The mean pause between two polls. */
   readonly pauseMs: number;
   /** `max.poll.records` */
   readonly recordsMax: number;
@@ -15,7 +15,7 @@ export interface SlowConsumerOptions {
   readonly fetchBytes: number;
 }
 
-/** Reads a topic with the SDK that ships, so slowly that it holds records which it has not given yet. */
+/** Reads a topic with the SDK so slowly that fetched records wait in its buffer. */
 export class SlowConsumer {
   readonly #ports: Ports;
   readonly #history: ClientHistory;
@@ -33,7 +33,7 @@ export class SlowConsumer {
     void this.#read();
   }
 
-  /** Makes good what it is behind. */
+  /** Stops pausing, so that the consumer catches up. */
   hurry(): void {
     this.#hurries = true;
   }
@@ -42,13 +42,13 @@ export class SlowConsumer {
     return (this.#consumer.position({ topic: this.#options.topic, partition }) ?? 0) >= end;
   }
 
-  /** What it throws ends the run: no record of this topic is ever out of reach for good. */
+  /** Any error ends the run, because no record of this topic is ever permanently unavailable. */
   async #read(): Promise<void> {
     const { consumer } = this.#options;
     for await (const records of this.#consumer.batches()) {
       for (const { partition, offset, value } of records) {
         const send = this.#history.sends[decodeValue(value)]!;
-        // The SDK does not tell the high watermark; `ToldIsCommitted` asks the leaders themselves.
+        // The SDK does not expose the high watermark. `AcknowledgedIsCommitted` reads it from the leaders instead.
         this.#history.read({ consumer, partition, offset, send, highWatermark: Number.POSITIVE_INFINITY });
       }
       if (!this.#hurries) await this.#pause();

@@ -1,11 +1,11 @@
 import type { ClientHistory } from '../history/client-history.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import { CHECKED_TOPIC } from './checked-topic.ts';
 import { ClusterClient, type SimulatedTopic } from './cluster-client.ts';
 import { createTopic } from './create-topic.ts';
 import { EpochProbe } from './epoch-probe.ts';
 import { FinalReader } from './final-reader.ts';
-import { JUDGED_TOPIC } from './judged-topic.ts';
-import { OffsetJudge } from './offset-judge.ts';
+import { ListOffsetsChecker } from './list-offsets-checker.ts';
 import { SimulatedConsumer } from './simulated-consumer.ts';
 import { SimulatedProducer } from './simulated-producer.ts';
 import { SlowConsumer, type SlowConsumerOptions } from './slow-consumer.ts';
@@ -14,23 +14,23 @@ export interface WorkloadOptions {
   readonly partitions: number;
   readonly replicationFactor: number;
   readonly minInsyncReplicas: number;
-  /** For each partition: producers that want every in-sync replica, and such that are content with the leader. */
+  /** The producers per partition with acks=all (`careful`) and with acks=1 (`careless`). */
   readonly careful: number;
   readonly careless: number;
   readonly pauseMs: number;
   readonly recordsMax: number;
-  /** A consumer that reads all partitions and falls behind; left out: none does. */
+  /** An optional consumer that reads all partitions and falls behind. */
   readonly slowConsumer?: Omit<SlowConsumerOptions, 'consumer' | 'topic'>;
 }
 
-/** Users of one topic: they write and read all the time, whatever happens to the cluster. */
+/** The producers and consumers of the checked topic. They keep running through all faults. */
 export class Workload {
   readonly #history: ClientHistory;
   readonly #options: WorkloadOptions;
   #client: ClusterClient | undefined;
   #brokers: readonly string[] = [];
   #probe: EpochProbe | undefined;
-  #offsets: OffsetJudge | undefined;
+  #offsets: ListOffsetsChecker | undefined;
   #topic: SimulatedTopic | undefined;
   #stopping = false;
   readonly #producers: SimulatedProducer[] = [];
@@ -43,41 +43,41 @@ export class Workload {
     this.#history = history;
   }
 
-  /** Creates the topic and begins. */
+  /** Creates the topic and starts the clients. */
   start(machine: SimulatedMachine, brokers: readonly string[]): void {
     machine.start((ports) => {
       const client = new ClusterClient(ports, brokers);
       this.#client = client;
       this.#brokers = brokers;
       this.#probe = new EpochProbe(ports, brokers);
-      this.#offsets = new OffsetJudge(client);
+      this.#offsets = new ListOffsetsChecker(client);
       const { partitions, replicationFactor, minInsyncReplicas } = this.#options;
       const configs = new Map([['min.insync.replicas', String(minInsyncReplicas)]]);
-      createTopic(client, { name: JUDGED_TOPIC, partitions, replicationFactor, configs }, (topic) => {
+      createTopic(client, { name: CHECKED_TOPIC, partitions, replicationFactor, configs }, (topic) => {
         this.#topic = topic;
         this.#begin(client, topic);
       });
     });
   }
 
-  /** What a client sees that is up to no good. */
+  /** The checks that send requests of their own. */
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
     return [this.#probe, this.#offsets].filter((check) => check !== undefined);
   }
 
-  /** Undefined until it is created. */
+  /** Undefined until the topic is created. */
   get topic(): SimulatedTopic | undefined {
     return this.#topic;
   }
 
-  /** No new records; what is under way comes to its end. */
+  /** Stops producing. Records in flight still complete. */
   stop(): void {
     this.#stopping = true;
     for (const producer of this.#producers) producer.stop();
     this.#slowConsumer?.hurry();
   }
 
-  /** After `stop`: what keeps a client from its end, undefined when all are there. */
+  /** After `stop`: describes what is unfinished, or returns undefined. */
   get waitsFor(): string | undefined {
     if (this.#topic === undefined) return 'no topic could be created';
     const waiting = this.#producers.findIndex((producer) => !producer.isIdle);
@@ -89,11 +89,11 @@ export class Workload {
     return unread < 0 ? undefined : `the slow consumer has not read partition ${unread} up to ${ends[unread]}`;
   }
 
-  /** Reads everything once more, from the first record on. */
+  /** Starts the final read of all partitions. */
   readAll(): void {
     for (let partition = 0; partition < this.#options.partitions; partition++) {
-      const place = { topic: this.#topic!, partition };
-      this.#finalReaders.push(new FinalReader(this.#client!, this.#history, this.#offsets!, place));
+      const target = { topic: this.#topic!, partition };
+      this.#finalReaders.push(new FinalReader(this.#client!, this.#history, this.#offsets!, target));
     }
   }
 
@@ -106,8 +106,8 @@ export class Workload {
     for (let partition = 0; partition < partitions; partition++) {
       for (let index = 0; index < careful + careless; index++) {
         const acks = index < careful ? 'all' : 'leader';
-        const place = { producer: this.#producers.length, topic: topic.name, partition, partitions };
-        const options = { ...place, acks, pauseMs, recordsMax } as const;
+        const target = { producer: this.#producers.length, topic: topic.name, partition, partitions };
+        const options = { ...target, acks, pauseMs, recordsMax } as const;
         const producer = new SimulatedProducer(client.ports, this.#brokers, this.#history, options);
         if (this.#stopping) producer.stop();
         this.#producers.push(producer);

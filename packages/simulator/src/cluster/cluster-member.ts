@@ -1,11 +1,11 @@
 import type { NodeId } from '@moldau/core';
 import type { MoldauNode } from '@moldau/server';
-import type { Life } from '../kernel/life.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 
 export interface RunningNode {
   readonly node: MoldauNode;
-  readonly life: Life;
+  readonly incarnation: Incarnation;
 }
 
 /** One machine of the cluster and the node that runs on it, if one does. */
@@ -13,6 +13,6 @@ export interface ClusterMember {
   readonly id: NodeId;
   readonly machine: SimulatedMachine;
   running: RunningNode | undefined;
-  /** Nobody starts it before. */
+  /** The node is not started before this time. */
   downUntil: number;
 }

@@ -13,54 +13,54 @@ import {
 import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
-import { ClusterWatch } from '../checks/cluster-watch.ts';
-import { GUESTS } from '../checks/rights-history.ts';
+import { ACL_USERS } from '../checks/acl-history.ts';
+import { ClusterMonitor } from '../checks/cluster-monitor.ts';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { ViolationError } from '../checks/violation.ts';
-import { JUDGED_TOPIC } from '../client/judged-topic.ts';
+import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import { INPUT_TOPIC } from '../client/pipeline/pipeline-names.ts';
-import { FaultAtlas } from '../faults/fault-atlas.ts';
-import type { Effect, Led, Victims } from '../faults/victims.ts';
-import type { Life } from '../kernel/life.ts';
+import { DiskFaultPolicy } from '../faults/disk-fault-policy.ts';
+import type { Effect, FaultContext, Led } from '../faults/fault-context.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { SimulatedLane } from '../network/simulated-lane.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
-import { doorOf, KAFKA_DOOR, SimulatedSocket } from '../network/simulated-socket.ts';
+import { KAFKA_METHOD, kafkaMethodFor, SimulatedSocket } from '../network/simulated-socket.ts';
 import type { ClusterMember, RunningNode } from './cluster-member.ts';
 
 export const CLIENT_PORT = 9092;
 const PEER_PORT = 9093;
-/** Longer than any vote or leadership lives on what this machine had said. */
+/** Long enough for every vote and leadership that depends on this machine's earlier messages to expire. */
 const NEW_DISK_MS = 5000;
-/** How often an operator looks whether a node is back. */
-const LOOK_MS = 200;
-/** So few that most decisions reach a broker in parts. */
+/** How often a rolling restart checks whether the previous node is back. */
+const POLL_MS = 200;
+/** So low that a broker applies most metadata changes in several steps. */
 const PARTITIONS_PER_TURN = 2;
 const CLUSTER = 'moldau-simulation-0000' as Uuid;
-const LED_TOPICS = { partition: JUDGED_TOPIC, input: INPUT_TOPIC, transactions: '__transaction_state' };
+const LED_TOPICS = { partition: CHECKED_TOPIC, input: INPUT_TOPIC, transactions: '__transaction_state' };
 
 export interface ClusterOptions {
   readonly nodes: number;
-  /** The first of them vote in the metadata quorum. */
+  /** The number of voters in the metadata quorum. They are the nodes with the lowest ids. */
   readonly voters: number;
-  /** Voters hold no records. */
+  /** Whether the voters are dedicated controllers. */
   readonly separateRoles?: boolean;
-  /** Same for all nodes. */
+  /** The settings of all nodes. */
   readonly settings: Partial<Configuration>;
-  /** Of metadata, records or snapshot, that a node asks for at once; left out: more than a simulation ever has. */
+  /** The size limit of one fetch of metadata records or of a snapshot. The default exceeds any simulated log. */
   readonly metadataPartBytes?: number;
-  /** Of the newest batches in the memory of a node; left out: likewise. */
+  /** The size of a node's batch cache. The default exceeds any simulated log. */
   readonly cacheBytesMax?: number;
-  /** Consumers get so much and more as a region; left out: more than a simulation has as a rule. */
+  /** The minimum read size that is sent to consumers as a region. Simulated reads rarely reach the default. */
   readonly regionBytesMin?: number;
-  /** The node with this id copies its regions. */
+  /** The id of the node that copies regions instead of using `sendfile`. */
   readonly withoutSendfile?: number;
 }
 
-/** Whole nodes, as `main.ts` composes them, on simulated machines. */
-export class ClusterWorld implements Victims {
+/** A cluster of complete nodes on simulated machines, composed as in the server's `main.ts`. */
+export class ClusterWorld implements FaultContext {
   readonly scheduler = new Scheduler();
   readonly network: SimulatedNetwork;
   readonly members: readonly ClusterMember[];
@@ -68,12 +68,12 @@ export class ClusterWorld implements Victims {
   readonly voters: readonly SimulatedMachine[];
   readonly others: readonly SimulatedMachine[];
   readonly clients: SimulatedMachine[] = [];
-  readonly atlas: FaultAtlas;
+  readonly diskPolicy: DiskFaultPolicy;
   /** How often faults had each effect. */
   readonly effects = new Map<Effect, number>();
-  /** Of all nodes together. */
+  /** The region traffic of all nodes together. */
   readonly regions = new RegionTraffic();
-  readonly watch = new ClusterWatch((topic, { topicId, partition, ...state }) =>
+  readonly monitor = new ClusterMonitor((topic, { topicId, partition, ...state }) =>
     this.scheduler.trace.note(this.scheduler.now, this.scheduler.world, `${topic}-${partition}`, state),
   );
   readonly #random: SeededRandom;
@@ -85,24 +85,24 @@ export class ClusterWorld implements Victims {
     this.network = new SimulatedNetwork(this.scheduler, random.fork('network'));
     this.members = Array.from({ length: options.nodes }, (_, index) => {
       const machine = this.#machine(`node-${index + 1}`);
-      machine.disk.tellsOfPages = index + 1 !== options.withoutSendfile;
+      machine.disk.reportsPageCache = index + 1 !== options.withoutSendfile;
       return { id: (index + 1) as NodeId, machine, running: undefined, downUntil: 0 };
     });
     this.machines = this.members.map(({ machine }) => machine);
     this.voters = this.machines.slice(0, options.voters);
     this.others = this.machines.slice(options.voters);
-    const { members, watch } = this;
-    this.atlas = new FaultAtlas({
+    const { members, monitor } = this;
+    this.diskPolicy = new DiskFaultPolicy({
       members,
-      isAtRest: () => this.#unrest() === undefined,
+      isAtRest: () => this.#notAtRest() === undefined,
       get image() {
-        return watch.image;
+        return monitor.image;
       },
     });
-    this.scheduler.afterEvent = (life) => this.watch.look(life);
+    this.scheduler.afterEvent = (incarnation) => this.monitor.inspect(incarnation);
   }
 
-  /** A computer for users, in the same network. */
+  /** Adds a client machine to the network. */
   addClient(): SimulatedMachine {
     const machine = this.#machine(`client-${this.clients.length + 1}`);
     this.clients.push(machine);
@@ -111,10 +111,11 @@ export class ClusterWorld implements Victims {
 
   #machine(name: string): SimulatedMachine {
     const { scheduler, network } = this;
-    const onHalted = (life: Life, what: string) => {
-      // When it cannot write its metadata it has to: somebody sees to the disk and starts it again.
+    const onHalted = (incarnation: Incarnation, what: string) => {
+      // A node must halt when it cannot write its metadata log. The simulated operator repairs the disk and restarts
+      // it.
       if (/see to its disk|EIO/.test(what)) return this.#startLater(machine);
-      throw new ViolationError({ check: 'R a node never stops itself', what: `${life.name}: ${what}` });
+      throw new ViolationError({ check: 'R a node never stops itself', what: `${incarnation.name}: ${what}` });
     };
     const machine = new SimulatedMachine(name, { scheduler, network, random: this.#random, onHalted });
     return machine;
@@ -131,18 +132,18 @@ export class ClusterWorld implements Victims {
     return this.members.map(({ id }) => id).filter((id) => this.#rolesOf(id).includes('broker'));
   }
 
-  /** Where clients reach the brokers. */
+  /** The client addresses of the brokers. */
   get addresses(): string[] {
     return this.brokerIds.map((id) => `${this.members[id - 1]!.machine.name}:${CLIENT_PORT}`);
   }
 
   get image(): ClusterImage {
-    return this.watch.image;
+    return this.monitor.image;
   }
 
   nodeOn(machine: SimulatedMachine): MoldauNode | undefined {
     const running = this.members.find((each) => each.machine === machine)?.running;
-    return running?.life.alive ? running.node : undefined;
+    return running?.incarnation.alive ? running.node : undefined;
   }
 
   observed(effect: Effect): void {
@@ -155,44 +156,47 @@ export class ClusterWorld implements Victims {
     return this.members.find(({ id }) => topic?.partitions.some(({ leader }) => leader === id))?.machine;
   }
 
-  /** By the newest epoch. */
+  /** Returns the leader with the highest epoch. */
   #quorumLeader(): SimulatedMachine | undefined {
     const leading = this.members.filter(
-      ({ id, running }) => running?.life.alive && running.node.quorum.status().leader === id,
+      ({ id, running }) => running?.incarnation.alive && running.node.quorum.status().leader === id,
     );
     leading.sort((a, b) => b.running!.node.quorum.status().epoch - a.running!.node.quorum.status().epoch);
     return leading[0]?.machine;
   }
 
   start(machine: SimulatedMachine): void {
-    if (machine.life !== undefined) return;
+    if (machine.incarnation !== undefined) return;
     const member = this.members.find((each) => each.machine === machine)!;
     if (this.scheduler.now < member.downUntil) return;
     member.running = undefined;
-    machine.start((ports, life) => {
-      this.#run(member, ports, life).catch((error) => {
-        if (!life.alive) return;
+    machine.start((ports, incarnation) => {
+      this.#run(member, ports, incarnation).catch((error) => {
+        if (!incarnation.alive) return;
         if (error.code === 'EIO') {
-          machine.crash('process'); // it says so and gives up; somebody tries again
+          machine.crash('process'); // the node reports the error and exits, and is restarted later
           this.#startLater(machine);
         } else
-          this.scheduler.after(0, life, 'refuses to start', () => {
+          this.scheduler.after(0, incarnation, 'refuses to start', () => {
             throw error;
           });
       });
     });
   }
 
-  /** One disk at a time, while nobody else lacks anything, and down for some seconds: what decision 9 asks of operators. */
+  /**
+   * Replaces one disk at a time, only while all replicas are in sync, and keeps the node down for some seconds, as
+   * operators must.
+   */
   replaceDisk(machine: SimulatedMachine): boolean {
     const member = this.members.find((each) => each.machine === machine)!;
     if (this.waitsFor !== undefined) return false;
     machine.crash('power');
     member.downUntil = this.scheduler.now + NEW_DISK_MS;
     this.scheduler.at(member.downUntil, this.scheduler.world, 'start with another disk', () => {
-      if (this.atlas.canLoseDisk(machine)) {
+      if (this.diskPolicy.canLoseDisk(machine)) {
         machine.loseDisk();
-        this.watch.replaced(member.id);
+        this.monitor.replaced(member.id);
       }
       this.start(machine);
     });
@@ -201,8 +205,8 @@ export class ClusterWorld implements Victims {
 
   restart(machine: SimulatedMachine): void {
     const running = this.members.find((each) => each.machine === machine)?.running;
-    if (running === undefined || running.life !== machine.life) return;
-    this.scheduler.after(0, running.life, 'told to stop', () => {
+    if (running === undefined || running.incarnation !== machine.incarnation) return;
+    this.scheduler.after(0, running.incarnation, 'told to stop', () => {
       void running.node.stop().then(() => {
         machine.crash('process');
         this.start(machine);
@@ -212,15 +216,15 @@ export class ClusterWorld implements Victims {
 
   restartAll(): () => void {
     const left = [...this.members];
-    let told: RunningNode | undefined;
+    let stopping: RunningNode | undefined;
     const next = () => {
       if (left.length === 0) return;
-      if (this.members.every(({ running }) => running !== told && takesPart(running))) {
+      if (this.members.every(({ running }) => running !== stopping && isActive(running))) {
         const { machine, running } = left.shift()!;
-        told = running;
+        stopping = running;
         this.restart(machine);
       }
-      this.scheduler.after(LOOK_MS, this.scheduler.world, 'rolling restart', next);
+      this.scheduler.after(POLL_MS, this.scheduler.world, 'rolling restart', next);
     };
     next();
     return () => left.splice(0);
@@ -230,17 +234,17 @@ export class ClusterWorld implements Victims {
     for (const machine of this.machines) this.start(machine);
   }
 
-  /** What keeps the cluster from being whole and at rest; undefined when nothing does. */
+  /** Describes why the cluster is not healthy and at rest, or returns undefined. */
   get waitsFor(): string | undefined {
-    return this.#unrest() ?? this.atlas.unmended;
+    return this.#notAtRest() ?? this.diskPolicy.unrepaired;
   }
 
   /**
-   * Partitions that only an operator can give a leader: of those who had everything committed, fewer are left than the
-   * minimum, and all of them stopped uncleanly (P14). He waits until they are back.
+   * The partitions that need an unclean election: the ISR is empty, the ELR is smaller than `min.insync.replicas`, and
+   * all its members are in doubt (P14). A partition is listed only once those brokers are back.
    */
   get undecided(): readonly { topic: string; partition: number }[] {
-    const { image } = this.watch;
+    const { image } = this.monitor;
     return [...image.topics.values()].flatMap(({ name, partitions }) =>
       partitions
         .filter((each) => each.leader === NO_LEADER && each.isr.length === 0 && each.elr.length > 0)
@@ -250,8 +254,8 @@ export class ClusterWorld implements Victims {
     );
   }
 
-  #unrest(): string | undefined {
-    const nodes = this.members.map(({ running }) => (running?.life.alive ? running.node : undefined));
+  #notAtRest(): string | undefined {
+    const nodes = this.members.map(({ running }) => (running?.incarnation.alive ? running.node : undefined));
     for (const [index, node] of nodes.entries()) {
       if (node === undefined) return `node ${index + 1} does not run`;
       if (node.broker !== undefined && node.broker.state !== 'active')
@@ -263,15 +267,15 @@ export class ClusterWorld implements Victims {
     for (const { id, name, partitions } of image.topics.values())
       for (const partition of partitions) {
         const { leader, isr, elr } = partition;
-        // Its only replica was made on a disk that was about to be lost. The topic that is judged has more.
-        if (name !== JUDGED_TOPIC && leader === NO_LEADER && isr.length + elr.length === 0) continue;
-        const restless = this.#restless(id, partition);
-        if (restless !== undefined) return `${name} ${restless}: ${JSON.stringify(partition)}`;
+        // Its only replica was created on a disk that was then replaced. This cannot happen to the checked topic.
+        if (name !== CHECKED_TOPIC && leader === NO_LEADER && isr.length + elr.length === 0) continue;
+        const reason = this.#partitionNotAtRest(id, partition);
+        if (reason !== undefined) return `${name} ${reason}: ${JSON.stringify(partition)}`;
       }
     return undefined;
   }
 
-  #restless(topicId: TopicId, { partition, leader, isr, replicas, adding, removing }: PartitionRegistration) {
+  #partitionNotAtRest(topicId: TopicId, { partition, leader, isr, replicas, adding, removing }: PartitionRegistration) {
     if (leader === NO_LEADER) return 'has no leader';
     if (adding.length + removing.length > 0) return `is on its way to ${adding} from ${removing}`;
     if (isr.length < replicas.length) return `has only ${isr} of ${replicas} in sync`;
@@ -282,15 +286,19 @@ export class ClusterWorld implements Victims {
     return new Set(ends).size > 1 ? `has replicas at ${ends}` : undefined;
   }
 
-  async #run(member: ClusterMember, ports: Ports, life: Life): Promise<void> {
-    life.frames = ports.frames;
-    const transport = this.watch.overhear(ports.transport, member.id);
+  async #run(member: ClusterMember, ports: Ports, incarnation: Incarnation): Promise<void> {
+    incarnation.frames = ports.frames;
+    const transport = this.monitor.observeVotes(ports.transport, member.id);
     const node = await MoldauNode.start(this.#nodeOptions(member), { ...ports, transport });
-    if (!life.alive) return;
-    this.network.listen(life, PEER_PORT, node.peerServices);
-    this.network.listen(life, CLIENT_PORT, clientServices(node, `${life.name}:${CLIENT_PORT}`, this.regions));
-    member.running = { node, life };
-    this.watch.started(member, member.running, member.id <= this.#options.voters);
+    if (!incarnation.alive) return;
+    this.network.listen(incarnation, PEER_PORT, node.peerServices);
+    this.network.listen(
+      incarnation,
+      CLIENT_PORT,
+      clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, this.regions),
+    );
+    member.running = { node, incarnation };
+    this.monitor.started(member, member.running, member.id <= this.#options.voters);
   }
 
   #rolesOf(id: NodeId): ('broker' | 'controller')[] {
@@ -325,19 +333,21 @@ export class ClusterWorld implements Victims {
   }
 }
 
-function takesPart(running: RunningNode | undefined): boolean {
-  if (!running?.life.alive) return false;
+function isActive(running: RunningNode | undefined): boolean {
+  if (!running?.incarnation.alive) return false;
   const { broker } = running.node;
   return broker === undefined || broker.state === 'active';
 }
 
-/** Both protocols at one port. Of three streams that fetch, two take regions as a lane does. */
+/** Serves both protocols on one port. Two of every three fetch streams accept regions, as a lane does. */
 function clientServices(node: MoldauNode, localAddress: string, regions: RegionTraffic): Services {
   const acceptKafka =
     (identity?: Identity): StreamAcceptor =>
     (stream, { address: remoteAddress }) =>
       node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress, identity }, regions), 'PLAINTEXT');
-  const guests = Object.entries(GUESTS).map(([user, identity]) => [doorOf(user), acceptKafka(identity)] as const);
+  const authenticated = Object.entries(ACL_USERS).map(
+    ([user, identity]) => [kafkaMethodFor(user), acceptKafka(identity)] as const,
+  );
   const services = node.clientServices('PLAINTEXT');
   const { path } = methods.Data.Fetch;
   const fetch = services.get(path);
@@ -347,7 +357,7 @@ function clientServices(node: MoldauNode, localAddress: string, regions: RegionT
   return new Map([
     ...services,
     ...(fetch ? [[path, acceptFetch] as const] : []),
-    [KAFKA_DOOR, acceptKafka()],
-    ...guests,
+    [KAFKA_METHOD, acceptKafka()],
+    ...authenticated,
   ]);
 }

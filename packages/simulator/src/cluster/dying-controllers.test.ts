@@ -1,5 +1,5 @@
-// Story: the active controller fails again and again while users create, grow and delete topics. Requests under way used to
-// end with REQUEST_TIMED_OUT at once, though they had 15 s to go.
+// Regression: the active controller fails repeatedly while clients create, grow and delete topics. Requests in flight
+// failed immediately with REQUEST_TIMED_OUT, although their timeout was 15 s.
 import { Errors, type Instant, type Ports } from '@moldau/core';
 import { call, type Method, methods, type Sendable } from '@moldau/rpc';
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ const PAUSE_MS = 50;
 const DOWN_MS = 4_000;
 
 type Controller = ClusterWorld['machines'][number];
-type Answer = { readonly topics: readonly { readonly error: number; readonly message: string }[] };
+type Response = { readonly topics: readonly { readonly error: number; readonly message: string }[] };
 
 test.each<[string, (controller: Controller) => void]>([
   ['is killed', (controller) => controller.crash('process')],
@@ -49,21 +49,21 @@ test.each<[string, (controller: Controller) => void]>([
   60_000,
 );
 
-/** A topic is created, gets a partition more, and is deleted, over and over. */
-function useTopics(ports: Ports, broker: string, name: string, done: (what: string, answer: Answer) => void): void {
+/** Repeatedly creates a topic, adds a partition and deletes the topic. */
+function useTopics(ports: Ports, broker: string, name: string, done: (what: string, response: Response) => void): void {
   const { clock, timers, transport } = ports;
-  const ask = <Request>(method: Method<Request, Answer>, request: Sendable<Request>, next: () => void) => {
+  const send = <Request>(method: Method<Request, Response>, request: Sendable<Request>, next: () => void) => {
     const options = { timeoutMs: TIMEOUT_MS + 5_000, clock, timers };
-    call(transport, broker, method, request, options, (error, answer) => {
-      done(`${method.path} of ${name}`, answer ?? { topics: [{ error: -1, message: JSON.stringify(error) }] });
+    call(transport, broker, method, request, options, (error, response) => {
+      done(`${method.path} of ${name}`, response ?? { topics: [{ error: -1, message: JSON.stringify(error) }] });
       timers.at((clock.now() + PAUSE_MS) as Instant, next);
     });
   };
   const { CreateTopics, CreatePartitions, DeleteTopics } = methods.Admin;
   const topic = { name, partitions: 1, replicationFactor: 2, configs: new Map(), assignment: [] };
   const common = { timeoutMs: TIMEOUT_MS };
-  const create = () => ask(CreateTopics, { ...common, topics: [topic], validateOnly: false }, grow);
-  const grow = () => ask(CreatePartitions, { ...common, topic: name, partitions: 2, assignment: [] }, remove);
-  const remove = () => ask(DeleteTopics, { ...common, topics: [name] }, create);
+  const create = () => send(CreateTopics, { ...common, topics: [topic], validateOnly: false }, grow);
+  const grow = () => send(CreatePartitions, { ...common, topic: name, partitions: 2, assignment: [] }, remove);
+  const remove = () => send(DeleteTopics, { ...common, topics: [name] }, create);
   create();
 }

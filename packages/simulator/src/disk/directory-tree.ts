@@ -13,10 +13,10 @@ interface Slot {
   readonly before: Entry;
 }
 
-/** The names on a disk. A change of names survives a power cut only once its directory was flushed. */
+/** The directory entries of a disk. A change is sure to survive a power loss only after its directory was flushed. */
 export class DirectoryTree {
   readonly root = new Directory();
-  /** Changes not flushed, oldest first; each lists all names it touched. */
+  /** The unflushed changes, oldest first. Each lists all entries that it touched. */
   #unflushed: Slot[][] = [];
 
   find(path: string): Entry {
@@ -28,7 +28,7 @@ export class DirectoryTree {
     return entry;
   }
 
-  /** The directory that holds `path`, and the last name; undefined when there is no such directory. */
+  /** Returns the parent directory and the last name of `path`, or undefined if that directory does not exist. */
   locate(path: string): { directory: Directory; name: string } | undefined {
     const names = namesOf(path);
     const name = names.pop();
@@ -36,7 +36,7 @@ export class DirectoryTree {
     return name !== undefined && directory instanceof Directory ? { directory, name } : undefined;
   }
 
-  /** Sets or removes names in one step: all of it survives or none. */
+  /** Sets or removes several entries atomically. */
   change(slots: readonly { directory: Directory; name: string; to: Entry }[]): void {
     this.#unflushed.push(
       slots.map(({ directory, name }) => ({ directory, name, before: directory.entries.get(name) })),
@@ -44,7 +44,7 @@ export class DirectoryTree {
     for (const { directory, name, to } of slots) put(directory, name, to);
   }
 
-  /** Makes the changes in this directory durable, and those they build upon. */
+  /** Makes the changes in this directory durable, along with the earlier changes that they depend on. */
   flush(directory: Directory): void {
     const durable = new Set([directory]);
     const kept: Slot[][] = [];
@@ -55,7 +55,7 @@ export class DirectoryTree {
     this.#unflushed = kept.reverse();
   }
 
-  /** The power fails: any suffix of the changes not flushed is undone, then each file suffers for itself. */
+  /** Undoes a random suffix of the unflushed changes, then applies the power loss to each file. */
   losePower(random: SeededRandom): void {
     const kept = random.integer(this.#unflushed.length + 1);
     for (const slots of this.#unflushed.splice(kept).reverse())
@@ -64,19 +64,19 @@ export class DirectoryTree {
     for (const [, file] of this.files()) if (!file.flushed) file.losePower(random);
   }
 
-  /** A name is gone that nobody removed; no crash brings it back. */
+  /** Removes an entry permanently, as corruption would. */
   lose(path: string): void {
-    const place = this.locate(path);
-    if (place !== undefined) put(place.directory, place.name, undefined);
+    const location = this.locate(path);
+    if (location !== undefined) put(location.directory, location.name, undefined);
   }
 
-  /** Another disk, with nothing on it. */
+  /** Empties the disk. */
   clear(): void {
     this.root.entries.clear();
     this.#unflushed = [];
   }
 
-  /** The size of all files together. */
+  /** The total size of all files. */
   bytes(directory: Directory = this.root): number {
     let bytes = 0;
     for (const entry of directory.entries.values())

@@ -1,13 +1,13 @@
 import type { IoError } from '@moldau/core';
-import type { Life } from '../kernel/life.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import type { WallClock } from '../kernel/simulated-clock.ts';
 import type { DirectoryTree } from './directory-tree.ts';
 
 export type DiskOperation = 'read' | 'write' | 'fdatasync' | 'metadata';
 
 /**
- * Does a share of an operation, 0 to 1: a crash may find it done, half done or not begun. What cannot be halved is done
- * at 1 only.
+ * Performs a share of an operation, from 0 to 1, because a crash can interrupt it. Atomic operations take effect only
+ * at 1.
  */
 export type Perform = (share: number, failed: boolean) => IoError | null;
 
@@ -16,11 +16,11 @@ export interface DiskDevice {
   readonly tree: DirectoryTree;
   readonly capacity: number;
   readonly used: number;
-  readonly tellsOfPages: boolean;
+  readonly reportsPageCache: boolean;
   readonly wall: Pick<WallClock, 'read'>;
   excess(growth: number): number;
   submit(
-    life: Life,
+    incarnation: Incarnation,
     kind: DiskOperation,
     path: string,
     perform: Perform,
@@ -29,7 +29,7 @@ export interface DiskDevice {
   ): void;
 }
 
-/** As Node reports a failed system call. */
+/** Creates an error like the one Node.js reports for a failed system call. */
 export function ioError(code: string, what: string): IoError & Error {
   return Object.assign(new Error(`${code}: ${what}`), { code });
 }

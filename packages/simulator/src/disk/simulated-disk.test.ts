@@ -5,20 +5,20 @@ import { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
 import { SimulatedState } from './simulated-state.ts';
 
-/** One machine: runs straight-line work in a process, then takes its power away. */
+/** Creates a machine whose `run` executes async work in a new process and then ends that process. */
 function machine(seed: number) {
   const scheduler = new Scheduler();
   const disk = new SimulatedDisk(scheduler, new SeededRandom(seed));
   const run = async <Result>(work: (files: ReturnType<SimulatedDisk['mount']>) => Promise<Result>): Promise<Result> => {
     let outcome: { result: Result } | undefined;
-    const life = scheduler.begin('node');
-    scheduler.at(scheduler.now, life, 'begin', () => {
-      void work(disk.mount(life)).then((result) => {
+    const incarnation = scheduler.begin('node');
+    scheduler.at(scheduler.now, incarnation, 'begin', () => {
+      void work(disk.mount(incarnation)).then((result) => {
         outcome = { result };
       });
     });
     await scheduler.runUntil(scheduler.now + 60_000, () => outcome !== undefined);
-    life.alive = false;
+    incarnation.alive = false;
     if (outcome === undefined) throw new Error('the work did not finish');
     return outcome.result;
   };
@@ -79,9 +79,9 @@ describe('a power cut', () => {
     for (let seed = 0; seed < 20; seed++) {
       const { disk, run, scheduler } = machine(seed);
       await run((files) => files.replaceFile('/facts', Buffer.from('old')));
-      const life = scheduler.begin('node');
-      void disk.mount(life).replaceFile('/facts', Buffer.from('new'));
-      life.alive = false;
+      const incarnation = scheduler.begin('node');
+      void disk.mount(incarnation).replaceFile('/facts', Buffer.from('new'));
+      incarnation.alive = false;
       disk.losePower();
       expect(['old', 'new']).toContain((await run((files) => files.readFile('/facts')))?.toString());
     }

@@ -1,5 +1,5 @@
 import type { FileSystem, IoError, Timestamp } from '@moldau/core';
-import type { Life } from '../kernel/life.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { WallClock } from '../kernel/simulated-clock.ts';
@@ -8,7 +8,7 @@ import { type DiskDevice, type DiskOperation, ioError, type Perform } from './di
 import type { SimulatedFile } from './simulated-file.ts';
 import { SimulatedFileSystem } from './simulated-file-system.ts';
 
-/** Milliseconds, shortest and longest; most operations are near the shortest. */
+/** The range of latencies in milliseconds. Most operations are near the shortest. */
 export type DiskSpeed = Readonly<Record<DiskOperation, readonly [shortest: number, longest: number]>>;
 
 export const ORDINARY_DISK: DiskSpeed = {
@@ -25,30 +25,30 @@ interface Failure {
   times: number;
 }
 
-/** Waits for an operation on a path that contains `path`, and then for `operations` more of any kind. */
-interface Ambush {
+/** Fires after an operation on a path that contains `path`, followed by `operations` more of any kind. */
+interface Trigger {
   readonly path: string;
   operations: number;
-  readonly strike: () => void;
-  /** The first has come. */
-  isNear?: boolean;
+  readonly fire: () => void;
+  /** Whether the matching operation has occurred. */
+  isArmed?: boolean;
 }
 
-/** The disk of one machine. It outlives processes; what they had not flushed may not outlive the power. */
+/** The disk of one machine. It outlives processes, but unflushed data may not survive a power loss. */
 export class SimulatedDisk implements DiskDevice {
   readonly tree = new DirectoryTree();
-  /** Bytes that fit; writes beyond fail with ENOSPC, partly done. */
+  /** The capacity in bytes. A write beyond it is partly performed and fails with ENOSPC. */
   capacity = Number.POSITIVE_INFINITY;
   speed: DiskSpeed;
-  /** Else it is of a system that has no `sendfile` and does not say what its page cache holds. */
-  tellsOfPages = true;
-  /** Tells files when they are written. */
+  /** False simulates a system that has no `sendfile` and does not report the contents of its page cache. */
+  reportsPageCache = true;
+  /** The clock for modification times. */
   wall: Pick<WallClock, 'read'> = { read: () => 0 as Timestamp };
   readonly #scheduler: Scheduler;
   readonly #random: SeededRandom;
   readonly #operations = new Set<Perform>();
   readonly #failures: Failure[] = [];
-  #ambush: Ambush | undefined;
+  #trigger: Trigger | undefined;
   #hangsUntil = 0;
   #writesHang = false;
 
@@ -58,33 +58,38 @@ export class SimulatedDisk implements DiskDevice {
     this.speed = speed;
   }
 
-  /** The file system as one process sees it. */
-  mount(life: Life): FileSystem {
-    return new SimulatedFileSystem(this, life);
+  /** Returns the file system for one process. */
+  mount(incarnation: Incarnation): FileSystem {
+    return new SimulatedFileSystem(this, incarnation);
   }
 
-  /** The next operations of this kind on paths that contain `path` fail. A failed fdatasync loses what it was to cover. */
+  /**
+   * Fails the next operations of this kind on paths that contain `path`. A failed fdatasync loses the writes that it
+   * covered.
+   */
   failNext(operation: DiskOperation, code: string, options: { path?: string; times?: number } = {}): void {
     this.#failures.push({ operation, code, path: options.path ?? '', times: options.times ?? 1 });
   }
 
-  /** Calls `strike` once, while an operation is under way: see Ambush. Undefined: no more. */
-  lieInWait(ambush: Ambush | undefined): void {
-    this.#ambush = ambush && { ...ambush };
+  /** Sets a trigger that fires once while an operation is in progress. Undefined removes it. */
+  setTrigger(trigger: Trigger | undefined): void {
+    this.#trigger = trigger && { ...trigger };
   }
 
-  /** What was to fail will not. */
+  /** Cancels all pending failures. */
   failNoMore(): void {
     this.#failures.length = 0;
   }
 
-  /** Nothing that needs the disk itself completes for so long. Writes may go on, into the page cache. */
+  /** Stalls all operations for this long. Writes to the page cache usually continue. */
   hang(forMs: number): void {
     this.#hangsUntil = Math.max(this.#hangsUntil, this.#scheduler.now + forMs);
     this.#writesHang = this.#random.chance(0.3);
   }
 
-  /** The process is gone; the page cache stays. To be called after its life has ended. */
+  /**
+   * Completes a random share of each pending operation and keeps the page cache. Call it after the process has ended.
+   */
   processDied(): void {
     for (const perform of this.#operations) perform(this.#random.pick([0, this.#random.next(), 1]), false);
     this.#operations.clear();
@@ -99,20 +104,20 @@ export class SimulatedDisk implements DiskDevice {
     return this.tree.files();
   }
 
-  /** How many of so many further bytes do not fit. */
+  /** Returns how many of `growth` additional bytes do not fit. */
   excess(growth: number): number {
     if (this.capacity === Number.POSITIVE_INFINITY || growth === 0) return 0;
     return Math.min(growth, Math.max(0, this.used + growth - this.capacity));
   }
 
-  /** Bytes in files. */
+  /** The total size of all files. */
   get used(): number {
     return this.tree.bytes();
   }
 
-  /** @internal For the file system: performs an operation when its time has passed, and tells the life that asked. */
+  /** @internal Performs a file system operation after its latency, and calls `done` in an event of the process. */
   submit(
-    life: Life,
+    incarnation: Incarnation,
     kind: DiskOperation,
     path: string,
     perform: Perform,
@@ -120,7 +125,7 @@ export class SimulatedDisk implements DiskDevice {
     bytes = 0,
   ): void {
     this.#operations.add(perform);
-    if (this.#ambush !== undefined) this.#spring(path);
+    if (this.#trigger !== undefined) this.#advanceTrigger(path);
     const [shortest, longest] = this.speed[kind];
     const begin = kind === 'write' && !this.#writesHang ? 0 : this.#hangsUntil;
     const end = Math.max(this.#scheduler.now, begin) + this.#random.skewed(shortest, longest);
@@ -131,15 +136,15 @@ export class SimulatedDisk implements DiskDevice {
       perform(0, true);
       done(ioError(failure.code, `${kind} ${path}`));
     };
-    this.#scheduler.at(end, life, kind, finish, bytes);
+    this.#scheduler.at(end, incarnation, kind, finish, bytes);
   }
 
-  #spring(path: string): void {
-    const ambush = this.#ambush!;
-    ambush.isNear ||= path.includes(ambush.path);
-    if (!ambush.isNear || ambush.operations-- > 0) return;
-    this.#ambush = undefined;
-    this.#scheduler.after(0, this.#scheduler.world, 'ambush', ambush.strike);
+  #advanceTrigger(path: string): void {
+    const trigger = this.#trigger!;
+    trigger.isArmed ||= path.includes(trigger.path);
+    if (!trigger.isArmed || trigger.operations-- > 0) return;
+    this.#trigger = undefined;
+    this.#scheduler.after(0, this.#scheduler.world, 'ambush', trigger.fire);
   }
 
   #failureOf(operation: DiskOperation, path: string): Failure | undefined {

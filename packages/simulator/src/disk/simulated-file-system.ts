@@ -1,32 +1,32 @@
 import type { DiskSpace, FileHandle, FilePages, FileSystem, IoDone, IoError, Timestamp } from '@moldau/core';
-import type { Life } from '../kernel/life.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import { Directory } from './directory-tree.ts';
 import { type DiskDevice, type DiskOperation, ioError } from './disk-device.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
-/** What a disk without a limit says it holds. */
+/** The capacity that a disk without a limit reports. */
 const LARGE_DISK = 2 ** 40;
 
-/** A disk as one life of a process sees it: the calls of the `FileSystem` port, each finished by an event. */
+/** The `FileSystem` port of one process. Each call completes in an event of its own. */
 export class SimulatedFileSystem implements FileSystem {
   readonly #disk: DiskDevice;
-  readonly #life: Life;
+  readonly #incarnation: Incarnation;
 
-  constructor(disk: DiskDevice, life: Life) {
+  constructor(disk: DiskDevice, incarnation: Incarnation) {
     this.#disk = disk;
-    this.#life = life;
+    this.#incarnation = incarnation;
   }
 
   open(path: string, mode: 'read' | 'write'): Promise<FileHandle> {
     return this.#call(path, () => {
-      const place = this.#disk.tree.locate(path);
+      const location = this.#disk.tree.locate(path);
       const found = this.#disk.tree.find(path);
-      if (found instanceof SimulatedFile) return new SimulatedFileHandle(this.#disk, this.#life, path, found);
+      if (found instanceof SimulatedFile) return new SimulatedFileHandle(this.#disk, this.#incarnation, path, found);
       if (found instanceof Directory) throw ioError('EISDIR', path);
-      if (mode === 'read' || place === undefined) throw ioError('ENOENT', path);
+      if (mode === 'read' || location === undefined) throw ioError('ENOENT', path);
       const created = new SimulatedFile();
-      this.#disk.tree.change([{ ...place, to: created }]);
-      return new SimulatedFileHandle(this.#disk, this.#life, path, created);
+      this.#disk.tree.change([{ ...location, to: created }]);
+      return new SimulatedFileHandle(this.#disk, this.#incarnation, path, created);
     });
   }
 
@@ -68,8 +68,8 @@ export class SimulatedFileSystem implements FileSystem {
 
   remove(path: string): Promise<void> {
     return this.#call(path, () => {
-      const place = this.#disk.tree.locate(path);
-      if (place?.directory.entries.has(place.name)) this.#disk.tree.change([{ ...place, to: undefined }]);
+      const location = this.#disk.tree.locate(path);
+      if (location?.directory.entries.has(location.name)) this.#disk.tree.change([{ ...location, to: undefined }]);
     });
   }
 
@@ -96,13 +96,13 @@ export class SimulatedFileSystem implements FileSystem {
     return this.#call(
       path,
       () => {
-        const place = this.#disk.tree.locate(path);
-        if (place === undefined) throw ioError('ENOENT', path);
+        const location = this.#disk.tree.locate(path);
+        if (location === undefined) throw ioError('ENOENT', path);
         const file = new SimulatedFile();
         file.write([contents], 0);
         file.flush(file.changes);
-        this.#disk.tree.change([{ ...place, to: file }]);
-        this.#disk.tree.flush(place.directory);
+        this.#disk.tree.change([{ ...location, to: file }]);
+        this.#disk.tree.flush(location.directory);
       },
       'fdatasync',
     );
@@ -110,12 +110,12 @@ export class SimulatedFileSystem implements FileSystem {
 
   space(path: string, done: (error: IoError | null, space?: DiskSpace) => void): void {
     const total = Math.min(this.#disk.capacity, LARGE_DISK);
-    const tell = (error: IoError | null) =>
+    const respond = (error: IoError | null) =>
       error === null ? done(null, { total, usable: Math.max(0, total - this.#disk.used) }) : done(error);
-    this.#disk.submit(this.#life, 'metadata', path, () => null, tell);
+    this.#disk.submit(this.#incarnation, 'metadata', path, () => null, respond);
   }
 
-  /** All or nothing: done when its event comes, or, by a coin, when the process dies before. */
+  /** Runs an atomic operation. If the process dies before its event, chance decides whether it takes effect. */
   #call<Result>(path: string, act: () => Result, kind: DiskOperation = 'metadata'): Promise<Result> {
     return new Promise((resolve, reject) => {
       let result: Result;
@@ -128,7 +128,9 @@ export class SimulatedFileSystem implements FileSystem {
           return error as IoError;
         }
       };
-      this.#disk.submit(this.#life, kind, path, perform, (error) => (error === null ? resolve(result) : reject(error)));
+      this.#disk.submit(this.#incarnation, kind, path, perform, (error) =>
+        error === null ? resolve(result) : reject(error),
+      );
     });
   }
 }
@@ -137,15 +139,15 @@ class SimulatedFileHandle implements FileHandle {
   readonly path: string;
   readonly pages: FilePages | undefined;
   readonly #disk: DiskDevice;
-  readonly #life: Life;
+  readonly #incarnation: Incarnation;
   readonly #file: SimulatedFile;
 
-  constructor(disk: DiskDevice, life: Life, path: string, file: SimulatedFile) {
+  constructor(disk: DiskDevice, incarnation: Incarnation, path: string, file: SimulatedFile) {
     this.#disk = disk;
-    this.#life = life;
+    this.#incarnation = incarnation;
     this.path = path;
     this.#file = file;
-    this.pages = disk.tellsOfPages
+    this.pages = disk.reportsPageCache
       ? { has: (position, length) => file.isCached(position, length), read: (into, at) => file.read(into, at) }
       : undefined;
   }
@@ -160,7 +162,7 @@ class SimulatedFileHandle implements FileHandle {
       this.#file.modifiedAt = this.#disk.wall.read();
       return excess > 0 ? ioError('ENOSPC', `write ${this.path}`) : null;
     };
-    this.#disk.submit(this.#life, 'write', this.path, perform, done, length);
+    this.#disk.submit(this.#incarnation, 'write', this.path, perform, done, length);
   }
 
   read(into: Uint8Array, position: number, done: (error: IoError | null, bytesRead: number) => void): void {
@@ -170,7 +172,7 @@ class SimulatedFileHandle implements FileHandle {
       if (share === 1) bytesRead = this.#file.read(into, position);
       return null;
     };
-    this.#disk.submit(this.#life, 'read', this.path, perform, (error) => done(error, bytesRead), into.length);
+    this.#disk.submit(this.#incarnation, 'read', this.path, perform, (error) => done(error, bytesRead), into.length);
   }
 
   fdatasync(done: IoDone): void {
@@ -180,7 +182,7 @@ class SimulatedFileHandle implements FileHandle {
       else if (share === 1) this.#file.flush(covered);
       return null;
     };
-    this.#disk.submit(this.#life, 'fdatasync', this.path, perform, done);
+    this.#disk.submit(this.#incarnation, 'fdatasync', this.path, perform, done);
   }
 
   size(): Promise<number> {
@@ -207,7 +209,7 @@ class SimulatedFileHandle implements FileHandle {
         return null;
       };
       const done = (error: IoError | null) => (error === null ? resolve(result) : reject(error));
-      this.#disk.submit(this.#life, 'metadata', this.path, perform, done);
+      this.#disk.submit(this.#incarnation, 'metadata', this.path, perform, done);
     });
   }
 }

@@ -1,16 +1,16 @@
 import type { Timestamp } from '@moldau/core';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 
-/** What a change wrote over, so that a crash can take it back. */
+/** An unflushed change, with the data that is needed to undo it. */
 interface Change {
   readonly order: number;
   readonly position: number;
-  /** Bytes written; 0 for a truncation. */
+  /** The number of bytes written, or 0 for a truncation. */
   readonly length: number;
-  /** The bytes that stood from `position` on, as far as the file went or as the change reached. */
+  /** The previous contents from `position` to the end of the change or of the file. */
   readonly before: Buffer;
   readonly sizeBefore: number;
-  /** A failed fdatasync covered it: the page counts as clean but never reaches the disk. */
+  /** A failed fdatasync covered this change, so its pages are marked clean but never reach the disk. */
   doomed: boolean;
 }
 
@@ -19,13 +19,13 @@ interface Flip {
   readonly bit: number;
 }
 
-/** What the kernel reads beyond what it is asked for; in proportion to simulated batches. */
+/** The kernel's read-ahead, scaled down to the size of simulated batches. */
 const READ_AHEAD_BYTES = 4096;
 const NOTHING = Buffer.alloc(0);
 
 /**
- * One file: its contents as every reader sees them (the page cache), and what a power cut may take back. An append
- * overwrites nothing, so keeping the way back costs almost nothing.
+ * One file: its contents in the page cache, and an undo log of the changes that a power loss may revert. Appends
+ * overwrite nothing, so the undo log is cheap.
  */
 export class SimulatedFile {
   modifiedAt = 0 as Timestamp;
@@ -33,7 +33,10 @@ export class SimulatedFile {
   #size = 0;
   #unflushed: Change[] = [];
   #flips: Flip[] = [];
-  /** Damaged places that nobody has read since: damage happens on the disk, to pages that have left the page cache. */
+  /**
+   * Corrupt positions that have not been read since. Corruption happens on disk, to pages that have left the page
+   * cache.
+   */
   #absent: number[] = [];
   #order = 0;
   #flushedTo = 0;
@@ -43,7 +46,7 @@ export class SimulatedFile {
     return this.#size;
   }
 
-  /** Number of the last change; what `flush` and `doom` count from. */
+  /** The sequence number of the last change, for `flush` and `doom`. */
   get changes(): number {
     return this.#order;
   }
@@ -52,7 +55,7 @@ export class SimulatedFile {
     return this.#unflushed.length === 0;
   }
 
-  /** Position of the first byte written that a power cut may take back; undefined when none may. */
+  /** The position of the first written byte that is not flushed, if there is one. */
   get firstUnflushed(): number | undefined {
     let first: number | undefined;
     for (const { position, length } of this.#unflushed)
@@ -60,8 +63,8 @@ export class SimulatedFile {
     return first;
   }
 
-  /** What it measured at earlier flushes, where that is less than now. */
-  get formerSizes(): readonly number[] {
+  /** The sizes at earlier flushes that are smaller than the current size. */
+  get previousSizes(): readonly number[] {
     return this.#flushedSizes.filter((size) => size < this.#size);
   }
 
@@ -93,7 +96,7 @@ export class SimulatedFile {
     return !this.#absent.some((at) => at >= position && at < position + length);
   }
 
-  /** A read begins. */
+  /** Marks a range and its read-ahead as cached when a read starts. */
   bringIn(position: number, length: number): void {
     if (this.#absent.length === 0) return;
     this.#absent = this.#absent.filter((at) => at < position || at >= position + length + READ_AHEAD_BYTES);
@@ -112,7 +115,7 @@ export class SimulatedFile {
     return Buffer.from(this.#bytes.subarray(0, this.#size));
   }
 
-  /** Changes up to this one are on the disk for good. */
+  /** Makes the changes up to `upTo` durable. */
   flush(upTo: number): void {
     this.#flushedTo = Math.max(this.#flushedTo, upTo);
     if (this.#size !== this.#flushedSizes.at(-1)) this.#flushedSizes.push(this.#size);
@@ -122,19 +125,19 @@ export class SimulatedFile {
       .flatMap((change) => (change.doomed ? (flushed.reduce(remainder, change) ?? []) : change));
   }
 
-  /** The flush of these changes failed: a later flush says nothing about them any more. */
+  /** Records that the flush of these changes failed. A later flush does not make them durable. */
   doom(upTo: number): void {
     for (const change of this.#unflushed) if (change.order <= upTo) change.doomed = true;
   }
 
-  /** Damage that nobody asked for; no crash takes it back. It lasts until the place is written again or cut off. */
+  /** Corrupts one bit. The corruption survives crashes, and lasts until the position is overwritten or truncated. */
   flipBit(position: number, bit: number): void {
     this.#toggle({ position, bit });
     this.#flips.push({ position, bit });
     this.#absent.push(position);
   }
 
-  /** The end is gone, for good too. */
+  /** Truncates the file durably, as corruption would. */
   cutOff(size: number): void {
     this.truncate(size);
     this.flush(this.changes);
@@ -144,8 +147,8 @@ export class SimulatedFile {
     return this.#flips.length > 0;
   }
 
-  /** What the file would hold without damage. */
-  soundContents(): Buffer {
+  /** Returns the contents without the flipped bits. */
+  intactContents(): Buffer {
     for (const flip of this.#flips) this.#toggle(flip);
     const contents = this.contents();
     for (const flip of this.#flips) this.#toggle(flip);
@@ -156,7 +159,7 @@ export class SimulatedFile {
     this.#bytes[position] = (this.#bytes[position] as number) ^ (1 << bit);
   }
 
-  /** The power fails: each change not flushed is lost, kept or torn, whatever became of the others. */
+  /** Simulates a power loss: each unflushed change is independently lost, kept or torn. */
   losePower(random: SeededRandom): void {
     const survivors: { change: Change; after: Buffer }[] = [];
     const lossRate = random.pick([0, 0.3, 0.7, 1]);
@@ -173,7 +176,7 @@ export class SimulatedFile {
     this.#unflushed = [];
   }
 
-  /** Sectors reach the disk one by one, in any order. */
+  /** Writes a random subset of the sectors, because they reach the disk in any order. */
   #writeTorn(bytes: Buffer, position: number, random: SeededRandom): void {
     const sector = random.pick([512, 4096]);
     for (let from = position; from < position + bytes.length; ) {
@@ -190,7 +193,7 @@ export class SimulatedFile {
 
   #undo(change: Change): void {
     if (change.order < this.#flushedTo) {
-      // Doomed, with something flushed after it: a hole in the middle.
+      // The change is doomed and a later one was flushed, which leaves a hole in the file.
       this.#bytes.fill(0, change.position, change.position + change.length);
     } else {
       if (this.#size > change.sizeBefore) this.#bytes.fill(0, change.sizeBefore, this.#size);
@@ -199,7 +202,7 @@ export class SimulatedFile {
     this.#bytes.set(change.before, change.position);
   }
 
-  /** Grows by doubling; what lies beyond the size is always zero. */
+  /** Grows the buffer by doubling. Bytes beyond the file size are always zero. */
   #reserve(size: number): void {
     if (size <= this.#bytes.length) return;
     const grown = Buffer.alloc(Math.max(4096, size, this.#bytes.length * 2));
@@ -208,7 +211,7 @@ export class SimulatedFile {
   }
 }
 
-/** What is left of a doomed change after the same place was written again and flushed. */
+/** Returns what remains of a doomed change after a later change overwrote part of it and was flushed. */
 function remainder(doomed: Change | undefined, later: Change): Change | undefined {
   if (doomed === undefined || later.order < doomed.order) return doomed;
   const { position, length, before } = doomed;

@@ -1,22 +1,25 @@
 import type { IoDone, StateStore } from '@moldau/core';
-import type { Life } from '../kernel/life.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { ioError } from './disk-device.ts';
 
 type Changes = readonly (readonly [key: string, value: unknown])[];
 
-/** The small facts of one machine. A crash takes back any number of the last transactions not yet flushed, whatever the files kept. */
+/**
+ * The state store of one machine. A crash undoes a random suffix of its unflushed transactions, independently of the
+ * files.
+ */
 export class SimulatedState {
   readonly #values = new Map<string, unknown>();
   #sorted: string[] | undefined;
-  /** Former values of the transactions not flushed, oldest first. */
+  /** The previous values for each unflushed transaction, oldest first. */
   #unflushed: Changes[] = [];
   #written = 0;
   #flushed = 0;
   readonly #scheduler: Scheduler;
   readonly #random: SeededRandom;
-  /** The next flush fails. */
+  /** Whether the next flush fails. */
   failNext = false;
 
   constructor(scheduler: Scheduler, random: SeededRandom) {
@@ -24,34 +27,34 @@ export class SimulatedState {
     this.#random = random;
   }
 
-  mount(life: Life): StateStore {
+  mount(incarnation: Incarnation): StateStore {
     return {
       get: (key) => copy(this.#values.get(key)),
       entries: (prefix) => this.#entries(prefix),
-      write: (changes, flushed) => this.#write(life, changes, flushed),
-      close: () => new Promise((resolve) => void this.#scheduler.after(1, life, 'close state', resolve)),
+      write: (changes, flushed) => this.#write(incarnation, changes, flushed),
+      close: () => new Promise((resolve) => void this.#scheduler.after(1, incarnation, 'close state', resolve)),
     };
   }
 
-  /** To be called after the life has ended. */
+  /** Must be called after the process has ended. */
   crash(): void {
     const kept = this.#random.integer(this.#unflushed.length + 1);
-    for (const former of this.#unflushed.splice(kept).reverse()) this.#put(former);
+    for (const previous of this.#unflushed.splice(kept).reverse()) this.#put(previous);
     this.#unflushed = [];
     this.#flushed = this.#written;
   }
 
-  /** Another disk, with nothing on it. To be called while nobody runs. */
+  /** Empties the store. No process may be running. */
   clear(): void {
     this.#values.clear();
     this.#sorted = undefined;
   }
 
-  #write(life: Life, changes: Changes, flushed: IoDone | undefined): void {
+  #write(incarnation: Incarnation, changes: Changes, flushed: IoDone | undefined): void {
     this.#unflushed.push(changes.map(([key]): [string, unknown] => [key, this.#values.get(key)]).reverse());
     this.#put(changes.map(([key, value]): [string, unknown] => [key, copy(value)]));
     const number = ++this.#written;
-    this.#scheduler.after(this.#random.skewed(0.2, 8), life, 'state', () => {
+    this.#scheduler.after(this.#random.skewed(0.2, 8), incarnation, 'state', () => {
       if (this.failNext) {
         this.failNext = false;
         return flushed?.(ioError('EIO', 'state store'));
@@ -77,7 +80,7 @@ export class SimulatedState {
   }
 }
 
-/** Plain data as the store would give it back: nobody shares an object with it. */
+/** Copies plain data as serialization would, so that no caller shares an object with the store. */
 function copy(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(copy);
   if (typeof value !== 'object' || value === null) return value;

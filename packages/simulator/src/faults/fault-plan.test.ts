@@ -8,18 +8,18 @@ test('every run has its required faults, also when nothing was running at their 
   const world = new ClusterWorld(new SeededRandom(1), { nodes: 3, voters: 3, settings: {} });
   const { scheduler, machines } = world;
   const start = (machine: SimulatedMachine) => {
-    if (machine.life === undefined) machine.start(() => {});
+    if (machine.incarnation === undefined) machine.start(() => {});
   };
-  const { voters, others, clients, network, atlas, image } = world;
+  const { voters, others, clients, network, diskPolicy, image } = world;
   const leader = () => undefined;
-  const victims = {
+  const context = {
     machines,
     voters,
     others,
     clients,
     network,
     scheduler,
-    atlas,
+    diskPolicy,
     image,
     nodeOn: () => undefined,
     observed: () => {},
@@ -29,7 +29,7 @@ test('every run has its required faults, also when nothing was running at their 
     restartAll: () => () => {},
     replaceDisk: () => false,
   };
-  const plan = new FaultPlan(scheduler, victims, new SeededRandom(1), { kinds: [], everyMs: 1000, lastsMs: 1000 });
+  const plan = new FaultPlan(scheduler, context, new SeededRandom(1), { kinds: [], everyMs: 1000, lastsMs: 1000 });
   plan.schedule(60_000);
   scheduler.at(50_000, scheduler.world, 'start', () => machines.forEach(start));
   await scheduler.runUntil(60_000);

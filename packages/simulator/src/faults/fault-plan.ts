@@ -2,39 +2,42 @@ import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { type FaultName, faults } from './fault.ts';
-import type { Led, Victims } from './victims.ts';
+import type { FaultContext, Led } from './fault-context.ts';
 
-/** Whom a fault looks for. */
-type Aim = Led | 'anyone';
+/** Which machine a fault targets. */
+type Target = Led | 'anyone';
 
-/** No run without these, on who leads at the moment. Two crashes, one with loss; two cuts; leaders lost of both kinds. */
-const REQUIRED: ReadonlyMap<FaultName, Aim> = new Map([
+/**
+ * Every run has these faults, on the current leaders: two crashes, one of them with power loss, and two network
+ * partitions.
+ */
+const REQUIRED: ReadonlyMap<FaultName, Target> = new Map([
   ['power cut', 'partition'],
   ['process crash', 'partition'],
   ['isolation', 'quorum'],
   ['one-way cut', 'quorum'],
 ]);
 /** Faults that take a long time to have an effect. A run that has such a kind has it once, for at least `lastsMs`. */
-const LASTING: ReadonlyMap<FaultName, { readonly aim: Aim; readonly lastsMs: number }> = new Map([
-  ['peers lost', { aim: 'input', lastsMs: 10_000 }],
-  ['metadata lag', { aim: 'transactions', lastsMs: 35_000 }],
-  ['snapshot interrupted', { aim: 'anyone', lastsMs: 15_000 }],
+const LASTING: ReadonlyMap<FaultName, { readonly targetKind: Target; readonly lastsMs: number }> = new Map([
+  ['peers lost', { targetKind: 'input', lastsMs: 10_000 }],
+  ['metadata lag', { targetKind: 'transactions', lastsMs: 35_000 }],
+  ['snapshot interrupted', { targetKind: 'anyone', lastsMs: 15_000 }],
 ]);
 /** By then the topics that these faults aim at usually exist. */
 const LASTING_FROM_MS = 4000;
-const AIMS: readonly Aim[] = ['quorum', 'partition', 'anyone', 'anyone', 'anyone'];
+const TARGETS: readonly Target[] = ['quorum', 'partition', 'anyone', 'anyone', 'anyone'];
 const RETRY_MS = 1000;
-/** Some may find nothing to break. */
+/** Some planned faults may not be applicable when their time comes. */
 const PLANNED_MIN = 15;
 
 export interface FaultOptions {
-  /** Which kinds happen besides the required ones: each run has its own mix, so that rare pairs occur. */
+  /** The kinds of faults besides the required ones. Each run has its own mix, so that rare combinations occur. */
   readonly kinds: readonly FaultName[];
-  /** Mean time between faults. */
+  /** The mean time between faults. */
   readonly everyMs: number;
-  /** A fault that can be undone lasts at most so long. */
+  /** The maximum duration of a reversible fault, before the extra time for leaders and lasting faults. */
   readonly lastsMs: number;
-  /** The only faults to happen, by their number in the plan; absent: all. */
+  /** Restricts the run to the faults with these numbers in the plan. */
   readonly only?: readonly number[];
 }
 
@@ -48,24 +51,24 @@ export function drawFaultOptions(random: SeededRandom, snapshotsInParts: boolean
   };
 }
 
-/** Each fault has chance of its own, so that it stays the same when others are left out. */
+/** Each fault has its own random stream, so that it behaves the same when others are left out. */
 interface PlannedFault {
   readonly number: number;
   readonly name: FaultName;
-  readonly aim: Aim;
+  readonly targetKind: Target;
   readonly random: SeededRandom;
 }
 
-/** Breaks things for a while, then repairs everything. */
+/** Injects faults for a while, then repairs everything. */
 export class FaultPlan {
   /** How often each kind took effect. */
   readonly counts = new Map<FaultName, number>();
-  /** Faults in the plan, numbered from 0 in the order in which they were drawn. */
+  /** The number of faults in the plan. They are numbered from 0 in the order in which they were drawn. */
   planned = 0;
-  /** Hears of each fault that takes effect, and of its end. */
+  /** Called when a fault takes effect and when it ends. */
   listener: ((name: FaultName, target: SimulatedMachine, isOver: boolean) => void) | undefined;
   readonly #scheduler: Scheduler;
-  readonly #victims: Victims;
+  readonly #context: FaultContext;
   readonly #random: SeededRandom;
   readonly #options: FaultOptions;
   /** The kinds that may happen any number of times. */
@@ -73,9 +76,9 @@ export class FaultPlan {
   readonly #repairs = new Set<() => void>();
   #end = 0;
 
-  constructor(scheduler: Scheduler, victims: Victims, random: SeededRandom, options: FaultOptions) {
+  constructor(scheduler: Scheduler, context: FaultContext, random: SeededRandom, options: FaultOptions) {
     this.#scheduler = scheduler;
-    this.#victims = victims;
+    this.#context = context;
     this.#random = random;
     this.#options = options;
     this.#brief = options.kinds.filter((kind) => !LASTING.has(kind));
@@ -85,7 +88,7 @@ export class FaultPlan {
     return [...this.counts.values()].reduce((sum, count) => sum + count, 0);
   }
 
-  /** Spreads faults over the time from now until `end`; a quarter of it stays quiet. */
+  /** Spreads faults over the time from now until `end`. One quarter of that time gets no optional faults. */
   schedule(end: number): void {
     const { everyMs } = this.#options;
     const kinds = this.#brief;
@@ -93,32 +96,32 @@ export class FaultPlan {
     this.#end = end;
     const required = this.#random.shuffle([...REQUIRED]);
     const slot = (end - start) / (required.length + 1);
-    for (const [index, [name, aim]] of required.entries())
-      this.#at(start + (index + this.#random.between(0.2, 0.9)) * slot, name, aim);
+    for (const [index, [name, targetKind]] of required.entries())
+      this.#at(start + (index + this.#random.between(0.2, 0.9)) * slot, name, targetKind);
     const quietFrom = start + this.#random.between(0, 0.75) * (end - start);
     const isQuiet = (time: number) => time >= quietFrom && time < quietFrom + (end - start) / 4;
     const another = (time: number) => {
-      if (!isQuiet(time) && kinds.length > 0) this.#at(time, this.#random.pick(kinds), this.#random.pick(AIMS));
+      if (!isQuiet(time) && kinds.length > 0) this.#at(time, this.#random.pick(kinds), this.#random.pick(TARGETS));
     };
     for (let time = start; time < end; time += this.#random.between(0, 2 * everyMs)) another(time);
     while (kinds.length > 0 && this.planned < PLANNED_MIN) another(this.#random.between(start, end));
-    for (const [name, { aim, lastsMs }] of LASTING)
+    for (const [name, { targetKind, lastsMs }] of LASTING)
       if (this.#options.kinds.includes(name))
-        this.#at(this.#random.between(start + LASTING_FROM_MS, end - lastsMs), name, aim);
+        this.#at(this.#random.between(start + LASTING_FROM_MS, end - lastsMs), name, targetKind);
   }
 
-  /** Everything runs and everybody hears everybody again. */
+  /** Ends all faults, heals the network and starts every node. */
   repair(): void {
     for (const repair of this.#repairs) repair();
     this.#repairs.clear();
-    this.#victims.network.heal();
-    for (const machine of this.#victims.machines) this.#victims.start(machine);
+    this.#context.network.heal();
+    for (const machine of this.#context.machines) this.#context.start(machine);
   }
 
-  #at(time: number, name: FaultName, aim: Aim): void {
+  #at(time: number, name: FaultName, targetKind: Target): void {
     const number = this.planned++;
     if (this.#options.only?.includes(number) === false) return;
-    this.#schedule(time, { number, name, aim, random: this.#random.fork(`fault ${number}`) });
+    this.#schedule(time, { number, name, targetKind, random: this.#random.fork(`fault ${number}`) });
   }
 
   #schedule(time: number, planned: PlannedFault): void {
@@ -127,23 +130,23 @@ export class FaultPlan {
   }
 
   #inject(planned: PlannedFault): void {
-    const { name, aim, random } = planned;
-    const leader = aim === 'anyone' ? undefined : this.#victims.leader(aim);
-    const target = leader ?? random.pick(this.#victims.machines);
-    if (this.#harm(planned, name, target, leader !== undefined)) return;
+    const { name, targetKind, random } = planned;
+    const leader = targetKind === 'anyone' ? undefined : this.#context.leader(targetKind);
+    const target = leader ?? random.pick(this.#context.machines);
+    if (this.#apply(planned, name, target, leader !== undefined)) return;
     if (!(REQUIRED.has(name) || LASTING.has(name)) || this.counts.has(name)) {
-      // Where one kind finds nothing to break another does.
-      random.shuffle([...this.#brief]).some((kind) => this.#harm(planned, kind, target, leader !== undefined));
+      // This fault is not applicable, so another kind takes its place.
+      random.shuffle([...this.#brief]).some((kind) => this.#apply(planned, kind, target, leader !== undefined));
       return;
     }
-    // Who was down is up again soon.
+    // A node that is down restarts soon, so the fault is retried.
     const time = this.#scheduler.now + RETRY_MS;
     if (time < this.#end) this.#schedule(time, planned);
   }
 
-  /** False when there was nothing to do it to. */
-  #harm({ number, random }: PlannedFault, name: FaultName, target: SimulatedMachine, leads: boolean): boolean {
-    const undo = faults[name](this.#victims, random, target);
+  /** Returns false if the fault is not applicable. */
+  #apply({ number, random }: PlannedFault, name: FaultName, target: SimulatedMachine, leads: boolean): boolean {
+    const undo = faults[name](this.#context, random, target);
     if (undo === undefined) return false;
     const what = `fault ${number}: ${name}`;
     this.counts.set(name, (this.counts.get(name) ?? 0) + 1);

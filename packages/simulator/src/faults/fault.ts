@@ -1,4 +1,5 @@
 import { diskError, diskLost, flippedBit, fullDisk, lostFile, slowDisk, staleFile } from './disk-faults.ts';
+import type { Fault } from './fault-context.ts';
 import {
   clockJump,
   crash,
@@ -14,24 +15,23 @@ import {
   brokersApart,
   controllersApart,
   controllersOutOfReach,
+  crashBehindSlowLinks,
   isolation,
-  lastWords,
-  lostAnswers,
+  lostResponses,
   oneWayCut,
   peersLost,
   reset,
   ring,
   slowLinks,
 } from './network-faults.ts';
-import type { Fault } from './victims.ts';
 
-/** Every kind by the name it is counted under. */
+/** All faults, by the names that appear in the results. */
 export const faults = {
   'process crash': crash('process'),
   'power cut': crash('power'),
   'power cut of all': powerCutOfAll,
   'crash in a compaction': crashInCompaction,
-  'last words': lastWords,
+  'last words': crashBehindSlowLinks,
   'orderly restart': orderlyRestart,
   'rolling restart': rollingRestart,
   pause,
@@ -47,7 +47,7 @@ export const faults = {
   'metadata lag': metadataLag,
   'snapshot interrupted': interruptedSnapshot,
   'connection reset': reset,
-  'lost answers': lostAnswers,
+  'lost answers': lostResponses,
   'slow links': slowLinks,
   'slow disk': slowDisk,
   'full disk': fullDisk,

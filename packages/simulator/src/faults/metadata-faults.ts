@@ -1,5 +1,5 @@
 import { methods } from '@moldau/rpc';
-import type { Fault } from './victims.ts';
+import type { Fault } from './fault-context.ts';
 import { watchFor } from './watch-for.ts';
 
 const { Fetch, FetchSnapshot } = methods.Quorum;
@@ -10,19 +10,19 @@ const DOWNTIME_MS = [3500, 7000] as const;
 const INTERRUPTIONS_MAX = 3;
 
 /** The metadata log reaches one node late. All its other traffic, including its heartbeats, is on time. */
-export const metadataLag: Fault = (victims, random, target) => {
-  const { network } = victims;
-  if (target.life === undefined || target === victims.leader('quorum')) return undefined;
+export const metadataLag: Fault = (context, random, target) => {
+  const { network } = context;
+  if (target.incarnation === undefined || target === context.leader('quorum')) return undefined;
   const lagMs = random.between(...LAG_MS);
   const stopDelaying = network.intercept(({ role, method, link }) => {
     const isMetadata = role === 'server' && (method === Fetch.path || method === FetchSnapshot.path);
     return isMetadata && link.to === target.name ? lagMs : 0;
   });
   let committedBefore = 0;
-  const stopWatching = watchFor(victims, 'stale active broker', () => {
-    const node = victims.nodeOn(target);
+  const stopWatching = watchFor(context, 'stale active broker', () => {
+    const node = context.nodeOn(target);
     const lacksLastSample = node?.broker?.state === 'active' && node.loader.image.endOffset < committedBefore;
-    committedBefore = victims.image.endOffset;
+    committedBefore = context.image.endOffset;
     return lacksLastSample;
   });
   return () => {
@@ -32,11 +32,11 @@ export const metadataLag: Fault = (victims, random, target) => {
 };
 
 /** A node is down until it needs a snapshot of the metadata. It then loses its connection or crashes in the middle of the transfer. */
-export const interruptedSnapshot: Fault = (victims, random, target) => {
-  const { network, scheduler } = victims;
-  if (target.life === undefined) return undefined;
+export const interruptedSnapshot: Fault = (context, random, target) => {
+  const { network, scheduler } = context;
+  if (target.incarnation === undefined) return undefined;
   target.crash('process');
-  let pending = scheduler.after(random.between(...DOWNTIME_MS), scheduler.world, 'start', () => victims.start(target));
+  let pending = scheduler.after(random.between(...DOWNTIME_MS), scheduler.world, 'start', () => context.start(target));
   let left = 1 + random.integer(INTERRUPTIONS_MAX);
   let isInterrupted = false;
   const interrupt = (leader: string) => {
@@ -44,12 +44,12 @@ export const interruptedSnapshot: Fault = (victims, random, target) => {
     scheduler.trace.note(scheduler.now, scheduler.world, `snapshot transfer to ${target.name} ends by ${how}`);
     if (how === 'reset') network.breakConnections(target.name, leader);
     else target.crash(how);
-    victims.start(target);
+    context.start(target);
   };
   const stopWatching = network.intercept(({ role, method, link }, bytes) => {
     if (role !== 'client' || method !== FetchSnapshot.path || link.from !== target.name) return 0;
     const { position } = FetchSnapshot.request.decode(bytes);
-    if (position === 0 && isInterrupted) victims.observed('snapshot restarted');
+    if (position === 0 && isInterrupted) context.observed('snapshot restarted');
     if (position === 0) isInterrupted = false;
     else if (left > 0 && !isInterrupted && random.chance(0.5)) {
       left--;
@@ -62,6 +62,6 @@ export const interruptedSnapshot: Fault = (victims, random, target) => {
   return () => {
     stopWatching();
     pending.cancel();
-    victims.start(target);
+    context.start(target);
   };
 };

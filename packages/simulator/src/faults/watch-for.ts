@@ -1,13 +1,13 @@
-import type { Effect, Victims } from './victims.ts';
+import type { Effect, FaultContext } from './fault-context.ts';
 
 const SAMPLE_MS = 100;
 
 /** Counts `effect` once, as soon as a sample finds `holds` true. Returns a function that ends the sampling. */
-export function watchFor(victims: Victims, effect: Effect, holds: () => boolean): () => void {
-  const { scheduler } = victims;
+export function watchFor(context: FaultContext, effect: Effect, holds: () => boolean): () => void {
+  const { scheduler } = context;
   const sampleLater = () =>
     scheduler.after(SAMPLE_MS, scheduler.world, `look for a ${effect}`, () => {
-      if (holds()) victims.observed(effect);
+      if (holds()) context.observed(effect);
       else next = sampleLater();
     });
   let next = sampleLater();

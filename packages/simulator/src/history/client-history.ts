@@ -1,13 +1,13 @@
 import type { Violation } from '../checks/violation.ts';
 
-/** One record on its way from a producer. Its value carries `number`, which finds it again when it is read. */
+/** One record sent by a producer. Its value contains `number`, which identifies it when it is read. */
 export interface Send {
   /** Unique in the whole history, counted from 0. */
   readonly number: number;
   readonly producer: number;
   readonly partition: number;
   readonly acks: 'all' | 'leader' | 'none';
-  /** The producer retries under one producer id, so that the record must not appear twice. */
+  /** Whether the producer is idempotent, so that the record must not appear twice. */
   readonly idempotent: boolean;
 }
 
@@ -16,37 +16,37 @@ export interface Read {
   readonly partition: number;
   readonly offset: number;
   readonly send: Send;
-  /** As the response that carried the record told it. */
+  /** The high watermark in the response that carried the record. */
   readonly highWatermark: number;
 }
 
-/** The whole contents of a partition, read at the end by somebody who trusts nobody. */
+/** The whole contents of a partition, read independently at the end of a run. */
 export interface FinalRead {
   readonly partition: number;
   readonly logStartOffset: number;
-  /** By offset, ascending. */
+  /** In ascending offset order. */
   readonly records: readonly { readonly offset: number; readonly send: Send }[];
 }
 
 /**
- * A property of what clients saw, checked while it happens: linear in time and memory, so that it holds for millions of
- * records and for histories of real processes too. Each method answers what is wrong, if anything is.
+ * An invariant of what clients observe. Checks run incrementally in linear time and memory, so they also work for
+ * millions of records from real processes. Each method returns a description of the violation, if there is one.
  */
 export interface HistoryCheck {
   readonly name: string;
-  /** How many comparisons it made. A check that compared nothing proves nothing. */
+  /** The number of comparisons made. A check that compared nothing proves nothing. */
   readonly compared: number;
   sent?(send: Send): string | undefined;
   acknowledged?(send: Send, offset: number): string | undefined;
-  /** The producer was told that the record was not written and never will be. */
-  refused?(send: Send): string | undefined;
+  /** Called when the producer gets an error which guarantees that the record is never written. */
+  rejected?(send: Send): string | undefined;
   read?(read: Read): string | undefined;
-  /** A consumer went elsewhere or began anew: its next read need not follow its last. */
+  /** Called when a consumer seeks or restarts, so that its next read need not follow its previous one. */
   moved?(consumer: number, partition: number): void;
   finalRead?(contents: FinalRead): string | undefined;
 }
 
-/** What clients did and were told, passed on to every check. Without an answer a send stays open: it may appear or not. */
+/** Passes the operations of clients and their results to every check. A send without a result may or may not appear. */
 export class ClientHistory {
   readonly sends: Send[] = [];
   acknowledgedCount = 0;
@@ -61,22 +61,22 @@ export class ClientHistory {
   send(send: Omit<Send, 'number'>): Send {
     const numbered = { ...send, number: this.sends.length };
     this.sends.push(numbered);
-    for (const check of this.#checks) this.#judge(check, check.sent?.(numbered));
+    for (const check of this.#checks) this.#report(check, check.sent?.(numbered));
     return numbered;
   }
 
-  /** `offset` is -1 where the server did not tell one. */
+  /** `offset` is -1 if the broker did not return one. */
   acknowledge(send: Send, offset: number): void {
     this.acknowledgedCount++;
-    for (const check of this.#checks) this.#judge(check, check.acknowledged?.(send, offset));
+    for (const check of this.#checks) this.#report(check, check.acknowledged?.(send, offset));
   }
 
-  refuse(send: Send): void {
-    for (const check of this.#checks) this.#judge(check, check.refused?.(send));
+  reject(send: Send): void {
+    for (const check of this.#checks) this.#report(check, check.rejected?.(send));
   }
 
   read(read: Read): void {
-    for (const check of this.#checks) this.#judge(check, check.read?.(read));
+    for (const check of this.#checks) this.#report(check, check.read?.(read));
   }
 
   move(consumer: number, partition: number): void {
@@ -84,10 +84,10 @@ export class ClientHistory {
   }
 
   finalRead(contents: FinalRead): void {
-    for (const check of this.#checks) this.#judge(check, check.finalRead?.(contents));
+    for (const check of this.#checks) this.#report(check, check.finalRead?.(contents));
   }
 
-  #judge(check: HistoryCheck, wrong: string | undefined): void {
-    if (wrong !== undefined) this.#onViolation({ check: check.name, what: wrong });
+  #report(check: HistoryCheck, problem: string | undefined): void {
+    if (problem !== undefined) this.#onViolation({ check: check.name, what: problem });
   }
 }

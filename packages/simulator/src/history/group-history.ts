@@ -1,22 +1,24 @@
 import { minOf } from '@moldau/core';
 import { ViolationError } from '../checks/violation.ts';
 
-/** A group as its members see it; judges what they are told. */
+/** Checks the assignments and offsets that the members of one group observe. */
 export class GroupHistory {
   readonly #oneOwner = { name: 'G1 one owner of a partition in each generation', compared: 0 };
   readonly #staysCommitted = { name: 'G2 committed offsets stay', compared: 0 };
-  readonly #staleRefused = { name: 'G3 a former generation commits nothing', compared: 0 };
+  readonly #staleRejected = { name: 'G3 a former generation commits nothing', compared: 0 };
   readonly #rises = { name: 'G5 generations rise', compared: 0 };
   readonly #group: string;
-  /** Owner of each partition, by generation. */
+  /** The owner of each partition in each generation. */
   readonly #owners = new Map<string, string>();
   /** The last generation of each member. */
   readonly #joined = new Map<string, number>();
-  /** The newest generation in which any member was given the partition. */
+  /** For each partition, the newest generation in which it was assigned. */
   readonly #givenIn: number[] = [];
   readonly #acknowledged: number[] = [];
   readonly #tried: number[] = [];
-  /** Commits without an answer: until another generation commits, they may yet arrive and replace later ones. */
+  /**
+   * Commits with an unknown outcome. Until a later generation commits, they may still arrive and replace newer offsets.
+   */
   #lost: { readonly generation: number; readonly partition: number; readonly offset: number }[] = [];
 
   constructor(group: string) {
@@ -24,49 +26,52 @@ export class GroupHistory {
   }
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
-    const checks = [this.#oneOwner, this.#staysCommitted, this.#rises, this.#staleRefused];
+    const checks = [this.#oneOwner, this.#staysCommitted, this.#rises, this.#staleRejected];
     return checks.map(({ name, compared }) => ({ name: `${name} (${this.#group})`, compared }));
   }
 
   assigned(member: string, generation: number, partitions: readonly number[]): void {
     for (const partition of partitions) {
-      const place = `${generation}/${partition}`;
-      const owner = this.#owners.get(place) ?? member;
+      const key = `${generation}/${partition}`;
+      const owner = this.#owners.get(key) ?? member;
       if (owner !== member)
         fail(this.#oneOwner.name, `${owner} and ${member} have partition ${partition} in ${generation}`);
-      this.#owners.set(place, owner);
+      this.#owners.set(key, owner);
       this.#givenIn[partition] = Math.max(this.#givenIn[partition] ?? 0, generation);
       this.#oneOwner.compared++;
     }
   }
 
-  /** A group goes on counting, whoever coordinates it. */
+  /** Generations keep increasing across coordinator changes. */
   joined(member: string, generation: number): void {
-    const former = this.#joined.get(member) ?? -1;
+    const previous = this.#joined.get(member) ?? -1;
     this.#rises.compared++;
-    if (generation < former) fail(this.#rises.name, `${member} was in ${former} and then in ${generation}`);
+    if (generation < previous) fail(this.#rises.name, `${member} was in ${previous} and then in ${generation}`);
     this.#joined.set(member, generation);
   }
 
-  /** What was known when the offset was sent; hand it back with the answer. */
+  /** Records an attempted commit. Pass the result to `committed` if the commit succeeds. */
   commits(partition: number, offset: number): { readonly known: number } {
     this.#tried[partition] = Math.max(this.#tried[partition] ?? 0, offset);
     return { known: this.#givenIn[partition] ?? 0 };
   }
 
   committed(member: string, generation: number, partition: number, offset: number, { known }: { known: number }): void {
-    this.#staleRefused.compared++;
+    this.#staleRejected.compared++;
     if (generation < known)
-      fail(this.#staleRefused.name, `${member} committed in ${generation}, when ${partition} had an owner in ${known}`);
+      fail(
+        this.#staleRejected.name,
+        `${member} committed in ${generation}, when ${partition} had an owner in ${known}`,
+      );
     this.#acknowledged[partition] = Math.max(this.#acknowledged[partition] ?? 0, offset);
     this.#lost = this.#lost.filter((lost) => lost.partition !== partition || lost.generation >= generation);
   }
 
-  unanswered(generation: number, partition: number, offset: number): void {
+  outcomeUnknown(generation: number, partition: number, offset: number): void {
     this.#lost.push({ generation, partition, offset });
   }
 
-  /** Ask before an offset is fetched: the answer must not be below. */
+  /** Returns the lowest offset that an OffsetFetch may return. Call it before sending the request. */
   floor(partition: number): number {
     const late = this.#lost.filter((lost) => lost.partition === partition).map(({ offset }) => offset);
     return minOf(late, this.#acknowledged[partition] ?? 0);
@@ -74,11 +79,11 @@ export class GroupHistory {
 
   fetched(member: string, partition: number, offset: number, floor: number): void {
     this.#staysCommitted.compared++;
-    const most = this.#tried[partition] ?? 0;
-    if (offset < floor || offset > most)
+    const highest = this.#tried[partition] ?? 0;
+    if (offset < floor || offset > highest)
       fail(
         this.#staysCommitted.name,
-        `${member} was told ${offset} for partition ${partition}, where ${floor} to ${most} may be`,
+        `${member} was told ${offset} for partition ${partition}, where ${floor} to ${highest} may be`,
       );
   }
 }

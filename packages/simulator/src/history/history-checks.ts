@@ -3,11 +3,11 @@ import { NothingLost } from './nothing-lost.ts';
 import { OneOffsetPerValue } from './one-offset-per-value.ts';
 import { OneValuePerOffset } from './one-value-per-offset.ts';
 import { OnlyCommitted } from './only-committed.ts';
-import { RefusedStaysAway } from './refused-stays-away.ts';
+import { RejectedIsNeverRead } from './rejected-is-never-read.ts';
 import { SendOrder } from './send-order.ts';
-import { SteadyReading } from './steady-reading.ts';
+import { SequentialReads } from './sequential-reads.ts';
 
-/** Everything that must hold for what clients saw, fresh for one history. */
+/** Creates the checks for one client history. */
 export function historyChecks(): HistoryCheck[] {
   return [
     new OneValuePerOffset(),
@@ -15,7 +15,7 @@ export function historyChecks(): HistoryCheck[] {
     new NothingLost(),
     new SendOrder(),
     new OnlyCommitted(),
-    new RefusedStaysAway(),
-    new SteadyReading(),
+    new RejectedIsNeverRead(),
+    new SequentialReads(),
   ];
 }

@@ -1,27 +1,30 @@
-/** A record on its way to a compacted topic. */
+/** A record sent to a compacted topic. */
 interface Update {
   readonly key: string;
   readonly isDeletion: boolean;
-  /** -1: no answer so far, so it may be there or not. */
+  /** -1 until it is acknowledged. Until then the record may or may not be in the log. */
   offset: number;
 }
 
 export interface KeyedRecord {
   readonly offset: number;
-  /** Of the update; -1 for a deletion. */
+  /** The number of the update, or -1 for a tombstone. */
   readonly number: number;
 }
 
-/** The last record of each key that a reader has met on its way to the end. */
+/** The last record of each key that a reader has seen. */
 export type LastRead = ReadonlyMap<string, KeyedRecord>;
 
-/** P26 as clients see it: who reads a compacted topic finds the newest acknowledged value of each key, or a later one. */
+/**
+ * P26 from the client's side: a reader of a compacted topic finds the latest acknowledged value of each key, or a later
+ * one.
+ */
 export class NewestOfEachKey {
   readonly name = 'P26 readers find the newest value of each key';
   compared = 0;
   readonly #updates: Update[] = [];
 
-  /** Answers the number of the update. */
+  /** Returns the number of the update. */
   send(key: string, isDeletion: boolean): number {
     return this.#updates.push({ key, isDeletion, offset: -1 }) - 1;
   }
@@ -30,20 +33,22 @@ export class NewestOfEachKey {
     this.#updates[number]!.offset = offset;
   }
 
-  /** Answers what is wrong, if anything is. `isSlow`: deletions may have gone before the reader came to them. */
-  judge(last: LastRead, isMine: (key: string) => boolean, isSlow: boolean): string | undefined {
+  /**
+   * Describes the first violation. `isSlow` means that tombstones may have been removed before the reader reached them.
+   */
+  check(last: LastRead, isMine: (key: string) => boolean, isSlow: boolean): string | undefined {
     for (const [key, newest] of this.#newest()) {
       if (!isMine(key)) continue;
       this.compared++;
       const mayBeGone = newest.isDeletion || this.#mayBeDeleted(key);
       const found = last.get(key);
-      const wanted = `key ${key} was last written at offset ${newest.offset}`;
+      const expectation = `key ${key} was last written at offset ${newest.offset}`;
       if (found === undefined) {
-        if (!mayBeGone) return `${wanted}, and is gone`;
+        if (!mayBeGone) return `${expectation}, and is gone`;
       } else if (found.offset < newest.offset) {
-        if (!(isSlow && mayBeGone)) return `${wanted}, and read at ${found.offset}`;
+        if (!(isSlow && mayBeGone)) return `${expectation}, and read at ${found.offset}`;
       } else if (found.number >= 0 && this.#updates[found.number]?.key !== key)
-        return `${wanted}, and has the value of another`;
+        return `${expectation}, and has the value of another`;
     }
     return undefined;
   }

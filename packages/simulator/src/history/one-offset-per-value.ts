@@ -1,10 +1,10 @@
 import type { FinalRead, HistoryCheck, Read, Send } from './client-history.ts';
 
-/** I1: a record sent by an idempotent producer never stands at two offsets, however often it was retried. */
+/** I1: a record of an idempotent producer never appears at two offsets, however often it was retried. */
 export class OneOffsetPerValue implements HistoryCheck {
   readonly name = 'I1 one offset per value';
   compared = 0;
-  /** By number of the send. */
+  /** The offset of each send, by its number. */
   readonly #offsets: number[] = [];
 
   acknowledged(send: Send, offset: number): string | undefined {
@@ -17,8 +17,8 @@ export class OneOffsetPerValue implements HistoryCheck {
 
   finalRead({ records }: FinalRead): string | undefined {
     for (const { send, offset } of records) {
-      const wrong = this.#agree(send, offset);
-      if (wrong !== undefined) return wrong;
+      const problem = this.#agree(send, offset);
+      if (problem !== undefined) return problem;
     }
     return undefined;
   }

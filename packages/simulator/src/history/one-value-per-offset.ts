@@ -1,13 +1,13 @@
 import type { FinalRead, HistoryCheck, Read, Send } from './client-history.ts';
 
 /**
- * P18, P19: whoever reads an offset, and whoever was given it by all in-sync replicas, means the same record, for ever. A
- * leader alone may lose what it acknowledged (P21), and then the offset goes to another record.
+ * P18, P19: every read of an offset and every acks=all acknowledgment of it refer to the same record. A record
+ * acknowledged with acks=1 can be lost (P21), and its offset is then reused.
  */
 export class OneValuePerOffset implements HistoryCheck {
   readonly name = 'P18 one value per offset';
   compared = 0;
-  /** By partition, then offset: number of the send. */
+  /** The number of the send at each partition and offset. */
   readonly #values: number[][] = [];
 
   acknowledged(send: Send, offset: number): string | undefined {
@@ -20,8 +20,8 @@ export class OneValuePerOffset implements HistoryCheck {
 
   finalRead({ records }: FinalRead): string | undefined {
     for (const { send, offset } of records) {
-      const wrong = this.#agree(send, offset, 'read at the end');
-      if (wrong !== undefined) return wrong;
+      const problem = this.#agree(send, offset, 'read at the end');
+      if (problem !== undefined) return problem;
     }
     return undefined;
   }

@@ -1,6 +1,6 @@
 import type { HistoryCheck, Read } from './client-history.ts';
 
-/** P17: nobody is shown a record at or above the high watermark. */
+/** P17: no consumer receives a record at or above the high watermark. */
 export class OnlyCommitted implements HistoryCheck {
   readonly name = 'P17 only committed records are read';
   compared = 0;

@@ -46,8 +46,8 @@ export class PipelineHistory {
     this.#exactlyOnce.compared++;
     this.#outputs.push(output);
     if (sequence === expected) return;
-    const harm = sequence < expected ? 'repeats' : 'skips to';
-    const what = `the output ${harm} record ${sequence} of input partition ${partition} where record ${expected} is next`;
+    const verb = sequence < expected ? 'repeats' : 'skips to';
+    const what = `the output ${verb} record ${sequence} of input partition ${partition} where record ${expected} is next`;
     throw new ViolationError({ check: this.#exactlyOnce.name, what });
   }
 

@@ -1,15 +1,15 @@
 import type { FinalRead, HistoryCheck, Send } from './client-history.ts';
 
 /**
- * I2, P20: records of one idempotent producer stand in the order they were sent, none missing before an acknowledged one;
- * and what was sent after another's acknowledgement stands behind it.
+ * I2, P20: the records of an idempotent producer appear in send order, and a record sent after another was acknowledged
+ * has a higher offset.
  */
 export class SendOrder implements HistoryCheck {
   readonly name = 'I2 P20 order of sends';
   compared = 0;
-  /** By partition: the largest offset acknowledged so far. */
+  /** The largest acknowledged offset of each partition. */
   readonly #acknowledgedTo: number[] = [];
-  /** By number of the send: what `acknowledgedTo` was when it was sent. */
+  /** For each send, the value of `acknowledgedTo` when it was sent. */
   readonly #floors: number[] = [];
 
   sent(send: Send): undefined {
@@ -19,7 +19,7 @@ export class SendOrder implements HistoryCheck {
   acknowledged(send: Send, offset: number): string | undefined {
     if (offset < 0 || send.acks !== 'all') return undefined;
     this.#acknowledgedTo[send.partition] = Math.max(this.#acknowledgedTo[send.partition] ?? -1, offset);
-    return this.#behindFloor(send, offset);
+    return this.#checkAboveFloor(send, offset);
   }
 
   finalRead({ partition, records }: FinalRead): string | undefined {
@@ -29,13 +29,13 @@ export class SendOrder implements HistoryCheck {
       lastOf.set(send.producer, send.number);
       if (send.idempotent && send.number < last)
         return `producer ${send.producer} sent record ${send.number} before ${last}, which stands before it in partition ${partition}`;
-      const wrong = this.#behindFloor(send, offset);
-      if (wrong !== undefined) return wrong;
+      const problem = this.#checkAboveFloor(send, offset);
+      if (problem !== undefined) return problem;
     }
     return undefined;
   }
 
-  #behindFloor(send: Send, offset: number): string | undefined {
+  #checkAboveFloor(send: Send, offset: number): string | undefined {
     this.compared++;
     const floor = this.#floors[send.number] ?? -1;
     if (offset > floor) return undefined;

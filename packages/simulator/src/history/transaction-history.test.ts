@@ -15,10 +15,10 @@ describe('what producers were told', () => {
   test('fits logs that have it all', () => {
     const { history, attempts, a, b } = twoTransactions();
     attempts[0].outcome = 'committed';
-    const told = [[a[0]!, b[0]!], [a[1]!, b[1]!]]; // biome-ignore format: by partition
-    expect(() => history.judge(told, at(3))).not.toThrow();
+    const committed = [[a[0]!, b[0]!], [a[1]!, b[1]!]]; // biome-ignore format: by partition
+    expect(() => history.check(committed, at(3))).not.toThrow();
     attempts[1].outcome = 'unknown';
-    expect(() => history.judge([[a[0]!], [a[1]!]], at(2))).not.toThrow();
+    expect(() => history.check([[a[0]!], [a[1]!]], at(2))).not.toThrow();
   });
 
   test.each([
@@ -54,19 +54,19 @@ describe('what producers were told', () => {
   ])('%s: %s', (check, _, counted, offset) => {
     const { history, attempts } = twoTransactions();
     attempts[0].outcome = 'committed';
-    expect(() => history.judge(counted, at(offset))).toThrow(`${check} `);
+    expect(() => history.check(counted, at(offset))).toThrow(`${check} `);
   });
 
   test('X3: an aborted transaction that counts', () => {
     const { history, attempts } = twoTransactions();
     attempts[1].outcome = 'aborted';
-    expect(() => history.judge([[0, 2], [1, 3]], at(3))).toThrow('X3 '); // biome-ignore format: by partition
+    expect(() => history.check([[0, 2], [1, 3]], at(3))).toThrow('X3 '); // biome-ignore format: by partition
   });
 
   test('X10: a transaction over inputs that another one had worked off', () => {
     const { history } = twoTransactions();
     const again = history.begin('payer', 1, 3);
-    expect(() => history.judge([[0, history.write(again)], [1]], at(3))).toThrow('X10 ');
+    expect(() => history.check([[0, history.write(again)], [1]], at(3))).toThrow('X10 ');
   });
 
   test('X9: an offset that falls, or that nobody committed', () => {

@@ -2,36 +2,36 @@ import { maxOf } from '@moldau/core';
 import { ViolationError } from '../checks/violation.ts';
 import type { Outcome } from '../client/transaction/transactional-writer.ts';
 
-/** One transaction of a user who works off numbered inputs. */
+/** One transaction of a producer that processes numbered inputs. */
 export interface Attempt {
   readonly transactionalId: string;
-  /** The first input, and the one after the last: there the group goes on. */
+  /** The inputs are [from, to). The transaction commits `to` as the group's offset. */
   readonly from: number;
   readonly to: number;
-  /** Numbers of its records. */
+  /** The numbers of its records. */
   readonly records: number[];
-  /** As its producer was told; undefined while it was told nothing. */
+  /** The result that the producer saw, or undefined while it has none. */
   outcome: Outcome | undefined;
 }
 
-/** By partition: numbers of the records that count, as they stand in the log. */
+/** For each partition, the numbers of the committed records in log order. */
 export type Counted = readonly (readonly number[])[];
 
 /**
- * What transactional producers did and were told. Each works off its inputs: a transaction writes the results of some, and
- * commits in a group how far it has come. So whatever fails, each input counts once.
+ * The transactions of all producers and their results. Each transaction writes the results of some inputs and commits
+ * the input position in a group, so each input must take effect exactly once under any fault.
  */
 export class TransactionHistory {
   readonly #whole = { name: 'X1 a transaction counts whole or not at all', compared: 0 };
-  readonly #asTold = { name: 'X3 a transaction ends as its producer was told', compared: 0 };
+  readonly #asReported = { name: 'X3 a transaction ends as its producer was told', compared: 0 };
   readonly #withOffsets = { name: 'X9 offsets count with their transaction', compared: 0 };
   readonly #once = { name: 'X10 each input counts once', compared: 0 };
   readonly #attempts = new Map<string, Attempt[]>();
-  /** By number of the record. */
+  /** The transaction of each record, by record number. */
   readonly #writers: Attempt[] = [];
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
-    return [this.#whole, this.#asTold, this.#withOffsets, this.#once];
+    return [this.#whole, this.#asReported, this.#withOffsets, this.#once];
   }
 
   begin(transactionalId: string, from: number, to: number): Attempt {
@@ -40,19 +40,19 @@ export class TransactionHistory {
     return attempt;
   }
 
-  /** Answers the number of the record. */
+  /** Adds a record to the transaction and returns its number. */
   write(attempt: Attempt): number {
     const number = this.#writers.push(attempt) - 1;
     attempt.records.push(number);
     return number;
   }
 
-  /** Whose record it is. */
+  /** Returns the transaction that wrote the record. */
   writerOf(number: number): Attempt | undefined {
     return this.#writers[number];
   }
 
-  /** Ask before the offset of a group is fetched: what was committed by then has to count. */
+  /** Returns the lowest offset that an OffsetFetch may return. Call it before sending the request. */
   floor(transactionalId: string): number {
     const committed = this.#of(transactionalId).filter(({ outcome }) => outcome === 'committed');
     return maxOf(
@@ -61,7 +61,7 @@ export class TransactionHistory {
     );
   }
 
-  /** Where a group goes on, as told by a coordinator that waits for open transactions. */
+  /** Checks the result of an OffsetFetch with `requireStable`. */
   fetched(transactionalId: string, offset: number, floor: number): void {
     this.#withOffsets.compared++;
     const mayCount = this.#of(transactionalId).some(({ to, outcome }) => to === offset && outcome !== 'aborted');
@@ -69,14 +69,14 @@ export class TransactionHistory {
       fail(this.#withOffsets.name, `${transactionalId} was told offset ${offset}, after ${floor} was committed`);
   }
 
-  /** At rest: what counts in the topic, and where each group goes on. */
-  judge(counted: Counted, offsets: ReadonlyMap<string, number>): void {
+  /** Checks the committed records of the topic and the committed offsets of the groups at the end of a run. */
+  check(counted: Counted, offsets: ReadonlyMap<string, number>): void {
     for (const [partition, numbers] of counted.entries()) this.#areInOrder(partition, numbers);
     const there = new Set(counted.flat());
     for (const [transactionalId, offset] of offsets) {
       let next = 0;
       for (const attempt of this.#of(transactionalId)) {
-        if (!this.#counts(attempt, there)) continue;
+        if (!this.#isCommitted(attempt, there)) continue;
         this.#once.compared++;
         if (attempt.from !== next)
           fail(this.#once.name, `${describe(attempt)} counts, where results up to input ${next - 1} are there`);
@@ -102,15 +102,16 @@ export class TransactionHistory {
     }
   }
 
-  #counts(attempt: Attempt, there: ReadonlySet<number>): boolean {
+  #isCommitted(attempt: Attempt, there: ReadonlySet<number>): boolean {
     const { records, outcome } = attempt;
     const found = records.filter((number) => there.has(number)).length;
     this.#whole.compared++;
     if (found > 0 && found < records.length)
       fail(this.#whole.name, `of ${describe(attempt)} ${found} of ${records.length} records count`);
-    this.#asTold.compared++;
-    if (outcome === 'committed' && found === 0) fail(this.#asTold.name, `${describe(attempt)} is committed, and gone`);
-    if (outcome === 'aborted' && found > 0) fail(this.#asTold.name, `${describe(attempt)} is aborted, and counts`);
+    this.#asReported.compared++;
+    if (outcome === 'committed' && found === 0)
+      fail(this.#asReported.name, `${describe(attempt)} is committed, and gone`);
+    if (outcome === 'aborted' && found > 0) fail(this.#asReported.name, `${describe(attempt)} is aborted, and counts`);
     return found > 0;
   }
 }

@@ -4,31 +4,31 @@ import type { SeedResult } from '../run/seed-result.ts';
 import type { TimeShares } from '../run/time-shares.ts';
 import { TimeSampler } from './time-sampler.ts';
 
-/** `runSeed`, wherever it runs: options must be plain data. */
+/** Runs a seed, possibly in another thread, so the options must be plain data. */
 export type RunSeed = (seed: number, options: SeedOptions) => Promise<SeedResult>;
 
 type Task = Parameters<RunSeed>;
 
 /**
- * Calls `work` once for each of so many threads, with a way to run seeds there, one at a time. Resolves to what took the
- * time of each.
+ * Starts `count` threads and calls `work` once for each, with a function that runs one seed at a time there. Resolves
+ * to the CPU profile of each thread.
  */
 export async function onThreads(count: number, work: (runSeed: RunSeed) => Promise<void>): Promise<TimeShares[]> {
   return await Promise.all(
     Array.from({ length: count }, async () => {
       const worker = new Worker(new URL(import.meta.url));
-      const ask = <Answer>(task: Task | undefined) =>
-        new Promise<Answer>((resolve, reject) => {
+      const call = <Result>(task: Task | undefined) =>
+        new Promise<Result>((resolve, reject) => {
           worker.removeAllListeners();
           worker.once('message', resolve).once('error', reject);
           worker.postMessage(task);
         });
       let shares: TimeShares = {};
       try {
-        await work((...task) => ask(task));
+        await work((...task) => call(task));
       } finally {
-        // It ends by itself, and so gets to write what a profiler wants to know.
-        shares = await ask(undefined);
+        // The worker exits by itself, which lets it write its profiling and coverage data.
+        shares = await call(undefined);
       }
       return shares;
     }),
@@ -36,7 +36,7 @@ export async function onThreads(count: number, work: (runSeed: RunSeed) => Promi
 }
 
 if (!isMainThread) {
-  // The end of a sampler's session makes V8 forget which lines ran.
+  // Ending a profiler session makes V8 discard its coverage data.
   const sampler = process.env.NODE_V8_COVERAGE === undefined ? new TimeSampler() : undefined;
   parentPort?.on('message', async (task: Task | undefined) => {
     if (task !== undefined) return parentPort?.postMessage(await runSeed(...task));

@@ -3,10 +3,10 @@ import type { TimeShares } from '../run/time-shares.ts';
 
 const INTERVAL_US = 10_000;
 const PACKAGE = /\/(?:packages|node_modules)\/((?:@[^/]+\/)?[^/]+)\/(?!.*\/node_modules\/)/;
-/** What V8 calls the time in which nothing of ours runs. */
+/** V8's names for samples in which no JavaScript runs. */
 const IDLE: ReadonlySet<string> = new Set(['(idle)', '(program)', '(root)']);
 
-/** Looks every ten milliseconds what this thread is at, and tells it by package. */
+/** Samples this thread's stack every ten milliseconds and attributes the time to packages. */
 export class TimeSampler {
   readonly #session = new Session();
 
@@ -17,10 +17,10 @@ export class TimeSampler {
     this.#session.post('Profiler.start');
   }
 
-  /** Samples for each package. What Node itself does counts for who asked for it. */
+  /** Returns the sample count of each package. Time in Node.js itself is attributed to the calling package. */
   stop(): TimeShares {
     let shares: TimeShares = {};
-    // The answer comes before `post` returns.
+    // The callback runs before `post` returns.
     this.#session.post('Profiler.stop', (error, result) => {
       if (error === null) shares = sharesOf(result.profile);
     });
@@ -34,9 +34,9 @@ function sharesOf({ nodes }: Profiler.Profile): TimeShares {
   const shares: Record<string, number> = {};
   const visit = (node: Profiler.ProfileNode, caller: string) => {
     const { functionName, url } = node.callFrame;
-    const place = functionName === '(garbage collector)' ? 'garbage collector' : (PACKAGE.exec(url)?.[1] ?? caller);
-    if (node.hitCount && !IDLE.has(functionName)) shares[place] = (shares[place] ?? 0) + node.hitCount;
-    for (const child of node.children ?? []) visit(byId.get(child)!, place);
+    const owner = functionName === '(garbage collector)' ? 'garbage collector' : (PACKAGE.exec(url)?.[1] ?? caller);
+    if (node.hitCount && !IDLE.has(functionName)) shares[owner] = (shares[owner] ?? 0) + node.hitCount;
+    for (const child of node.children ?? []) visit(byId.get(child)!, owner);
   };
   visit(nodes[0]!, 'node');
   return shares;

@@ -1,13 +1,13 @@
 import { promiseHooks } from 'node:v8';
 
 /**
- * Tells whether a promise reaction may be waiting to run. The engine reports every promise that is created or settled,
- * so a stretch of events that touches none costs nothing, and none is overlooked.
+ * Tracks whether a promise reaction may be waiting to run. V8 reports every promise that is created or settled, so
+ * events that touch no promise cost nothing and no reaction is missed.
  */
 export class AsyncTasks {
   #touched = false;
   readonly #stop: (() => void)[];
-  /** Rejections that nobody handled: in a process of its own they would have ended the node. */
+  /** Unhandled rejections, which would have ended a real node process. */
   readonly failures: unknown[] = [];
 
   constructor() {
@@ -27,12 +27,12 @@ export class AsyncTasks {
     return this.#touched;
   }
 
-  /** Resolves when every chain of promises has gone as far as it can: one turn of the real event loop. */
+  /** Waits for one iteration of the real event loop, in which every promise chain runs as far as it can. */
   async settle(): Promise<void> {
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
 
-  /** To be called when control is back after `settle`, whose own promises do not count. */
+  /** Must be called after awaiting `settle`, to ignore the promises of that call. */
   settled(): void {
     this.#touched = false;
   }

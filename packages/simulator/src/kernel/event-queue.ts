@@ -1,6 +1,9 @@
 import type { Event } from './event.ts';
 
-/** A heap with four children per node, ordered by time, then by sequence. Times lie apart: comparing them is most of the work. */
+/**
+ * A 4-ary heap ordered by time, then by sequence. The times have their own array, because comparing them is most of the
+ * work.
+ */
 export class EventQueue {
   #times = new Float64Array(1024);
   readonly #events: Event[] = [];
@@ -33,7 +36,7 @@ export class EventQueue {
     return first;
   }
 
-  /** Drops what was cancelled: a node that moves its one timer with every message leaves thousands behind. */
+  /** Removes canceled events. A node that resets a timer on every message leaves thousands of them. */
   sweep(): void {
     const kept = this.#events.filter((event) => event.pending);
     this.#events.length = 0;

@@ -1,30 +1,37 @@
 import type { Timer } from '@moldau/core';
-import type { Life } from './life.ts';
+import type { Incarnation } from './incarnation.ts';
 
-/** Something that will happen to one life at one moment. */
+/** A callback that is scheduled for one incarnation at one simulated time. */
 export class Event implements Timer {
   /** Milliseconds of simulated time, a multiple of 2^-10. */
   time: number;
-  /** Order among events of one time: the order in which they were asked for. */
+  /** Orders events with the same time by when they were scheduled. */
   sequence: number;
-  readonly life: Life;
-  /** For the readable trace: `timer`, `fdatasync`, the method of a message. */
+  readonly incarnation: Incarnation;
+  /** The label in the trace, such as `timer`, `fdatasync` or the method of a message. */
   readonly what: string;
-  /** Bytes moved, or any other number that should differ when runs differ. */
+  /** A byte count, or another number that enters the trace hash. */
   readonly measure: number;
   #run: (() => void) | undefined;
 
-  constructor(time: number, sequence: number, life: Life, what: string, measure: number, run: () => void) {
+  constructor(
+    time: number,
+    sequence: number,
+    incarnation: Incarnation,
+    what: string,
+    measure: number,
+    run: () => void,
+  ) {
     this.time = time;
     this.sequence = sequence;
-    this.life = life;
+    this.incarnation = incarnation;
     this.what = what;
     this.measure = measure;
     this.#run = run;
   }
 
   get pending(): boolean {
-    return this.#run !== undefined && this.life.alive;
+    return this.#run !== undefined && this.incarnation.alive;
   }
 
   cancel(): void {
@@ -38,7 +45,7 @@ export class Event implements Timer {
   }
 }
 
-/** Times are multiples of 2^-10 ms: sums and differences are exact, and a timer is never early by a rounding. */
+/** Rounds up to a multiple of 2^-10 ms, so that sums and differences are exact and no timer fires early. */
 export function toTick(time: number): number {
   return Math.ceil(time * 1024) / 1024;
 }

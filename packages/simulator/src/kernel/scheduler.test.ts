@@ -35,33 +35,33 @@ describe('the scheduler', () => {
 
   test('keeps the events of a paused life back while its clock runs on, then delivers them in order', async () => {
     const scheduler = new Scheduler();
-    const life = scheduler.begin('node');
-    const clock = new SimulatedClock(scheduler, life, new WallClock(scheduler, { offsetMs: 0, drift: 0 }), 1000);
+    const incarnation = scheduler.begin('node');
+    const clock = new SimulatedClock(scheduler, incarnation, new WallClock(scheduler, { offsetMs: 0, drift: 0 }), 1000);
     const seen: number[] = [];
     for (const deadline of [1010, 1020, 1030]) clock.at(deadline as Instant, () => seen.push(clock.now()));
-    scheduler.hold(life, 25);
+    scheduler.hold(incarnation, 25);
     await scheduler.runUntil(50);
     expect(seen).toEqual([1025, 1025, 1030]);
   });
 
   test('keeps them in order when the pause is prolonged', async () => {
     const scheduler = new Scheduler();
-    const life = scheduler.begin('node');
+    const incarnation = scheduler.begin('node');
     const seen: number[] = [];
-    for (const time of [10, 25, 30, 40]) scheduler.at(time, life, 'message', () => seen.push(time));
-    scheduler.hold(life, 20);
-    scheduler.at(15, scheduler.world, 'another pause', () => scheduler.hold(life, 25));
+    for (const time of [10, 25, 30, 40]) scheduler.at(time, incarnation, 'message', () => seen.push(time));
+    scheduler.hold(incarnation, 20);
+    scheduler.at(15, scheduler.world, 'another pause', () => scheduler.hold(incarnation, 25));
     await scheduler.runUntil(50);
     expect(seen).toEqual([10, 25, 30, 40]);
   });
 
   test('a dead life gets no events and a cancelled timer never runs', async () => {
     const scheduler = new Scheduler();
-    const life = scheduler.begin('node');
+    const incarnation = scheduler.begin('node');
     const seen: string[] = [];
     scheduler.at(1, scheduler.world, 'test', () => seen.push('cancelled')).cancel();
-    scheduler.at(1, life, 'test', () => seen.push('dead'));
-    life.alive = false;
+    scheduler.at(1, incarnation, 'test', () => seen.push('dead'));
+    incarnation.alive = false;
     await scheduler.runUntil(2);
     expect(seen).toEqual([]);
   });

@@ -1,42 +1,44 @@
 import { AsyncTasks } from './async-tasks.ts';
 import { Event, toTick } from './event.ts';
 import { EventQueue } from './event-queue.ts';
-import { Halted, Life } from './life.ts';
+import { Halted, Incarnation } from './incarnation.ts';
 import { Trace } from './trace.ts';
 
-/** More events than this without time passing is a loop that would never end. */
+/** More events than this at one simulated time indicate an endless loop. */
 const EVENTS_AT_ONE_TIME_MAX = 1_000_000;
 const SWEEP_SIZE_MIN = 4096;
-/** What waited comes before whatever else is due at that moment. */
+/** Subtracted from the sequence of held events, so that they run before others that are due at the same time. */
 const AHEAD = 2 ** 40;
 
-/** The run was told to end here. */
-export class CutShort extends Error {
+/** Thrown when the run reaches the event limit of `--until`. */
+export class EventLimitReached extends Error {
   override readonly name = 'CutShort';
 }
 
-/** Virtual time: one queue of events, each running alone, each followed by everything its promises set free. */
+/**
+ * Runs events one at a time in virtual time. After each event, all promise reactions that it caused run to completion.
+ */
 export class Scheduler {
   readonly trace = new Trace();
-  /** The simulator itself: fault plans, checks. Never paused, never crashes. */
-  readonly world: Life;
-  /** Something thrown inside a life: the node would have died of it. Throw on to end the run. */
-  onUncaught: (life: Life, error: unknown) => void = (_, error) => {
+  /** The incarnation of the simulator itself, for faults and checks. It never pauses or crashes. */
+  readonly world: Incarnation;
+  /** Called for an uncaught error, which would have ended a real node. Rethrow it to end the run. */
+  onUncaught: (incarnation: Incarnation, error: unknown) => void = (_, error) => {
     throw error;
   };
-  /** Called after each event and all that its promises set free, with the life it belonged to. */
-  afterEvent: ((life: Life) => void) | undefined;
-  /** No event after this one: `runUntil` throws a CutShort instead. */
+  /** Called after each event and its promise reactions, with the incarnation that the event belonged to. */
+  afterEvent: ((incarnation: Incarnation) => void) | undefined;
+  /** After this many events `runUntil` throws EventLimitReached. */
   lastEvent = Number.POSITIVE_INFINITY;
   #now = 0;
   #sequence = 0;
-  #lives = 0;
+  #incarnations = 0;
   #events = 0;
   #eventsNow = 0;
   #sweepAt = SWEEP_SIZE_MIN;
   readonly #queue = new EventQueue();
   /** The events that became due while their process was paused, oldest first. */
-  readonly #held = new Map<Life, Event[]>();
+  readonly #held = new Map<Incarnation, Event[]>();
 
   constructor() {
     this.world = this.begin('world');
@@ -47,17 +49,17 @@ export class Scheduler {
     return this.#now;
   }
 
-  /** Events so far. */
+  /** The number of events so far. */
   get events(): number {
     return this.#events;
   }
 
-  begin(name: string): Life {
-    return new Life(name, this.#lives++);
+  begin(name: string): Incarnation {
+    return new Incarnation(name, this.#incarnations++);
   }
 
-  at(time: number, life: Life, what: string, run: () => void, measure = 0): Event {
-    const event = new Event(Math.max(toTick(time), this.#now), this.#sequence++, life, what, measure, run);
+  at(time: number, incarnation: Incarnation, what: string, run: () => void, measure = 0): Event {
+    const event = new Event(Math.max(toTick(time), this.#now), this.#sequence++, incarnation, what, measure, run);
     this.#queue.push(event);
     if (this.#queue.size > this.#sweepAt) {
       this.#queue.sweep();
@@ -66,28 +68,29 @@ export class Scheduler {
     return event;
   }
 
-  after(delayMs: number, life: Life, what: string, run: () => void, measure = 0): Event {
-    return this.at(this.#now + delayMs, life, what, run, measure);
+  after(delayMs: number, incarnation: Incarnation, what: string, run: () => void, measure = 0): Event {
+    return this.at(this.#now + delayMs, incarnation, what, run, measure);
   }
 
-  /** Nothing happens to this life for so long; then everything that waited, in order. Its clock runs on. */
-  hold(life: Life, forMs: number): void {
-    life.heldUntil = Math.max(life.heldUntil, toTick(this.#now + forMs));
+  /** Pauses a process while its clock keeps running. Its held events then run in order. */
+  hold(incarnation: Incarnation, forMs: number): void {
+    incarnation.heldUntil = Math.max(incarnation.heldUntil, toTick(this.#now + forMs));
   }
 
-  /** Runs everything due up to `time`, or until `done`, which is asked after each event. */
+  /** Runs all events that are due up to `time`, or until `done` returns true after an event. */
   async runUntil(time: number, done: () => boolean = () => false): Promise<void> {
     const tasks = new AsyncTasks();
     try {
-      // What was started before the run may have promises to settle first.
+      // Work that was started before this call may have promises to settle first.
       for (await tasks.settle(), tasks.settled(); !done() && this.#queue.nextTime <= time; ) {
-        const life = this.#step();
+        const incarnation = this.#step();
         if (tasks.runnable) {
           await tasks.settle();
           tasks.settled();
-          for (const error of tasks.failures.splice(0)) if (!(error instanceof Halted)) this.onUncaught(life, error);
+          for (const error of tasks.failures.splice(0))
+            if (!(error instanceof Halted)) this.onUncaught(incarnation, error);
         }
-        this.afterEvent?.(life);
+        this.afterEvent?.(incarnation);
       }
       if (!done()) this.#now = Math.max(this.#now, toTick(time));
     } finally {
@@ -95,12 +98,12 @@ export class Scheduler {
     }
   }
 
-  /** A pause may be prolonged while it lasts. */
-  #releaseLater(life: Life): void {
-    this.at(life.heldUntil, this.world, `${life.name} goes on`, () => {
-      if (life.heldUntil > this.#now) return this.#releaseLater(life);
-      const held = this.#held.get(life)!;
-      this.#held.delete(life);
+  /** Releases the held events when the pause ends, which may be extended in the meantime. */
+  #releaseLater(incarnation: Incarnation): void {
+    this.at(incarnation.heldUntil, this.world, `${incarnation.name} goes on`, () => {
+      if (incarnation.heldUntil > this.#now) return this.#releaseLater(incarnation);
+      const held = this.#held.get(incarnation)!;
+      this.#held.delete(incarnation);
       for (const event of held) {
         event.time = this.#now;
         event.sequence = this.#sequence++ - AHEAD;
@@ -109,31 +112,31 @@ export class Scheduler {
     });
   }
 
-  /** Answers whose event it was. */
-  #step(): Life {
+  /** Runs the next event and returns its incarnation. */
+  #step(): Incarnation {
     const event = this.#queue.pop();
     if (event === undefined || !event.pending) return this.world;
-    const life = event.life;
-    const held = this.#held.get(life);
-    if (life.heldUntil > event.time || held !== undefined) {
+    const incarnation = event.incarnation;
+    const held = this.#held.get(incarnation);
+    if (incarnation.heldUntil > event.time || held !== undefined) {
       if (held === undefined) {
-        this.#held.set(life, [event]);
-        this.#releaseLater(life);
+        this.#held.set(incarnation, [event]);
+        this.#releaseLater(incarnation);
       } else held.push(event);
-      return this.world; // nothing has happened to the life yet
+      return this.world; // the paused process has not changed
     }
     this.#eventsNow = event.time === this.#now ? this.#eventsNow + 1 : 0;
     if (this.#eventsNow > EVENTS_AT_ONE_TIME_MAX)
       throw new Error(`time stands still at ${this.#now} ms: ${event.what}`);
-    if (this.#events >= this.lastEvent) throw new CutShort(`cut short after event ${this.#events}`);
+    if (this.#events >= this.lastEvent) throw new EventLimitReached(`cut short after event ${this.#events}`);
     this.#now = event.time;
     this.#events++;
     this.trace.happened(event);
     try {
       event.happen();
     } catch (error) {
-      if (!(error instanceof Halted)) this.onUncaught(life, error);
+      if (!(error instanceof Halted)) this.onUncaught(incarnation, error);
     }
-    return life;
+    return incarnation;
   }
 }

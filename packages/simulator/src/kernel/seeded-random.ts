@@ -1,8 +1,8 @@
 import type { Random, Uuid } from '@moldau/core';
 
 /**
- * Chance that can be repeated. A fork depends on the seed and its own name only, never on how much its parent has
- * drawn: a draw added in one place does not reshuffle the others.
+ * A reproducible random number generator. A fork depends only on the seed and its own name, not on how much its parent
+ * has drawn, so adding a draw in one place does not change the other streams.
  */
 export class SeededRandom implements Random {
   readonly #name: string;
@@ -42,7 +42,7 @@ export class SeededRandom implements Random {
     return bytes.toString('base64url') as Uuid;
   }
 
-  /** True with this probability. */
+  /** Returns true with this probability. */
   chance(probability: number): boolean {
     return this.next() < probability;
   }
@@ -52,7 +52,7 @@ export class SeededRandom implements Random {
     return low + this.next() * (high - low);
   }
 
-  /** Mostly near `low`, seldom near `high`: the shape of delays. */
+  /** Returns a value that is usually near `low` and rarely near `high`, like real latencies. */
   skewed(low: number, high: number): number {
     const draw = this.next();
     return low + draw * draw * draw * draw * (high - low);
@@ -82,7 +82,7 @@ export class SeededRandom implements Random {
   }
 }
 
-/** 32 bits that differ widely for names that differ little. */
+/** A 32-bit hash that differs widely for similar names. */
 function hash(text: string, salt: number): number {
   let state = salt | 0;
   for (let i = 0; i < text.length; i++) {

@@ -1,11 +1,11 @@
 import type { Clock, Instant, Timer, Timers, Timestamp } from '@moldau/core';
-import type { Life } from './life.ts';
+import type { Incarnation } from './incarnation.ts';
 import type { Scheduler } from './scheduler.ts';
 
-/** 2026-01-01: where wall clocks stand when a run begins. */
+/** 2026-01-01, the wall-clock time at the start of a run. */
 const FIRST_DAY = 1_767_225_600_000;
 
-/** The wall clock of a machine, which outlives processes: it may be wrong, drift and jump. */
+/** The wall clock of a machine. It outlives processes, and may be offset, drift and jump. */
 export class WallClock {
   readonly #scheduler: Scheduler;
   #offsetMs: number;
@@ -27,16 +27,19 @@ export class WallClock {
   }
 }
 
-/** Clock and timers of one life. Monotonic time begins anywhere, so that an instant of another node is of no use. */
+/**
+ * The clock and timers of one process. Its monotonic time has a random origin, so instants of different nodes are not
+ * comparable.
+ */
 export class SimulatedClock implements Clock, Timers {
   readonly #scheduler: Scheduler;
-  readonly #life: Life;
+  readonly #incarnation: Incarnation;
   readonly #wall: WallClock;
   readonly #origin: number;
 
-  constructor(scheduler: Scheduler, life: Life, wall: WallClock, originMs: number) {
+  constructor(scheduler: Scheduler, incarnation: Incarnation, wall: WallClock, originMs: number) {
     this.#scheduler = scheduler;
-    this.#life = life;
+    this.#incarnation = incarnation;
     this.#wall = wall;
     this.#origin = Math.floor(originMs);
   }
@@ -50,6 +53,6 @@ export class SimulatedClock implements Clock, Timers {
   }
 
   at(deadline: Instant, callback: () => void): Timer {
-    return this.#scheduler.at(deadline - this.#origin, this.#life, 'timer', callback);
+    return this.#scheduler.at(deadline - this.#origin, this.#incarnation, 'timer', callback);
   }
 }

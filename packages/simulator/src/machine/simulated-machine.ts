@@ -9,13 +9,13 @@ import {
 } from '@moldau/core';
 import { ORDINARY_DISK, SimulatedDisk } from '../disk/simulated-disk.ts';
 import { SimulatedState } from '../disk/simulated-state.ts';
-import { Halted, type Life } from '../kernel/life.ts';
+import { Halted, type Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedClock, WallClock } from '../kernel/simulated-clock.ts';
 import type { SimulatedNetwork } from '../network/simulated-network.ts';
 
-/** What `Offload` runs, by name: the same pure functions as in a worker of production. */
+/** The tasks of the `Offload` port by name. They are the same pure functions that production runs in workers. */
 export type OffloadTasks = ReadonlyMap<string, (input: never) => unknown>;
 
 export interface MachineOptions {
@@ -23,21 +23,21 @@ export interface MachineOptions {
   readonly network: SimulatedNetwork;
   readonly random: SeededRandom;
   readonly tasks?: OffloadTasks;
-  /** A process stopped itself. */
-  readonly onHalted: (life: Life, reason: string) => void;
+  /** Called when a process halts itself. */
+  readonly onHalted: (incarnation: Incarnation, reason: string) => void;
 }
 
 const SCRAPE_MS = 5000;
-/** Less than a request with one batch has. */
+/** Smaller than a request with one batch. */
 const FRAME_BYTES_MIN = 96;
 
-/** A computer: what stays when its process dies, and everything a process on it gets through ports. */
+/** A machine: the state that outlives its processes, and the I/O ports that each process gets. */
 export class SimulatedMachine {
   readonly name: string;
   readonly disk: SimulatedDisk;
   readonly state: SimulatedState;
   readonly wall: WallClock;
-  #life: Life | undefined;
+  #incarnation: Incarnation | undefined;
   readonly #options: MachineOptions;
   readonly #random: SeededRandom;
 
@@ -54,84 +54,84 @@ export class SimulatedMachine {
     this.disk.wall = this.wall;
   }
 
-  /** The process that runs, if one does. */
-  get life(): Life | undefined {
-    return this.#life;
+  /** The running process, if there is one. */
+  get incarnation(): Incarnation | undefined {
+    return this.#incarnation;
   }
 
-  /** Starts a process: `main` gets its ports in an event of its own. */
-  start(main: (ports: Ports, life: Life) => void): Life {
-    if (this.#life !== undefined) throw new Error(`${this.name} runs already`);
-    const life = this.#options.scheduler.begin(this.name);
-    this.#life = life;
-    this.#options.scheduler.after(0, life, 'start', () => main(this.#ports(life), life));
-    return life;
+  /** Starts a process. `main` is called with its ports in a new event. */
+  start(main: (ports: Ports, incarnation: Incarnation) => void): Incarnation {
+    if (this.#incarnation !== undefined) throw new Error(`${this.name} runs already`);
+    const incarnation = this.#options.scheduler.begin(this.name);
+    this.#incarnation = incarnation;
+    this.#options.scheduler.after(0, incarnation, 'start', () => main(this.#ports(incarnation), incarnation));
+    return incarnation;
   }
 
-  /** Ends the process between two events. With the power goes what was not flushed. */
+  /** Ends the process between two events. A power loss may also discard unflushed data. */
   crash(how: 'process' | 'power'): void {
-    const life = this.#life;
-    if (life === undefined) return;
-    life.alive = false;
-    this.#life = undefined;
-    this.#options.network.ended(life, how);
+    const incarnation = this.#incarnation;
+    if (incarnation === undefined) return;
+    incarnation.alive = false;
+    this.#incarnation = undefined;
+    this.#options.network.ended(incarnation, how);
     if (how === 'power') this.disk.losePower();
     else this.disk.processDied();
     this.state.crash();
   }
 
-  /** Another disk, empty. Nothing may run. */
+  /** Replaces the disk with an empty one. No process may be running. */
   loseDisk(): void {
     this.disk.tree.clear();
     this.state.clear();
   }
 
-  /** The process gets no events for so long; its clock runs on. */
+  /** Holds the events of the process for this long while its clock keeps running. */
   pause(forMs: number): void {
-    if (this.#life !== undefined) this.#options.scheduler.hold(this.#life, forMs);
+    if (this.#incarnation !== undefined) this.#options.scheduler.hold(this.#incarnation, forMs);
   }
 
-  #ports(life: Life): Ports {
+  #ports(incarnation: Incarnation): Ports {
     const { scheduler, network, tasks } = this.#options;
-    const random = this.#random.fork(`life ${life.number}`);
-    const clock = new SimulatedClock(scheduler, life, this.wall, random.integer(1e9));
-    const metrics = scrapedMetrics(scheduler, life);
+    const random = this.#random.fork(`life ${incarnation.number}`);
+    const clock = new SimulatedClock(scheduler, incarnation, this.wall, random.integer(1e9));
+    const metrics = scrapedMetrics(scheduler, incarnation);
     return {
       clock,
       timers: clock,
       random,
-      files: this.disk.mount(life),
-      state: this.state.mount(life),
-      transport: network.transport(life),
+      files: this.disk.mount(incarnation),
+      state: this.state.mount(incarnation),
+      transport: network.transport(incarnation),
       frames: new FramePool({ clock, timers: clock, metrics, frameBytesMin: FRAME_BYTES_MIN, poisons: true }),
-      logger: logger(scheduler, life, {}),
+      logger: logger(scheduler, incarnation, {}),
       metrics,
-      offload: offload(scheduler, life, random.fork('offload'), tasks ?? new Map()),
-      pause: () => new Promise((resolve) => void scheduler.after(0.01, life, 'yield', resolve)),
-      halt: this.#halt(life),
+      offload: offload(scheduler, incarnation, random.fork('offload'), tasks ?? new Map()),
+      pause: () => new Promise((resolve) => void scheduler.after(0.01, incarnation, 'yield', resolve)),
+      halt: this.#halt(incarnation),
     };
   }
 
-  #halt(life: Life): Halt {
+  #halt(incarnation: Incarnation): Halt {
     return (reason) => {
-      if (life.alive) {
-        this.#options.scheduler.trace.note(this.#options.scheduler.now, life, `halts: ${reason}`);
+      if (incarnation.alive) {
+        this.#options.scheduler.trace.note(this.#options.scheduler.now, incarnation, `halts: ${reason}`);
         this.crash('process');
-        this.#options.onHalted(life, reason);
+        this.#options.onHalted(incarnation, reason);
       }
       throw new Halted(reason);
     };
   }
 }
 
-/** Somebody reads all gauges now and then, whatever state the node is in. */
-function scrapedMetrics(scheduler: Scheduler, life: Life): Metrics {
+/** Reads all gauges periodically, as a scraper would, whatever the state of the node. */
+function scrapedMetrics(scheduler: Scheduler, incarnation: Incarnation): Metrics {
   const gauges = new Map<() => number, string>();
   const scrape = () => {
     for (const [read, name] of gauges) if (Number.isNaN(read())) throw new Error(`${name} is no number`);
-    scheduler.after(SCRAPE_MS, life, 'scrape', scrape);
+    scheduler.after(SCRAPE_MS, incarnation, 'scrape', scrape);
   };
-  scheduler.after(SCRAPE_MS, life, 'scrape', scrape);
+  scheduler.after(SCRAPE_MS, incarnation, 'scrape', scrape);
   return {
     count() {},
     gauge(name, read) {
@@ -142,20 +142,20 @@ function scrapedMetrics(scheduler: Scheduler, life: Life): Metrics {
   };
 }
 
-/** Log lines go to the trace, where a failing seed shows them among the events. */
-function logger(scheduler: Scheduler, life: Life, common: LogFields): Logger {
+/** Sends log lines to the trace, so that a failing seed shows them among its events. */
+function logger(scheduler: Scheduler, incarnation: Incarnation, common: LogFields): Logger {
   const write = (message: string, fields?: LogFields) =>
-    scheduler.trace.note(scheduler.now, life, message, fields === undefined ? common : { ...common, ...fields });
+    scheduler.trace.note(scheduler.now, incarnation, message, fields === undefined ? common : { ...common, ...fields });
   return {
     debug: write,
     info: write,
     warn: write,
     error: write,
-    child: (fields) => logger(scheduler, life, { ...common, ...fields }),
+    child: (fields) => logger(scheduler, incarnation, { ...common, ...fields }),
   };
 }
 
-function offload(scheduler: Scheduler, life: Life, random: SeededRandom, tasks: OffloadTasks): Offload {
+function offload(scheduler: Scheduler, incarnation: Incarnation, random: SeededRandom, tasks: OffloadTasks): Offload {
   return {
     run(task, input, done) {
       const work = tasks.get(task);
@@ -164,7 +164,7 @@ function offload(scheduler: Scheduler, life: Life, random: SeededRandom, tasks: 
         // biome-ignore lint/suspicious/noExplicitAny: the port pairs a task's name with its types, as the worker does
         done(null, work(input as never) as any);
       };
-      scheduler.after(random.skewed(1, 200), life, `offload ${task}`, finish);
+      scheduler.after(random.skewed(1, 200), incarnation, `offload ${task}`, finish);
     },
   };
 }

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { type Actor, ActorStates } from './actor-states.ts';
 import { Interner } from './interner.ts';
 
-interface Told {
+interface Sum {
   readonly sum: number;
 }
 
 let made = 0;
 
-/** Adds up what it is given, and tells the sum. What it shows is the sum, or as little of it as its last digit. */
-class Adder implements Actor<number, Told, number> {
+/** Adds up its inputs and outputs the sum. Its view is the sum, or only the last digit of it. */
+class Adder implements Actor<number, Sum, number> {
   readonly #shows: (sum: number) => number;
   #sum = 0;
 
@@ -18,10 +18,10 @@ class Adder implements Actor<number, Told, number> {
     made++;
   }
 
-  start(): Told[] {
+  start(): Sum[] {
     return [];
   }
-  handle(input: number): Told[] {
+  handle(input: number): Sum[] {
     this.#sum += input;
     return [{ sum: this.#sum }];
   }
@@ -31,17 +31,17 @@ class Adder implements Actor<number, Told, number> {
 }
 
 test('equal states are one, and nothing runs twice', () => {
-  const first = new ActorStates((_: null) => new Adder((sum) => sum), new Interner<Told>()).begin(null).after;
+  const first = new ActorStates((_: null) => new Adder((sum) => sum), new Interner<Sum>()).begin(null).after;
   const three = first.take(1).after.take(2);
   const before = made;
   expect(first.take(3).after).toBe(three.after);
   expect(first.take(3).outputs[0]).toBe(three.outputs[0]);
   expect(first.take(1).after.take(2)).toBe(three);
-  expect(made - before).toBe(1); // the one that was in the first state has gone on
+  expect(made - before).toBe(1); // the actor of the first state had moved on, so one had to be created
 });
 
 test('a view that leaves something out is found out', () => {
-  const states = new ActorStates((_: null) => new Adder((sum) => sum % 10), new Interner<Told>());
+  const states = new ActorStates((_: null) => new Adder((sum) => sum % 10), new Interner<Sum>());
   const turn = () => {
     let state = states.begin(null).after;
     for (let i = 0; i < 200; i++) state = state.take(1 + (i % 9)).after;

@@ -2,44 +2,43 @@ import { invariant } from '@moldau/core';
 import type { Interner } from './interner.ts';
 
 /**
- * A shipped machine with the little that surrounds it on its node: disk, timers, streams. Given the same start and inputs
- * it does the same.
+ * A production state machine with a minimal disk, timers and streams. It is deterministic for a given start and inputs.
  */
 export interface Actor<Input, Output, View> {
   start(): readonly Output[];
   handle(input: Input): readonly Output[];
-  /** Plain data: all that decides how it goes on. */
+  /** Returns plain data that fully determines the actor's future behavior. */
   view(): View;
 }
 
-/** One state of an actor: the same object for the same view. */
+/** One state of an actor. Equal views share one object. */
 export interface ActorState<Input, Output, View> {
   readonly id: number;
   readonly view: View;
-  /** What the actor does in this state. Inputs are told apart by identity. */
+  /** Returns the transition for an input. Inputs are compared by identity. */
   take(input: Input): Step<Input, Output, View>;
 }
 
 export interface Step<Input, Output, View> {
   readonly after: ActorState<Input, Output, View>;
-  /** Equal ones are one object. */
+  /** Equal outputs are the same object. */
   readonly outputs: readonly Output[];
 }
 
-/** The way on which a state was reached first. */
+/** The inputs by which a state was first reached. */
 interface Past<Start, Input> {
   readonly start: Start;
   readonly inputs: readonly Input[];
 }
 
 const RUNNING_MAX = 500;
-/** Of the ways to a state that is known already, one in so many must go on as the first did. */
-const DOUBT_EVERY = 8;
+/** One in this many revisits of a known state is verified to behave like the first visit. */
+const VERIFY_EVERY = 8;
 
 /**
- * A machine cannot be copied, but it can be led to the same state again. So the real one runs once for each pair of a
- * state of its own and an input, and what it did is remembered. The states of a whole system are combinations of these
- * few, which makes a million of them affordable. Throws when a view turns out to leave something out.
+ * Memoizes the transitions of an actor. A state machine cannot be copied, but replaying its inputs restores its state.
+ * So the real code runs once for each pair of local state and input, and the states of the whole system are cheap
+ * combinations of these. Throws if a view turns out to omit relevant state.
  */
 export class ActorStates<Start, Input, Output extends object, View> {
   readonly #create: (start: Start) => Actor<Input, Output, View>;
@@ -47,9 +46,9 @@ export class ActorStates<Start, Input, Output extends object, View> {
   readonly #states = new Map<string, ActorState<Input, Output, View>>();
   readonly #steps = new Map<ActorState<Input, Output, View>, Map<Input, Step<Input, Output, View>>>();
   readonly #begun = new Map<string, Step<Input, Output, View>>();
-  /** The newest actors, by the state that they are in: going on costs less than beginning again. */
+  /** The most recent actors by their current state. Continuing one is cheaper than replaying its inputs. */
   readonly #running = new Map<ActorState<Input, Output, View>, Actor<Input, Output, View>>();
-  #doubts = 0;
+  #revisits = 0;
 
   constructor(create: (start: Start) => Actor<Input, Output, View>, outputs: Interner<Output>) {
     this.#create = create;
@@ -97,7 +96,7 @@ export class ActorStates<Start, Input, Output extends object, View> {
     this.#running.delete(state);
     const outputs = this.#known(actor.handle(input));
     const after = this.#stateOf(actor, { start, inputs: [...inputs, input] });
-    if (after !== state && this.#steps.get(after)!.size > 0 && ++this.#doubts % DOUBT_EVERY === 0)
+    if (after !== state && this.#steps.get(after)!.size > 0 && ++this.#revisits % VERIFY_EVERY === 0)
       this.#compare(after, actor);
     else this.#keep(after, actor);
     return { after, outputs };
@@ -115,10 +114,10 @@ export class ActorStates<Start, Input, Output extends object, View> {
     if (this.#running.size > RUNNING_MAX) this.#running.delete(this.#running.keys().next().value!);
   }
 
-  /** The actor came to a known state on another way, and has to do what the first one did there. */
+  /** Verifies that an actor which reached a known state by another path behaves like the first one. */
   #compare(state: ActorState<Input, Output, View>, actor: Actor<Input, Output, View>): void {
     const steps = [...this.#steps.get(state)!];
-    const [input, { after, outputs }] = steps[this.#doubts % steps.length]!;
+    const [input, { after, outputs }] = steps[this.#revisits % steps.length]!;
     const others = this.#known(actor.handle(input));
     const isSame = others.length === outputs.length && others.every((output, at) => output === outputs[at]);
     invariant(

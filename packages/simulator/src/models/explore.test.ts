@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { explore, type Model } from './explore.ts';
 
-/** A number that goes up by itself, and by a fault jumps. */
-const counter = (wrong: number, end = 100): Model<number> => ({
+/** A counter that increments by itself and jumps on a fault. */
+const counter = (bad: number, end = 100): Model<number> => ({
   starts: [0],
   moves: (state) => (state % 10 < 5 ? [{ what: 'up', to: state + 1 }] : []),
   faults: (state) => (state + 10 <= end ? [{ what: 'jump', to: state - (state % 10) + 10 }] : []),
   key: String,
-  problem: (state) => (state === wrong ? `it is ${state}` : undefined),
+  problem: (state) => (state === bad ? `it is ${state}` : undefined),
 });
 
 test('the way to a problem has as few faults as can be, then as few moves', () => {

@@ -1,14 +1,14 @@
-/** A system small enough that all its ways can be tried. A state is a value that never changes. */
+/** A system that is small enough for exhaustive search. States are immutable values. */
 export interface Model<State> {
-  /** Where a search begins: all well, and where that pays, some trouble already. */
+  /** The initial states: a healthy one and, where useful, some that are already degraded. */
   readonly starts: readonly State[];
-  /** What can happen next when nothing goes wrong. */
+  /** The transitions that need no fault. */
   moves(state: State): Iterable<Move<State>>;
-  /** What can go wrong next. */
+  /** The transitions that are faults. */
   faults(state: State): Iterable<Move<State>>;
-  /** The same for two states exactly if they go on alike. */
+  /** Returns the same key for two states exactly if they behave alike. */
   key(state: State): string;
-  /** Which promise is broken here, and how. */
+  /** Describes the invariant that this state violates, if any. */
   problem(state: State): string | undefined;
 }
 
@@ -18,35 +18,35 @@ export interface Move<State> {
 }
 
 export interface Exploration {
-  /** How many different ones need no fault, how many need one, and so on. All but the last number are final. */
+  /** The number of distinct states that need no fault, one fault, and so on. All but the last number are final. */
   readonly states: readonly number[];
-  /** Nothing is left to try. */
+  /** Whether every reachable state was visited. */
   readonly isComplete: boolean;
   readonly problem: string | undefined;
-  /** A way to the problem: none has fewer faults. */
+  /** A path to the violation with the fewest possible faults. */
   readonly trace: readonly string[];
 }
 
 export interface Limits {
   readonly statesMax: number;
-  /** Asked once in a while. */
+  /** Polled periodically. The search ends when it returns true. */
   readonly isOver?: () => boolean;
 }
 
 /**
- * Tries all ways without a fault, then all with one, and so on. Each fault is followed to its end before the next is tried,
- * and the states they hit are taken from everywhere in turn: where a limit cuts the search off, it has seen whole stories
- * of all kinds. Ends at the first problem, at a limit, or when nothing new is left.
+ * Explores all paths without a fault, then all with one fault, and so on. Each fault is followed to its end before the
+ * next is tried, and the states are sampled evenly, so a search that hits a limit has still seen varied, complete
+ * scenarios. It ends at the first violation, at a limit, or when no new state is left.
  */
 export function explore<State>(model: Model<State>, limits: Limits): Exploration {
   const search = new Search(model, limits);
   const counts: number[] = [];
-  for (let states = search.begin(); states.length > 0; states = search.disturb(states)) counts.push(states.length);
+  for (let states = search.begin(); states.length > 0; states = search.addFault(states)) counts.push(states.length);
   return { states: counts, isComplete: !search.isOver, problem: search.problem, trace: search.trace() };
 }
 
-const ASK_EVERY = 10_000;
-/** Neighbours among the states of a layer are much alike, so one in so many is taken first. */
+const POLL_EVERY = 10_000;
+/** Adjacent states of a layer are similar, so they are visited with this stride. */
 const STRIDE = 97;
 
 interface Found<State> {
@@ -54,7 +54,7 @@ interface Found<State> {
   readonly state: State;
 }
 
-/** How a state was reached first. */
+/** How a state was first reached. */
 interface Origin {
   readonly from: number;
   readonly what: string;
@@ -64,7 +64,7 @@ class Search<State> {
   readonly #model: Model<State>;
   readonly #limits: Limits;
   readonly #known = new Set<string>();
-  /** By the number of the state. */
+  /** Indexed by state number. */
   readonly #origins: Origin[] = [];
   problem: string | undefined;
   isOver = false;
@@ -74,15 +74,15 @@ class Search<State> {
     this.#limits = limits;
   }
 
-  /** All that happens without a fault. */
+  /** Returns all states that are reachable without a fault. */
   begin(): readonly Found<State>[] {
     const found: Found<State>[] = [];
     for (const [i, to] of this.#model.starts.entries()) this.#follow(-1, { what: `start ${i + 1}`, to }, found);
     return found;
   }
 
-  /** All that one more fault leads to. */
-  disturb(states: readonly Found<State>[]): readonly Found<State>[] {
+  /** Returns all new states that one more fault leads to. */
+  addFault(states: readonly Found<State>[]): readonly Found<State>[] {
     const found: Found<State>[] = [];
     for (let first = 0; first < STRIDE; first++) {
       for (let at = first; at < states.length && !this.isOver; at += STRIDE) {
@@ -93,7 +93,7 @@ class Search<State> {
     return found;
   }
 
-  /** The move, and everything that comes by itself after it; breadth first. */
+  /** Visits the move and, breadth first, all fault-free moves after it. */
   #follow(from: number, move: Move<State>, found: Found<State>[]): void {
     let next = found.length;
     this.#note(from, move, found);
@@ -104,10 +104,11 @@ class Search<State> {
   }
 
   trace(): string[] {
-    const way: string[] = [];
-    if (this.problem === undefined) return way;
-    for (let at = this.#origins.length - 1; at >= 0; at = this.#origins[at]!.from) way.unshift(this.#origins[at]!.what);
-    return way;
+    const path: string[] = [];
+    if (this.problem === undefined) return path;
+    for (let at = this.#origins.length - 1; at >= 0; at = this.#origins[at]!.from)
+      path.unshift(this.#origins[at]!.what);
+    return path;
   }
 
   #note(from: number, { what, to }: Move<State>, found: Found<State>[]): void {
@@ -120,6 +121,6 @@ class Search<State> {
     this.#origins.push({ from, what });
     this.problem = this.#model.problem(to);
     const { statesMax, isOver = () => false } = this.#limits;
-    this.isOver = this.problem !== undefined || number + 1 >= statesMax || (number % ASK_EVERY === 0 && isOver());
+    this.isOver = this.problem !== undefined || number + 1 >= statesMax || (number % POLL_EVERY === 0 && isOver());
   }
 }

@@ -1,4 +1,4 @@
-/** Makes equal plain data one object, so that it can be compared by identity and written as a number. */
+/** Maps equal plain data to one object, so that it can be compared by identity and keyed by a number. */
 export class Interner<Value extends object> {
   readonly #known = new Map<string, Value>();
   readonly #numbers = new Map<Value, number>();
@@ -13,7 +13,7 @@ export class Interner<Value extends object> {
     return value;
   }
 
-  /** Of an object that `one` answered. */
+  /** `value` must have been returned by `one`. */
   numberOf(value: Value): number {
     return this.#numbers.get(value)!;
   }

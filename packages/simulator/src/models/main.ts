@@ -1,5 +1,5 @@
-// `npm run models`: tries all ways of small systems made of the shipped parts. Exit codes: 0 no promise broken, 1 one is,
-// 4 unknown (a search ended before it had tried every way with one fault), 64 usage.
+// `npm run models` exhaustively searches small systems built from production classes. Exit codes: 0 clean, 1 invariant
+// violated, 4 unknown (a search ended before it had tried every path with one fault), 64 usage error.
 import { parseArgs } from 'node:util';
 import type { Exploration } from './explore.ts';
 import { searchMutant } from './io/search-mutant.ts';
@@ -65,20 +65,20 @@ function describe(name: ModelName, result: Exploration, seconds: number): string
   if (problem !== undefined) return [`${name}: ${problem}`, ...trace.map((what) => `  ${what}`)].join('\n');
   const byFaults = states.map((count, faults) => `${count} with ${faults}`).join(', ');
   const part = result.isComplete ? '' : ' (not all)';
-  const verdict = hasTriedEnough(result) ? '' : '; unknown: not even all ways with one fault were tried';
-  return `${name}: ${total(result)} states in ${seconds} s; by faults needed: ${byFaults}${part}${verdict}`;
+  const caveat = hasTriedEnough(result) ? '' : '; unknown: not even all ways with one fault were tried';
+  return `${name}: ${total(result)} states in ${seconds} s; by faults needed: ${byFaults}${part}${caveat}`;
 }
 
 function total({ states }: Exploration): number {
   return states.reduce((sum, count) => sum + count, 0);
 }
 
-/** The last number of states is that of a part only, unless nothing is left. */
+/** Whether all paths with one fault were tried. The last count of an incomplete search is partial. */
 function hasTriedEnough({ states, isComplete }: Exploration): boolean {
   return isComplete || states.length > 2;
 }
 
-/** Text: what is wrong with the command line. */
+/** Returns the options, or an error message. */
 function readOptions(): Options | string {
   try {
     const text = { type: 'string' } as const;

@@ -4,7 +4,7 @@ import { mutate } from '../mutants/mutant.ts';
 import { searchMutant } from './io/search-mutant.ts';
 import { modelMutants } from './mutants.ts';
 
-/** Found among few states: the rest is for `npm run models -- --mutants`. */
+/** These mutants are found within few states. `npm run models -- --mutants` covers the rest. */
 const quick = [
   'vote sent before it is on disk',
   'what is not flushed counts',

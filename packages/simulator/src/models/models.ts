@@ -6,7 +6,7 @@ import { TransactionsModel } from './transactions/transactions-model.ts';
 
 const bounds = { appended: 3, losses: 1 };
 
-/** Clients before Kafka 4, today's, and one that changes from the one way to the other; and a transaction without records. */
+/** Producers of transaction version 1, of version 2, and one that switches between them; also an empty transaction. */
 const plans: readonly (readonly Plan[])[] = [
   ...(
     [

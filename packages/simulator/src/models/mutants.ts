@@ -2,10 +2,10 @@ import type { Mutant } from '../mutants/mutant.ts';
 import { mutants } from '../mutants/mutants.ts';
 import type { ModelName } from './models.ts';
 
-/** A bug that the search must find in this model. */
+/** A mutant that the search must find in this model. */
 export type ModelMutant = Pick<Mutant, 'name' | 'edits'> & { readonly model: ModelName };
 
-/** Of the simulator's bugs, those that seeds find and the search too. */
+/** The ids of the mutants that both seeds and a model find. */
 const alsoFoundBy: Record<ModelName, readonly number[]> = {
   raft: [],
   replication: [11, 13, 14, 57, 62],
@@ -13,7 +13,7 @@ const alsoFoundBy: Record<ModelName, readonly number[]> = {
   transactions: [],
 };
 
-// Only the type may come from the models: what is loaded before an edit stays as it was.
+// Only types may be imported from the models, because edits do not apply to modules that are already loaded.
 const modelNames = Object.keys(alsoFoundBy) as ModelName[];
 
 export const modelMutants: readonly ModelMutant[] = [

@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const reader = 'client/src/consumer/partition-reader.ts';
 
-/** Where clients are served from: the SDK, and what others say in Kafka's protocol. */
+/** Bugs in the SDK and in the parsing of Kafka requests. */
 export const clientMutants: readonly Mutant[] = [
   {
     id: 64,

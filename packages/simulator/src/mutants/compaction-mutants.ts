@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.ts';
 const cleaner = 'storage/src/compaction/batch-cleaner.ts';
 const swap = 'storage/src/compaction/segment-swap.ts';
 
-/** Where records are taken out of compacted logs. */
+/** Bugs in log compaction. */
 export const compactionMutants: readonly Mutant[] = [
   {
     id: 31,

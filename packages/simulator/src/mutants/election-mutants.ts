@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-/** Where the controller decides who is in sync and who leads. */
+/** Bugs in the controller's ISR changes and leader elections. */
 export const electionMutants: readonly Mutant[] = [
   {
     id: 17,

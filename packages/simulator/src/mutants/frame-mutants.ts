@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const cache = 'storage/src/read/batch-cache.ts';
 
-/** Frame memory goes back to the pool while somebody still reads it. */
+/** Bugs that release frame memory to the pool while it is still being read. */
 export const frameMutants: readonly Mutant[] = [
   {
     id: 102,

@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.ts';
 const reconcile = 'coordinator/src/group/consumer/reconcile.ts';
 const classicGroup = 'coordinator/src/group/classic/classic-group.ts';
 
-/** Where consumers share out partitions, and what they have committed is kept. */
+/** Bugs in group assignment and committed offsets. */
 export const groupMutants: readonly Mutant[] = [
   {
     id: 48,

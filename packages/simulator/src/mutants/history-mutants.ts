@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const file = 'simulator/src/history/client-history.ts';
 
-/** Lies about a cluster that did nothing wrong: the checks must notice. */
+/** These falsify the history of a correct cluster, which the checks must detect. */
 export const historyMutants: readonly Mutant[] = [
   {
     id: 55,

@@ -1,3 +1,4 @@
+import { authorizationMutants } from './authorization-mutants.ts';
 import { clientMutants } from './client-mutants.ts';
 import { compactionMutants } from './compaction-mutants.ts';
 import { electionMutants } from './election-mutants.ts';
@@ -9,11 +10,10 @@ import type { Mutant } from './mutant.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
-import { rightsMutants } from './rights-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
 
-/** Each of them loses, forks or hides data in a way that real systems did. */
+/** Each mutant loses, forks or hides data in a way that has occurred in real systems. */
 export const mutants: readonly Mutant[] = [
   ...raftMutants,
   ...replicationMutants,
@@ -27,5 +27,5 @@ export const mutants: readonly Mutant[] = [
   ...exactlyOnceMutants,
   ...historyMutants,
   ...frameMutants,
-  ...rightsMutants,
+  ...authorizationMutants,
 ].sort((a, b) => a.id - b.id);

@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const state = 'storage/src/producers/producer-state.ts';
 
-/** Where records of idempotent producers are told apart. */
+/** Bugs in the deduplication of idempotent producers. */
 export const producerMutants: readonly Mutant[] = [
   {
     id: 34,

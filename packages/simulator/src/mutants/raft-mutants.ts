@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-/** In the metadata quorum. */
+/** Bugs in the metadata quorum. */
 export const raftMutants: readonly Mutant[] = [
   {
     id: 1,

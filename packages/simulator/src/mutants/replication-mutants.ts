@@ -5,7 +5,7 @@ const reads = 'replication/src/leader/read-partition.ts';
 const leadership = 'replication/src/leader/leadership.ts';
 const manager = 'replication/src/replica-manager.ts';
 
-/** Between the leader of a partition, its followers and its clients. */
+/** Bugs in partition leaders and followers. */
 export const replicationMutants: readonly Mutant[] = [
   {
     id: 4,

@@ -4,7 +4,7 @@ const writer = 'storage/src/append/log-writer.ts';
 const parts = 'storage/src/read/read-parts.test.ts';
 const recovery = 'storage/src/recovery/recover-log.ts';
 
-/** Between a log and its disk. */
+/** Bugs in log storage and recovery. */
 export const storageMutants: readonly Mutant[] = [
   {
     id: 15,

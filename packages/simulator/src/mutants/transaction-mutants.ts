@@ -2,13 +2,13 @@ import type { Mutant } from './mutant.ts';
 
 const transaction = 'coordinator/src/transaction/transaction.ts';
 const endTransaction = 'coordinator/src/transaction/end-transaction.ts';
-const gate = 'broker/src/coordination/transactions/transaction-verifier.ts';
+const verifier = 'broker/src/coordination/transactions/transaction-verifier.ts';
 const rounds = 'broker/src/coordination/transactions/marker-sender.ts';
 const partition = 'replication/src/partition.ts';
-const verdicts = 'storage/src/producers/transaction-checks.ts';
+const transactionChecks = 'storage/src/producers/transaction-checks.ts';
 const offsets = 'coordinator/src/group/offset-store.ts';
 
-/** Where records and offsets count together, or not at all. */
+/** Bugs in the atomicity of transactions. */
 export const transactionMutants: readonly Mutant[] = [
   {
     id: 39,
@@ -65,7 +65,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 44,
     name: 'records of the next transaction go by what was said of the last one',
-    edits: [{ file: gate, from: 'this.#verified.get(partition)?.delete(producerId);', to: '' }],
+    edits: [{ file: verifier, from: 'this.#verified.get(partition)?.delete(producerId);', to: '' }],
     model: 'transactions',
   },
   {
@@ -112,7 +112,9 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 92,
     name: 'a newer epoch enters an open transaction',
-    edits: [{ file: verdicts, from: 'if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;', to: '' }],
+    edits: [
+      { file: transactionChecks, from: 'if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;', to: '' },
+    ],
     test: 'storage/src/producers/transaction-checks.test.ts',
   },
   {
@@ -124,7 +126,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 94,
     name: 'the gate takes an answer from before a marker',
-    edits: [{ file: gate, from: '|| write.isStale ||', to: '||' }],
+    edits: [{ file: verifier, from: '|| write.isStale ||', to: '||' }],
     model: 'transactions',
   },
   {
@@ -192,7 +194,7 @@ export const transactionMutants: readonly Mutant[] = [
     name: 'a marker of a newer epoch counts as written',
     edits: [
       {
-        file: verdicts,
+        file: transactionChecks,
         from: 'if (epoch > last.epoch) return Errors.NONE;',
         to: 'if (epoch > last.epoch && (transactionVersion > 1 || last.transactionStart >= 0)) return Errors.NONE;',
       },
@@ -202,7 +204,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 101,
     name: 'the gate asks once for both kinds of transactions',
-    edits: [{ file: gate, from: ' && verification.version === version;', to: ';' }],
+    edits: [{ file: verifier, from: ' && verification.version === version;', to: ';' }],
     model: 'transactions',
   },
 ];

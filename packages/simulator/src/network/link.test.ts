@@ -4,7 +4,7 @@ import { Link } from './link.ts';
 
 test('a link is as fast as before once all that slowed it down is over, in whatever order it ends', () => {
   const link = new Link('a', 'b', [1, 1], new SeededRandom(1));
-  const delay = () => Math.min(...Array.from({ length: 20 }, () => link.delay())); // now and then a packet is lost
+  const delay = () => Math.min(...Array.from({ length: 20 }, () => link.delay())); // packet loss occasionally adds a delay
   const [first, second] = [link.slowDown([50, 50]), link.slowDown([90, 90])];
   expect(delay()).toBe(90);
   first();

@@ -1,28 +1,30 @@
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 
-/** Now and then a packet is lost, and what its stream sent afterwards waits until it was sent again. */
+/** A lost packet delays the rest of its stream until it is retransmitted. */
 const LOSS_RATE = 0.003;
 const RETRANSMISSION_MS = [200, 500] as const;
 
-/** Milliseconds one way; most messages are near the shortest. */
+/** The range of one-way latencies in milliseconds. Most messages are near the shortest. */
 export type Latency = readonly [shortest: number, longest: number];
 
-/** What waits for a cut link to heal. */
+/** A stream that waits for a cut link to heal. */
 interface Waiting {
   retransmit(): void;
 }
 
-/** The way from one machine to another. The way back is a link of its own: it may be cut alone. */
+/** One direction between two machines. The other direction is a separate link, which can be cut independently. */
 export class Link {
   readonly from: string;
   readonly to: string;
-  /** Since when nothing gets through; Infinity while it is whole. */
+  /** The time at which the link was cut, or Infinity while it works. */
   cutAt = Number.POSITIVE_INFINITY;
-  /** How often it was cut: a timeout that began in an earlier cut is none of this one. */
+  /** The number of cuts so far, which lets a timeout from an earlier cut be ignored. */
   cuts = 0;
   /** While this is true the link stays cut, even when another fault that also cut it ends. */
   staysCut = false;
-  /** The ordinary one, then one for each reason to be slow: the last counts, and they may end in any order. */
+  /**
+   * The normal latency, followed by one for each active slowdown. The last applies, and slowdowns may end in any order.
+   */
   readonly #latencies: Latency[];
   readonly #random: SeededRandom;
   readonly #waiting = new Set<Waiting>();
@@ -43,7 +45,7 @@ export class Link {
     return lost + this.#random.skewed(...this.#latencies.at(-1)!); // bounded: a pair
   }
 
-  /** Until the function is called that it answers. */
+  /** Slows the link down until the returned function is called. */
   slowDown(latency: Latency): () => void {
     this.#latencies.push(latency);
     return () => void this.#latencies.splice(this.#latencies.indexOf(latency), 1);
@@ -55,7 +57,7 @@ export class Link {
     this.cuts++;
   }
 
-  /** What was sent meanwhile goes out again, in order. */
+  /** Restores the link and retransmits the waiting messages in order. */
   heal(): void {
     if (this.staysCut) return;
     this.cutAt = Number.POSITIVE_INFINITY;

@@ -2,19 +2,21 @@ import type { MessageStream, Part, StreamHandler } from '@moldau/core';
 import { RegionSender, type RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
 
-/** A node's end of a stream that takes regions, as a lane does. A message leaves when the sender has given all its bytes. */
+/**
+ * The node's end of a stream that accepts regions, as a lane does. A message is sent once all its bytes are written.
+ */
 export class SimulatedLane implements MessageStream {
   readonly takesRegions = true;
   readonly #stream: MessageStream;
   readonly #sender: RegionSender;
-  /** Of the messages that have not left, and what there is of them. */
+  /** The lengths of the unsent messages, and the bytes gathered for them so far. */
   readonly #lengths: number[] = [];
   #bytes = Buffer.alloc(0);
   #handler: StreamHandler | undefined;
 
   constructor(stream: MessageStream, traffic: RegionTraffic) {
     this.#stream = stream;
-    // A client hears no reason when its lane breaks.
+    // A client gets no reason when its lane breaks.
     const outlet = new SimulatedOutlet({ send: (bytes) => this.#gather(bytes), cancel: () => stream.cancel() });
     this.#sender = new RegionSender(outlet, traffic, () => this.#handler?.drained?.());
   }

@@ -4,7 +4,7 @@ import { Scheduler } from '../kernel/scheduler.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
 import { ORDINARY_NETWORK, SimulatedNetwork } from './simulated-network.ts';
 
-/** Writes down everything it is told. */
+/** Logs every callback. */
 function recorder(log: string[]): StreamHandler {
   return {
     message: (bytes) => void log.push(bytes.toString()),
@@ -49,7 +49,7 @@ describe('a simulated stream', () => {
         ...recorder(server),
         ended() {
           server.push('ended');
-          for (const answer of ['x', 'y']) stream.send(Buffer.from(answer));
+          for (const response of ['x', 'y']) stream.send(Buffer.from(response));
           stream.end();
         },
       });
@@ -118,15 +118,15 @@ describe('a simulated stream', () => {
 
   test('an unknown method, a closed port and a dead process each show as the end of the stream', async () => {
     const { scheduler, network, b, open } = twoMachines(1, (stream) => stream.receive(recorder([])));
-    const [unknown, refused, crashed]: [string[], string[], string[]] = [[], [], []];
+    const [unknown, closedPort, crashed]: [string[], string[], string[]] = [[], [], []];
     open(unknown, '/Test/Nothing');
-    open(refused, '/Test/Talk', 'b:2');
+    open(closedPort, '/Test/Talk', 'b:2');
     open(crashed);
     await scheduler.runUntil(50);
     b.alive = false;
     network.ended(b, 'process');
     await scheduler.runUntil(20_000);
-    expect([unknown, refused, crashed]).toEqual([
+    expect([unknown, closedPort, crashed]).toEqual([
       ['closed unimplemented'],
       ['closed unreachable'],
       ['closed unavailable'],

@@ -1,5 +1,5 @@
 import type { Services, Traffic, Transport } from '@moldau/core';
-import type { Life } from '../kernel/life.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { type Latency, Link } from './link.ts';
@@ -7,11 +7,11 @@ import { type Interceptor, SimulatedStream } from './simulated-stream.ts';
 
 export interface NetworkOptions {
   readonly latency: Latency;
-  /** Bytes a stream holds before `send` answers false. */
+  /** The bytes that a stream buffers before `send` returns false. */
   readonly creditBytes: number;
-  /** How long a silent connection is kept: a cut shorter than this only delays. */
+  /** How long a silent connection stays open. A shorter cut only delays messages. */
   readonly silenceMs: readonly [shortest: number, longest: number];
-  /** How often messages that survive a break are processed late, and how late at most. */
+  /** The probability that messages which survive a broken connection arrive late, and their maximum delay. */
   readonly zombies: { readonly chance: number; readonly lateMs: number };
 }
 
@@ -23,18 +23,18 @@ export const ORDINARY_NETWORK: NetworkOptions = {
 };
 
 interface Listener {
-  readonly life: Life;
+  readonly incarnation: Incarnation;
   readonly services: Services;
 }
 
-/** All streams between two processes for one kind of traffic: they break together. Holds the client's side of each. */
+/** The client sides of all streams between two processes for one kind of traffic. They break together. */
 interface Connection {
-  readonly client: Life;
-  readonly server: Life;
+  readonly client: Incarnation;
+  readonly server: Incarnation;
   readonly streams: Set<SimulatedStream>;
 }
 
-/** The machines' network. A machine has the name of the lives on it; an address is `machine:port`. */
+/** The network between the machines. A process has the name of its machine, and an address is `machine:port`. */
 export class SimulatedNetwork {
   readonly #scheduler: Scheduler;
   readonly #random: SeededRandom;
@@ -55,13 +55,13 @@ export class SimulatedNetwork {
     this.#options = options;
   }
 
-  /** Serves on a port of the machine this life runs on, until the life ends. */
-  listen(life: Life, port: number, services: Services): void {
-    this.#listeners.set(`${life.name}:${port}`, { life, services });
+  /** Serves on a port of the process's machine until the process ends. */
+  listen(incarnation: Incarnation, port: number, services: Services): void {
+    this.#listeners.set(`${incarnation.name}:${port}`, { incarnation, services });
   }
 
-  transport(life: Life): Transport {
-    return { open: (address, method, traffic) => this.#open(life, address, method, traffic) };
+  transport(incarnation: Incarnation): Transport {
+    return { open: (address, method, traffic) => this.#open(incarnation, address, method, traffic) };
   }
 
   link(from: string, to: string): Link {
@@ -74,7 +74,7 @@ export class SimulatedNetwork {
     return link;
   }
 
-  /** Nothing gets from one to the other any more; the way back stays as it is. */
+  /** Cuts the link in one direction. */
   cut(from: string, to: string): void {
     const link = this.link(from, to);
     if (!link.whole) return;
@@ -98,7 +98,7 @@ export class SimulatedNetwork {
     for (const link of this.#links.values()) if (!link.whole) link.heal();
   }
 
-  /** Resets every connection between two machines. Answers how many there were. */
+  /** Resets every connection between two machines, and returns how many there were. */
   breakConnections(one: string, other: string): number {
     let broken = 0;
     for (const { client, server, streams } of this.#connections.values()) {
@@ -110,30 +110,35 @@ export class SimulatedNetwork {
     return broken;
   }
 
-  /** The kernel closes the sockets of a dead process at once; of a machine without power nobody hears for a while. */
-  ended(life: Life, how: 'process' | 'power'): void {
-    for (const [address, listener] of this.#listeners) if (listener.life === life) this.#listeners.delete(address);
+  /**
+   * Breaks the connections of a dead process. Peers notice a process crash at once, and a power loss only after a
+   * timeout.
+   */
+  ended(incarnation: Incarnation, how: 'process' | 'power'): void {
+    for (const [address, listener] of this.#listeners)
+      if (listener.incarnation === incarnation) this.#listeners.delete(address);
     for (const [key, { client, server, streams }] of this.#connections) {
-      if (client !== life && server !== life) continue;
+      if (client !== incarnation && server !== incarnation) continue;
       this.#break(streams, how === 'power' ? this.#random.between(...this.#options.silenceMs) : 0); // bounded: a pair
       this.#connections.delete(key);
     }
   }
 
-  #break(streams: Set<SimulatedStream>, newsMs: number): void {
+  #break(streams: Set<SimulatedStream>, noticeMs: number): void {
     const { chance, lateMs } = this.#options.zombies;
-    const delays = () => ({ survivorsMs: this.#random.chance(chance) ? this.#random.next() * lateMs : 0, newsMs });
+    const delays = () => ({ survivorsMs: this.#random.chance(chance) ? this.#random.next() * lateMs : 0, noticeMs });
     for (const stream of [...streams]) stream.sever(this.#random, delays);
   }
 
-  #open(life: Life, address: string, method: string, traffic: Traffic): SimulatedStream {
+  #open(incarnation: Incarnation, address: string, method: string, traffic: Traffic): SimulatedStream {
     const machine = address.slice(0, address.lastIndexOf(':'));
-    const there = this.link(life.name, machine);
-    const back = this.link(machine, life.name);
+    const there = this.link(incarnation.name, machine);
+    const back = this.link(machine, incarnation.name);
     const listener = this.#listeners.get(address);
-    const streams = listener === undefined ? undefined : this.#connection(life, listener.life, traffic).streams;
+    const streams =
+      listener === undefined ? undefined : this.#connection(incarnation, listener.incarnation, traffic).streams;
     const finished = () => void streams?.delete(client);
-    const side = { life, method, creditBytes: this.#options.creditBytes, finished, intercept: this.#intercept };
+    const side = { incarnation, method, creditBytes: this.#options.creditBytes, finished, intercept: this.#intercept };
     const client: SimulatedStream = new SimulatedStream(this.#scheduler, { ...side, role: 'client', link: there });
     const arrival = this.#scheduler.now + there.delay();
     const unreachable = (message: string, waitMs: number) =>
@@ -153,14 +158,19 @@ export class SimulatedNetwork {
         client.closeAt(this.#scheduler.now + back.delay(), { kind: 'unimplemented', message: method });
         return;
       }
-      const server = new SimulatedStream(this.#scheduler, { ...side, life: listener.life, role: 'server', link: back });
-      client.connect(server, () => acceptor(server, { address: `${life.name}:0` }));
+      const server = new SimulatedStream(this.#scheduler, {
+        ...side,
+        incarnation: listener.incarnation,
+        role: 'server',
+        link: back,
+      });
+      client.connect(server, () => acceptor(server, { address: `${incarnation.name}:0` }));
     };
-    this.#scheduler.at(arrival, listener.life, `${method} opened by ${life.name}`, accept);
+    this.#scheduler.at(arrival, listener.incarnation, `${method} opened by ${incarnation.name}`, accept);
     return client;
   }
 
-  #connection(client: Life, server: Life, traffic: Traffic): Connection {
+  #connection(client: Incarnation, server: Incarnation, traffic: Traffic): Connection {
     const key = `${client.number} ${server.number} ${traffic}`;
     let connection = this.#connections.get(key);
     if (connection === undefined) {

@@ -2,12 +2,12 @@ import type { FilePages } from '@moldau/core';
 import type { Outlet } from '@moldau/server';
 
 interface Wire {
-  /** Keeps the buffer. False: over the credit. */
+  /** Takes ownership of the buffer. Returns false if the credit is exhausted. */
   send(bytes: Uint8Array): boolean;
   cancel(reason: string): void;
 }
 
-/** Where a simulated node's RegionSender writes. The network has room for everything, so pages are read at once. */
+/** The output of a simulated node's RegionSender. The network accepts any amount, so pages are read immediately. */
 export class SimulatedOutlet implements Outlet {
   readonly isIdle = true;
   readonly #wire: Wire;
@@ -33,8 +33,8 @@ export class SimulatedOutlet implements Outlet {
   }
 
   /** Sending takes no time here. */
-  yieldThen(goOn: () => void): void {
-    goOn();
+  yieldThen(resume: () => void): void {
+    resume();
   }
 
   break(reason: string): void {

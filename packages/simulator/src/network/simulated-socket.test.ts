@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Scheduler } from '../kernel/scheduler.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
-import { KAFKA_DOOR, SimulatedSocket } from './simulated-socket.ts';
+import { KAFKA_METHOD, SimulatedSocket } from './simulated-socket.ts';
 
 test('bytes fill the room there is, answers come back in order, and an end is an end for both', async () => {
   const scheduler = new Scheduler();
@@ -27,18 +27,18 @@ test('bytes fill the room there is, answers come back in order, and an end is an
     };
     socket.receive(receiver);
   };
-  network.listen(server, 1, new Map([[KAFKA_DOOR, accept]]));
-  const stream = network.transport(client).open('server:1', KAFKA_DOOR, 'data');
-  let answer = '';
+  network.listen(server, 1, new Map([[KAFKA_METHOD, accept]]));
+  const stream = network.transport(client).open('server:1', KAFKA_METHOD, 'data');
+  let response = '';
   stream.receive({
     message(bytes) {
-      answer += bytes;
+      response += bytes;
     },
     closed: ({ kind }) => void ends.push(`client ${kind}`),
   });
   for (const part of ['a que', 'stion']) stream.send(Buffer.from(part));
   await scheduler.runUntil(1000);
   expect(pieces).toEqual(['a q', 'ue', 'sti', 'on']);
-  expect(answer).toBe('an answer');
+  expect(response).toBe('an answer');
   expect(ends.sort()).toEqual(['client ok', 'server']);
 });

@@ -2,15 +2,15 @@ import type { ByteReceiver, ByteStream, MessageStream, Part } from '@moldau/core
 import { RegionSender, RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
 
-/** Streams of this name are plain connections, for clients that speak Kafka's protocol. */
-export const KAFKA_DOOR = 'kafka';
+/** Streams with this method name act as plain TCP connections for Kafka clients. */
+export const KAFKA_METHOD = 'kafka';
 
-/** The same for a client that has logged in. */
-export function doorOf(user: string): string {
-  return `${KAFKA_DOOR} as ${user}`;
+/** Returns the method name for a Kafka connection that is authenticated as `user`. */
+export function kafkaMethodFor(user: string): string {
+  return `${KAFKA_METHOD} as ${user}`;
 }
 
-/** A broker's end of a plain connection: the messages of its stream are pieces of bytes, and mean nothing. */
+/** The broker's end of a plain connection. The messages of its stream are arbitrary chunks of bytes. */
 export class SimulatedSocket implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;

@@ -1,12 +1,12 @@
 import type { MessageStream, StreamEnd, StreamHandler } from '@moldau/core';
 import type { Event } from '../kernel/event.ts';
-import type { Life } from '../kernel/life.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { Link } from './link.ts';
 
-/** A message on its way; `last` says that its sender sends no more. Without bytes it says only that. */
-interface Parcel {
+/** A message in flight. `last` marks the end of the stream, and a packet without bytes carries only that mark. */
+interface Packet {
   readonly bytes: Uint8Array | undefined;
   last: boolean;
   arrival: number;
@@ -15,13 +15,13 @@ interface Parcel {
 
 export interface StreamSide {
   readonly role: 'client' | 'server';
-  readonly life: Life;
-  /** Towards the other side. */
+  readonly incarnation: Incarnation;
+  /** The link to the other side. */
   readonly link: Link;
   readonly method: string;
-  /** Bytes that may be under way or untaken before `send` answers false. */
+  /** The bytes that may be in flight or unread before `send` returns false. */
   readonly creditBytes: number;
-  /** Told when both sides are closed. */
+  /** Called when both sides are closed. */
   readonly finished: () => void;
   readonly intercept: Interceptor;
 }
@@ -39,24 +39,24 @@ export class SimulatedStream implements MessageStream {
   readonly #what: string;
   #peer: SimulatedStream | undefined;
   #handler: StreamHandler | undefined;
-  /** Sent by this side and not arrived, in order. Before the other side accepted, nothing leaves. */
-  readonly #underway: Parcel[] = [];
+  /** The packets that this side sent and that have not arrived, in order. None leaves before the peer has accepted. */
+  readonly #inFlight: Packet[] = [];
   #lastArrival = 0;
-  /** Arrived here and not taken: no receiver yet, or it paused. */
-  readonly #inbox: Parcel[] = [];
+  /** The packets that have arrived while there is no handler or the stream is paused. */
+  readonly #inbox: Packet[] = [];
   #paused = false;
-  /** Sent by this side, not taken by the other. */
+  /** The bytes that this side has sent and the peer has not read. */
   #untakenBytes = 0;
   #waitsForCredit = false;
   #ended = false;
-  /** The connection is broken, known here or not: what is sent now reaches nobody. */
+  /** Whether the connection is broken, even if this side does not know yet. Messages sent now are dropped. */
   #severed = false;
   #closed = false;
 
   constructor(scheduler: Scheduler, side: StreamSide) {
     this.#scheduler = scheduler;
     this.side = side;
-    this.#what = `${side.method} from ${side.life.name}`;
+    this.#what = `${side.method} from ${side.incarnation.name}`;
   }
 
   get closed(): boolean {
@@ -79,7 +79,7 @@ export class SimulatedStream implements MessageStream {
   end(): void {
     if (this.#ended || this.#closed) return;
     this.#ended = true;
-    const newest = this.#underway.at(-1);
+    const newest = this.#inFlight.at(-1);
     if (newest === undefined) this.#post({ bytes: undefined, last: true, arrival: 0, event: undefined });
     else newest.last = true;
     if (this.side.role === 'server') this.#closeSoon({ kind: 'ok' });
@@ -91,8 +91,8 @@ export class SimulatedStream implements MessageStream {
     this.#severed = true;
     this.#closeSoon({ kind: 'cancelled' });
     if (this.#peer === undefined) return;
-    const isTold = this.side.role === 'server' && reason !== undefined;
-    const end: StreamEnd = isTold ? { kind: 'failed', message: reason } : { kind: 'cancelled' };
+    const reportsReason = this.side.role === 'server' && reason !== undefined;
+    const end: StreamEnd = reportsReason ? { kind: 'failed', message: reason } : { kind: 'cancelled' };
     this.#peer.#drop(0);
     this.#peer.#severed = true;
     this.#peer.closeAt(this.#scheduler.now + this.side.link.delay(), end);
@@ -104,104 +104,105 @@ export class SimulatedStream implements MessageStream {
 
   resume(): void {
     this.#paused = false;
-    if (this.#inbox.length > 0) this.#scheduler.after(0, this.side.life, 'resume', () => this.#takeInbox());
+    if (this.#inbox.length > 0) this.#scheduler.after(0, this.side.incarnation, 'resume', () => this.#takeInbox());
   }
 
-  /** The other side is there. `accept` attaches its receiver; what was written before comes with the opening. */
+  /** Connects the two sides. `accept` attaches the peer's handler, and earlier messages arrive with the opening. */
   connect(peer: SimulatedStream, accept: () => void): void {
     this.#peer = peer;
     peer.#peer = this;
     accept();
-    for (const parcel of this.#underway.splice(0)) peer.#arrive(parcel);
+    for (const packet of this.#inFlight.splice(0)) peer.#arrive(packet);
   }
 
   /**
-   * The connection breaks. Each way any suffix of what is under way is lost; what survives, and the news of the break,
-   * come as late as `delays` says.
+   * Breaks the connection. In each direction a random suffix of the packets in flight is lost. `delays` says how late
+   * the remaining packets and the notice of the break arrive.
    */
-  sever(random: SeededRandom, delays: () => { survivorsMs: number; newsMs: number }): void {
+  sever(random: SeededRandom, delays: () => { survivorsMs: number; noticeMs: number }): void {
     const other = this.#peer;
-    if (other === undefined) this.closeAt(this.#scheduler.now + delays().newsMs, BROKEN);
+    if (other === undefined) this.closeAt(this.#scheduler.now + delays().noticeMs, BROKEN);
     else
-      for (const [from, to] of [[this, other] as const, [other, this] as const]) from.#breakWay(to, random, delays());
+      for (const [from, to] of [[this, other] as const, [other, this] as const])
+        from.#breakDirection(to, random, delays());
   }
 
-  #breakWay(
+  #breakDirection(
     to: SimulatedStream,
     random: SeededRandom,
-    { survivorsMs, newsMs }: { survivorsMs: number; newsMs: number },
+    { survivorsMs, noticeMs }: { survivorsMs: number; noticeMs: number },
   ) {
     if (this.#severed) return;
     this.#severed = true;
-    if (random.chance(0.5)) this.#drop(random.integer(this.#underway.length + 1));
-    for (const parcel of this.#underway) {
-      parcel.event?.cancel();
-      this.#dispatch(parcel, parcel.arrival + survivorsMs);
+    if (random.chance(0.5)) this.#drop(random.integer(this.#inFlight.length + 1));
+    for (const packet of this.#inFlight) {
+      packet.event?.cancel();
+      this.#dispatch(packet, packet.arrival + survivorsMs);
     }
-    to.closeAt(Math.max(this.#lastArrival, this.#scheduler.now + this.side.link.delay() + newsMs), BROKEN);
+    to.closeAt(Math.max(this.#lastArrival, this.#scheduler.now + this.side.link.delay() + noticeMs), BROKEN);
   }
 
-  /** The last call to the receiver, at this time unless it came before. */
+  /** Closes this side at the given time, unless it is closed before. */
   closeAt(time: number, end: StreamEnd): void {
-    this.#scheduler.at(time, this.side.life, `${this.side.method} ${end.kind}`, () => this.#close(end));
+    this.#scheduler.at(time, this.side.incarnation, `${this.side.method} ${end.kind}`, () => this.#close(end));
   }
 
-  /** The link healed. */
+  /** Sends the packets in flight again after the link has healed. */
   retransmit(): void {
     this.#lastArrival = this.#scheduler.now;
-    for (const parcel of this.#underway) {
-      parcel.event?.cancel();
-      this.#dispatch(parcel, this.#scheduler.now + this.side.link.delay());
+    for (const packet of this.#inFlight) {
+      packet.event?.cancel();
+      this.#dispatch(packet, this.#scheduler.now + this.side.link.delay());
     }
   }
 
-  #post(parcel: Parcel): void {
+  #post(packet: Packet): void {
     if (this.#severed) return;
-    this.#underway.push(parcel);
-    const heldMs = parcel.bytes === undefined ? 0 : this.side.intercept(this.side, parcel.bytes);
-    if (this.#peer !== undefined) this.#dispatch(parcel, this.#scheduler.now + this.side.link.delay() + heldMs);
+    this.#inFlight.push(packet);
+    const heldMs = packet.bytes === undefined ? 0 : this.side.intercept(this.side, packet.bytes);
+    if (this.#peer !== undefined) this.#dispatch(packet, this.#scheduler.now + this.side.link.delay() + heldMs);
   }
 
-  #dispatch(parcel: Parcel, arrival: number): void {
+  #dispatch(packet: Packet, arrival: number): void {
     const peer = this.#peer as SimulatedStream;
-    this.#lastArrival = parcel.arrival = Math.max(arrival, this.#lastArrival);
-    const deliver = () => this.#deliver(parcel);
-    parcel.event = this.#scheduler.at(parcel.arrival, peer.side.life, this.#what, deliver, parcel.bytes?.length);
+    this.#lastArrival = packet.arrival = Math.max(arrival, this.#lastArrival);
+    const deliver = () => this.#deliver(packet);
+    packet.event = this.#scheduler.at(packet.arrival, peer.side.incarnation, this.#what, deliver, packet.bytes?.length);
   }
 
-  #deliver(parcel: Parcel): void {
-    // A paused process finds in its socket what arrived before the cut.
-    if (this.side.link.cutAt <= parcel.arrival || parcel !== this.#underway[0]) {
+  #deliver(packet: Packet): void {
+    // A paused process still finds in its socket what arrived before the cut.
+    if (this.side.link.cutAt <= packet.arrival || packet !== this.#inFlight[0]) {
       if (!this.#severed) this.side.link.waitForHealing(this);
       return;
     }
-    this.#underway.shift();
-    (this.#peer as SimulatedStream).#arrive(parcel);
+    this.#inFlight.shift();
+    (this.#peer as SimulatedStream).#arrive(packet);
   }
 
-  #arrive(parcel: Parcel): void {
+  #arrive(packet: Packet): void {
     if (this.#closed) return;
-    this.#inbox.push(parcel);
+    this.#inbox.push(packet);
     this.#takeInbox();
   }
 
   #takeInbox(): void {
     while (this.#handler !== undefined && !this.#paused && !this.#closed) {
-      const parcel = this.#inbox.shift();
-      if (parcel === undefined) return;
-      if (parcel.bytes !== undefined) {
-        (this.#peer as SimulatedStream).#taken(parcel.bytes.length);
-        this.#hand(this.#handler, parcel.bytes);
+      const packet = this.#inbox.shift();
+      if (packet === undefined) return;
+      if (packet.bytes !== undefined) {
+        (this.#peer as SimulatedStream).#taken(packet.bytes.length);
+        this.#handOver(this.#handler, packet.bytes);
       }
-      if (!parcel.last || this.#closed) continue;
+      if (!packet.last || this.#closed) continue;
       if (this.side.role === 'client') this.#close({ kind: 'ok' });
       else this.#handler.ended?.();
     }
   }
 
-  /** Copied late: a sender that still writes into what it handed over, or has released it, is found out. */
-  #hand(handler: StreamHandler, bytes: Uint8Array): void {
-    const frame = this.side.life.frames?.take(bytes.length);
+  /** Copies the bytes only on delivery, which exposes a sender that modifies or releases a buffer after sending it. */
+  #handOver(handler: StreamHandler, bytes: Uint8Array): void {
+    const frame = this.side.incarnation.frames?.take(bytes.length);
     frame?.bytes.set(bytes);
     frame?.finish();
     handler.message(frame?.bytes ?? (bytes.length === 0 ? NOTHING : Buffer.from(bytes)), frame);
@@ -211,14 +212,14 @@ export class SimulatedStream implements MessageStream {
     this.#untakenBytes -= bytes;
     if (!this.#waitsForCredit || this.#untakenBytes >= this.side.creditBytes) return;
     this.#waitsForCredit = false;
-    this.#scheduler.after(this.side.link.delay(), this.side.life, 'drained', () => {
+    this.#scheduler.after(this.side.link.delay(), this.side.incarnation, 'drained', () => {
       if (!this.#closed) this.#handler?.drained?.();
     });
   }
 
-  /** Of what this side sent, only so many parcels still arrive. */
+  /** Drops all packets in flight from this side except the first `kept`. */
   #drop(kept: number): void {
-    for (const parcel of this.#underway.splice(kept)) parcel.event?.cancel();
+    for (const packet of this.#inFlight.splice(kept)) packet.event?.cancel();
     this.side.link.forget(this);
   }
 

@@ -8,11 +8,19 @@ test('one seed is looked at closely, many are not', () => {
   });
   expect(readOptions(['--start', '5', '--minutes', '2'])).toMatchObject({ start: 5, minutes: 2, run: {} });
   expect(() => readOptions(['--seeds', '10', '--shrink'])).toThrow('need --seed');
-  for (const wrong of [
+  for (const invalid of [
     ['--seed', '-1'],
     ['--seed', '7', '--faults', '3,'],
     ['--minutes', '0'],
     ['--profile', 'wild'],
   ])
-    expect(() => readOptions(wrong)).toThrow(wrong.at(-2));
+    expect(() => readOptions(invalid)).toThrow(invalid.at(-2));
+});
+
+test('--record and --film name the file for the recording of one seed', () => {
+  for (const flag of ['--record', '--film']) {
+    expect(readOptions(['--seed', '7', flag, 'seed.json']).recording).toBe('seed.json');
+    expect(() => readOptions([flag, 'seed.json'])).toThrow(`${flag} needs --seed`);
+  }
+  expect(() => readOptions(['--seed', '7', '--record', 'a', '--film', 'b'])).toThrow('give only one');
 });

@@ -18,35 +18,39 @@ with --seed:
   --film FILE    write a film of it, which the glass of the console plays`;
 
 export interface Options {
-  /** Undefined: whichever. */
+  /** Undefined takes the first seed from the clock. */
   readonly start: number | undefined;
   readonly seeds: number;
   readonly minutes: number;
   readonly json: boolean;
   readonly trace: boolean;
   readonly shrink: boolean;
-  /** Where its film goes. */
-  readonly film: string | undefined;
-  /** A JSON file that gives the hashes of seeds. */
+  /** The file for the recording of the run. */
+  readonly recording: string | undefined;
+  /** A JSON file with the accepted hash of each seed. */
   readonly hashes: string | undefined;
-  /** Writes that file instead of comparing with it. */
+  /** Whether to write that file instead of comparing with it. */
   readonly accept: boolean;
-  /** What every seed is run with. */
+  /** The options of every seed. */
   readonly run: SeedOptions & { readonly profile: Profile };
 }
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean', default: false } as const;
-const words = {
+const flags = {
   ...{ seeds: text, start: text, seed: text, profile: text, minutes: text, json: flag },
   ...{ hashes: text, accept: flag },
-  ...{ trace: flag, until: text, shrink: flag, faults: text, film: text },
+  ...{ trace: flag, until: text, shrink: flag, faults: text, record: text, film: text },
 };
 
-/** Throws an Error that says what is wrong with the words. */
+/** Throws an Error that names the invalid argument. */
 export function readOptions(args: readonly string[]): Options {
-  const { values } = parseArgs({ args: [...args], options: words });
-  const { profile = profiles[0], json, trace, shrink, hashes, accept, film } = values;
+  const { values } = parseArgs({ args: [...args], options: flags });
+  const { profile = profiles[0], json, trace, shrink, hashes, accept } = values;
+  // `--film` is the older name of `--record`.
+  const recording = values.record ?? values.film;
+  if (values.record !== undefined && values.film !== undefined)
+    throw new Error('--record and --film are the same option; give only one of them');
   if (!isProfile(profile)) throw new Error(`--profile is '${profile}'`);
   const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
   if (!(minutes > 0)) throw new Error(`--minutes is '${values.minutes}'`);
@@ -55,13 +59,14 @@ export function readOptions(args: readonly string[]): Options {
   const onlyFaults = values.faults?.split(',').map((number) => wholeNumber('faults', number)!);
   if (one === undefined && (trace || shrink || until !== undefined || onlyFaults !== undefined))
     throw new Error('--trace, --until, --shrink and --faults need --seed');
-  if (one === undefined && film !== undefined) throw new Error('--film needs --seed');
+  if (one === undefined && recording !== undefined)
+    throw new Error(`${values.film === undefined ? '--record' : '--film'} needs --seed`);
   if (accept && hashes === undefined) throw new Error('--accept needs --hashes');
   const many = wholeNumber('seeds', values.seeds) ?? (values.minutes === undefined ? 100 : Number.MAX_SAFE_INTEGER);
   return {
     start: one ?? wholeNumber('start', values.start),
     seeds: one === undefined ? many : 1,
-    ...{ minutes, json, trace, shrink, hashes, accept, film },
+    ...{ minutes, json, trace, shrink, hashes, accept, recording },
     run: { profile, ...(until !== undefined && { until }), ...(onlyFaults && { onlyFaults }) },
   };
 }

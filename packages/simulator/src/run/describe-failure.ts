@@ -1,7 +1,7 @@
 import type { Profile } from './run-options.ts';
 import type { SeedResult } from './seed-result.ts';
 
-/** Everything needed to look at a seed that is not clean; the last line repeats it. */
+/** Describes a seed that is not clean. The last line is the command that reproduces it. */
 export function describeFailure(result: SeedResult, profile: Profile): string {
   const { seed, outcome, problem, options, onlyFaults, trace } = result;
   const faults = onlyFaults === undefined ? '' : ` --faults ${onlyFaults.join()}`;

@@ -1,26 +1,26 @@
-import type { KeyedOptions } from '../client/keyed-users.ts';
-import type { NeighbourOptions } from '../client/neighbours.ts';
+import type { BackgroundOptions } from '../client/background-clients.ts';
+import type { KeyedOptions } from '../client/compaction-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
-import type { TransactionOptions } from '../client/transaction/transactional-users.ts';
+import type { TransactionOptions } from '../client/transaction/transaction-workload.ts';
 import type { WorkloadOptions } from '../client/workload.ts';
 import type { ClusterOptions } from '../cluster/cluster-world.ts';
 import { drawFaultOptions, type FaultOptions } from '../faults/fault-plan.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 
-/** What kind of run a seed is. */
+/** The configuration of a run, which is drawn from its seed. */
 export interface RunOptions {
   readonly cluster: ClusterOptions;
   readonly workload: WorkloadOptions;
-  /** Users of a compacted topic. */
+  /** The workload on the compacted topic. */
   readonly keyed: KeyedOptions;
   readonly transactions: TransactionOptions;
   readonly pipeline: PipelineOptions;
-  readonly neighbours: NeighbourOptions;
-  /** Undefined: nothing ever fails. */
+  readonly neighbours: BackgroundOptions;
+  /** Undefined for a run without faults. */
   readonly faults: FaultOptions | undefined;
 }
 
-/** `swarm`: every run has its own mix of everything. `calm`: the same without faults. */
+/** `swarm` gives every run its own mix of settings and faults. `calm` is the same without faults. */
 export const profiles = ['swarm', 'calm'] as const;
 export type Profile = (typeof profiles)[number];
 
@@ -34,17 +34,17 @@ const SHAPES: readonly Pick<ClusterOptions, 'nodes' | 'voters' | 'separateRoles'
   { nodes: 7, voters: 5 },
 ];
 
-/** How much travels at once: mostly less than there is, so that it goes in parts and breaks off in the middle. */
+/** Fetch size limits. Most are small, so that transfers take several parts and can be interrupted. */
 const PARTS = [300, 2000, 10_000, 1 << 20];
-/** In the small ones batches leave memory while others still read them, and frames are used again. */
+/** Cache sizes. The small ones evict batches while they are still being read, so that frames are reused. */
 const CACHES = [4000, 30_000, 32 << 20];
-/** Room for all keys of a log or, at the same time, for a few: then a cleaning ends anywhere. */
+/** Sizes of the cleaner's key table. The small ones hold only a few keys, so that a pass can end anywhere. */
 const KEY_TABLES = [24 * 6, 24 * 12, 1 << 20];
-/** The least that `fetch.max.bytes` may be. */
+/** The minimum of `fetch.max.bytes`. */
 const SERVED_MIN = 1024;
 
-/** Guests come then. All other users are anonymous, and may do everything. */
-const WITH_RIGHTS = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
+/** Enables the ACL workload. All other clients are anonymous super users. */
+const WITH_AUTHORIZER = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
 
 export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptions {
   const shape = random.pick(SHAPES);
@@ -60,13 +60,13 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
       ...shape,
       metadataPartBytes,
       cacheBytesMax: random.fork('cache').pick(CACHES),
-      // A batch has some hundred bytes: a run holds one of them, a few, or many.
+      // A batch has a few hundred bytes, so these sizes stand for one batch, a few, or many.
       regionBytesMin: regions.pick([64, 200, 500]),
       withoutSendfile: regions.pick([0, 1, shape.nodes]),
       settings: {
         'replica.fetch.response.max.bytes': sizes.pick(PARTS),
         'fetch.max.bytes': Math.max(sizes.pick(PARTS), SERVED_MIN),
-        ...(random.fork('rights').chance(1 / 3) && WITH_RIGHTS),
+        ...(random.fork('rights').chance(1 / 3) && WITH_AUTHORIZER),
         'offsets.topic.num.partitions': 2,
         'transaction.state.log.num.partitions': random.fork('coordinators').pick([1, 2]),
         'group.initial.rebalance.delay.ms': random.fork('groups').pick([0, 500]),
@@ -86,13 +86,13 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
         'log.cleaner.min.cleanable.ratio': compaction.pick([0, 0.2, 0.5]),
         'log.cleaner.delete.retention.ms': compaction.pick([0, 2000, 86_400_000]),
         'connections.max.idle.ms': others.pick([1000, 600_000]),
-        // Clocks jump by days here, and a refused record is no news.
+        // Clocks jump by days, and records that are rejected for their timestamps would test nothing.
         'log.message.timestamp.after.max.ms': Number.MAX_SAFE_INTEGER,
       },
     },
     workload: {
       ...drawWorkload(random, brokers),
-      // Slower than the producers, which send 90 to 330 records a second.
+      // Slower than the producers, which send 90 to 330 records per second.
       slowConsumer: { pauseMs: 400, recordsMax: sizes.pick([10, 30]), fetchBytes: sizes.pick(PARTS) },
     },
     keyed: drawKeyed(compaction),
@@ -123,7 +123,7 @@ function drawWorkload(random: SeededRandom, brokers: number): WorkloadOptions {
   };
 }
 
-/** Segments are closed often, so that there is always something to compact. */
+/** Segments roll often, so that there is always something to compact. */
 function drawKeyed(random: SeededRandom): KeyedOptions {
   return {
     partitions: 1 + random.integer(2),

@@ -1,34 +1,34 @@
 import { unequalAtRest } from '../checks/equal-at-rest.ts';
 import { unequalByKey } from '../checks/equal-by-key.ts';
 import { ViolationError } from '../checks/violation.ts';
-import { Guests } from '../client/guests.ts';
-import { KeyedUsers } from '../client/keyed-users.ts';
-import { Neighbours } from '../client/neighbours.ts';
+import { AclWorkload } from '../client/acl-workload.ts';
+import { BackgroundClients } from '../client/background-clients.ts';
+import { CompactionWorkload } from '../client/compaction-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
-import { TransactionalUsers } from '../client/transaction/transactional-users.ts';
+import { TransactionWorkload } from '../client/transaction/transaction-workload.ts';
 import { Workload } from '../client/workload.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { FaultName } from '../faults/fault.ts';
 import { FaultPlan } from '../faults/fault-plan.ts';
+import { AcknowledgedIsCommitted } from '../history/acknowledged-is-committed.ts';
 import { ClientHistory } from '../history/client-history.ts';
 import { historyChecks } from '../history/history-checks.ts';
-import { ToldIsCommitted } from '../history/told-is-committed.ts';
-import { CutShort } from '../kernel/scheduler.ts';
+import { EventLimitReached } from '../kernel/scheduler.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
 import { drawRunOptions, type Profile, type RunOptions } from './run-options.ts';
 import { type Counts, missing, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
 
 const FAULTS_END = 60_000;
-/** From the end of the faults on: users go on for a while, then everything must come to rest within this time. */
+/** How long the clients keep running after the faults have ended. */
 const QUIET_MS = 3000;
-/** Longer, where the faults left them too little time to prove anything. */
+/** The maximum extra time for the clients, if the faults left them too little to prove anything. */
 const LONGER_MS = 30_000;
 const RECOVERY_MS = 60_000;
 const READING_MS = 10_000;
-/** An operator looks at what came of an election before the next. */
+/** The operator's pause between two unclean elections. */
 const ELECTION_MS = 2000;
 
-/** Machines that do not hear each other. */
+/** The faults that partition the network. */
 const CUTS: readonly FaultName[] = [
   ...(['isolation', 'one-way cut', 'bridge', 'ring', 'peers lost'] as const),
   ...(['controllers cut off', 'controllers apart', 'brokers apart'] as const),
@@ -36,17 +36,19 @@ const CUTS: readonly FaultName[] = [
 
 export interface SeedOptions {
   readonly profile?: Profile;
-  /** Sees every event and every log line as it comes. */
+  /** Receives every event and log line as it happens. */
   readonly onLine?: (line: string) => void;
-  /** The only faults to happen, by their number in the plan. */
+  /** Restricts the run to the faults with these numbers in the plan. */
   readonly onlyFaults?: readonly number[];
-  /** Nothing happens after so many events. */
+  /** Ends the run after this many events. */
   readonly until?: number;
-  /** Sees the cluster and its faults before anything happens, and must change nothing. */
+  /** Receives the cluster and the fault plan before the first event. It must not change the run. */
   readonly onBegin?: (world: ClusterWorld, plan: FaultPlan | undefined) => void;
 }
 
-/** One seed: a cluster under load, faults for a minute, then everything heals and must come to agreement. */
+/**
+ * Runs one seed: a cluster under load with a minute of faults, after which everything is repaired and must converge.
+ */
 export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Promise<SeedResult> {
   const { profile = 'swarm', onLine, onlyFaults, until } = seedOptions;
   const random = new SeededRandom(seed);
@@ -56,7 +58,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
   if (until !== undefined) run.world.scheduler.lastEvent = until;
   run.world.scheduler.trace.listener = onLine;
   seedOptions.onBegin?.(run.world, run.plan);
-  const { outcome, problem } = await run.judge();
+  const { outcome, problem } = await run.execute();
   const { scheduler } = run.world;
   return {
     seed,
@@ -75,25 +77,25 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
   };
 }
 
-type Judgement = Pick<SeedResult, 'outcome' | 'problem'>;
+type RunOutcome = Pick<SeedResult, 'outcome' | 'problem'>;
 
 class Run {
   readonly world: ClusterWorld;
   readonly plan: FaultPlan | undefined;
   readonly checks = [
     ...historyChecks(),
-    new ToldIsCommitted((partition) => this.world.watch.committedTo(this.workload.topic!.id, partition)),
+    new AcknowledgedIsCommitted((partition) => this.world.monitor.committedTo(this.workload.topic!.id, partition)),
   ];
   readonly history = new ClientHistory(this.checks, (violation) => {
     throw new ViolationError(violation);
   });
   readonly workload: Workload;
-  readonly keyed: KeyedUsers;
-  readonly transactions: TransactionalUsers;
+  readonly keyed: CompactionWorkload;
+  readonly transactions: TransactionWorkload;
   readonly pipeline: Pipeline;
-  readonly neighbours: Neighbours;
-  /** Where there is access control. */
-  readonly guests: Guests | undefined;
+  readonly neighbours: BackgroundClients;
+  /** Defined only in runs with an authorizer. */
+  readonly acls: AclWorkload | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
@@ -102,20 +104,20 @@ class Run {
     this.world = new ClusterWorld(random.fork('world'), cluster);
     this.plan = faults && new FaultPlan(this.world.scheduler, this.world, random.fork('faults'), faults);
     this.workload = new Workload(workload, this.history);
-    this.keyed = new KeyedUsers(keyed);
-    this.transactions = new TransactionalUsers(transactions);
+    this.keyed = new CompactionWorkload(keyed);
+    this.transactions = new TransactionWorkload(transactions);
     this.pipeline = new Pipeline(this.world, random.fork('pipeline'), pipeline);
-    this.neighbours = new Neighbours(neighbours);
-    this.guests = cluster.settings['authorizer.class.name'] ? new Guests(this.world) : undefined;
+    this.neighbours = new BackgroundClients(neighbours);
+    this.acls = cluster.settings['authorizer.class.name'] ? new AclWorkload(this.world) : undefined;
   }
 
-  async judge(): Promise<Judgement> {
+  async execute(): Promise<RunOutcome> {
     try {
-      const waitsFor = await this.#live();
+      const waitsFor = await this.#runPhases();
       if (waitsFor !== undefined)
         return { outcome: 'stuck', problem: `no progress after everything healed: ${waitsFor}` };
     } catch (error) {
-      if (error instanceof CutShort) return { outcome: 'unknown', problem: error.message };
+      if (error instanceof EventLimitReached) return { outcome: 'unknown', problem: error.message };
       const problem = error instanceof ViolationError ? error.message : `a node threw ${(error as Error).stack}`;
       return { outcome: 'broken', problem };
     }
@@ -123,8 +125,8 @@ class Run {
     return { outcome: problem === '' ? 'clean' : 'unknown', problem };
   }
 
-  /** Answers what the cluster still waits for at the end; undefined when all is well. */
-  async #live(): Promise<string | undefined> {
+  /** Resolves to what the run still waits for at the end, or to undefined if it completed. */
+  async #runPhases(): Promise<string | undefined> {
     const { world, plan, workload, keyed, transactions, pipeline, neighbours } = this;
     const { scheduler } = world;
     world.startAll();
@@ -133,7 +135,7 @@ class Run {
     keyed.start(world.addClient(), world.addresses);
     transactions.start(world);
     pipeline.start();
-    this.guests?.start();
+    this.acls?.start();
     plan?.schedule(FAULTS_END);
     await scheduler.runUntil(FAULTS_END);
     plan?.repair();
@@ -143,14 +145,14 @@ class Run {
       pipeline.hasCopies &&
       neighbours.checks.every(({ compared }) => compared > 0);
     await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
-    for (const users of [workload, keyed, transactions, pipeline, neighbours, this.guests]) users?.stop();
-    // Whether transactions are over is looked for in logs at rest.
+    for (const users of [workload, keyed, transactions, pipeline, neighbours, this.acls]) users?.stop();
+    // `transactions` comes last, because it looks for open transactions in logs that must be at rest.
     const parties = [workload, keyed, pipeline, neighbours, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
     await this.#runWithOperator(FAULTS_END + RECOVERY_MS, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
-    const { members, watch } = world;
-    const unequal = unequalAtRest(members, watch.image, workload.topic!.id) ?? unequalByKey(members, watch.image);
+    const { members, monitor } = world;
+    const unequal = unequalAtRest(members, monitor.image, workload.topic!.id) ?? unequalByKey(members, monitor.image);
     if (unequal !== undefined) throw new ViolationError(unequal);
     const readers = [workload, keyed, transactions, pipeline];
     for (const users of readers) users.readAll();
@@ -173,7 +175,7 @@ class Run {
   compared(): Record<string, number> {
     const { workload, keyed, transactions, pipeline, neighbours } = this;
     const users = [workload, keyed, transactions, pipeline, neighbours].flatMap(({ checks }) => checks);
-    const checks = [...this.checks, ...this.world.watch.checks, ...users, ...(this.guests?.checks ?? [])];
+    const checks = [...this.checks, ...this.world.monitor.checks, ...users, ...(this.acls?.checks ?? [])];
     return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));
   }
 
@@ -187,7 +189,7 @@ class Run {
       lossyCrashes,
       cuts: count(...CUTS),
       faults: this.plan?.total ?? 0,
-      leaderChanges: this.world.watch.leaderChanges,
+      leaderChanges: this.world.monitor.leaderChanges,
       acknowledged: this.history.acknowledgedCount,
       regionBytes: this.world.regions.sendfileBytes + this.world.regions.copiedBytes,
     };

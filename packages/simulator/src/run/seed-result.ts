@@ -1,4 +1,4 @@
-/** What every seed must have lived through to count, else it is `unknown`: a fault each 5 s, 50 records each second. */
+/** The minimum activity of a seed, below which it is `unknown`: one fault every 5 s and 50 records per second. */
 export const REQUIRED_COUNTS = {
   nodes: 3,
   seconds: 60,
@@ -18,29 +18,29 @@ export type Outcome = 'clean' | 'broken' | 'stuck' | 'nondeterministic' | 'unkno
 export interface SeedResult {
   readonly seed: number;
   readonly outcome: Outcome;
-  /** What went wrong, or what is missing; empty when clean. */
+  /** What went wrong or what is missing. It is empty for a clean run. */
   readonly problem: string;
   readonly counts: Counts;
-  /** Faults that took effect, by name. */
+  /** How often each fault took effect, by name. */
   readonly faults: Readonly<Record<string, number>>;
   /** How often faults brought about the states that they are meant to, by name. */
   readonly effects: Readonly<Record<string, number>>;
-  /** Faults in the plan, whether they took effect or not. */
+  /** The number of planned faults, whether or not they took effect. */
   readonly planned: number;
-  /** Those that were let happen; undefined: all. */
+  /** The faults to which the run was restricted, if any. */
   readonly onlyFaults: readonly number[] | undefined;
-  /** How much each check has compared, by name. */
+  /** The number of comparisons of each check, by name. */
   readonly compared: Readonly<Record<string, number>>;
   readonly events: number;
-  /** Equal for two runs of one seed. */
+  /** The trace hash, which is equal for two runs of one seed. */
   readonly hash: string;
-  /** Everything drawn from the seed that decides what kind of run it is. */
+  /** The RunOptions that were drawn from the seed, as JSON. */
   readonly options: string;
-  /** The last events, where something went wrong. */
+  /** The last events of a run that is not clean. */
   readonly trace: readonly string[];
 }
 
-/** What a clean run lacks to prove anything; empty when nothing. A check that compared nothing has proved nothing. */
+/** Describes what a run lacks to prove anything, such as a check that compared nothing. Empty if it lacks nothing. */
 export function missing({ counts, compared }: Pick<SeedResult, 'counts' | 'compared'>): string {
   const few = Object.entries(REQUIRED_COUNTS)
     .filter(([name, required]) => counts[name as keyof Counts] < required)

@@ -1,6 +1,6 @@
 /**
- * Leaves out ever smaller groups of `count` things for as long as the rest still `fails`; answers the numbers of those
- * that are needed. Asks about `2 * count` times where few are (Zeller, Hildebrandt: delta debugging).
+ * Removes ever smaller groups of `count` items as long as the rest still `fails`, and resolves to the numbers of the
+ * items that are needed. It calls `fails` about `2 * count` times if few are (Zeller and Hildebrandt: delta debugging).
  */
 export async function shrink(count: number, fails: (kept: readonly number[]) => Promise<boolean>): Promise<number[]> {
   let kept = Array.from({ length: count }, (_, number) => number);

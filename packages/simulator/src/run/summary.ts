@@ -1,7 +1,7 @@
 import { type Counts, type Outcome, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
 import { largestShares, type TimeShares } from './time-shares.ts';
 
-/** Worst first: the exit code is that of the worst outcome seen. */
+/** Ordered from worst to best. The exit code is that of the worst outcome. */
 const exitCodes: Readonly<Record<Outcome, number>> = { broken: 1, stuck: 2, nondeterministic: 3, unknown: 4, clean: 0 };
 
 interface Tally {
@@ -9,11 +9,11 @@ interface Tally {
   readonly seeds: number;
 }
 
-/** What many seeds amount to. */
+/** Aggregates the results of many seeds. */
 export class Summary {
   readonly #counts: Counts[] = [];
   readonly #outcomes = new Set<Outcome>();
-  /** By fault: how often it took effect, and in how many seeds. */
+  /** For each fault, how often it took effect and in how many seeds. */
   readonly #faults = new Map<string, Tally>();
   readonly #effects = new Map<string, Tally>();
   #clean = 0;
@@ -33,7 +33,7 @@ export class Summary {
     return worst === undefined ? exitCodes.unknown : exitCodes[worst];
   }
 
-  /** Minimum and median of what every seed must have lived through, each kind of fault, and what took the time. */
+  /** Returns tables of the activity per seed, the faults and their effects, and the CPU time per package. */
   tables(took: readonly TimeShares[]): string[] {
     const counts = Object.keys(REQUIRED_COUNTS).map((name) => {
       const values = this.#counts.map((each) => each[name as keyof Counts]).sort((a, b) => a - b);
@@ -52,7 +52,7 @@ export class Summary {
     ];
   }
 
-  /** Scripts rely on its form. */
+  /** Scripts parse this line, so its format is fixed. */
   lastLine(wallMs: number): string {
     const total = (name: keyof Counts) => this.#counts.reduce((sum, each) => sum + each[name], 0);
     const faults = [...this.#faults.values()].reduce((sum, { times }) => sum + times, 0);

@@ -1,9 +1,9 @@
-/** How often something was at work when somebody looked, by package. */
+/** The number of profiler samples per package. */
 export type TimeShares = Readonly<Record<string, number>>;
 
 const SHOWN_MIN = 0.01;
 
-/** All that took a hundredth of the time or more, largest first, as its name and the share. */
+/** Returns the packages that took at least 1% of the time with their shares, largest first. */
 export function largestShares(threads: readonly TimeShares[]): (readonly [name: string, share: number])[] {
   const sums = new Map<string, number>();
   for (const shares of threads)

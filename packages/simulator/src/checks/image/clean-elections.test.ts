@@ -11,7 +11,7 @@ import { CleanElections } from './clean-elections.ts';
 
 const [one, three] = [1 as NodeId, 3 as NodeId];
 
-/** Node 3 leads and is to go; node 1 came back from a crash and may lack records. */
+/** Node 3 leads and is being removed. Node 1 has restarted after a crash and may lack records. */
 const moving: PartitionRegistration = {
   ...{ topicId: 'vfwZdbXctF05SRLg8v6gEA' as TopicId, partition: 0 },
   ...{ replicas: [one, three], isr: [three], elr: [one], lastKnownElr: [], inDoubt: [one], leader: three },
@@ -19,7 +19,7 @@ const moving: PartitionRegistration = {
   ...{ adding: [], removing: [three] },
 };
 
-function judge(...changes: PartitionChange[]): string | undefined {
+function check(...changes: PartitionChange[]): string | undefined {
   const delta = new ImageDelta();
   delta.notePartition(moving, changes.reduce(changePartition, moving));
   return new CleanElections().changed(new ClusterImage(), delta);
@@ -27,6 +27,6 @@ function judge(...changes: PartitionChange[]): string | undefined {
 
 test('who came into sync with the decision that ends a move may lead, who is in doubt may not', () => {
   const inSync = { isr: [three, one], elr: [], inDoubt: [] };
-  expect(judge(inSync, { replicas: [one], isr: [one], removing: [], leader: one })).toBeUndefined();
-  expect(judge({ isr: [one], elr: [three], inDoubt: [], leader: one })).toContain('elected in doubt');
+  expect(check(inSync, { replicas: [one], isr: [one], removing: [], leader: one })).toBeUndefined();
+  expect(check({ isr: [one], elr: [three], inDoubt: [], leader: one })).toContain('elected in doubt');
 });

@@ -1,11 +1,11 @@
 import { NO_LEADER } from '@moldau/core';
 import type { ClusterImage, ImageDelta, PartitionRegistration } from '@moldau/metadata';
 import type { ImageCheck } from './image-check.ts';
-import { isMoving } from './is-moving.ts';
+import { isReassigning } from './is-reassigning.ts';
 
 /**
- * P14, P22: only who had a seat is elected, and nobody in doubt while another seat is free of it. Leader epochs rise by
- * one and partition epochs never fall.
+ * P14, P22: only a member of the ISR or ELR is elected, and a replica in doubt only if all members are in doubt. A new
+ * leader gets a new leader epoch, and epochs never decrease.
  */
 export class CleanElections implements ImageCheck {
   readonly name = 'P14 P22 elections are clean';
@@ -21,20 +21,20 @@ export class CleanElections implements ImageCheck {
       if (after.leader === before.leader) continue;
       if (after.leaderEpoch === before.leaderEpoch) return `a new leader in an old epoch, ${where}`;
       if (after.leader === NO_LEADER) continue;
-      if (endsMove(before, after) && after.isr.includes(after.leader)) continue;
-      const seats = [...before.isr, ...before.elr];
-      if (!seats.includes(after.leader)) return `elected without a seat, ${where}`;
-      const sure = seats.filter((id) => !before.inDoubt.includes(id));
-      if (before.inDoubt.includes(after.leader) && sure.length > 0) return `elected in doubt, ${where}`;
+      if (completesReassignment(before, after) && after.isr.includes(after.leader)) continue;
+      const members = [...before.isr, ...before.elr];
+      if (!members.includes(after.leader)) return `elected without a seat, ${where}`;
+      const trusted = members.filter((id) => !before.inDoubt.includes(id));
+      if (before.inDoubt.includes(after.leader) && trusted.length > 0) return `elected in doubt, ${where}`;
     }
     return undefined;
   }
 }
 
 /**
- * The decision that brings the last replica wanted in sync ends the move too: a change each, and by the second the former
- * leader may have to go. Then the new one had come into sync by the first, free of any doubt.
+ * The batch that adds the last target replica to the ISR also completes the reassignment, with one change each. The
+ * second change may remove the leader. Its successor joined the ISR in the first change, so it is not in doubt.
  */
-function endsMove(before: PartitionRegistration, after: PartitionRegistration): boolean {
-  return isMoving(before) && !isMoving(after) && after.partitionEpoch === before.partitionEpoch + 2;
+function completesReassignment(before: PartitionRegistration, after: PartitionRegistration): boolean {
+  return isReassigning(before) && !isReassigning(after) && after.partitionEpoch === before.partitionEpoch + 2;
 }

@@ -1,10 +1,10 @@
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 
-/** A property of what the cluster has agreed on. */
+/** An invariant of the committed metadata. */
 export interface ImageCheck {
   readonly name: string;
-  /** How many comparisons it made. */
+  /** The number of comparisons made. */
   readonly compared: number;
-  /** After each committed decision; answers what is wrong, if anything is. */
+  /** Called after each committed batch. Returns a description of the violation, if there is one. */
   changed(image: ClusterImage, delta: ImageDelta): string | undefined;
 }

@@ -1,6 +1,6 @@
 import { type ClusterImage, imageContents } from '@moldau/metadata';
 
-/** What is in one of them only; undefined when they are equal. */
+/** Describes an entry that only one of the images has, or returns undefined if they are equal. */
 export function imageDifference(known: ClusterImage, agreed: ClusterImage): string | undefined {
   const [own, others] = [imageContents(known), imageContents(agreed)];
   const [alone] = own.difference(others);

@@ -1,5 +1,5 @@
-// Story: a leader was cut off from the quorum for a while. Then one event told it that first the one and then the other
-// replica had left the ISR. By the first of these ISRs it rightly committed, but it was judged by the second.
+// Regression: a leader was cut off from the quorum, and then learned in one event that both other replicas had left the
+// ISR, one after the other. It correctly committed under the first ISR, but the check compared with the second.
 import type { Instant, NodeId, PartitionEpoch } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { Workload } from '../../client/workload.ts';
@@ -7,12 +7,12 @@ import { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { ClientHistory } from '../../history/client-history.ts';
 import { SeededRandom } from '../../kernel/seeded-random.ts';
 
-/** So late that nobody is taken back into the ISR. */
+/** So late that no replica is added back to the ISR. */
 const LATER = Number.MAX_SAFE_INTEGER as Instant;
 
 test('a commit is judged by the ISR that it was made by', async () => {
   const world = new ClusterWorld(new SeededRandom(1), { nodes: 3, voters: 3, settings: {} });
-  const { scheduler, watch, members } = world;
+  const { scheduler, monitor, members } = world;
   const history = new ClientHistory([], () => {});
   const load = { careful: 1, careless: 1, pauseMs: 50, recordsMax: 5 };
   const workload = new Workload({ partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
@@ -20,15 +20,15 @@ test('a commit is judged by the ISR that it was made by', async () => {
   workload.start(world.addClient(), world.addresses);
   await scheduler.runUntil(10_000, () => history.acknowledgedCount > 20);
 
-  const registration = watch.image.topics.get(workload.topic!.id)!.partitions[0]!;
+  const registration = monitor.image.topics.get(workload.topic!.id)!.partitions[0]!;
   const [leader, follower, dead] = registration.replicas as [NodeId, NodeId, NodeId];
   members[dead - 1]!.machine.crash('process');
   await scheduler.runUntil(scheduler.now + 300);
 
-  const { node, life } = members[leader - 1]!.running!;
+  const { node, incarnation } = members[leader - 1]!.running!;
   const partition = node.broker!.replicas.partition(registration.topicId, 0)!;
   const before = partition.highWatermark;
-  scheduler.after(0, life, 'two images', () => {
+  scheduler.after(0, incarnation, 'two images', () => {
     for (const isr of [[leader, follower], [leader]]) {
       const partitionEpoch = (registration.partitionEpoch + 3 - isr.length) as PartitionEpoch;
       partition.lead({ ...registration, isr, partitionEpoch }, 2, LATER);

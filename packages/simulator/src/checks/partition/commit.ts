@@ -1,22 +1,22 @@
 import type { LeaderEpoch, NodeId, Offset, PartitionEpoch } from '@moldau/core';
 import type { Partition } from '@moldau/replication';
 
-/** One rise of a leader's high watermark, and what the leader knew in that moment. */
+/** One increase of a leader's high watermark, with the leader's state at that moment. */
 export interface Commit {
   readonly highWatermark: Offset;
   readonly isr: readonly NodeId[];
   readonly maximalIsr: readonly NodeId[];
   readonly minInsyncReplicas: number;
   readonly leaderEpoch: LeaderEpoch;
-  /** Of the ISR. */
+  /** The partition epoch of that ISR. */
   readonly partitionEpoch: PartitionEpoch;
-  /** The position of a replica that counted, by the durability of the topic. */
+  /** Which position of a replica counts toward the high watermark. It depends on `log.durability`. */
   readonly commitPosition: Partition['commitPosition'];
 }
 
 /**
- * Gathers the commits of a replica from now on. Looking at it after an event would not do: a leader that was cut off
- * hears of several ISRs in one event, and may commit by the first of them.
+ * Collects the commits of a replica as they happen. Inspecting it after the event is not enough: a leader that was cut
+ * off can learn of several ISRs in one event, and may commit under the first of them.
  */
 export function gatherCommits(partition: Partition): Commit[] {
   const commits: Commit[] = [];

@@ -1,8 +1,8 @@
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
 /**
- * P16: a replica takes no record of an epoch it has not heard of, for only a leader that does not check epochs would
- * send it; and no leader counts the position of a former incarnation.
+ * P16: a replica never appends a record of a leader epoch that it has not seen, because only a leader that skips the
+ * epoch check would send it. A leader never counts a position reported by a previous incarnation of a follower.
  */
 export class EpochsAgree implements PartitionCheck {
   readonly name = 'P16 epochs are checked';

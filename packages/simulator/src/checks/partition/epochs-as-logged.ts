@@ -3,7 +3,7 @@ import { baseOffset, batchBytes, leaderEpochOf, nextOffset } from '@moldau/recor
 import type { StoredSegment } from '../stored-batches.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** P5: a new leader knows of each of its batches by which epoch it was written, or followers would be cut wrongly. */
+/** P5: a new leader's epoch cache matches the epochs of its batches. Otherwise followers would truncate wrongly. */
 export class EpochsAsLogged implements PartitionCheck {
   readonly name = 'P5 leaders know the epochs of their logs';
   compared = 0;

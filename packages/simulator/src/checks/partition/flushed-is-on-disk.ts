@@ -2,10 +2,10 @@ import { baseOffset } from '@moldau/records';
 import { storedSegments } from '../stored-batches.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** As much of a batch as tells its base offset; read into again and again. */
+/** A reused buffer for the base offset of a batch. */
 const HEADER = Buffer.alloc(8);
 
-/** S1: what a log calls flushed no power cut can take back: the disk itself is asked. */
+/** S1: records below the flushed offset survive a power loss. The check reads the state of the simulated disk. */
 export class FlushedIsOnDisk implements PartitionCheck {
   readonly name = 'S1 flushed is on disk';
   compared = 0;
@@ -17,7 +17,7 @@ export class FlushedIsOnDisk implements PartitionCheck {
       this.compared++;
       const position = file.firstUnflushed;
       if (position === undefined || file.read(HEADER, position) < HEADER.length) continue;
-      // A log may begin in the middle of a batch: what is before its start is nobody's loss.
+      // A log may start in the middle of a batch. Losing records before the start offset is harmless.
       const atRisk = Math.max(baseOffset(HEADER, 0), log.startOffset);
       if (atRisk >= log.flushedOffset) continue;
       return `partition ${partition} of node ${node} claims to have flushed up to ${log.flushedOffset}, but ${atRisk} is not`;

@@ -3,13 +3,16 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { Commit } from './commit.ts';
 import type { PartitionCheck, Replica, Replicas } from './partition-check.ts';
 
-/** P2, P9: what is committed is on the disk of every in-sync replica, and of enough of them; or in its page cache. */
+/**
+ * P2, P9: committed records are flushed on every in-sync replica, or written there with `log.durability=page-cache`,
+ * and the ISR has at least `min.insync.replicas` members.
+ */
 export class InSyncMeansFlushed implements PartitionCheck {
   readonly name = 'P2 P9 committed is on disk everywhere';
   compared = 0;
   readonly #agreed: () => PartitionRegistration | undefined;
 
-  /** `agreed`: what the cluster has decided by now. */
+  /** `agreed` returns the committed state of the partition. */
   constructor(agreed: () => PartitionRegistration | undefined) {
     this.#agreed = agreed;
   }
@@ -26,14 +29,17 @@ export class InSyncMeansFlushed implements PartitionCheck {
       const position = replica?.log.log[commitPosition] ?? -1;
       if (position < highWatermark) return `${where}, but the ${commitPosition} of node ${id} is ${position}`;
       const mark = replica?.log.markAt(highWatermark);
-      // It may have led since, and compacted away the batch that ended here.
+      // The replica may have become leader since, and compacted away the batch that ended here.
       if (mark === undefined && replica !== undefined && replica.log.log.gapsBelow >= highWatermark) continue;
       if (mark?.digest !== digest) return `${where}, but node ${id} has other records there`;
     }
     return undefined;
   }
 
-  /** One that told the truth may have lost its copy since; the cluster knows before the leader does, and elects another. */
+  /**
+   * A replica that reported correctly may have lost its copy since. The controller then removes it from the ISR and ELR
+   * before the leader learns of it.
+   */
   #hasLeftSince({ partitionEpoch }: Commit, id: NodeId): boolean {
     const agreed = this.#agreed();
     if (agreed === undefined || agreed.partitionEpoch <= partitionEpoch) return false;

@@ -2,20 +2,20 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { Commit } from './commit.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** P10: whoever the cluster takes for in sync is among those whose positions the leader counts. */
+/** P10: the leader waits for every replica that is in the committed ISR. */
 export class IsrIsCounted implements PartitionCheck {
   readonly name = 'P10 leaders count all who are in sync';
   compared = 0;
   readonly #agreed: () => PartitionRegistration | undefined;
 
-  /** `agreed`: what the cluster has decided by now. */
+  /** `agreed` returns the committed state of the partition. */
   constructor(agreed: () => PartitionRegistration | undefined) {
     this.#agreed = agreed;
   }
 
   committed({ node, partition }: Replica, commit: Commit): string | undefined {
     const agreed = this.#agreed();
-    // An answer to the leader may be newer than what is known here.
+    // The leader may have an AlterPartition response that is newer than the image known here.
     if (agreed?.leaderEpoch !== commit.leaderEpoch || agreed.partitionEpoch < commit.partitionEpoch) return undefined;
     this.compared++;
     const missing = agreed.isr.find((id) => !commit.maximalIsr.includes(id));

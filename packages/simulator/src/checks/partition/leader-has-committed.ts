@@ -4,7 +4,10 @@ import type { Mark } from '../observed-log.ts';
 import type { Commit } from './commit.ts';
 import type { PartitionCheck, Replica, Replicas } from './partition-check.ts';
 
-/** P1, P11: whoever leads holds everything that was ever committed on disk, and so does whom a leader wants in sync. */
+/**
+ * P1, P11: a leader has every committed record on disk, and so does every replica that may be elected or is proposed
+ * for the ISR.
+ */
 export class LeaderHasCommitted implements PartitionCheck {
   readonly name = 'P1 P11 who leads or may lead has everything committed';
   readonly needsFlush = true;
@@ -12,7 +15,7 @@ export class LeaderHasCommitted implements PartitionCheck {
   readonly #agreed: () => PartitionRegistration | undefined;
   #committed: (Mark & { readonly by: LeaderEpoch }) | undefined;
 
-  /** `agreed`: what the cluster has decided by now. */
+  /** `agreed` returns the committed state of the partition. */
   constructor(agreed: () => PartitionRegistration | undefined) {
     this.#agreed = agreed;
   }
@@ -20,20 +23,20 @@ export class LeaderHasCommitted implements PartitionCheck {
   elected(leader: Replica, epoch: LeaderEpoch): string | undefined {
     const committed = this.#committed;
     if (committed === undefined || committed.endOffset <= leader.log.log.startOffset) return undefined;
-    // Slow to hear of its election, it leads an epoch that was over when that was committed.
+    // The node learned of its election late, and its epoch had ended before this offset was committed.
     if (committed.by > epoch) return undefined;
     this.compared++;
     if (leader.log.markAt(committed.endOffset)?.digest === committed.digest) return undefined;
     return `node ${leader.node} leads epoch ${epoch} of partition ${leader.partition.partition} without offset ${committed.endOffset - 1} of epoch ${committed.epoch}, which was committed`;
   }
 
-  /** Whoever has a seat free of doubt may be elected at any moment. */
+  /** A member of the ISR, or of the ELR and not in doubt, may be elected at any moment. */
   changed({ node, running, partition: { partition }, log }: Replica): string | undefined {
     const agreed = this.#agreed();
     if (agreed === undefined || this.#committed === undefined) return undefined;
     const { isr, elr, inDoubt } = agreed;
     const { loader, broker } = running.node;
-    // Of an incarnation that is not registered yet nobody knows what it has lost.
+    // Until an incarnation has registered, the controller cannot know what it has lost.
     const isRegistered = loader.image.brokers.get(node)?.epoch === broker?.replicas.brokerEpoch;
     if (!isRegistered || !(isr.includes(node) || (elr.includes(node) && !inDoubt.includes(node)))) return undefined;
     this.compared++;
@@ -43,10 +46,10 @@ export class LeaderHasCommitted implements PartitionCheck {
     return `node ${node} has a seat in partition ${partition} and has flushed up to ${flushedOffset} of ${endOffset} committed`;
   }
 
-  /** A seat given too early is made good within milliseconds, so it is judged at the moment of the proposal. */
+  /** A follower that is added too early catches up within milliseconds, so the check runs when it is proposed. */
   leading({ node, partition: { role, partition } }: Replica, replicas: Replicas): string | undefined {
     if (role.kind !== 'leader' || role.isr.kind !== 'pending-expand' || this.#committed === undefined) return undefined;
-    // The controller refuses what a deposed leader proposes, and an incarnation that is over.
+    // The controller rejects proposals from a deposed leader, and proposals that name a stale broker epoch.
     if (this.#agreed()?.leaderEpoch !== role.leaderEpoch) return undefined;
     const { endOffset } = this.#committed;
     for (const { brokerId, brokerEpoch } of role.isr.added) {

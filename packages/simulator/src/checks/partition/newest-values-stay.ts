@@ -5,17 +5,17 @@ import { isSwapping, storedBatches } from '../stored-batches.ts';
 import type { Commit } from './commit.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** P26: whatever compaction took out, the disk has the newest committed value of each key, and no deleted one. */
+/** P26: after compaction the disk still has the latest committed value of each key, and no deleted value. */
 export class NewestValuesStay implements PartitionCheck {
   readonly name = 'P26 the newest value of each key stays';
   readonly needsFlush = true;
   compared = 0;
   readonly #newest = new LastValues();
   #committedTo = 0 as Offset;
-  /** The log up to there; a replica that is not like it has something to cut off. */
+  /** The digest of the committed log. A replica with another digest has yet to truncate. */
   #digest: number | undefined;
-  /** By life of a replica: the generation of its log that was judged. */
-  readonly #judged = new WeakMap<Replica, number>();
+  /** The log generation that was last checked, for each incarnation of a replica. */
+  readonly #checked = new WeakMap<Replica, number>();
 
   committed({ log }: Replica, { highWatermark }: Commit): undefined {
     if (highWatermark <= this.#committedTo) return;
@@ -30,11 +30,11 @@ export class NewestValuesStay implements PartitionCheck {
   changed(replica: Replica): string | undefined {
     const { node, machine, partition, memory, log } = replica;
     const { generation, cleaned, writtenOffset } = memory;
-    if (cleaned.gapsBelow === 0 || generation === this.#judged.get(replica)) return undefined;
+    if (cleaned.gapsBelow === 0 || generation === this.#checked.get(replica)) return undefined;
     const directory = `${partition.topicName}-${partition.partition}`;
     const isWhole = writtenOffset >= this.#committedTo && log.markAt(this.#committedTo)?.digest === this.#digest;
     if (!isWhole || isSwapping(machine.disk, directory)) return undefined;
-    this.#judged.set(replica, generation);
+    this.#checked.set(replica, generation);
     this.compared += this.#newest.size;
     const left = new LastValues();
     const batches = storedBatches(machine.disk, directory);

@@ -7,43 +7,43 @@ import type { ObservedLog } from '../observed-log.ts';
 import type { StoredSegment } from '../stored-batches.ts';
 import type { Commit } from './commit.ts';
 
-/** One life of a replica, as the checks see it. */
+/** One incarnation of a replica, as the checks see it. */
 export interface Replica {
   readonly node: NodeId;
   readonly machine: SimulatedMachine;
   readonly running: RunningNode;
   readonly partition: Partition;
   readonly log: ObservedLog;
-  /** What the log remembers beside its batches. */
+  /** The state that the log keeps in memory besides its batches. */
   readonly memory: Pick<
     Log,
     'startOffset' | 'writtenOffset' | 'epochAt' | 'producers' | 'segments' | 'generation' | 'cleaned'
   >;
-  /** Not judged yet. */
+  /** The commits that are not checked yet. */
   readonly commits: Commit[];
-  /** As last seen. */
+  /** The value at the previous inspection. */
   highWatermark: Offset;
   flushedOffset: Offset;
-  /** The epoch it leads; undefined while it does not. */
+  /** The leader epoch in which it leads, or undefined if it is not the leader. */
   leads: LeaderEpoch | undefined;
 }
 
-/** The last life of each node that has the partition. */
+/** The latest incarnation of each replica of the partition. */
 export type Replicas = ReadonlyMap<NodeId, Replica>;
 
-/** A property of a partition's replication. Each method answers what is wrong, if anything is. */
+/** An invariant of partition replication. Each method returns a description of the violation, if there is one. */
 export interface PartitionCheck {
   readonly name: string;
-  /** How many comparisons it made. */
+  /** The number of comparisons made. */
   readonly compared: number;
-  /** Holds only where records are flushed before they are committed. */
+  /** The invariant holds only for topics that flush records before committing them. */
   readonly needsFlush?: true;
-  /** Something about the replica is other than before; `log` is up to date and `highWatermark` still what it was. */
+  /** Called when the replica has changed. `log` is up to date, and `highWatermark` still has its previous value. */
   changed?(replica: Replica): string | undefined;
-  /** After every event of a leader's life: cheap only. */
+  /** Called after every event of the leader's process, so it must be cheap. */
   leading?(leader: Replica, replicas: Replicas): string | undefined;
-  /** `stored` is its log as the disk has it, which may be ahead of the log or behind. */
+  /** `stored` is the log as it is on disk, which may be ahead of or behind the log in memory. */
   elected?(leader: Replica, epoch: LeaderEpoch, stored: readonly StoredSegment[]): string | undefined;
-  /** The leader's high watermark rose; since then `leader` may have gone on. */
+  /** Called when the high watermark has increased. The state of `leader` may be newer than `commit`. */
   committed?(leader: Replica, commit: Commit, replicas: Replicas): string | undefined;
 }

@@ -14,10 +14,10 @@ import type { PartitionCheck } from './partition-check.ts';
 import { ProducersAsLogged } from './producers-as-logged.ts';
 import { TimesAsLogged } from './times-as-logged.ts';
 
-/** Everything that must hold for the replicas of one partition after every event, fresh for one run. */
+/** Creates the checks that run on the replicas of one partition after every event. */
 export function partitionChecks(agreed: () => PartitionRegistration | undefined): PartitionCheck[] {
   return [
-    // First, since it brings the observed logs up to date.
+    // This check comes first because it updates the observed logs.
     new EqualReplicas(),
     new CommittedStays(),
     new FlushedIsOnDisk(),

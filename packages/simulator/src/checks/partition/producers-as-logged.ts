@@ -15,8 +15,8 @@ import type { StoredSegment } from '../stored-batches.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
 /**
- * I3: a new leader knows of each producer what its log says. The headers are read here: were the log's own code asked, a
- * field that it forgets would be missing on both sides.
+ * I3: a new leader's producer state matches its log. The check parses the batch headers itself, because a field that
+ * the log's own code dropped would otherwise be missing on both sides.
  */
 export class ProducersAsLogged implements PartitionCheck {
   readonly name = 'I3 leaders know the producers of their logs';
@@ -24,10 +24,10 @@ export class ProducersAsLogged implements PartitionCheck {
 
   elected({ node, partition, memory }: Replica, _epoch: LeaderEpoch, stored: readonly StoredSegment[]) {
     const { startOffset, writtenOffset, cleaned, segments } = memory;
-    // A file that has lost its end is found out by whoever reads it.
+    // A segment that has lost its tail is detected only when it is read.
     const sizes = new Map(stored.map(({ baseOffset, batches }) => [baseOffset, batches.length]));
     if (segments.some(({ baseOffset, bytes }) => (sizes.get(baseOffset) ?? 0) < bytes)) return undefined;
-    // Compaction takes records out of a batch, and with them their times.
+    // Compaction removes records from a batch, which can change its maximum timestamp.
     const timeAt = (offset: number, time: number | undefined) => (offset < cleaned.gapsBelow ? 'any' : time);
     const logged = new Map<ProducerId, string | undefined>();
     for (const { batches } of stored)
@@ -42,15 +42,15 @@ export class ProducersAsLogged implements PartitionCheck {
       this.compared++;
       const { epoch, firstSequence, lastSequence, lastOffset, offsetDelta, timestamp } = known.get(id) ?? {};
       const time = timeAt(lastOffset ?? -1, timestamp);
-      const said = String([epoch, firstSequence, lastSequence, lastOffset, offsetDelta, time]);
-      if (said !== last)
-        return `node ${node} leads partition ${partition.partition} and takes ${said} for the last batch of producer ${id}, which is ${last}`;
+      const remembered = String([epoch, firstSequence, lastSequence, lastOffset, offsetDelta, time]);
+      if (remembered !== last)
+        return `node ${node} leads partition ${partition.partition} and takes ${remembered} for the last batch of producer ${id}, which is ${last}`;
     }
     return undefined;
   }
 }
 
-/** Undefined for the marker of a transaction: it tells nothing of the data before it. */
+/** Returns undefined for a transaction marker, which says nothing about the producer's last data batch. */
 function describe(batch: Buffer, at: number, timeAt: (offset: number, time: number) => unknown): string | undefined {
   if (isControl(batch, at)) return undefined;
   const sequences = [producerEpochOf(batch, at), baseSequenceOf(batch, at), lastSequenceOf(batch, at)];

@@ -3,7 +3,7 @@ import { batchBytes, maxTimestamp, recordCountOf } from '@moldau/records';
 import type { StoredSegment } from '../stored-batches.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** S7: a new leader knows the newest time of each segment: retention goes by it, and who looks for a time. */
+/** S7: a new leader knows the maximum timestamp of each segment. Retention and lookups by timestamp depend on it. */
 export class TimesAsLogged implements PartitionCheck {
   readonly name = 'S7 leaders know the newest time of each segment';
   compared = 0;
@@ -11,7 +11,7 @@ export class TimesAsLogged implements PartitionCheck {
   elected({ node, partition, memory }: Replica, _epoch: LeaderEpoch, stored: readonly StoredSegment[]) {
     for (const { baseOffset, bytes, maxTimestamp: known, timesKnown } of memory.segments) {
       const batches = stored.find((segment) => segment.baseOffset === baseOffset)?.batches;
-      // Being cut, or not read yet.
+      // The segment is being truncated or has not been scanned yet.
       if (batches === undefined || batches.length < bytes || !timesKnown) continue;
       this.compared++;
       let newest = -1;

@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/core';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 
-/** R8, R10: the high watermark of a process never decreases, and its log is never cut below it. */
+/** R8, R10: the high watermark of a process never decreases, and its log is never truncated below it. */
 export class CommittedStays implements QuorumCheck {
   readonly name = 'R8 R10 what is committed stays';
   compared = 0;

@@ -2,7 +2,7 @@ import type { LeaderEpoch, Offset } from '@moldau/core';
 import type { Mark } from '../observed-log.ts';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 
-/** R5: what was committed in one epoch is in the log of every leader of a later one. */
+/** R5: a record committed in one epoch is in the log of every leader of a later epoch. */
 export class LeaderCompleteness implements QuorumCheck {
   readonly name = 'R5 leaders have everything committed';
   compared = 0;
@@ -25,7 +25,7 @@ export class LeaderCompleteness implements QuorumCheck {
 
   #lacks(leader: QuorumMember, epoch: LeaderEpoch, committed: Mark | undefined): string | undefined {
     if (committed === undefined || committed.endOffset <= leader.log.log.startOffset) return undefined;
-    // Its last vote came when others had long elected a newer one: it leads nobody, and need not know what they commit.
+    // Its last vote arrived after a newer leader was elected. It has no followers and need not have their records.
     if (committed.epoch > epoch) return undefined;
     this.compared++;
     const held = leader.log.markAt(committed.endOffset);

@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/core';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 
-/** R9: a majority of the voters has on disk whatever a leader calls committed. */
+/** R9: a majority of the voters has flushed every record that a leader has committed. */
 export class MajorityIsDurable implements QuorumCheck {
   readonly name = 'R9 a majority has it on disk';
   compared = 0;

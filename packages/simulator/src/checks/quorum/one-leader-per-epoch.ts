@@ -1,7 +1,7 @@
 import type { LeaderEpoch, NodeId } from '@moldau/core';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 
-/** R1: at most one node is ever leader in one epoch, and only once, counting crashed and restarted ones. */
+/** R1: each epoch has at most one leader, which is elected only once, even across restarts. */
 export class OneLeaderPerEpoch implements QuorumCheck {
   readonly name = 'R1 one leader per epoch';
   compared = 0;

@@ -1,7 +1,7 @@
 import type { LeaderEpoch, NodeId } from '@moldau/core';
 import type { QuorumCheck } from './quorum-check.ts';
 
-/** R2: a voter votes for one candidate in an epoch, whatever crashes it went through meanwhile. */
+/** R2: a voter votes for one candidate in each epoch, even across restarts. */
 export class OneVotePerEpoch implements QuorumCheck {
   readonly name = 'R2 one vote per epoch';
   compared = 0;

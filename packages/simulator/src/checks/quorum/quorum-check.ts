@@ -2,38 +2,38 @@ import type { LeaderEpoch, NodeId, Offset } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
 import type { ObservedLog } from '../observed-log.ts';
 
-/** One life of a member of the metadata quorum, as the checks see it. */
+/** One incarnation of a member of the metadata quorum, as the checks see it. */
 export interface QuorumMember {
   readonly id: NodeId;
   readonly voter: boolean;
   readonly log: ObservedLog;
   readonly quorum: Pick<QuorumReplica, 'status'>;
-  /** As far as this life knows; of a dead one, as it last knew. */
+  /** The last high watermark that this incarnation knew. */
   highWatermark: Offset;
-  /** The epoch it leads; undefined while it does not. */
+  /** The epoch in which it leads, or undefined if it is not the leader. */
   leads: LeaderEpoch | undefined;
 }
 
-/** A property of the metadata quorum, told what happens as it happens. Each method answers what is wrong, if anything is. */
+/** An invariant of the metadata quorum. Each method returns a description of the violation, if there is one. */
 export interface QuorumCheck {
   readonly name: string;
-  /** How many comparisons it made. */
+  /** The number of comparisons made. */
   readonly compared: number;
-  /** A life begins with the epoch it finds on its disk; -1 on the first start. */
+  /** Called when a node starts, with the epoch on its disk, or -1 on the first start. */
   started?(member: QuorumMember, storedEpoch: number): string | undefined;
-  /** The node has another disk, and knows nothing of its former lives. */
+  /** Called when the node's disk was replaced by an empty one. */
   replaced?(id: NodeId): undefined;
   elected?(member: QuorumMember, epoch: LeaderEpoch): string | undefined;
-  /** Somebody would vote for the candidate, if it stood for the epoch after this one. */
-  promised?(voter: NodeId, epoch: LeaderEpoch, candidate: NodeId): undefined;
-  /** Asks for votes; there are so many voters. */
-  stands?(candidate: NodeId, epoch: LeaderEpoch, voters: number): string | undefined;
-  /** A vote arrived at its candidate; pre-votes are none. */
+  /** Called when a voter grants a pre-vote for the epoch after `epoch`. */
+  preVoted?(voter: NodeId, epoch: LeaderEpoch, candidate: NodeId): undefined;
+  /** Called when a candidate requests votes. `voters` is the size of the quorum. */
+  requestsVotes?(candidate: NodeId, epoch: LeaderEpoch, voters: number): string | undefined;
+  /** Called when a granted vote reaches its candidate. Pre-votes are not included. */
   voted?(voter: NodeId, epoch: LeaderEpoch, candidate: NodeId): string | undefined;
-  /** The member's high watermark rose from `before`. `members` are all lives that run, and the last one of each dead node. */
+  /** Called when the high watermark has increased from `before`. `members` has the latest incarnation of each node. */
   committed?(member: QuorumMember, before: Offset, members: readonly QuorumMember[]): string | undefined;
-  /** After every event of a leader's life: cheap only. */
+  /** Called after every event of the leader's process, so it must be cheap. */
   leading?(leader: QuorumMember): string | undefined;
-  /** Something happened to this member. */
+  /** Called when the member's log or state may have changed. */
   changed?(member: QuorumMember): string | undefined;
 }

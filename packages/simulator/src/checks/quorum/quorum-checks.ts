@@ -1,7 +1,7 @@
 import { CommitOwnEpoch } from './commit-own-epoch.ts';
 import { CommittedStays } from './committed-stays.ts';
+import { IsolatedLeaderResigns } from './isolated-leader-resigns.ts';
 import { LeaderCompleteness } from './leader-completeness.ts';
-import { LonelyLeaderResigns } from './lonely-leader-resigns.ts';
 import { MajorityIsDurable } from './majority-is-durable.ts';
 import { MatchingLogs } from './matching-logs.ts';
 import { OneLeaderPerEpoch } from './one-leader-per-epoch.ts';
@@ -11,10 +11,10 @@ import { StateMachineSafety } from './state-machine-safety.ts';
 import { StoredEpochRises } from './stored-epoch-rises.ts';
 import { WinnableElections } from './winnable-elections.ts';
 
-/** Everything that must hold for a metadata quorum after every event, fresh for one run. */
+/** Creates the checks that run on the metadata quorum after every event. */
 export function quorumChecks(): QuorumCheck[] {
   return [
-    // First, since it brings the observed logs up to date.
+    // This check comes first because it updates the observed logs.
     new MatchingLogs(),
     new OneLeaderPerEpoch(),
     new OneVotePerEpoch(),
@@ -25,6 +25,6 @@ export function quorumChecks(): QuorumCheck[] {
     new CommitOwnEpoch(),
     new CommittedStays(),
     new MajorityIsDurable(),
-    new LonelyLeaderResigns(),
+    new IsolatedLeaderResigns(),
   ];
 }

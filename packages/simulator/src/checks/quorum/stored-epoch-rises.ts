@@ -1,18 +1,18 @@
 import type { NodeId } from '@moldau/core';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 
-/** R3: the epoch a node finds on its disk is never lower than at its last start, nor than one it led or voted in. */
+/** R3: the epoch on a node's disk is never lower than at its previous start, or than an epoch in which it voted. */
 export class StoredEpochRises implements QuorumCheck {
   readonly name = 'R3 the stored epoch never decreases';
   compared = 0;
-  /** By node: the newest epoch that must be on its disk. */
+  /** For each node, the lowest epoch that its disk may have. */
   readonly #epochs = new Map<NodeId, number>();
 
   started({ id }: QuorumMember, storedEpoch: number): string | undefined {
     this.compared++;
-    const promised = this.#epochs.get(id) ?? -1;
-    this.#epochs.set(id, Math.max(promised, storedEpoch));
-    return storedEpoch >= promised ? undefined : `node ${id} starts in epoch ${storedEpoch} after epoch ${promised}`;
+    const required = this.#epochs.get(id) ?? -1;
+    this.#epochs.set(id, Math.max(required, storedEpoch));
+    return storedEpoch >= required ? undefined : `node ${id} starts in epoch ${storedEpoch} after epoch ${required}`;
   }
 
   replaced(id: NodeId): undefined {

@@ -1,26 +1,24 @@
 import type { LeaderEpoch, NodeId } from '@moldau/core';
 import type { QuorumCheck } from './quorum-check.ts';
 
-/**
- * R12: nobody begins an epoch, and so deposes a leader, before a majority has said that it would vote for it (KIP-996).
- */
+/** R12: a node starts a new epoch, which deposes the leader, only after a majority has granted pre-votes (KIP-996). */
 export class WinnableElections implements QuorumCheck {
   readonly name = 'R12 only elections that can be won begin';
   compared = 0;
-  /** By candidate: who would vote for it, in the epoch where it asked. */
-  readonly #promises = new Map<NodeId, { readonly epoch: LeaderEpoch; readonly voters: Set<NodeId> }>();
+  /** For each candidate, the voters that granted a pre-vote and the epoch of the request. */
+  readonly #preVotes = new Map<NodeId, { readonly epoch: LeaderEpoch; readonly voters: Set<NodeId> }>();
 
-  promised(voter: NodeId, epoch: LeaderEpoch, candidate: NodeId): undefined {
-    const known = this.#promises.get(candidate);
+  preVoted(voter: NodeId, epoch: LeaderEpoch, candidate: NodeId): undefined {
+    const known = this.#preVotes.get(candidate);
     if (known === undefined || known.epoch < epoch) {
-      this.#promises.set(candidate, { epoch, voters: new Set([candidate, voter]) });
-    } else if (known.epoch === epoch) known.voters.add(voter); // a late answer about an earlier epoch counts for nothing
+      this.#preVotes.set(candidate, { epoch, voters: new Set([candidate, voter]) });
+    } else if (known.epoch === epoch) known.voters.add(voter); // a late response for an earlier epoch is ignored
   }
 
-  stands(candidate: NodeId, epoch: LeaderEpoch, voters: number): string | undefined {
+  requestsVotes(candidate: NodeId, epoch: LeaderEpoch, voters: number): string | undefined {
     this.compared++;
-    const promises = this.#promises.get(candidate);
-    const count = promises !== undefined && promises.epoch < epoch ? promises.voters.size : 1;
+    const preVotes = this.#preVotes.get(candidate);
+    const count = preVotes !== undefined && preVotes.epoch < epoch ? preVotes.voters.size : 1;
     if (count * 2 > voters) return undefined;
     return `node ${candidate} stands for epoch ${epoch}, and only ${count} of ${voters} had said they would vote for it`;
   }

@@ -1,11 +1,11 @@
 import { Errors } from '@moldau/core';
 import { readAssignment, writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
-import type { Membership, MembershipOptions, Share } from './membership.ts';
+import type { Assignment, Membership, MembershipOptions } from './membership.ts';
 
 const SESSION_MS = 6_000;
 const REBALANCE_MS = 8_000;
 
-/** Members share out the partitions among themselves, and all do it again when one comes or goes. */
+/** The classic group protocol: the group leader assigns the partitions, and all members rejoin in each rebalance. */
 export class ClassicMembership implements Membership {
   readonly #options: MembershipOptions;
   memberId = '';
@@ -14,9 +14,9 @@ export class ClassicMembership implements Membership {
     this.#options = options;
   }
 
-  async join(): Promise<Share | undefined> {
+  async join(): Promise<Assignment | undefined> {
     const { group: groupId, topic, link } = this.#options;
-    const joined = await link.ask('joinGroup', {
+    const joined = await link.send('joinGroup', {
       groupId,
       sessionTimeoutMs: SESSION_MS,
       rebalanceTimeoutMs: REBALANCE_MS,
@@ -27,27 +27,27 @@ export class ClassicMembership implements Membership {
     if (joined === undefined) return undefined;
     if (joined.errorCode === Errors.UNKNOWN_MEMBER_ID) this.memberId = '';
     else if (joined.memberId !== '') this.memberId = joined.memberId;
-    if (!link.isFine(joined.errorCode)) return undefined;
+    if (!link.handleErrorCode(joined.errorCode)) return undefined;
     const { generationId, memberId, leader, members } = joined;
     const assignments = leader === memberId ? this.#assign(members.map((member) => member.memberId)) : [];
     const request = { groupId, generationId, memberId, protocolType: 'consumer', protocolName: 'range', assignments };
-    const synced = await link.ask('syncGroup', request);
-    if (synced === undefined || !link.isFine(synced.errorCode)) return undefined;
+    const synced = await link.send('syncGroup', request);
+    if (synced === undefined || !link.handleErrorCode(synced.errorCode)) return undefined;
     const partitions = readAssignment(synced.assignment)?.assignedPartitions[0]?.partitions ?? [];
     return { generation: generationId, partitions };
   }
 
-  async beat(share: Share): Promise<Share | undefined> {
+  async heartbeat(current: Assignment): Promise<Assignment | undefined> {
     const { group: groupId, link } = this.#options;
-    const { generation: generationId } = share;
-    const answer = await link.ask('heartbeat', { groupId, generationId, memberId: this.memberId });
-    if (answer?.errorCode === Errors.UNKNOWN_MEMBER_ID) this.memberId = '';
-    return answer !== undefined && link.isFine(answer.errorCode) ? share : undefined;
+    const { generation: generationId } = current;
+    const response = await link.send('heartbeat', { groupId, generationId, memberId: this.memberId });
+    if (response?.errorCode === Errors.UNKNOWN_MEMBER_ID) this.memberId = '';
+    return response !== undefined && link.handleErrorCode(response.errorCode) ? current : undefined;
   }
 
   async leave(): Promise<void> {
     const { group: groupId, link } = this.#options;
-    await link.ask('leaveGroup', { groupId, memberId: '', members: [{ memberId: this.memberId }] });
+    await link.send('leaveGroup', { groupId, memberId: '', members: [{ memberId: this.memberId }] });
   }
 
   forget(): void {
@@ -56,8 +56,8 @@ export class ClassicMembership implements Membership {
 
   #assign(members: readonly string[]): { memberId: string; assignment: Buffer }[] {
     const { name: topic, partitions: count } = this.#options.topic;
-    return members.map((memberId, place) => {
-      const partitions = Array.from({ length: count }, (_, i) => i).filter((i) => i % members.length === place);
+    return members.map((memberId, index) => {
+      const partitions = Array.from({ length: count }, (_, i) => i).filter((i) => i % members.length === index);
       return { memberId, assignment: writeAssignment({ assignedPartitions: [{ topic, partitions }] }, 0) };
     });
   }

@@ -1,15 +1,15 @@
 import { Errors, type TopicId } from '@moldau/core';
-import type { Membership, MembershipOptions, Share } from './membership.ts';
+import type { Assignment, Membership, MembershipOptions } from './membership.ts';
 
-const JOINS = 0;
-const LEAVES = -1;
+const JOIN_EPOCH = 0;
+const LEAVE_EPOCH = -1;
 const REBALANCE_MS = 8_000;
 
-/** The coordinator shares out the partitions, and tells each member by heartbeats what to take and what to give up (KIP-848). */
+/** The consumer group protocol (KIP-848): the coordinator assigns the partitions through heartbeat responses. */
 export class ConsumerMembership implements Membership {
   readonly #options: MembershipOptions;
-  #lives = 0;
-  #epoch = JOINS;
+  #incarnations = 0;
+  #epoch = JOIN_EPOCH;
   #partitions: readonly number[] = [];
   #topicId: TopicId | undefined;
 
@@ -18,46 +18,46 @@ export class ConsumerMembership implements Membership {
   }
 
   get memberId(): string {
-    return `${this.#options.name}-${this.#lives}`;
+    return `${this.#options.name}-${this.#incarnations}`;
   }
 
-  /** After a lost answer it goes on as the member that it was. */
-  join(): Promise<Share | undefined> {
-    return this.#beat();
+  /** After a lost response the member keeps its id and epoch. */
+  join(): Promise<Assignment | undefined> {
+    return this.#heartbeat();
   }
 
-  beat(): Promise<Share | undefined> {
-    return this.#beat();
+  heartbeat(): Promise<Assignment | undefined> {
+    return this.#heartbeat();
   }
 
   async leave(): Promise<void> {
     const { group: groupId, link } = this.#options;
-    await link.ask('consumerGroupHeartbeat', { groupId, memberId: this.memberId, memberEpoch: LEAVES });
+    await link.send('consumerGroupHeartbeat', { groupId, memberId: this.memberId, memberEpoch: LEAVE_EPOCH });
   }
 
   forget(): void {
-    this.#lives++;
-    this.#joinAnew();
+    this.#incarnations++;
+    this.#resetForJoin();
   }
 
-  async #beat(): Promise<Share | undefined> {
+  async #heartbeat(): Promise<Assignment | undefined> {
     const { group: groupId, topic, link } = this.#options;
     const owned = this.#topicId === undefined ? [] : [{ topicId: this.#topicId, partitions: this.#partitions }];
-    const answer = await link.ask('consumerGroupHeartbeat', {
+    const response = await link.send('consumerGroupHeartbeat', {
       groupId,
       memberId: this.memberId,
       memberEpoch: this.#epoch,
       rebalanceTimeoutMs: REBALANCE_MS,
       subscribedTopicNames: [topic.name],
-      topicPartitions: this.#epoch === JOINS ? [] : owned,
+      topicPartitions: this.#epoch === JOIN_EPOCH ? [] : owned,
     });
-    if (answer === undefined) return undefined;
-    const isGone = [Errors.UNKNOWN_MEMBER_ID, Errors.FENCED_MEMBER_EPOCH].some((code) => code === answer.errorCode);
-    if (isGone) this.#joinAnew();
-    if (!link.isFine(answer.errorCode)) return undefined;
-    this.#epoch = answer.memberEpoch;
-    if (answer.assignment !== null) {
-      const [assigned] = answer.assignment.topicPartitions;
+    if (response === undefined) return undefined;
+    const isGone = [Errors.UNKNOWN_MEMBER_ID, Errors.FENCED_MEMBER_EPOCH].some((code) => code === response.errorCode);
+    if (isGone) this.#resetForJoin();
+    if (!link.handleErrorCode(response.errorCode)) return undefined;
+    this.#epoch = response.memberEpoch;
+    if (response.assignment !== null) {
+      const [assigned] = response.assignment.topicPartitions;
       this.#topicId = assigned?.topicId ?? this.#topicId;
       const partitions = assigned?.partitions ?? [];
       if (String(partitions) !== String(this.#partitions)) this.#partitions = partitions;
@@ -65,8 +65,8 @@ export class ConsumerMembership implements Membership {
     return { generation: this.#epoch, partitions: this.#partitions };
   }
 
-  #joinAnew(): void {
-    this.#epoch = JOINS;
+  #resetForJoin(): void {
+    this.#epoch = JOIN_EPOCH;
     this.#partitions = [];
   }
 }

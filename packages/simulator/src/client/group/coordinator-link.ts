@@ -1,8 +1,8 @@
 import { Errors, type Random } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
-import { type CallerPorts, KafkaCaller } from '../kafka-caller.ts';
+import { type ConnectionPorts, KafkaConnection } from '../kafka-connection.ts';
 
-export interface LinkPorts extends CallerPorts {
+export interface LinkPorts extends ConnectionPorts {
   readonly random: Random;
 }
 
@@ -11,13 +11,13 @@ export type CoordinatorLinkOptions = { readonly brokers: readonly string[] } & (
   | { readonly transactionalId: string }
 );
 
-/** The way to whoever coordinates a group, or the transactions of a producer. */
+/** A connection to the coordinator of a group or of a transactional id. */
 export class CoordinatorLink {
   readonly #ports: LinkPorts;
   readonly #options: CoordinatorLinkOptions;
-  /** Any broker: it tells who coordinates. */
-  #guide: KafkaCaller | undefined;
-  #coordinator: KafkaCaller | undefined;
+  /** A connection to any broker, for FindCoordinator requests. */
+  #bootstrap: KafkaConnection | undefined;
+  #coordinator: KafkaConnection | undefined;
   #isLoading = false;
 
   constructor(ports: LinkPorts, options: CoordinatorLinkOptions) {
@@ -25,65 +25,65 @@ export class CoordinatorLink {
     this.#options = options;
   }
 
-  /** The last request has reached no coordinator, or one that is none any more. */
+  /** Whether the last request failed because the coordinator is unreachable, has moved or is still loading. */
   get isLost(): boolean {
     return !this.#coordinator?.isOpen || this.#isLoading;
   }
 
-  /** Undefined where there is no coordinator, or none that answers. */
-  async ask<Name extends ApiName>(
+  /** Resolves to undefined if there is no coordinator or it does not respond. */
+  async send<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
     version?: number,
   ): Promise<ResponseOf<Name> | undefined> {
     if (!this.#coordinator?.isOpen) this.#coordinator = await this.#find();
     const coordinator = this.#coordinator;
-    return coordinator && (await answerOf(coordinator, name, request, version));
+    return coordinator && (await responseOf(coordinator, name, request, version));
   }
 
-  /** Also looks for another coordinator where that is the answer. */
-  isFine(error: number): boolean {
+  /** Returns whether the code is NONE. Disconnects if the error says that the coordinator has moved. */
+  handleErrorCode(error: number): boolean {
     const isElsewhere = [Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE].some((code) => code === error);
-    if (isElsewhere) this.hangUp();
+    if (isElsewhere) this.disconnect();
     this.#isLoading = error === Errors.COORDINATOR_LOAD_IN_PROGRESS;
     return error === Errors.NONE;
   }
 
-  hangUp(): void {
+  disconnect(): void {
     this.#coordinator?.close();
     this.#coordinator = undefined;
   }
 
   close(): void {
-    this.hangUp();
-    this.#guide?.close();
-    this.#guide = undefined;
+    this.disconnect();
+    this.#bootstrap?.close();
+    this.#bootstrap = undefined;
   }
 
-  async #find(): Promise<KafkaCaller | undefined> {
+  async #find(): Promise<KafkaConnection | undefined> {
     const { brokers } = this.#options;
-    if (!this.#guide?.isOpen)
-      this.#guide = new KafkaCaller(this.#ports, brokers[this.#ports.random.integer(brokers.length)]!);
-    const found = await answerOf(this.#guide, 'findCoordinator', sought(this.#options));
+    if (!this.#bootstrap?.isOpen)
+      this.#bootstrap = new KafkaConnection(this.#ports, brokers[this.#ports.random.integer(brokers.length)]!);
+    const found = await responseOf(this.#bootstrap, 'findCoordinator', findCoordinatorRequest(this.#options));
     const coordinator = found?.coordinators[0];
     if (coordinator?.errorCode !== Errors.NONE) {
-      this.#guide?.close(); // another may know more
+      this.#bootstrap?.close(); // another broker may have newer metadata
       return undefined;
     }
-    return new KafkaCaller(this.#ports, `${coordinator.host}:${coordinator.port}`);
+    return new KafkaConnection(this.#ports, `${coordinator.host}:${coordinator.port}`);
   }
 }
 
-function sought(options: CoordinatorLinkOptions): RequestInputOf<'findCoordinator'> {
+function findCoordinatorRequest(options: CoordinatorLinkOptions): RequestInputOf<'findCoordinator'> {
   if (options.transactionalId === undefined) return { keyType: 0, coordinatorKeys: [options.group] };
   return { keyType: 1, coordinatorKeys: [options.transactionalId] };
 }
 
-function answerOf<Name extends ApiName>(
-  caller: KafkaCaller,
+function responseOf<Name extends ApiName>(
+  connection: KafkaConnection,
   name: Name,
   request: RequestInputOf<Name>,
   version?: number,
 ): Promise<ResponseOf<Name> | undefined> {
-  return new Promise((resolve) => caller.ask(name, request, resolve, version));
+  return new Promise((resolve) => connection.send(name, request, resolve, version));
 }

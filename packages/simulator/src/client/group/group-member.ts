@@ -3,7 +3,7 @@ import type { GroupHistory } from '../../history/group-history.ts';
 import { ClassicMembership } from './classic-membership.ts';
 import { ConsumerMembership } from './consumer-membership.ts';
 import { CoordinatorLink, type LinkPorts } from './coordinator-link.ts';
-import type { Membership, Share } from './membership.ts';
+import type { Assignment, Membership } from './membership.ts';
 
 export interface MemberPorts extends LinkPorts {
   readonly clock: Clock;
@@ -17,11 +17,14 @@ export interface GroupMemberOptions {
   readonly brokers: readonly string[];
   readonly topic: { readonly name: string; readonly partitions: number };
   readonly history: GroupHistory;
-  /** Between two commits. */
+  /** The time between two commits. */
   readonly stepMs?: number;
-  /** One of so many steps ends a membership: in good order, or without a word. */
+  /** The member leaves the group in one of this many steps, either with a request or silently. */
   readonly leavesEvery?: number;
-  /** As Kafka's consumers it keeps its partitions while it looks for the next coordinator. Else it joins again. */
+  /**
+   * Whether the member keeps its partitions while it looks for a new coordinator, as Kafka's consumers do. Otherwise it
+   * rejoins.
+   */
   readonly outlastsCoordinators?: boolean;
 }
 
@@ -34,16 +37,16 @@ const STEP_MS = 800;
 const PAUSE_MS = 200;
 const AWAY_MS = 3_000;
 const LEAVES_EVERY = 20;
-const NEWEST_WITH_NAMES = 9;
-const NONE: Share = { generation: -1, partitions: [] };
+const LAST_VERSION_WITH_TOPIC_NAMES = 9;
+const NONE: Assignment = { generation: -1, partitions: [] };
 
-/** A consumer that counts up an offset for each partition it has, and sometimes leaves or dies. */
+/** A group member that commits an increasing offset for each assigned partition, and sometimes leaves the group. */
 export class GroupMember {
   readonly #ports: MemberPorts;
   readonly #options: GroupMemberOptions;
   readonly #link: CoordinatorLink;
   readonly #membership: Membership;
-  #share = NONE;
+  #assignment = NONE;
   #isSettling = false;
   #isStopped = false;
   #endPause = () => {};
@@ -56,83 +59,83 @@ export class GroupMember {
     this.#link = link;
     const isClassic = options.protocol === 'classic';
     this.#membership = new (isClassic ? ClassicMembership : ConsumerMembership)({ ...options, link });
-    void this.#live();
+    void this.#run();
   }
 
-  /** From now on it stays, and commits no more. */
+  /** Makes the member stay in the group and stop committing. */
   settle(): void {
     this.#isSettling = true;
   }
 
-  /** -1 while it is in none. */
+  /** The generation or member epoch, or -1 outside the group. */
   get generation(): number {
-    return this.#share.generation;
+    return this.#assignment.generation;
   }
   get partitions(): readonly number[] {
-    return this.#share.partitions;
+    return this.#assignment.partitions;
   }
   get lastCommit(): AcceptedCommit | undefined {
     return this.#lastCommit;
   }
 
-  /** Ends without a word. */
+  /** Stops without leaving the group. */
   stop(): void {
     this.#isStopped = true;
     this.#link.close();
   }
 
-  /** Goes on at once with what it would do after its pause. */
+  /** Ends the current pause immediately. */
   hurry(): void {
     this.#endPause();
   }
 
-  async #live(): Promise<void> {
+  async #run(): Promise<void> {
     while (!this.#isStopped) {
-      const share = await this.#membership.join();
-      if (share !== undefined) await this.#work(share);
-      this.#share = NONE;
+      const assignment = await this.#membership.join();
+      if (assignment !== undefined) await this.#work(assignment);
+      this.#assignment = NONE;
       await this.#wait(PAUSE_MS);
     }
   }
 
-  /** Until it has to join again, or has enough. */
-  async #work(first: Share): Promise<void> {
+  /** Runs until the member must rejoin or decides to leave. */
+  async #work(first: Assignment): Promise<void> {
     const { stepMs = STEP_MS, leavesEvery = LEAVES_EVERY } = this.#options;
-    let offsets = await this.#take(first);
+    let offsets = await this.#applyAssignment(first);
     while (offsets !== undefined) {
       await this.#wait(stepMs);
       if (this.#isStopped) return;
-      const former = this.#share;
-      const share = await this.#beat(former);
-      if (share === undefined) return;
-      if (share.generation !== former.generation || share.partitions !== former.partitions)
-        offsets = await this.#take(share);
+      const previous = this.#assignment;
+      const assignment = await this.#heartbeat(previous);
+      if (assignment === undefined) return;
+      if (assignment.generation !== previous.generation || assignment.partitions !== previous.partitions)
+        offsets = await this.#applyAssignment(assignment);
       if (offsets === undefined) return;
       if (this.#isSettling) continue;
-      for (const partition of share.partitions) offsets[partition] = (offsets[partition] ?? 0) + 1;
-      if (!(await this.#commit(share, offsets))) return;
+      for (const partition of assignment.partitions) offsets[partition] = (offsets[partition] ?? 0) + 1;
+      if (!(await this.#commit(assignment, offsets))) return;
       if (this.#ports.random.integer(leavesEvery) === 0) return await this.#leave();
     }
   }
 
-  /** Undefined when it should join again. */
-  async #beat(share: Share): Promise<Share | undefined> {
+  /** Resolves to undefined if the member must rejoin. */
+  async #heartbeat(assignment: Assignment): Promise<Assignment | undefined> {
     const { timers, clock } = this.#ports;
     for (;;) {
-      const next = await this.#membership.beat(share);
+      const next = await this.#membership.heartbeat(assignment);
       if (next !== undefined || !this.#options.outlastsCoordinators || !this.#link.isLost) return next;
       await new Promise<void>((resolve) => timers.at((clock.now() + PAUSE_MS) as Instant, resolve));
       if (this.#isStopped) return undefined;
     }
   }
 
-  /** The offsets to go on from. */
-  async #take(share: Share): Promise<number[] | undefined> {
+  /** Records the new assignment and resolves to its committed offsets. */
+  async #applyAssignment(assignment: Assignment): Promise<number[] | undefined> {
     const { name, history } = this.#options;
-    history.joined(name, share.generation);
-    history.assigned(name, share.generation, share.partitions);
-    this.#share = share;
-    return await this.#fetchOffsets(share.partitions);
+    history.joined(name, assignment.generation);
+    history.assigned(name, assignment.generation, assignment.partitions);
+    this.#assignment = assignment;
+    return await this.#fetchOffsets(assignment.partitions);
   }
 
   async #leave(): Promise<void> {
@@ -140,7 +143,7 @@ export class GroupMember {
     if (random.integer(2) === 0) await this.#membership.leave();
     this.#link.close();
     this.#membership.forget();
-    this.#share = NONE;
+    this.#assignment = NONE;
     await this.#wait(random.integer(AWAY_MS));
   }
 
@@ -148,12 +151,16 @@ export class GroupMember {
     const { group: groupId, topic, name, history } = this.#options;
     const floors = partitions.map((partition) => history.floor(partition));
     const topics = [{ name: topic.name, partitionIndexes: partitions }];
-    const answer = await this.#link.ask('offsetFetch', { groups: [{ groupId, topics }] }, NEWEST_WITH_NAMES);
-    const [group] = answer?.groups ?? [];
-    if (group === undefined || !this.#link.isFine(group.errorCode)) return undefined;
+    const response = await this.#link.send(
+      'offsetFetch',
+      { groups: [{ groupId, topics }] },
+      LAST_VERSION_WITH_TOPIC_NAMES,
+    );
+    const [group] = response?.groups ?? [];
+    if (group === undefined || !this.#link.handleErrorCode(group.errorCode)) return undefined;
     const offsets: number[] = [];
     for (const { partitionIndex, committedOffset, errorCode } of group.topics[0]?.partitions ?? []) {
-      if (!this.#link.isFine(errorCode)) return undefined;
+      if (!this.#link.handleErrorCode(errorCode)) return undefined;
       const offset = Math.max(committedOffset, 0);
       history.fetched(name, partitionIndex, offset, floors[partitions.indexOf(partitionIndex)]!);
       offsets[partitionIndex] = offset;
@@ -161,8 +168,8 @@ export class GroupMember {
     return offsets;
   }
 
-  /** False when it should join again. */
-  async #commit({ generation, partitions }: Share, offsets: readonly number[]): Promise<boolean> {
+  /** Resolves to false if the member must rejoin. */
+  async #commit({ generation, partitions }: Assignment, offsets: readonly number[]): Promise<boolean> {
     const { group: groupId, topic, name, history } = this.#options;
     const { clock } = this.#ports;
     const start = clock.now();
@@ -182,21 +189,21 @@ export class GroupMember {
         },
       ],
     };
-    const answer = await this.#link.ask('offsetCommit', request, NEWEST_WITH_NAMES);
-    const results = answer?.topics[0]?.partitions ?? [];
-    let mayGoOn = partitions.length === 0 || answer !== undefined;
+    const response = await this.#link.send('offsetCommit', request, LAST_VERSION_WITH_TOPIC_NAMES);
+    const results = response?.topics[0]?.partitions ?? [];
+    let mayContinue = partitions.length === 0 || response !== undefined;
     for (const [i, partition] of partitions.entries()) {
       const error = results[i]?.errorCode;
       if (error === Errors.NONE) {
         history.committed(name, generation, partition, offsets[partition]!, sent[i]!);
         this.#lastCommit = { sent: start, acknowledged: clock.now() };
       } else {
-        // Also after an error of the coordinator the offset may count.
-        history.unanswered(generation, partition, offsets[partition]!);
+        // The commit may take effect even if the coordinator returned an error.
+        history.outcomeUnknown(generation, partition, offsets[partition]!);
       }
-      if (error !== undefined && !this.#link.isFine(error)) mayGoOn = false;
+      if (error !== undefined && !this.#link.handleErrorCode(error)) mayContinue = false;
     }
-    return mayGoOn;
+    return mayContinue;
   }
 
   #wait(ms: number): Promise<void> {

@@ -10,7 +10,7 @@ export interface GroupOptions {
   readonly topic: { readonly name: string; readonly partitions: number };
 }
 
-/** One group of consumers. After `settle` it has to come to rest, with an owner for each partition (G6). */
+/** One consumer group. After `settle` it must become stable, with an owner for each partition (G6). */
 export class GroupMembers {
   readonly history: GroupHistory;
   readonly #options: GroupOptions;
@@ -29,7 +29,7 @@ export class GroupMembers {
     for (const member of this.#members) member.settle();
   }
 
-  /** After `settle`. */
+  /** After `settle`: describes why the group is not stable, or returns undefined. */
   get waitsFor(): string | undefined {
     const { group, topic } = this.#options;
     const generations = new Set(this.#members.map(({ generation }) => generation));

@@ -1,7 +1,7 @@
 import type { CoordinatorLink } from './coordinator-link.ts';
 
-/** What a member may consume, and since which generation of the group, or which epoch of the member. */
-export interface Share {
+/** The partitions of a member, with the group generation or member epoch in which it got them. */
+export interface Assignment {
   readonly generation: number;
   readonly partitions: readonly number[];
 }
@@ -13,14 +13,14 @@ export interface MembershipOptions {
   readonly topic: { readonly name: string; readonly partitions: number };
 }
 
-/** One of the two protocols in which a consumer can belong to a group. */
+/** One of the two group protocols. */
 export interface Membership {
   readonly memberId: string;
-  /** Undefined when it has to be tried again. */
-  join(): Promise<Share | undefined>;
-  /** Shows that the member lives, and that it keeps to its share. Undefined when it has to join again. */
-  beat(share: Share): Promise<Share | undefined>;
+  /** Resolves to undefined if the join must be retried. */
+  join(): Promise<Assignment | undefined>;
+  /** Sends a heartbeat. Resolves to the member's assignment, or to undefined if it must rejoin. */
+  heartbeat(assignment: Assignment): Promise<Assignment | undefined>;
   leave(): Promise<void>;
-  /** What comes next is another member. */
+  /** Discards the member id, so that the next join creates a new member. */
   forget(): void;
 }

@@ -107,8 +107,8 @@ export class Pipeline {
 
   #createTopic(ports: Ports, name: string, partitions: number): Promise<unknown> {
     const configs = new Map(Object.entries({ ...NO_ROLLING, 'min.insync.replicas': '2' }));
-    const wanted = { name, partitions, replicationFactor: 3, configs };
-    return new Promise((resolve) => createTopic(new ClusterClient(ports, this.#world.addresses), wanted, resolve));
+    const spec = { name, partitions, replicationFactor: 3, configs };
+    return new Promise((resolve) => createTopic(new ClusterClient(ports, this.#world.addresses), spec, resolve));
   }
 
   /** Leaves out a transaction coordinator where it can. As a replica it would know of the partition before any write commits. */
@@ -141,8 +141,8 @@ export class Pipeline {
   }
 
   async #readCopies(ports: Ports, target: TopicPartition): Promise<void> {
-    const { members, watch, addresses } = this.#world;
-    const { id, partitions } = watch.image.topicNamed(target.topic)!;
+    const { members, monitor, addresses } = this.#world;
+    const { id, partitions } = monitor.image.topicNamed(target.topic)!;
     const leader = members[partitions[target.partition]!.leader - 1]!;
     const { endOffset } = leader.running!.node.logs.get(id, target.partition)!;
     const cluster = new Cluster({ bootstrap: addresses }, ports);

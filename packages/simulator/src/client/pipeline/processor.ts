@@ -11,7 +11,7 @@ import { MoldauError, type Ports } from '@moldau/core';
 import type { Output } from '../../history/pipeline-history.ts';
 import { decodeValue } from '../record-value.ts';
 import { sleep } from '../sleep.ts';
-import { ChangedMind } from '../transaction/changed-mind.ts';
+import { ApplicationAbort } from '../transaction/application-abort.ts';
 import type { CopyTargets } from './copy-targets.ts';
 import { INPUT_TOPIC, OUTPUT_TOPIC, PROCESSOR_GROUP } from './pipeline-names.ts';
 
@@ -153,7 +153,7 @@ export class Processor {
     const fails = misbehaves && random.integer(this.#transactions++ === 0 ? 3 : FAILS_EVERY) === 0;
     const failure = fails ? FAILURES[random.integer(FAILURES.length)] : undefined;
     const reach = (point: (typeof FAILURES)[number]) => {
-      if (point === failure) throw new ChangedMind(point);
+      if (point === failure) throw new ApplicationAbort(point);
     };
     const stallsAt = misbehaves && random.integer(STALLS_EVERY) === 0 ? random.integer(3) : undefined;
     const awaitsSends = random.integer(4) === 0;
@@ -179,7 +179,7 @@ export class Processor {
 
   /** Any error other than those of the SDK and of the handler is a bug, and ends the run. */
   #report(message: string, error: unknown): void {
-    if (!(error instanceof MoldauError || error instanceof ChangedMind)) throw error;
+    if (!(error instanceof MoldauError || error instanceof ApplicationAbort)) throw error;
     this.lastError = error.message;
     this.#ports.logger.info(message, { error: error.message });
   }

@@ -2,26 +2,26 @@ import { Errors, pushAll } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { batchBytes, decodeBatch, decodeControlRecord, isControl, nextOffset, producerIdOf } from '@moldau/records';
 import type { ClusterClient, SimulatedTopic } from '../cluster-client.ts';
-import { KafkaCaller } from '../kafka-caller.ts';
+import { KafkaConnection } from '../kafka-connection.ts';
 import { decodeValue } from '../record-value.ts';
-import type { Reading } from './transaction-judge.ts';
+import type { Reading } from './transaction-checker.ts';
 
-type Answer = ResponseOf<'fetch'>['responses'][number]['partitions'][number];
+type PartitionData = ResponseOf<'fetch'>['responses'][number]['partitions'][number];
 
 const WAIT_MS = 2000;
 const RETRY_MS = 200;
 const MAX_BYTES = 1 << 20;
 const READ_COMMITTED = 1;
 
-/** Follows a partition in Kafka's protocol, and sees of its transactions what brokers say that is committed. */
+/** Reads a partition over the Kafka protocol with read_committed isolation. */
 export class CommittedReader implements Reading {
   readonly #client: ClusterClient;
   readonly #topic: SimulatedTopic;
   readonly #partition: number;
-  #leader: KafkaCaller | undefined;
-  /** Next offset to read. */
+  #leader: KafkaConnection | undefined;
+  /** The next offset to read. */
   position = 0;
-  /** Numbers of the records read, in their order. */
+  /** The numbers of the records read, in order. */
   readonly numbers: number[] = [];
 
   constructor(client: ClusterClient, topic: SimulatedTopic, partition: number) {
@@ -34,24 +34,24 @@ export class CommittedReader implements Reading {
   #find(): void {
     this.#leader?.close();
     this.#client.findLeader(this.#topic, this.#partition, (address) => {
-      this.#leader = new KafkaCaller(this.#client.ports, address);
+      this.#leader = new KafkaConnection(this.#client.ports, address);
       this.#fetch(this.#leader);
     });
   }
 
-  #fetch(leader: KafkaCaller): void {
-    const place = { partition: this.#partition, fetchOffset: this.position, partitionMaxBytes: MAX_BYTES };
-    const topics = [{ topic: this.#topic.name, topicId: this.#topic.id, partitions: [place] }];
+  #fetch(leader: KafkaConnection): void {
+    const position = { partition: this.#partition, fetchOffset: this.position, partitionMaxBytes: MAX_BYTES };
+    const topics = [{ topic: this.#topic.name, topicId: this.#topic.id, partitions: [position] }];
     const limits = { maxWaitMs: WAIT_MS, minBytes: 1, maxBytes: MAX_BYTES, isolationLevel: READ_COMMITTED };
-    leader.ask('fetch', { ...limits, topics, forgottenTopicsData: [] }, (response) => {
-      const answer = response?.responses[0]?.partitions[0];
-      if (answer?.errorCode !== Errors.NONE) return this.#client.after(RETRY_MS, () => this.#find());
-      this.#take(answer);
+    leader.send('fetch', { ...limits, topics, forgottenTopicsData: [] }, (response) => {
+      const data = response?.responses[0]?.partitions[0];
+      if (data?.errorCode !== Errors.NONE) return this.#client.after(RETRY_MS, () => this.#find());
+      this.#take(data);
       this.#fetch(leader);
     });
   }
 
-  #take({ records, abortedTransactions }: Answer): void {
+  #take({ records, abortedTransactions }: PartitionData): void {
     const batches = records ?? Buffer.alloc(0);
     const aborted = new Set<number>();
     const begins = [...(abortedTransactions ?? [])].sort((a, b) => a.firstOffset - b.firstOffset);

@@ -3,11 +3,11 @@ import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol
 import { encodeBatch } from '@moldau/records';
 import type { ClusterClient, SimulatedTopic } from '../cluster-client.ts';
 import { CoordinatorLink } from '../group/coordinator-link.ts';
-import { KafkaCaller } from '../kafka-caller.ts';
-import { ChangedMind } from './changed-mind.ts';
+import { KafkaConnection } from '../kafka-connection.ts';
+import { ApplicationAbort } from './application-abort.ts';
 import type { Outcome, Parts, Result, TransactionalWriter, WriterOptions } from './transactional-writer.ts';
 
-/** The newest that clients spoke before each transaction had an epoch of its own. */
+/** The last API versions before each transaction got its own producer epoch (KIP-890). */
 const VERSIONS = {
   initProducerId: 4,
   addPartitionsToTxn: 3,
@@ -19,14 +19,14 @@ const VERSIONS = {
 const RETRY_MS = 50;
 const PRODUCE_MS = 3000;
 
-/** Another producer has the name, or the coordinator has given this one up. */
+/** These errors mean that another producer has the transactional id, or that the coordinator has fenced this one. */
 const fencing: readonly ErrorCode[] = [
   Errors.PRODUCER_FENCED,
   Errors.INVALID_PRODUCER_EPOCH,
   Errors.INVALID_PRODUCER_ID_MAPPING,
 ];
 
-class Refused extends Error {
+class RequestRejected extends Error {
   readonly code: ErrorCode;
 
   constructor(what: string, code: ErrorCode) {
@@ -36,8 +36,8 @@ class Refused extends Error {
 }
 
 /**
- * Writes in the way of clients before Kafka 4, which tell the coordinator themselves of each partition. All their transactions
- * have one epoch, so after a request that may still be under way this one asks for another.
+ * Writes transactions like clients before Kafka 4, which send AddPartitionsToTxn themselves. Their transactions share
+ * one epoch, so this writer bumps the epoch whenever a request may still be in flight.
  */
 export class KafkaWriter implements TransactionalWriter {
   readonly #client: ClusterClient;
@@ -45,12 +45,12 @@ export class KafkaWriter implements TransactionalWriter {
   readonly #options: WriterOptions;
   readonly #coordinator: CoordinatorLink;
   readonly #groupCoordinator: CoordinatorLink;
-  readonly #leaders = new Map<number, KafkaCaller>();
+  readonly #leaders = new Map<number, KafkaConnection>();
   #producerId = -1;
   #producerEpoch = -1;
-  /** By partition: the next one. */
+  /** The next sequence number of each partition. */
   #sequences: number[] = [];
-  /** What the coordinator knows of the open transaction. */
+  /** What has been added to the open transaction. */
   readonly #added = new Set<number | 'offsets'>();
   #isInDoubt = true;
   isFenced = false;
@@ -67,28 +67,28 @@ export class KafkaWriter implements TransactionalWriter {
 
   async transact(work: (parts: Parts) => Promise<void>): Promise<Outcome> {
     try {
-      if (this.#isInDoubt) await this.#begin();
+      if (this.#isInDoubt) await this.#initProducerId();
       await work({
         send: async (results) => {
-          await this.#announce(results.map(({ partition }) => partition));
+          await this.#addPartitions(results.map(({ partition }) => partition));
           await Promise.all(results.map((result) => this.#send(result)));
         },
         commitOffset: (offset) => this.#commitOffset(offset),
       });
       return await this.#end(true);
     } catch (error) {
-      if (!(error instanceof Refused || error instanceof ChangedMind)) throw error;
+      if (!(error instanceof RequestRejected || error instanceof ApplicationAbort)) throw error;
       this.lastError = error.message;
       if (!this.isFenced && this.#added.size > 0) await this.#end(false);
       return 'aborted';
     }
   }
 
-  /** The first time as a new producer; later as the one that it is, with another epoch. */
-  async #begin(): Promise<void> {
+  /** Gets a producer id on the first call, and bumps its epoch on later calls. */
+  async #initProducerId(): Promise<void> {
     const { transactionalId, timeoutMs: transactionTimeoutMs } = this.#options;
     const request = { transactionalId, transactionTimeoutMs, producerId: this.#producerId };
-    const { producerId, producerEpoch } = await this.#askUntilDone('initProducerId', {
+    const { producerId, producerEpoch } = await this.#sendUntilDone('initProducerId', {
       ...request,
       producerEpoch: this.#producerEpoch,
     });
@@ -98,11 +98,11 @@ export class KafkaWriter implements TransactionalWriter {
     this.#isInDoubt = false;
   }
 
-  async #announce(all: readonly number[]): Promise<void> {
+  async #addPartitions(all: readonly number[]): Promise<void> {
     const partitions = all.filter((partition) => !this.#added.has(partition));
     if (partitions.length === 0) return;
     for (const partition of partitions) this.#added.add(partition);
-    await this.#askUntilDone('addPartitionsToTxn', {
+    await this.#sendUntilDone('addPartitionsToTxn', {
       v3AndBelowTransactionalId: this.#options.transactionalId,
       v3AndBelowProducerId: this.#producerId,
       v3AndBelowProducerEpoch: this.#producerEpoch,
@@ -127,7 +127,7 @@ export class KafkaWriter implements TransactionalWriter {
       const isOver = this.#client.ports.clock.now() >= deadline;
       if (isOver || (code !== undefined && !errorInfo(code).retriable)) {
         this.#isInDoubt = true;
-        throw new Refused('produce', code ?? Errors.REQUEST_TIMED_OUT);
+        throw new RequestRejected('produce', code ?? Errors.REQUEST_TIMED_OUT);
       }
       this.#leaders.get(partition)?.close();
       await this.#pause();
@@ -139,16 +139,16 @@ export class KafkaWriter implements TransactionalWriter {
     const leader = known?.isOpen ? known : await this.#findLeader(partition);
     const topicData = [{ name: this.#topic.name, partitionData: [{ index: partition, records }] }];
     const request = { transactionalId: this.#options.transactionalId, acks: -1, timeoutMs: PRODUCE_MS, topicData };
-    const answer = await new Promise<ResponseOf<'produce'> | undefined>((resolve) =>
-      leader.ask('produce', request, resolve, VERSIONS.produce),
+    const response = await new Promise<ResponseOf<'produce'> | undefined>((resolve) =>
+      leader.send('produce', request, resolve, VERSIONS.produce),
     );
-    return answer && errorIn(answer);
+    return response && errorIn(response);
   }
 
-  #findLeader(partition: number): Promise<KafkaCaller> {
+  #findLeader(partition: number): Promise<KafkaConnection> {
     return new Promise((resolve) =>
       this.#client.findLeader(this.#topic, partition, (address) => {
-        const leader = new KafkaCaller(this.#client.ports, address);
+        const leader = new KafkaConnection(this.#client.ports, address);
         this.#leaders.set(partition, leader);
         resolve(leader);
       }),
@@ -159,25 +159,25 @@ export class KafkaWriter implements TransactionalWriter {
     const { transactionalId, group: groupId } = this.#options;
     const producer = { transactionalId, producerId: this.#producerId, producerEpoch: this.#producerEpoch };
     this.#added.add('offsets');
-    await this.#askUntilDone('addOffsetsToTxn', { ...producer, groupId });
+    await this.#sendUntilDone('addOffsetsToTxn', { ...producer, groupId });
     const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: null }];
     const request = { ...producer, groupId, topics: [{ name: this.#topic.name, partitions }] };
-    await this.#askUntilDone('txnOffsetCommit', request, this.#groupCoordinator);
+    await this.#sendUntilDone('txnOffsetCommit', request, this.#groupCoordinator);
   }
 
-  /** Never asks for the other end once it has asked for one. */
+  /** Sends EndTxn. It never switches between commit and abort once it has sent one of them. */
   async #end(committed: boolean): Promise<Outcome> {
     const { transactionalId } = this.#options;
     const request = { transactionalId, producerId: this.#producerId, producerEpoch: this.#producerEpoch, committed };
     const wasInDoubt = this.#isInDoubt;
     this.#isInDoubt = false;
     try {
-      await this.#askUntilDone('endTxn', request);
+      await this.#sendUntilDone('endTxn', request);
       return committed ? 'committed' : 'aborted';
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof RequestRejected)) throw error;
       this.lastError = error.message;
-      // An earlier request may have been heard, before the name went to another.
+      // An earlier attempt may have succeeded before the producer was fenced.
       return committed && this.#isInDoubt ? 'unknown' : 'aborted';
     } finally {
       this.#added.clear();
@@ -185,20 +185,22 @@ export class KafkaWriter implements TransactionalWriter {
     }
   }
 
-  /** Asks again until an answer settles it. What was asked before may then still arrive. */
-  async #askUntilDone<Name extends keyof typeof VERSIONS & ApiName>(
+  /**
+   * Retries until the request succeeds or fails with a non-retriable error. Earlier attempts may still arrive later.
+   */
+  async #sendUntilDone<Name extends keyof typeof VERSIONS & ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
     coordinator = this.#coordinator,
   ): Promise<ResponseOf<Name>> {
     for (;;) {
-      const answer = await coordinator.ask(name, request, VERSIONS[name]);
-      const code = answer === undefined ? undefined : errorIn(answer);
-      if (code === Errors.NONE) return answer!;
-      if (code !== undefined) coordinator.isFine(code);
+      const response = await coordinator.send(name, request, VERSIONS[name]);
+      const code = response === undefined ? undefined : errorIn(response);
+      if (code === Errors.NONE) return response!;
+      if (code !== undefined) coordinator.handleErrorCode(code);
       if (code !== undefined && !errorInfo(code).retriable) {
         if (fencing.includes(code)) this.isFenced = true;
-        throw new Refused(name, code);
+        throw new RequestRejected(name, code);
       }
       if (code !== Errors.CONCURRENT_TRANSACTIONS) this.#isInDoubt = true;
       await this.#pause();
@@ -211,9 +213,9 @@ export class KafkaWriter implements TransactionalWriter {
   }
 }
 
-/** The first, wherever the answer has it. */
-function errorIn(answer: object): ErrorCode {
-  for (const [name, value] of Object.entries(answer)) {
+/** Returns the first error code at any depth of the response. */
+function errorIn(response: object): ErrorCode {
+  for (const [name, value] of Object.entries(response)) {
     if (/errorCode$/i.test(name) && value !== Errors.NONE) return value as ErrorCode;
     if (!Array.isArray(value)) continue;
     const found = value.map(errorIn).find((code) => code !== Errors.NONE);

@@ -3,16 +3,16 @@ import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
 import type { TransactionalProducer } from './transactional-producer.ts';
 
 export interface SuccessionOptions {
-  /** They take turns, so that a predecessor may still be at work when its successor begins. */
+  /** The producers alternate between two machines, so a predecessor can still run when its successor starts. */
   readonly machines: readonly [SimulatedMachine, SimulatedMachine];
-  /** Mean time until the next one takes over. */
+  /** The mean time until the next producer takes over. */
   readonly reignMs: number;
   begin(ports: Ports): TransactionalProducer;
 }
 
 /**
- * The producers of one transactional id, one after the other. Some die in the middle of a transaction, and what they had sent
- * arrives late; others go on until they find out that they are over.
+ * The successive producers of one transactional id. Some crash in the middle of a transaction, and their requests
+ * arrive late. Others keep running until they are fenced.
  */
 export class ProducerSuccession {
   readonly #ports: Ports;
@@ -25,22 +25,22 @@ export class ProducerSuccession {
     this.#ports = ports;
     this.#options = options;
     this.#begin();
-    this.#reign();
+    this.#scheduleTakeover();
   }
 
-  /** The newest finishes what it has begun, and so do those before it. */
+  /** Lets all running producers finish their current transaction. */
   stop(): void {
     this.#isStopped = true;
     for (const producer of this.#producers) producer?.stop();
   }
 
-  /** After `stop`. */
+  /** After `stop`: describes what is unfinished, or returns undefined. */
   get waitsFor(): string | undefined {
     const busy = this.#producers.find((producer) => producer?.isBusy);
     return busy && `a transactional producer is not done, last error: ${busy.lastError}`;
   }
 
-  #reign(): void {
+  #scheduleTakeover(): void {
     const { timers, clock, random } = this.#ports;
     timers.at((clock.now() + random.next() * 2 * this.#options.reignMs) as Instant, () => {
       if (this.#isStopped) return;
@@ -48,7 +48,7 @@ export class ProducerSuccession {
       this.#turn = 1 - this.#turn;
       this.#end(this.#turn, 'process');
       this.#begin();
-      this.#reign();
+      this.#scheduleTakeover();
     });
   }
 

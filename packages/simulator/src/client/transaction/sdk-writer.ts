@@ -1,8 +1,8 @@
 import { Cluster, type Consumer, type ConsumerRecord, type Producer } from '@moldau/client';
 import { MoldauError, type Ports } from '@moldau/core';
 import { INPUT_TOPIC } from '../pipeline/pipeline-names.ts';
-import { ChangedMind } from './changed-mind.ts';
-import { TRANSACTED_TOPIC } from './transacted-topic.ts';
+import { ApplicationAbort } from './application-abort.ts';
+import { TRANSACTIONAL_TOPIC } from './transactional-topic.ts';
 import type { Outcome, Parts, TransactionalWriter, WriterOptions } from './transactional-writer.ts';
 
 const INPUT = { topic: INPUT_TOPIC, partition: 0 };
@@ -10,7 +10,7 @@ const POLL_MS = 1000;
 /** The errors with which `transaction` reports that it does not know the outcome of a commit. */
 const UNDECIDED: readonly string[] = ['PRODUCER_FENCED', 'REQUEST_TIMED_OUT'];
 
-/** Writes with the SDK that ships. Its consumer commits offsets in a group without being a member. */
+/** Writes transactions with the SDK. Its consumer commits offsets in a group without being a member. */
 export class SdkWriter implements TransactionalWriter {
   readonly #producer: Producer;
   readonly #consumer: Consumer;
@@ -30,7 +30,7 @@ export class SdkWriter implements TransactionalWriter {
       await this.#producer.transaction(async (transaction) => {
         await work({
           send: async (results) => {
-            await Promise.all(results.map((result) => transaction.send({ topic: TRANSACTED_TOPIC, ...result })));
+            await Promise.all(results.map((result) => transaction.send({ topic: TRANSACTIONAL_TOPIC, ...result })));
           },
           commitOffset: async (offset) => transaction.commit(this.#consumer, await this.#read(offset - 1)),
         });
@@ -38,7 +38,7 @@ export class SdkWriter implements TransactionalWriter {
       });
       return 'committed';
     } catch (error) {
-      if (!(error instanceof MoldauError || error instanceof ChangedMind)) throw error;
+      if (!(error instanceof MoldauError || error instanceof ApplicationAbort)) throw error;
       this.lastError = error.message;
       this.isFenced = error instanceof MoldauError && error.error === 'PRODUCER_FENCED';
       return hasReturned && error instanceof MoldauError && UNDECIDED.includes(error.error) ? 'unknown' : 'aborted';
@@ -52,7 +52,7 @@ export class SdkWriter implements TransactionalWriter {
     this.#consumer.seek(INPUT, { offset });
     this.#consumer.resume();
     const [record] = await this.#consumer.poll({ timeoutMs: POLL_MS });
-    if (record?.offset !== offset) throw new ChangedMind(`input ${offset} is not available`);
+    if (record?.offset !== offset) throw new ApplicationAbort(`input ${offset} is not available`);
     return record;
   }
 }

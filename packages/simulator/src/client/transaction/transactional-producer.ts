@@ -3,7 +3,7 @@ import type { Attempt, TransactionHistory } from '../../history/transaction-hist
 import type { SimulatedTopic } from '../cluster-client.ts';
 import { CoordinatorLink } from '../group/coordinator-link.ts';
 import { encodeValue } from '../record-value.ts';
-import { ChangedMind } from './changed-mind.ts';
+import { ApplicationAbort } from './application-abort.ts';
 import type { Parts, TransactionalWriter } from './transactional-writer.ts';
 
 export interface TransactionalProducerOptions {
@@ -14,7 +14,7 @@ export interface TransactionalProducerOptions {
   /** The group commits its offsets for partition 0 of this topic. */
   readonly inputTopic: string;
   readonly history: TransactionHistory;
-  /** Mean pause between two transactions. */
+  /** The mean pause between two transactions. */
   readonly pauseMs: number;
 }
 
@@ -23,18 +23,18 @@ const RESTS_EVERY = 3;
 const REST_MS = 300;
 const ABORTS_EVERY = 5;
 const RETRY_MS = 50;
-const NEWEST_WITH_NAMES = 9;
+const LAST_VERSION_WITH_TOPIC_NAMES = 9;
 
-/** Works off inputs, some in each transaction, from where the group of its transactional id stands. */
+/** Processes numbered inputs in transactions, starting at the committed offset of its group. */
 export class TransactionalProducer {
   readonly #ports: Ports;
   readonly #options: TransactionalProducerOptions;
   readonly #writer: TransactionalWriter;
   readonly #link: CoordinatorLink;
-  /** Next input; undefined when only the group knows. */
+  /** The next input, or undefined if it must be fetched from the group. */
   #position: number | undefined;
   #isStopped = false;
-  /** Within a transaction. */
+  /** Whether a transaction is in progress. */
   isBusy = false;
 
   constructor(ports: Ports, writer: TransactionalWriter, options: TransactionalProducerOptions) {
@@ -42,10 +42,10 @@ export class TransactionalProducer {
     this.#options = options;
     this.#writer = writer;
     this.#link = new CoordinatorLink(ports, { brokers: options.brokers, group: options.group });
-    void this.#live();
+    void this.#run();
   }
 
-  /** Begins no more transactions. */
+  /** Starts no more transactions. */
   stop(): void {
     this.#isStopped = true;
   }
@@ -58,7 +58,7 @@ export class TransactionalProducer {
     return this.#writer.lastError;
   }
 
-  async #live(): Promise<void> {
+  async #run(): Promise<void> {
     while (!this.#isStopped && !this.isFenced) {
       this.isBusy = true;
       await this.#transact();
@@ -96,13 +96,13 @@ export class TransactionalProducer {
       await send(results);
       if (random.integer(RESTS_EVERY) === 0) await this.#wait(random.next() * REST_MS);
     }
-    const changesMind = random.integer(ABORTS_EVERY) === 0;
-    if (changesMind && random.integer(2) === 0) throw new ChangedMind();
+    const aborts = random.integer(ABORTS_EVERY) === 0;
+    if (aborts && random.integer(2) === 0) throw new ApplicationAbort();
     await commitOffset(attempt.to);
-    if (changesMind) throw new ChangedMind();
+    if (aborts) throw new ApplicationAbort();
   }
 
-  /** Not before all transactions that may move it are over. */
+  /** Waits until no open transaction can change the committed offset. */
   async #fetchPosition(): Promise<number> {
     const { group, inputTopic, history, transactionalId } = this.#options;
     for (;;) {
@@ -122,7 +122,7 @@ export class TransactionalProducer {
   }
 }
 
-/** Undefined: ask again. */
+/** Resolves to undefined if the request must be retried. */
 export async function fetchStableOffset(
   link: CoordinatorLink,
   groupId: string,
@@ -130,9 +130,9 @@ export async function fetchStableOffset(
 ): Promise<number | undefined> {
   const topics = [{ name, partitionIndexes: [0] }];
   const request = { groups: [{ groupId, topics }], requireStable: true };
-  const answer = await link.ask('offsetFetch', request, NEWEST_WITH_NAMES);
-  const [group] = answer?.groups ?? [];
-  if (group === undefined || !link.isFine(group.errorCode)) return undefined;
+  const response = await link.send('offsetFetch', request, LAST_VERSION_WITH_TOPIC_NAMES);
+  const [group] = response?.groups ?? [];
+  if (group === undefined || !link.handleErrorCode(group.errorCode)) return undefined;
   const { committedOffset, errorCode } = group.topics[0]!.partitions[0]!;
   return errorCode === Errors.NONE ? Math.max(committedOffset, 0) : undefined;
 }

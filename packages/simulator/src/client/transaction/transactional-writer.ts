@@ -1,4 +1,4 @@
-/** `unknown`: its producer heard nothing that settles it, and never will. */
+/** `unknown` means that the producer can never learn the result. */
 export type Outcome = 'committed' | 'aborted' | 'unknown';
 
 export interface Result {
@@ -6,29 +6,29 @@ export interface Result {
   readonly value: Buffer;
 }
 
-/** What counts together. */
+/** The operations of one transaction. */
 export interface Parts {
-  /** Resolves when all are acknowledged. No partition has two of them. */
+  /** Resolves when all records are acknowledged. At most one record may go to each partition. */
   send(results: readonly Result[]): Promise<void>;
-  /** Of the producer's group, at the end. */
+  /** Commits the offset of the producer's group. It must be called last. */
   commitOffset(offset: number): Promise<void>;
 }
 
-/** A producer that writes under one transactional id, in the way of today's clients or of those before. */
+/** A producer with one transactional id, using either version of the transaction protocol. */
 export interface TransactionalWriter {
-  /** Another one has the name. */
+  /** Whether another producer has taken over the transactional id. */
   readonly isFenced: boolean;
-  /** Why a transaction did not count. */
+  /** The error of the last failed transaction. */
   readonly lastError: string | undefined;
-  /** What `work` does counts together or not at all; not when it throws. */
+  /** Runs `work` in a transaction, which is aborted if `work` throws. */
   transact(work: (parts: Parts) => Promise<void>): Promise<Outcome>;
 }
 
 export interface WriterOptions {
   readonly brokers: readonly string[];
   readonly transactionalId: string;
-  /** Where the producer keeps how far it has come. */
+  /** The group in which the producer commits its input position. */
   readonly group: string;
-  /** The coordinator aborts what is open for longer. */
+  /** The transaction timeout. */
   readonly timeoutMs: number;
 }

@@ -1,4 +1,4 @@
-// The moments of the HighWatermark with one bug in the product, in a thread of its own.
+// Runs the high watermark scenarios against one mutant, in a worker thread.
 import { parentPort, workerData } from 'node:worker_threads';
 import { installEdits } from '../../mutants/io/install-edits.ts';
 

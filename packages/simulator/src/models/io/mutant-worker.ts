@@ -1,4 +1,4 @@
-// One bug in a thread of its own: the model runs the product's modules as they are loaded here.
+// Searches a model against one mutant, in a worker thread. The edits apply as the product's modules are loaded.
 import { parentPort, workerData } from 'node:worker_threads';
 import { installEdits } from '../../mutants/io/install-edits.ts';
 import { modelMutants } from '../mutants.ts';

@@ -21,7 +21,7 @@ import { type RaftRecord, TinyRaftLog } from './tiny-raft-log.ts';
 
 export const VOTERS = [0, 1, 2] as NodeId[];
 
-/** A question on its way, or with `response` its answer on the way back. */
+/** A request in flight or, with `response`, its response. */
 export interface RaftMessage {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -29,10 +29,12 @@ export interface RaftMessage {
   readonly response?: RaftResponse;
 }
 
-/** `expire`: the role's patience ends. `flush`: all that was written is on disk. A number: the value of a record for the leader. */
+/**
+ * `expire` fires the role's timeout. `flush` flushes all writes. A number is a record value for the leader to append.
+ */
 export type RaftEvent = RaftMessage | 'expire' | 'flush' | number;
 
-/** What a node finds when it starts. */
+/** The persistent state of a node. */
 export interface RaftDisk {
   readonly id: NodeId;
   readonly records: readonly RaftRecord[];
@@ -43,20 +45,20 @@ export interface RaftDisk {
 export interface RaftView {
   readonly id: NodeId;
   readonly role: object;
-  /** The epoch it leads. */
+  /** The epoch in which it leads. */
   readonly leads: LeaderEpoch | undefined;
-  /** Who waits for its news. */
+  /** The followers whose fetches wait at this leader. */
   readonly waiting: readonly NodeId[];
   readonly epoch: LeaderEpoch;
   readonly vote: QuorumVote;
   readonly highWatermark: Offset;
   readonly records: readonly RaftRecord[];
   readonly flushedOffset: Offset;
-  /** What a next life would know to be committed. */
+  /** The committed offset that the node would know after a restart. */
   readonly committedOffset: Offset;
   readonly storedRecords: readonly RaftRecord[];
   readonly storedVote: QuorumVote | undefined;
-  /** Votes being written, each with what leaves after it. */
+  /** The votes that are being written, each with the messages to send afterward. */
   readonly writing: readonly object[];
   readonly isFlushed: boolean;
   readonly broken: string | undefined;
@@ -72,17 +74,17 @@ const settings = {
 
 type EffectOf<Type extends RaftEffect['type']> = Extract<RaftEffect, { type: Type }>;
 
-/** The shipped RaftNode with a log, a vote on disk, and nothing else. */
+/** The production RaftNode with a minimal log and vote store. */
 export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
   readonly #id: NodeId;
   readonly #node: RaftNode;
   readonly #log: TinyRaftLog;
   #storedVote: QuorumVote | undefined;
   readonly #writing: EffectOf<'persistVote'>[] = [];
-  /** Whom to answer, by the number of the call. */
+  /** The received requests, indexed by call number. */
   readonly #calls: RaftMessage[] = [];
-  /** The question as an object: the node knows its own by identity. */
-  readonly #asked = new Map<string, RaftRequest>();
+  /** The sent requests as objects, because the node matches responses to them by identity. */
+  readonly #sent = new Map<string, RaftRequest>();
   #now = 0 as Instant;
   #outputs: RaftMessage[] = [];
   #broken: string | undefined;
@@ -96,7 +98,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
   }
 
   start(): readonly RaftMessage[] {
-    this.#tell({ type: 'start' });
+    this.#handleInput({ type: 'start' });
     return this.#outputs;
   }
 
@@ -138,24 +140,24 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
   #take(event: RaftEvent): void {
     if (event === 'expire') {
       this.#now = Math.max(this.#now, this.#node.state.role.expiresAt) as Instant;
-      this.#tell({ type: 'tick' });
+      this.#handleInput({ type: 'tick' });
     } else if (event === 'flush') {
       for (let count = this.#writing.length; count > 0; count--) this.#flushVote();
       this.#log.flush();
-      this.#tell({ type: 'logAdvanced' });
+      this.#handleInput({ type: 'logAdvanced' });
     } else if (typeof event === 'number') {
       this.#log.append({ epoch: this.#node.state.epoch, value: event });
-      this.#tell({ type: 'logAdvanced' });
+      this.#handleInput({ type: 'logAdvanced' });
     } else if (event.response === undefined) {
       this.#calls.push(event);
-      this.#tell({ type: 'request', call: this.#calls.length - 1, request: event.request });
+      this.#handleInput({ type: 'request', call: this.#calls.length - 1, request: event.request });
     } else {
-      const request = this.#asked.get(JSON.stringify(event.request)) ?? event.request;
-      this.#tell({ type: 'response', from: event.from, request, response: event.response });
+      const request = this.#sent.get(JSON.stringify(event.request)) ?? event.request;
+      this.#handleInput({ type: 'response', from: event.from, request, response: event.response });
     }
   }
 
-  #tell(input: RaftInput): void {
+  #handleInput(input: RaftInput): void {
     this.#node.handle(input, this.#now);
     for (const effect of this.#node.takeEffects()) this.#perform(effect);
   }
@@ -169,10 +171,10 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     } else if (effect.type === 'appendLeaderChange') this.#log.append({ epoch: effect.epoch, value: 0 });
     else if (effect.type === 'appendFetched') {
       this.#log.append(...JSON.parse(effect.records.toString())); // bounded: the model's log is tiny
-      this.#tell({ type: 'logChanged', rejected: false });
+      this.#handleInput({ type: 'logChanged', rejected: false });
     } else if (effect.type === 'truncate') {
       this.#log.truncateTo(effect.offset);
-      this.#tell({ type: 'logChanged', rejected: false });
+      this.#handleInput({ type: 'logChanged', rejected: false });
     } else if (effect.type === 'halt') this.#broken = effect.reason;
   }
 
@@ -184,17 +186,17 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     if (vote.epoch < (before?.epoch ?? 0)) this.#broken = `R3 went back to epoch ${vote.epoch}`;
     this.#storedVote = vote;
     for (const outgoing of thenSend) this.#release(outgoing);
-    this.#tell({ type: 'voteFlushed', vote });
+    this.#handleInput({ type: 'voteFlushed', vote });
   }
 
   #release(outgoing: EffectOf<'send' | 'reply'>): void {
     const message = this.#message(outgoing);
     if (!this.#isDurable(message)) this.#broken = `R2 a vote of ${this.#id} left before it was on disk`;
-    if (outgoing.type === 'send') this.#asked.set(JSON.stringify(outgoing.request), outgoing.request);
+    if (outgoing.type === 'send') this.#sent.set(JSON.stringify(outgoing.request), outgoing.request);
     this.#outputs.push(message);
   }
 
-  /** A crash now would not undo a vote that is given with this message. */
+  /** Whether a vote that this message grants would survive a crash. */
   #isDurable({ request, response }: RaftMessage): boolean {
     if (request.type !== 'vote' || request.preVote || response?.type !== 'vote' || !response.granted) return true;
     const { epoch, votedFor } = this.#storedVote ?? { epoch: -1 };
@@ -208,7 +210,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
   }
 }
 
-/** Any timer may ring at any moment, so when it would is no part of a state; nor is what only operators want to know. */
+/** Fields that are not part of a state: deadlines, because any timer may fire at any moment, and diagnostics. */
 const irrelevant = new Set(
   'expiresAt fetchAt announceAt until lastFetch lastCaughtUp leaderEndOffset applied call nextVoter'.split(' '),
 );

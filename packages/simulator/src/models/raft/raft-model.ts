@@ -13,8 +13,8 @@ export interface RaftBounds {
 }
 
 /**
- * Raft's elections and commits: the shipped RaftNode three times. By itself everything happens in order; a fault is a
- * message lost, late or doubled, a disk that takes its time, a timer that rings in between, or a crash.
+ * Raft elections and commits with three production RaftNodes. Without faults everything happens in order. A fault is a
+ * lost, late or duplicated message, a slow flush, an early timeout or a crash.
  */
 export class RaftModel implements Model<RaftState> {
   readonly starts: readonly RaftState[];
@@ -42,7 +42,7 @@ export class RaftModel implements Model<RaftState> {
 
   *moves(state: RaftState): Iterable<Move<RaftState>> {
     const [first, ...due] = state.due;
-    if (first === undefined) yield* this.#initiatives(state);
+    if (first === undefined) yield* this.#spontaneousMoves(state);
     else if (typeof first === 'number')
       yield {
         what: `${first} has flushed`,
@@ -63,7 +63,7 @@ export class RaftModel implements Model<RaftState> {
       yield { what: `held up: ${describe(first)}`, to: { ...state, due, late } };
       yield { what: `${describe(first)}, and will again`, to: this.#deliver({ ...state, due, late }, first) };
     }
-    yield* this.#initiatives(state, first === undefined);
+    yield* this.#spontaneousMoves(state, first === undefined);
     for (const { view } of state.nodes) yield { what: `${view.id} crashes`, to: this.#crash(state, view) };
   }
 
@@ -71,13 +71,13 @@ export class RaftModel implements Model<RaftState> {
     return broken;
   }
 
-  /** What clients and timers do. `rash`: a timer rings though its node has a leader, or leads, and all is well. */
-  *#initiatives(state: RaftState, rash = false): Iterable<Move<RaftState>> {
+  /** Client appends and timeouts. `isSpurious` selects timeouts on nodes that have a working leader or are one. */
+  *#spontaneousMoves(state: RaftState, isSpurious = false): Iterable<Move<RaftState>> {
     for (const node of state.nodes) {
       const { id, leads, epoch } = node.view;
-      if (epoch < this.#bounds.epochs && (state.due.length > 0 || rash === isServed(state.nodes, node)))
+      if (epoch < this.#bounds.epochs && (state.due.length > 0 || isSpurious === isServed(state.nodes, node)))
         yield { what: `${id} loses patience`, to: this.#after(state, id, node.take('expire')) };
-      if (leads !== undefined && !rash && state.appended < this.#bounds.appended) {
+      if (leads !== undefined && !isSpurious && state.appended < this.#bounds.appended) {
         const appended = state.appended + 1;
         yield { what: `${id} appends`, to: this.#after({ ...state, appended }, id, node.take(appended)) };
       }
@@ -88,7 +88,7 @@ export class RaftModel implements Model<RaftState> {
     return this.#after(state, message.to, state.nodes[message.to]!.take(message));
   }
 
-  /** What was not flushed is gone, and nobody hears the answers to what this life has asked. */
+  /** Discards unflushed data and the responses to this incarnation's requests. */
   #crash(state: RaftState, { id, storedRecords, committedOffset, storedVote }: RaftView): RaftState {
     const lives = (message: Due) =>
       typeof message === 'number' ? message !== id : message.response === undefined || message.to !== id;
@@ -113,7 +113,7 @@ export class RaftModel implements Model<RaftState> {
   }
 }
 
-/** The first one that led an epoch stays. */
+/** Records the first leader of each epoch. */
 function withLeader(leaders: RaftState['leaders'], { id, leads }: RaftView): RaftState['leaders'] {
   if (leads === undefined || leaders[leads] !== undefined) return leaders;
   return Array.from({ length: Math.max(leaders.length, leads + 1) }, (_, epoch) =>
@@ -121,7 +121,7 @@ function withLeader(leaders: RaftState['leaders'], { id, leads }: RaftView): Raf
   );
 }
 
-/** It waits for news from a leader, or a majority waits for its own. */
+/** Whether the node's fetch waits at a leader, or it leads and the fetches of a majority wait at it. */
 function isServed(nodes: readonly RaftNodeState[], { view: { id, leads, waiting } }: RaftNodeState): boolean {
   if (leads !== undefined) return waiting.length * 2 >= nodes.length - 1;
   return nodes.some(({ view }) => view.leads !== undefined && view.waiting.includes(id));

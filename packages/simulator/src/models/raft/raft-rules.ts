@@ -2,7 +2,7 @@ import type { RaftView } from './raft-actor.ts';
 import type { RaftNodeState, RaftState } from './raft-state.ts';
 import type { RaftRecord } from './tiny-raft-log.ts';
 
-/** What is broken by what a node has done. */
+/** Describes the invariant that a node's last step violated, if any. */
 export function brokenRaftRule(before: RaftState, after: RaftState, view: RaftView): string | undefined {
   const { id, leads, highWatermark, records, broken } = view;
   const { leaders, committed, nodes } = after;
@@ -19,13 +19,13 @@ export function brokenRaftRule(before: RaftState, after: RaftState, view: RaftVi
   return forgotten(nodes, committed) ?? differing(nodes);
 }
 
-/** R9: a majority has on disk what is committed. */
+/** R9: a majority has the committed records on disk. */
 function forgotten(nodes: readonly RaftNodeState[], committed: readonly RaftRecord[]): string | undefined {
   const holding = nodes.filter(({ view }) => committed.every((record, at) => isSame(record, view.storedRecords[at])));
   return holding.length * 2 > nodes.length ? undefined : `R9 only ${holding.length} voters hold all that is committed`;
 }
 
-/** R4: logs that share a record share all before it. */
+/** R4: logs that share a record share all records before it. */
 function differing(nodes: readonly RaftNodeState[]): string | undefined {
   for (const { view: a } of nodes)
     for (const { view: b } of nodes) {

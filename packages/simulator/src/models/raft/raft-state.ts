@@ -5,18 +5,18 @@ import type { RaftRecord } from './tiny-raft-log.ts';
 
 export type RaftNodeState = ActorState<RaftEvent, RaftMessage, RaftView>;
 
-/** What happens by itself, in the order of the list: a message arrives, or the disk of a node has done its work. */
+/** A pending step, taken in list order: a message arrives, or a node's flush completes. */
 export type Due = RaftMessage | NodeId;
 
-/** Three voters, what is under way, and what must never change any more. */
+/** Three voters, the messages in flight, and the history that the invariants refer to. */
 export interface RaftState {
   readonly nodes: readonly RaftNodeState[];
   readonly due: readonly Due[];
-  /** Held up on their way; they arrive at any time, or never. */
+  /** Delayed messages, which may arrive at any time or never. */
   readonly late: readonly RaftMessage[];
-  /** Everything that some node ever reported as committed. */
+  /** Every record that any node has reported as committed. */
   readonly committed: readonly RaftRecord[];
-  /** By epoch, whoever led it. */
+  /** The leader of each epoch. */
   readonly leaders: readonly (NodeId | undefined)[];
   readonly appended: number;
   readonly broken: string | undefined;

@@ -1,21 +1,21 @@
 import { type LeaderEpoch, NO_EPOCH, type Offset } from '@moldau/core';
 import type { RaftLogView } from '@moldau/raft';
 
-/** One record. Value 0 opens an epoch. */
+/** One record. The value 0 marks the start of an epoch. */
 export interface RaftRecord {
   readonly epoch: LeaderEpoch;
   readonly value: number;
 }
 
-/** A metadata log in memory, and what its disk would give back after a loss of power. */
+/** An in-memory metadata log that also tracks what would survive a power loss. */
 export class TinyRaftLog implements RaftLogView {
   readonly startOffset = 0 as Offset;
   readonly latestSnapshot = undefined;
   records: readonly RaftRecord[];
   flushedOffset: Offset;
-  /** As of the last flush: also a truncation is undone when it was not flushed. */
+  /** The records as of the last flush. A power loss also undoes an unflushed truncation. */
   stored: readonly RaftRecord[];
-  /** What its former lives had flushed and knew to be committed. */
+  /** The offset that earlier incarnations had flushed and knew to be committed. */
   readonly committedOffset: Offset;
 
   constructor(stored: readonly RaftRecord[], committedOffset: Offset) {
@@ -32,7 +32,7 @@ export class TinyRaftLog implements RaftLogView {
     return this.records.at(-1)?.epoch ?? NO_EPOCH;
   }
 
-  /** Nothing would change with a loss of power. */
+  /** Whether a power loss would change nothing. */
   get isFlushed(): boolean {
     return this.stored === this.records;
   }

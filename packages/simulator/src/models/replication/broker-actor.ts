@@ -23,34 +23,36 @@ import type {
   Metadata,
   PartitionFetchResult,
   Proposal,
-  Verdict,
+  ProposalResponse,
 } from './broker-events.ts';
 import { FetchStream, SILENT } from './fetch-stream.ts';
-import { StandingClock } from './standing-clock.ts';
+import { ManualClock } from './manual-clock.ts';
 import { TinyLog, TinyLogs } from './tiny-log.ts';
 
-/** Of the metadata quorum, which never changes here. */
+/** The epoch of the metadata quorum, which never changes in this model. */
 const EPOCH = 1 as LeaderEpoch;
 const LAG_MS = 30_000;
-/** Longer than any pause after a failure. */
+/** Longer than any retry backoff. */
 const PAUSE_MS = 300;
 const configuration = defaultConfiguration({ 'replica.lag.time.max.ms': LAG_MS });
 const QUIET: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => QUIET };
 const OK = 0 satisfies typeof Errors.NONE;
 
-/** The shipped replication of a broker with one partition; every fetch is a stream of its own. */
+/** The production ReplicaManager with one partition. Every fetch uses a new stream. */
 export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView> {
   readonly #start: BrokerStart;
-  readonly #clock = new StandingClock();
+  readonly #clock = new ManualClock();
   readonly #image = new ClusterImage();
   readonly #logs = new TinyLogs();
   readonly #manager: ReplicaManager;
   #outputs: BrokerOutput[] = [];
   readonly #streams: FetchStream[] = [];
-  #proposal: { readonly request: Proposal; readonly done: (verdict: Verdict | undefined) => void } | undefined;
+  #proposal:
+    | { readonly request: Proposal; readonly done: (response: ProposalResponse | undefined) => void }
+    | undefined;
   readonly #waiting = new Set<number>();
-  readonly #heard = new Map<number, number>();
-  #former: object | undefined;
+  readonly #followerEpochs = new Map<number, number>();
+  #initialRole: object | undefined;
   #broken: string | undefined;
 
   constructor(start: BrokerStart) {
@@ -97,15 +99,15 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
   #take(event: BrokerEvent): void {
     if (event === 'lag') this.#clock.pass(2 * LAG_MS);
     else if (event === 'persist') this.#logs.log?.persist();
-    else if (event === 'speak') this.#speak();
+    else if (event === 'emit') this.#emitMessages();
     else if (event.type === 'metadata') this.#learn(event);
     else if (event.type === 'append') this.#append(event.value);
     else if (event.type === 'fetch') this.#serve(event.request);
-    else if (event.type === 'fetched') this.#fetched(event.answer);
+    else if (event.type === 'fetched') this.#fetched(event.result);
     else {
       const proposal = this.#proposal;
       this.#proposal = undefined;
-      proposal?.done(event.verdict);
+      proposal?.done(event.response);
       this.#clock.pass(PAUSE_MS);
     }
   }
@@ -115,42 +117,42 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
     for (const record of records) this.#image.replay(record, { offset, epoch: EPOCH }, delta);
     this.#manager.imageChanged(delta);
     const { id, epoch } = this.#start;
-    if (this.#former !== undefined || this.#image.brokers.get(id)?.epoch !== epoch) return;
+    if (this.#initialRole !== undefined || this.#image.brokers.get(id)?.epoch !== epoch) return;
     const { leader, leaderEpoch } = this.#registration ?? {};
-    this.#former = { leader, leaderEpoch };
+    this.#initialRole = { leader, leaderEpoch };
   }
 
   #append(value: number): void {
     const [topicId] = this.#image.topics.keys();
     const partitions = [{ topicId: topicId!, topicName: 'web', partition: 0, batches: Buffer.from([0, value]) }];
     this.#waiting.add(value);
-    this.#manager.append({ acks: -1, timeoutMs: 1e9, partitions }, 0 as Timestamp, ([answer]) => {
+    this.#manager.append({ acks: -1, timeoutMs: 1e9, partitions }, 0 as Timestamp, ([result]) => {
       this.#waiting.delete(value);
-      if (answer!.error === OK) this.#outputs.push({ type: 'acknowledged', value });
+      if (result!.error === OK) this.#outputs.push({ type: 'acknowledged', value });
     });
   }
 
-  #speak(): void {
+  #emitMessages(): void {
     const { id } = this.#start;
     const [topicId] = this.#image.topics.keys();
     const end = topicId && this.#manager.flushedPosition(topicId, 0);
     const known = end && { lastEpoch: end.lastEpoch, flushedOffset: end.flushedOffset };
-    this.#outputs.push({ type: 'beat', id, applied: this.#image.endOffset, end: known });
+    this.#outputs.push({ type: 'heartbeat', id, applied: this.#image.endOffset, end: known });
     if (this.#proposal !== undefined) this.#outputs.push({ type: 'proposal', request: this.#proposal.request });
-    const request = this.#ask();
+    const request = this.#nextFetch();
     if (request !== undefined) this.#outputs.push({ type: 'fetch', request: withKey(request, 1) });
   }
 
-  /** The former stream breaks, and a new one begins with everything the leader has to know. */
-  #ask(): Fetch | undefined {
+  /** Breaks the current stream, and returns the first request of the new one, which has the follower's full state. */
+  #nextFetch(): Fetch | undefined {
     for (const stream of this.#streams.splice(0)) stream.break();
     this.#clock.pass(PAUSE_MS);
     return this.#streams.at(-1)?.request;
   }
 
-  #fetched(answer: PartitionFetchResult): void {
-    const key = this.#ask()?.partitions[0]?.key;
-    this.#streams.at(-1)?.handler?.message(methods.Replication.Fetch.response.encode(withKey(answer, key ?? 0)));
+  #fetched(result: PartitionFetchResult): void {
+    const key = this.#nextFetch()?.partitions[0]?.key;
+    this.#streams.at(-1)?.handler?.message(methods.Replication.Fetch.response.encode(withKey(result, key ?? 0)));
   }
 
   #serve(request: Fetch): void {
@@ -161,9 +163,12 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
         handler = receiver;
       },
       send: (bytes) =>
-        this.#outputs.push({ type: 'fetched', answer: methods.Replication.Fetch.response.decode(bytes) }) > 0,
+        this.#outputs.push({ type: 'fetched', result: methods.Replication.Fetch.response.decode(bytes) }) > 0,
     };
-    this.#heard.set(request.replicaId, Math.max(request.brokerEpoch, this.#heard.get(request.replicaId) ?? 0));
+    this.#followerEpochs.set(
+      request.replicaId,
+      Math.max(request.brokerEpoch, this.#followerEpochs.get(request.replicaId) ?? 0),
+    );
     this.#manager.acceptFollower(stream, { address: 'follower' });
     handler?.message(methods.Replication.Fetch.request.encode(request));
     this.#clock.pass(0);
@@ -210,13 +215,13 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
       isBusy: log?.isBusy ?? false,
       proposal: this.#proposal?.request,
       waiting: [...this.#waiting],
-      former: this.#former,
-      heard: [...this.#heard].sort(),
+      initialRole: this.#initialRole,
+      followerEpochs: [...this.#followerEpochs].sort(),
       broken: this.#broken,
     };
   }
 
-  /** Of times only who lags. */
+  /** Describes the role. Timestamps are reduced to whether each follower lags. */
   #describe(role: ReplicaRole): object {
     if (role.kind !== 'leader') return role;
     const { epochStart, isr, replicas } = role;
@@ -228,7 +233,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
   }
 }
 
-/** Keys are counted up for ever; the same questions and answers shall be equal. */
+/** Normalizes session keys, which grow without bound, so that equivalent messages are equal. */
 function withKey<Message extends { readonly partitions: readonly { readonly key: number }[] }>(
   message: Message,
   key: number,

@@ -7,9 +7,9 @@ import type { ReplicaRecord } from './tiny-log.ts';
 export type Fetch = messages.peer.ReplicaFetchRequest;
 export type PartitionFetchResult = messages.peer.ReplicaFetchResponse;
 export type Proposal = messages.peer.AlterPartitionRequest;
-export type Verdict = messages.peer.AlterPartitionResponse;
+export type ProposalResponse = messages.peer.AlterPartitionResponse;
 
-/** One decision of the controller. */
+/** One committed batch of metadata records. */
 export interface Metadata {
   readonly type: 'metadata';
   readonly offset: Offset;
@@ -18,26 +18,29 @@ export interface Metadata {
 
 export type BrokerEvent =
   | Metadata
-  /** A follower asks this broker. */
+  /** A follower fetches from this broker. */
   | { readonly type: 'fetch'; readonly request: Fetch }
-  /** Its leader has answered what it would ask now. */
-  | { readonly type: 'fetched'; readonly answer: PartitionFetchResult }
-  /** The controller's answer to the proposal that is out; undefined: none came. */
-  | { readonly type: 'decided'; readonly verdict: Verdict | undefined }
+  /** The leader's response to the fetch that this broker would send now. */
+  | { readonly type: 'fetched'; readonly result: PartitionFetchResult }
+  /** The response to the pending AlterPartition request, or undefined if the request failed. */
+  | { readonly type: 'decided'; readonly response: ProposalResponse | undefined }
   | { readonly type: 'append'; readonly value: number }
-  /** `speak`: tells what it would say to others now. `persist`: the disk has done its work. `lag`: more than the largest lag passes. */
-  | 'speak'
+  /**
+   * `emit` outputs the messages that the broker would send now. `persist` completes its disk work. `lag` lets more than
+   * `replica.lag.time.max.ms` pass.
+   */
+  | 'emit'
   | 'persist'
   | 'lag';
 
 export type BrokerOutput =
   | { readonly type: 'fetch'; readonly request: Fetch }
-  | { readonly type: 'fetched'; readonly answer: PartitionFetchResult }
+  | { readonly type: 'fetched'; readonly result: PartitionFetchResult }
   | { readonly type: 'acknowledged'; readonly value: number }
   | { readonly type: 'proposal'; readonly request: Proposal }
-  | { readonly type: 'beat'; readonly id: NodeId; readonly applied: Offset; readonly end: LogEnd | undefined };
+  | { readonly type: 'heartbeat'; readonly id: NodeId; readonly applied: Offset; readonly end: LogEnd | undefined };
 
-/** The end of a replica's flushed log; nobody knows it before the broker has taken up its roles. */
+/** The end of a replica's flushed log. It is unknown until the broker has applied its roles. */
 export interface LogEnd {
   readonly lastEpoch: number;
   readonly flushedOffset: number;
@@ -46,20 +49,20 @@ export interface LogEnd {
 export interface BrokerStart {
   readonly id: NodeId;
   readonly epoch: BrokerEpoch;
-  /** All there was before the registration. */
+  /** The metadata from before the registration. */
   readonly metadata: Metadata;
-  /** Undefined: it has no log yet, or a damaged one. */
+  /** Undefined if the broker has no log yet or a corrupt one. */
   readonly records: readonly ReplicaRecord[] | undefined;
 }
 
-/** Plain data of what the broker knows and has. */
+/** The state of a broker as plain data. */
 export interface BrokerView {
   readonly id: NodeId;
   readonly epoch: BrokerEpoch;
   readonly applied: Offset;
   readonly partition: PartitionRegistration | undefined;
   readonly brokers: readonly object[];
-  /** Leader epoch that it leads. */
+  /** The leader epoch in which it leads. */
   readonly leads: LeaderEpoch | undefined;
   readonly follows: NodeId | undefined;
   readonly role: object | undefined;
@@ -68,15 +71,15 @@ export interface BrokerView {
   readonly epochs: readonly object[];
   readonly written: Offset;
   readonly flushed: Offset;
-  /** What lies below survives all that the topic's durability is about. */
+  /** Records below this offset survive the failures that the topic's `log.durability` covers. */
   readonly safe: Offset;
   readonly highWatermark: Offset;
   readonly isBusy: boolean;
   readonly proposal: Proposal | undefined;
-  /** Values sent with acks=all that have no answer yet. */
+  /** The values sent with acks=all that have no response yet. */
   readonly waiting: readonly number[];
-  /** What it found itself to be when it began; and the newest incarnation of each follower it has heard. */
-  readonly former: object | undefined;
-  readonly heard: readonly (readonly [number, number])[];
+  /** The leader and leader epoch at registration, and the newest broker epoch seen from each follower. */
+  readonly initialRole: object | undefined;
+  readonly followerEpochs: readonly (readonly [number, number])[];
   readonly broken: string | undefined;
 }

@@ -16,47 +16,50 @@ import type { Actor } from '../actor-states.ts';
 import type { LogEnd, Metadata } from './broker-events.ts';
 
 export type ControllerEvent =
-  /** A broker begins; `lost`: its copy is damaged. */
+  /** A broker starts. `lost` means that its replica is corrupt. */
   | { readonly type: 'register'; readonly id: NodeId; readonly lost: boolean }
-  | { readonly type: 'beat'; readonly id: NodeId; readonly applied: Offset; readonly end: LogEnd | undefined }
-  /** Nothing has come from it for too long. */
+  | { readonly type: 'heartbeat'; readonly id: NodeId; readonly applied: Offset; readonly end: LogEnd | undefined }
+  /** The broker's heartbeats have stopped for too long. */
   | { readonly type: 'silence'; readonly id: NodeId }
   | { readonly type: 'proposal'; readonly request: messages.peer.AlterPartitionRequest }
-  /** Seat holders in doubt were waited for. */
-  | 'patience'
-  /** Another controller takes over; what the former had only in memory is gone. */
+  /** `unclean.recovery.timeout.ms` elapses. */
+  | 'recovery timeout'
+  /** Another controller takes over, and the in-memory state of the previous one is lost. */
   | 'fail over'
   | { readonly type: 'create'; readonly durability: string; readonly minInsyncReplicas: number };
 
 export type ControllerOutput =
   | Metadata
-  /** `metadata`: everything before this registration. */
+  /** `metadata` has all records before this registration. */
   | { readonly type: 'registered'; readonly epoch: BrokerEpoch; readonly metadata: Metadata }
-  | { readonly type: 'decided'; readonly verdict: messages.peer.AlterPartitionResponse };
+  | { readonly type: 'decided'; readonly response: messages.peer.AlterPartitionResponse };
 
 export interface ControllerView {
   readonly endOffset: Offset;
   readonly partition: PartitionRegistration | undefined;
   readonly brokers: readonly { readonly id: NodeId; readonly epoch: BrokerEpoch; readonly fenced: boolean }[];
-  /** Soft state: who speaks to this controller, what seat holders in doubt have told, whether they were waited for. */
+  /**
+   * Soft state: the connected brokers, the log ends that replicas in doubt reported, and whether the recovery timeout
+   * elapsed.
+   */
   readonly connected: readonly NodeId[];
   readonly ends: readonly (readonly [NodeId, LogEnd])[];
   readonly hasWaited: boolean;
   readonly broken: string | undefined;
 }
 
-const PATIENCE_MS = 5_000;
+const RECOVERY_TIMEOUT_MS = 5_000;
 const SILENCE_MS = 300;
-/** Brokers that live speak at least this often. */
-const BEAT_MS = 500;
+/** The heartbeat interval of live brokers. */
+const HEARTBEAT_MS = 500;
 const clusterId = 'Y2x1c3Rlci1pZC0xMjM0NQ' as Uuid;
 const configuration = defaultConfiguration({
   'metadata.max.idle.interval.ms': 0,
   'auto.leader.rebalance.enable': false,
-  'unclean.recovery.timeout.ms': PATIENCE_MS,
+  'unclean.recovery.timeout.ms': RECOVERY_TIMEOUT_MS,
 });
 
-/** The shipped controller, whose decisions are committed at once. */
+/** The production controller, with records that are committed immediately. */
 export class ControllerActor implements Actor<ControllerEvent, ControllerOutput, ControllerView> {
   #controller: QuorumController;
   #now = 0;
@@ -92,8 +95,8 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
   }
 
   #take(event: ControllerEvent): void {
-    if (event === 'patience') {
-      this.#pass(PATIENCE_MS);
+    if (event === 'recovery timeout') {
+      this.#pass(RECOVERY_TIMEOUT_MS);
       this.#hasWaited = true;
     } else if (event === 'fail over') {
       this.#connected.clear();
@@ -102,14 +105,14 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
       this.#controller = this.#activate(this.#controller.image.copy());
       this.#call('activate', undefined);
     } else if (event.type === 'register') this.#register(event.id, event.lost);
-    else if (event.type === 'beat') this.#beat(event.id, event.applied, event.end);
+    else if (event.type === 'heartbeat') this.#heartbeat(event.id, event.applied, event.end);
     else if (event.type === 'silence') {
       this.#connected.delete(event.id);
       this.#call('heartbeatStreamBroke', { stream: event.id });
       this.#pass(SILENCE_MS);
     } else if (event.type === 'proposal') {
-      const verdict = this.#call('alterPartition', event.request);
-      this.#outputs.push({ type: 'decided', verdict: verdict! });
+      const response = this.#call('alterPartition', event.request);
+      this.#outputs.push({ type: 'decided', response: response! });
     } else this.#create(event.durability, event.minInsyncReplicas);
   }
 
@@ -131,17 +134,17 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
     this.#outputs.push({ type: 'registered', epoch: brokerEpoch as BrokerEpoch, metadata });
   }
 
-  /** Tells the end of its log when that is asked for. */
-  #beat(id: NodeId, applied: Offset, end: LogEnd | undefined): void {
+  /** Sends a heartbeat, and reports the log end if the controller requests it. */
+  #heartbeat(id: NodeId, applied: Offset, end: LogEnd | undefined): void {
     const brokerEpoch = this.#controller.image.brokers.get(id)!.epoch;
-    const beat = messages.peer.HeartbeatRequest.create({ brokerId: id, brokerEpoch, metadataOffset: applied });
+    const heartbeat = messages.peer.HeartbeatRequest.create({ brokerId: id, brokerEpoch, metadataOffset: applied });
     this.#connected.add(id);
-    const { positionsWanted } = this.#call('heartbeat', { ...beat, stream: id })!;
+    const { positionsWanted } = this.#call('heartbeat', { ...heartbeat, stream: id })!;
     this.#call('brokerReached', { nodeId: id, brokerEpoch });
     if (positionsWanted.length === 0 || end === undefined) return;
     const positions = positionsWanted.map(({ topicId }) => ({ topicId, partition: 0, ...end }));
-    const answer = this.#call('heartbeat', { ...beat, stream: id, positions })!;
-    if (answer.positionsWanted.length === 0) this.#ends.set(id, end); // else it came too early to count
+    const response = this.#call('heartbeat', { ...heartbeat, stream: id, positions })!;
+    if (response.positionsWanted.length === 0) this.#ends.set(id, end); // otherwise the report came too early to count
   }
 
   #create(durability: string, minInsyncReplicas: number): void {
@@ -156,16 +159,16 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
     this.#call('createTopics', { topics: [topic], timeoutMs: 1_000, validateOnly: false });
   }
 
-  /** Who is connected goes on speaking. */
+  /** Advances time while the connected brokers keep sending heartbeats. */
   #pass(ms: number): void {
-    for (let left = ms; left > 0; left -= BEAT_MS) {
+    for (let left = ms; left > 0; left -= HEARTBEAT_MS) {
       for (const id of this.#connected) {
         const brokerEpoch = this.#controller.image.brokers.get(id)!.epoch;
-        const beat = messages.peer.HeartbeatRequest.create({ brokerId: id, brokerEpoch });
-        this.#call('heartbeat', { ...beat, stream: id });
+        const heartbeat = messages.peer.HeartbeatRequest.create({ brokerId: id, brokerEpoch });
+        this.#call('heartbeat', { ...heartbeat, stream: id });
         this.#call('brokerReached', { nodeId: id, brokerEpoch });
       }
-      this.#now += Math.min(left, BEAT_MS);
+      this.#now += Math.min(left, HEARTBEAT_MS);
       this.#call('tick', undefined);
     }
   }
@@ -181,8 +184,8 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
   }
 
   /**
-   * Positions in the metadata log matter only where a broker begins or a leader changes. Counting nothing else makes more
-   * states equal.
+   * Metadata offsets matter only for broker registrations and leader changes. Other records do not advance the offset,
+   * which makes more states equal.
    */
   #commit(records: readonly MetadataRecord[]): void {
     const { image } = this.#controller;
@@ -201,7 +204,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
     return new QuorumController(image, { clusterId, configuration, random }, this.#now as never);
   }
 
-  /** An incarnation takes a position of its own in the log. */
+  /** Derives a UUID from the log end offset, which is unique for each registration. */
   #uuid(): Uuid {
     const bytes = Buffer.alloc(16);
     bytes.writeUInt32BE(this.#controller.image.endOffset + 1);

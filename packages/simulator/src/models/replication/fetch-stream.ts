@@ -2,7 +2,7 @@ import type { MessageStream, StreamHandler } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { Fetch } from './broker-events.ts';
 
-/** To build on. */
+/** A stream that does nothing, for other streams to extend. */
 export const SILENT: MessageStream = {
   receive() {},
   send: () => true,
@@ -12,7 +12,7 @@ export const SILENT: MessageStream = {
   resume() {},
 };
 
-/** Remembers the first message, which says everything. */
+/** Keeps the first fetch request, which contains the follower's full state. */
 export class FetchStream implements MessageStream {
   handler: StreamHandler | undefined;
   request: Fetch | undefined;

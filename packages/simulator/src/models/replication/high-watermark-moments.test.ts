@@ -5,7 +5,7 @@ import { highWatermarkMoments, type Moment } from './high-watermark-moments.ts';
 
 const partition = 'replication/src/partition.ts';
 
-/** The product without this one moment. */
+/** For each trigger, a mutant that omits that update of the high watermark. */
 const mutants: Readonly<Record<Moment, Edit>> = {
   'becoming leader': {
     file: partition,

@@ -3,16 +3,19 @@ import { ReplicationCluster } from './replication-cluster.ts';
 import type { ReplicationState } from './replication-state.ts';
 import { healthyState, nextTask, settle } from './replication-tasks.ts';
 
-/** One for each reason that there is to look at the HighWatermark again. */
+/** The events that must trigger an update of the high watermark. */
 export type Moment = 'becoming leader' | 'change of the ISR' | 'local flush' | 'follower fetch' | 'fetch response';
 
 const [ONE, TWO, THREE] = [1, 2, 3] as NodeId[] as [NodeId, NodeId, NodeId];
 
-/** What happened when the HighWatermark of the broker concerned first rose; undefined: it never did. */
+/**
+ * Returns, for each scenario, the step at which the broker's high watermark first increased, or undefined if it never
+ * did.
+ */
 export function highWatermarkMoments(): Record<Moment, string | undefined> {
   const cluster = new ReplicationCluster({ durability: 'fsync', minInsyncReplicas: 1 });
   const appended = cluster.append(healthyState(cluster), ONE);
-  const flushed = cluster.tell(appended, ONE, 'persist');
+  const flushed = cluster.deliver(appended, ONE, 'persist');
   const kill = (state: ReplicationState, id: NodeId) => cluster.kill(state, state.brokers[id - 1]!, []);
   const miss = (state: ReplicationState, id: NodeId) => cluster.command(state, { type: 'silence', id });
   const withoutThree = miss(settle(cluster, kill(appended, THREE)), THREE);

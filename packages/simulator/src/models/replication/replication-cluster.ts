@@ -8,18 +8,18 @@ import { brokenByBroker, brokenByController } from './replication-rules.ts';
 import type { Broker, Late, ReplicationState } from './replication-state.ts';
 import type { ReplicaRecord } from './tiny-log.ts';
 
-/** Settings of the only topic. */
+/** The settings of the only topic. */
 export interface ReplicatedTopic {
   readonly durability: 'fsync' | 'page-cache';
   readonly minInsyncReplicas: number;
 }
 
-/** One step of the shipped parts, and what becomes of the whole by it. */
+/** Applies one step of a broker or of the controller to the state of the whole cluster. */
 export class ReplicationCluster {
   readonly topic: ReplicatedTopic;
-  readonly #said = new Interner<BrokerOutput>();
+  readonly #brokerOutputs = new Interner<BrokerOutput>();
   readonly #decided = new Interner<ControllerOutput>();
-  readonly #brokers = new ActorStates((start: BrokerStart) => new BrokerActor(start), this.#said);
+  readonly #brokers = new ActorStates((start: BrokerStart) => new BrokerActor(start), this.#brokerOutputs);
   readonly #controllers = new ActorStates((_: null) => new ControllerActor(), this.#decided);
   readonly #appends = new Interner<BrokerEvent & object>();
   readonly #orders = new Interner<ControllerEvent & object>();
@@ -31,10 +31,10 @@ export class ReplicationCluster {
 
   key({ controller, brokers, late, committed, appended, losses, broken = '' }: ReplicationState): string {
     let key = `${controller.id}`;
-    for (const { actor, disk, pending, troubles } of brokers) {
+    for (const { actor, disk, pending, impairments } of brokers) {
       key += actor === undefined ? `|-${disk && this.#records.numberOf(disk)}` : `|${actor.id}`;
       for (const metadata of pending) key += `,${this.#decided.numberOf(metadata)}`;
-      for (const trouble of troubles) key += trouble;
+      for (const impairment of impairments) key += impairment;
     }
     const held = late.map((one) => this.#nameOf(one));
     return `${key}|${held}|${this.#records.numberOf(committed)}|${appended}|${losses}${broken}`;
@@ -44,8 +44,8 @@ export class ReplicationCluster {
     return { ...state, brokers: state.brokers.with(broker.id - 1, broker) };
   }
 
-  /** A running broker is told something. */
-  tell(state: ReplicationState, id: NodeId, event: BrokerEvent): ReplicationState {
+  /** Delivers an event to a running broker. */
+  deliver(state: ReplicationState, id: NodeId, event: BrokerEvent): ReplicationState {
     const broker = state.brokers[id - 1]!;
     const { after, outputs } = broker.actor!.take(event);
     const { highWatermark, records } = after.view;
@@ -69,7 +69,7 @@ export class ReplicationCluster {
     return { ...state, controller: after, brokers, broken };
   }
 
-  /** A broker starts on what its disk has kept, and registers. */
+  /** Starts a broker from the contents of its disk and registers it. */
   boot(state: ReplicationState, broker: Broker): ReplicationState {
     const { id, disk } = broker;
     const order = this.#orders.one({ type: 'register', id, lost: disk === undefined });
@@ -78,18 +78,18 @@ export class ReplicationCluster {
     return this.command(this.with(state, { ...broker, actor, disk: undefined }), order);
   }
 
-  /** `disk`: what it will find there; undefined when it is damaged. */
+  /** `disk` is what the broker finds when it restarts, or undefined if its replica is corrupt. */
   kill(state: ReplicationState, broker: Broker, disk: readonly ReplicaRecord[] | undefined): ReplicationState {
     const kept = disk && this.#records.one(disk);
-    return this.with(state, { ...broker, actor: undefined, disk: kept, pending: [], troubles: [] });
+    return this.with(state, { ...broker, actor: undefined, disk: kept, pending: [], impairments: [] });
   }
 
   append(state: ReplicationState, id: NodeId): ReplicationState {
     const appended = state.appended + 1;
-    return this.tell({ ...state, appended }, id, this.#appends.one({ type: 'append', value: appended }));
+    return this.deliver({ ...state, appended }, id, this.#appends.one({ type: 'append', value: appended }));
   }
 
-  /** The message will come too; undefined when it is held up already. */
+  /** Keeps a copy of the message for late delivery. Returns undefined if one is already held. */
   hold(state: ReplicationState, to: Late['to'], message: BrokerOutput): ReplicationState | undefined {
     if (state.late.some((one) => one.to === to && one.message === message)) return undefined;
     const late = [...state.late, { to, message }].sort((a, b) => (this.#nameOf(a) < this.#nameOf(b) ? -1 : 1));
@@ -97,21 +97,21 @@ export class ReplicationCluster {
   }
 
   #nameOf({ to, message }: Late): string {
-    return `${to}:${this.#said.numberOf(message)}`;
+    return `${to}:${this.#brokerOutputs.numberOf(message)}`;
   }
 
-  /** It comes now, and nobody waits for the answer any more. */
+  /** Delivers a held message. Its response is dropped. */
   release(state: ReplicationState, one: Late): ReplicationState {
     const rest = { ...state, late: state.late.filter((other) => other !== one) };
     if (one.to === 'controller') return this.command(rest, one.message as ControllerEvent);
     const isUp = state.brokers[one.to - 1]!.actor !== undefined;
-    return isUp ? this.tell(rest, one.to, one.message as BrokerEvent) : rest;
+    return isUp ? this.deliver(rest, one.to, one.message as BrokerEvent) : rest;
   }
 
-  /** The brokers have never been up. */
+  /** Returns the state before any broker has started. */
   initialState(ids: readonly NodeId[]): ReplicationState {
     const disk = this.#records.one([]);
-    const brokers = ids.map((id) => ({ id, actor: undefined, disk, pending: [], troubles: [] }));
+    const brokers = ids.map((id) => ({ id, actor: undefined, disk, pending: [], impairments: [] }));
     const controller = this.#controllers.begin(null).after;
     return { controller, brokers, late: [], committed: disk, appended: 0, losses: 0, broken: undefined };
   }

@@ -3,7 +3,9 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { BrokerState, ControllerState, ReplicationState } from './replication-state.ts';
 import type { ReplicaRecord } from './tiny-log.ts';
 
-/** What is broken by what a broker has done. `acknowledged`: the values it has acknowledged with it. */
+/**
+ * Describes the invariant that a broker's last step violated. `acknowledged` has the values acknowledged in that step.
+ */
 export function brokenByBroker(
   before: ReplicationState,
   after: ReplicationState,
@@ -26,13 +28,13 @@ export function brokenByBroker(
   return lacking(after);
 }
 
-/** P1, P11: who may lead has everything that was ever acknowledged, and has it for good. */
+/** P1, P11: every replica that may be elected durably stores every acknowledged record. */
 function lacking({ committed, controller, brokers }: ReplicationState): string | undefined {
   const { partition, brokers: registered } = controller.view;
   if (partition === undefined || committed.length === 0) return undefined;
   for (const { id, actor } of brokers) {
-    const isSure = partition.isr.includes(id) || (partition.elr.includes(id) && !partition.inDoubt.includes(id));
-    if (!isSure || actor?.view.epoch !== registered.find((broker) => broker.id === id)?.epoch) continue;
+    const isTrusted = partition.isr.includes(id) || (partition.elr.includes(id) && !partition.inDoubt.includes(id));
+    if (!isTrusted || actor?.view.epoch !== registered.find((broker) => broker.id === id)?.epoch) continue;
     const { records, safe } = actor!.view;
     const lost = committed.findIndex((record, at) => at >= safe || !isSame(record, records[at]));
     if (lost >= 0) return `P11 ${id} may lead, and does not keep the acknowledged record at ${lost}`;
@@ -40,34 +42,34 @@ function lacking({ committed, controller, brokers }: ReplicationState): string |
   return undefined;
 }
 
-/** What is broken by a decision of the controller. */
+/** Describes the invariant that the controller's last step violated. */
 export function brokenByController(before: ControllerState, { view }: ControllerState): string | undefined {
   if (view.broken !== undefined) return view.broken;
-  const [former, partition] = [before.view.partition, view.partition];
-  if (partition === undefined || partition === former) return undefined;
+  const [previous, partition] = [before.view.partition, view.partition];
+  if (partition === undefined || partition === previous) return undefined;
   const { isr, elr, inDoubt, leader } = partition;
   const fenced = isr.find((id) => view.brokers.find((broker) => broker.id === id)?.fenced);
   if (fenced !== undefined) return `P12 ${fenced} is in sync and fenced`;
   if (elr.some((id) => isr.includes(id))) return 'P12 a replica is in sync and merely eligible at once';
   if (leader !== NO_LEADER && !isr.includes(leader)) return `P12 ${leader} leads and is not in sync`;
-  return former === undefined
+  return previous === undefined
     ? undefined
     : doubtfulElection(
-        former,
+        previous,
         partition,
         elr.find((id) => !inDoubt.includes(id)),
       );
 }
 
-/** P14: nobody in doubt leads while a seat holder free of doubt is left. */
+/** P14: a replica in doubt is not elected while an ELR member that is not in doubt remains. */
 function doubtfulElection(
-  former: PartitionRegistration,
+  previous: PartitionRegistration,
   { leader }: PartitionRegistration,
-  sure: NodeId | undefined,
+  trusted: NodeId | undefined,
 ): string | undefined {
-  const isElected = leader !== NO_LEADER && leader !== former.leader;
-  return isElected && former.inDoubt.includes(leader) && sure !== undefined
-    ? `P14 ${leader} was elected in doubt beside ${sure}, which is not`
+  const isElected = leader !== NO_LEADER && leader !== previous.leader;
+  return isElected && previous.inDoubt.includes(leader) && trusted !== undefined
+    ? `P14 ${leader} was elected in doubt beside ${trusted}, which is not`
     : undefined;
 }
 

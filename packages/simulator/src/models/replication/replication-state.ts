@@ -7,43 +7,43 @@ import type { ReplicaRecord } from './tiny-log.ts';
 export type BrokerState = ActorState<BrokerEvent, BrokerOutput, BrokerView>;
 export type ControllerState = ActorState<ControllerEvent, ControllerOutput, ControllerView>;
 
-/** What keeps a running broker from its work until it is over. */
-export type Trouble =
-  /** Hears nothing from the controller. */
+/** A temporary condition that impairs a running broker. */
+export type Impairment =
+  /** It receives nothing from the controller. */
   | 'deaf'
-  /** The controller hears nothing from it. */
+  /** The controller receives nothing from it. */
   | 'mute'
-  /** Reaches no leader. */
+  /** It cannot reach the leader. */
   | 'cut off'
-  /** Its disk hangs. */
+  /** Its disk is stalled. */
   | 'slow';
 
 export interface Broker {
   readonly id: NodeId;
-  /** Undefined while it is down. */
+  /** Undefined while the broker is down. */
   readonly actor: BrokerState | undefined;
-  /** While it is down: what is on its disk; undefined when that is damaged. */
+  /** The contents of its disk while it is down, or undefined if they are corrupt. */
   readonly disk: readonly ReplicaRecord[] | undefined;
-  /** Decisions it has not heard of yet. */
+  /** The metadata batches that it has not received yet. */
   readonly pending: readonly Metadata[];
-  readonly troubles: readonly Trouble[];
+  readonly impairments: readonly Impairment[];
 }
 
-/** A message held up somewhere. It arrives at any time, or never; nobody waits for the answer any more. */
+/** A delayed message, which may arrive at any time or never. Its response is dropped. */
 export interface Late {
   readonly to: NodeId | 'controller';
   readonly message: BrokerOutput;
 }
 
-/** Three brokers with one partition, the controller, and what must never change any more. */
+/** Three brokers with one partition, the controller, and the history that the invariants refer to. */
 export interface ReplicationState {
   readonly controller: ControllerState;
   readonly brokers: readonly Broker[];
   readonly late: readonly Late[];
-  /** Everything that was shown to consumers or acknowledged. */
+  /** Every record that was visible to consumers or acknowledged. */
   readonly committed: readonly ReplicaRecord[];
   readonly appended: number;
-  /** Disks that have lost what they should have kept. */
+  /** The number of disks that have lost data which they should have kept. */
   readonly losses: number;
   readonly broken: string | undefined;
 }

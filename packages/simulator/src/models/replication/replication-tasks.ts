@@ -5,7 +5,7 @@ import type { ControllerEvent } from './controller-actor.ts';
 import type { ReplicationCluster } from './replication-cluster.ts';
 import type { Broker, BrokerState, ReplicationState } from './replication-state.ts';
 
-/** Answers undefined where it would change nothing. */
+/** Returns undefined if the task would change nothing. */
 type Task = (
   cluster: ReplicationCluster,
   state: ReplicationState,
@@ -13,50 +13,52 @@ type Task = (
   actor: BrokerState,
 ) => ReplicationState | undefined;
 
-/** What brokers do by themselves, the most urgent first. Disks come last, so that a crash finds much to undo. */
+/**
+ * The steps that brokers take by themselves, in priority order. Disk work comes last, so that a crash has much to undo.
+ */
 const tasks: Readonly<Record<string, Task>> = {
   'hears of a decision': (cluster, state, broker) => {
     const [next, ...pending] = broker.pending;
-    if (next === undefined || broker.troubles.includes('deaf')) return undefined;
-    return cluster.tell(cluster.with(state, { ...broker, pending }), broker.id, next);
+    if (next === undefined || broker.impairments.includes('deaf')) return undefined;
+    return cluster.deliver(cluster.with(state, { ...broker, pending }), broker.id, next);
   },
 
-  'speaks to the controller': (cluster, state, { troubles }, actor) => {
+  'speaks to the controller': (cluster, state, { impairments }, actor) => {
     const { id, epoch } = actor.view;
     const isRegistered = state.controller.view.brokers.some((broker) => broker.id === id && broker.epoch === epoch);
-    const beat = said(actor, 'beat') as ControllerEvent;
-    if (troubles.includes('mute') || !isRegistered || state.controller.take(beat).after === state.controller)
+    const heartbeat = outgoing(actor, 'heartbeat') as ControllerEvent;
+    if (impairments.includes('mute') || !isRegistered || state.controller.take(heartbeat).after === state.controller)
       return undefined;
-    return cluster.command(state, beat);
+    return cluster.command(state, heartbeat);
   },
 
-  proposes: (cluster, state, { id, troubles }, actor) => {
-    const proposal = said(actor, 'proposal') as ControllerEvent | undefined;
-    if (proposal === undefined || troubles.includes('mute')) return undefined;
-    const verdict = state.controller.take(proposal).outputs.find(({ type }) => type === 'decided') as BrokerEvent;
-    const after = cluster.tell(cluster.command(state, proposal), id, verdict);
-    return cluster.key(after) === cluster.key(state) ? undefined : after; // refused, and proposed again
+  proposes: (cluster, state, { id, impairments }, actor) => {
+    const proposal = outgoing(actor, 'proposal') as ControllerEvent | undefined;
+    if (proposal === undefined || impairments.includes('mute')) return undefined;
+    const response = state.controller.take(proposal).outputs.find(({ type }) => type === 'decided') as BrokerEvent;
+    const after = cluster.deliver(cluster.command(state, proposal), id, response);
+    return cluster.key(after) === cluster.key(state) ? undefined : after; // rejected, and proposed again
   },
 
-  'copies from its leader': (cluster, state, { id, troubles }, actor) => {
-    const fetch = said(actor, 'fetch') as BrokerEvent | undefined;
+  'copies from its leader': (cluster, state, { id, impairments }, actor) => {
+    const fetch = outgoing(actor, 'fetch') as BrokerEvent | undefined;
     const leader = state.brokers.find((broker) => broker.id === actor.view.follows)?.actor;
-    if (fetch === undefined || leader === undefined || troubles.includes('cut off')) return undefined;
+    if (fetch === undefined || leader === undefined || impairments.includes('cut off')) return undefined;
     const { outputs, after } = leader.take(fetch);
-    const answer = outputs.find(({ type }) => type === 'fetched') as BrokerEvent | undefined;
-    if (after === leader && (answer === undefined || actor.take(answer).after === actor)) return undefined;
-    const served = cluster.tell(state, leader.view.id, fetch);
-    return answer === undefined ? served : cluster.tell(served, id, answer);
+    const result = outputs.find(({ type }) => type === 'fetched') as BrokerEvent | undefined;
+    if (after === leader && (result === undefined || actor.take(result).after === actor)) return undefined;
+    const served = cluster.deliver(state, leader.view.id, fetch);
+    return result === undefined ? served : cluster.deliver(served, id, result);
   },
 
-  'has written': (cluster, state, { id, troubles }, { view }) =>
-    view.isBusy && !troubles.includes('slow') ? cluster.tell(state, id, 'persist') : undefined,
+  'has written': (cluster, state, { id, impairments }, { view }) =>
+    view.isBusy && !impairments.includes('slow') ? cluster.deliver(state, id, 'persist') : undefined,
 };
 
-/** What comes next when nothing goes wrong; undefined: all is settled. */
+/** Returns the next fault-free step, or undefined if the cluster has settled. */
 export function nextTask(cluster: ReplicationCluster, state: ReplicationState): Move<ReplicationState> | undefined {
   for (const [what, task] of Object.entries(tasks)) {
-    // The leader of the beginning comes last: its own disk often decides what is committed.
+    // The initial leader comes last, because its own flush often decides what is committed.
     for (const broker of state.brokers.toReversed()) {
       const to = broker.actor && task(cluster, state, broker, broker.actor);
       if (to !== undefined) return { what: `${broker.id} ${what}`, to };
@@ -77,6 +79,6 @@ export function healthyState(cluster: ReplicationCluster): ReplicationState {
   return settle(cluster, cluster.command(state, { type: 'create', ...cluster.topic }));
 }
 
-function said(actor: BrokerState, wanted: BrokerOutput['type']): BrokerOutput | undefined {
-  return actor.take('speak').outputs.find(({ type }) => type === wanted);
+function outgoing(actor: BrokerState, wanted: BrokerOutput['type']): BrokerOutput | undefined {
+  return actor.take('emit').outputs.find(({ type }) => type === wanted);
 }

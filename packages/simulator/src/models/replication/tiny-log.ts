@@ -10,7 +10,7 @@ import {
 import type { LeaderAppend, ReplicaLog, ReplicaLogs } from '@moldau/replication';
 import { type EpochStart, LeaderEpochCache } from '@moldau/storage';
 
-/** One record. Each value is given out once. */
+/** One record. Each value is used once. */
 export interface ReplicaRecord {
   readonly epoch: LeaderEpoch;
   readonly value: number;
@@ -21,7 +21,10 @@ type Replica = Parameters<ReplicaLogs['create']>[0];
 
 const RECORD_BYTES = 2;
 
-/** A partition's log in memory; its disk works when told to. A batch is one record: leader epoch and value, a byte each. */
+/**
+ * An in-memory partition log that reaches its disk only in `persist`. A batch is one record of two bytes: leader epoch
+ * and value.
+ */
 export class TinyLog implements ReplicaLog {
   readonly topicId: TopicId;
   readonly topicName: string;
@@ -29,7 +32,7 @@ export class TinyLog implements ReplicaLog {
   readonly startOffset = 0 as Offset;
   readonly producers = { knows: () => false, check: () => Errors.NONE, lastBatches: () => new Map() };
   records: readonly ReplicaRecord[];
-  /** What a loss of power leaves: a truncation that was not flushed is undone. */
+  /** The records that survive a power loss, which also undoes an unflushed truncation. */
   stored: readonly ReplicaRecord[];
   writtenOffset: Offset;
   flushedOffset: Offset;
@@ -66,22 +69,22 @@ export class TinyLog implements ReplicaLog {
     return this.highWatermark;
   }
 
-  /** Those that were led without a record, too. */
+  /** Includes the epochs in which no record was written. */
   get epochs(): readonly EpochStart[] {
     return this.#epochs.entries;
   }
 
-  /** The disk has something to do that counts for the HighWatermark. */
+  /** Whether the disk has pending work that affects the high watermark. */
   get isBusy(): boolean {
     return this.writtenOffset < this.endOffset || (this.#isFsync && this.stored !== this.records);
   }
 
-  /** What lies below survives all that the topic's durability is about. */
+  /** Records below this offset survive the failures that the topic's `log.durability` covers. */
   get safeOffset(): Offset {
     return this.#isFsync ? this.flushedOffset : this.writtenOffset;
   }
 
-  /** The disk does what it does by itself: with `log.durability=page-cache` nothing is ever flushed. */
+  /** Completes the pending disk work. With `log.durability=page-cache` nothing is ever flushed. */
   persist(): void {
     this.writtenOffset = this.endOffset;
     if (this.#isFsync) {
@@ -162,7 +165,7 @@ export class TinyLog implements ReplicaLog {
   offsetForTimestamp(): void {}
 }
 
-/** The logs of a broker with one partition at most. */
+/** The logs of a broker with at most one partition. */
 export class TinyLogs implements ReplicaLogs {
   readonly flushingSince = undefined;
   readonly retentionTime = 0 as Timestamp;

@@ -21,42 +21,49 @@ import {
 } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
 import type { Actor } from '../actor-states.ts';
-import { LateTimers } from './late-timers.ts';
-import type { Answered, Asked, Marked, Marker, Message, Question } from './transaction-messages.ts';
+import { ManualTimers } from './manual-timers.ts';
+import type {
+  CoordinatorRequest,
+  Marked,
+  Marker,
+  Message,
+  RequestMessage,
+  ResponseMessage,
+} from './transaction-messages.ts';
 
 export type Known = TransactionRecord['value'];
 
 export interface CoordinatorStart {
-  /** Among all that there were. */
-  readonly place: number;
-  /** What the log says when it begins. */
+  /** The position in the sequence of coordinators, which is also the coordinator epoch. */
+  readonly index: number;
+  /** The transaction state in the log when the coordinator starts. */
   readonly known: Known;
-  /** Of both partitions. */
+  /** The leader epochs of both partitions. */
   readonly leaderEpochs: readonly number[];
 }
 
 /**
- * `deposed`: another one leads, and this one has not heard; `over`: now it has. `silence`: answers to markers do not come, so the
- * streams break. `patience`: an open transaction has been so for too long.
+ * `deposed`: another coordinator leads, but this one does not know yet. `over`: it has learned that. `silence`: markers
+ * get no response, so the streams break. `timeout`: the open transaction times out.
  */
 export type CoordinatorEvent =
-  | Asked
+  | RequestMessage
   | Marked
   | { readonly kind: 'moved'; readonly leaderEpochs: readonly number[] }
   | 'deposed'
   | 'over'
   | 'silence'
   | 'timers'
-  | 'patience';
+  | 'timeout';
 
 export interface CoordinatorView {
-  readonly place: number;
+  readonly index: number;
   readonly state: 'leads' | 'deposed' | 'over';
   readonly known: Known;
   readonly leaderEpochs: readonly number[];
   readonly stream: number;
-  /** Markers without an answer, and such as are to be sent again. */
-  readonly unanswered: readonly string[];
+  /** The markers that await a response, and those that must be sent again. */
+  readonly pendingMarkers: readonly string[];
   readonly again: readonly string[];
   readonly broken: string | undefined;
 }
@@ -68,17 +75,17 @@ const LATER = 1e9 as Instant;
 const configuration = defaultConfiguration();
 export const QUIET: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => QUIET };
 
-/** The shipped coordinator of one transactional id, and what has its markers written. Decisions are committed at once. */
+/** The production coordinator of one transactional id with its marker sender. Records are committed immediately. */
 export class CoordinatorActor implements Actor<CoordinatorEvent, Message, CoordinatorView> {
   readonly #start: CoordinatorStart;
   readonly #shard: TransactionShard;
   readonly #rounds: MarkerSender;
-  readonly #timers = new LateTimers();
+  readonly #timers = new ManualTimers();
   #leaderEpochs: readonly number[];
   #state: CoordinatorView['state'] = 'leads';
   #known: Known;
   #stream = 0;
-  readonly #unanswered = new Map<string, { readonly name: string; answered(error?: ErrorCode): void }>();
+  readonly #pending = new Map<string, { readonly name: string; onResponse(error?: ErrorCode): void }>();
   readonly #again = new Set<string>();
   #outputs: Message[] = [];
   #broken: string | undefined;
@@ -87,14 +94,14 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     this.#start = start;
     this.#known = start.known;
     this.#leaderEpochs = start.leaderEpochs;
-    const { place } = start;
+    const { index } = start;
     const partitionsOf = () => this.#leaderEpochs.map((leaderEpoch) => ({ leader: HERE, leaderEpoch }));
     this.#rounds = new MarkerSender({
       nodeId: HERE,
       brokerEpoch: () => 0,
       image: { topicNamed: () => ({ id: TOPIC, partitions: partitionsOf() }) } as never,
-      // A stream would also say that no answer will come.
-      writer: { write: (marker, answered) => this.#write(marker, answered as (error?: ErrorCode) => void) },
+      // Like a stream, this writer can also report that no response will come.
+      writer: { write: (marker, onResponse) => this.#write(marker, onResponse as (error?: ErrorCode) => void) },
       transport: undefined as never,
       clock: this.#timers,
       timers: this.#timers,
@@ -102,8 +109,8 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     });
     this.#shard = new TransactionShard({
       configuration,
-      coordinatorEpoch: place as LeaderEpoch,
-      newProducerId: () => (place + 1) as ProducerId,
+      coordinatorEpoch: index as LeaderEpoch,
+      newProducerId: () => (index + 1) as ProducerId,
       writeMarkers: (round) => this.#rounds.begin(round, () => this.#decide('completeTransaction', round)),
     });
   }
@@ -127,12 +134,12 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
 
   view(): CoordinatorView {
     return {
-      place: this.#start.place,
+      index: this.#start.index,
       state: this.#state,
       known: this.#known,
       leaderEpochs: this.#leaderEpochs,
       stream: this.#stream,
-      unanswered: [...this.#unanswered.keys()].sort(),
+      pendingMarkers: [...this.#pending.keys()].sort(),
       again: [...this.#again].sort(),
       broken: this.#broken,
     };
@@ -143,56 +150,56 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     else if (event === 'over') {
       this.#state = 'over';
       this.#rounds.close();
-      this.#unanswered.clear();
+      this.#pending.clear();
       this.#again.clear();
-    } else if (event === 'timers') this.#timers.ring();
-    else if (event === 'patience') this.#perform(this.#shard.tick(moment(LATER)), () => {});
+    } else if (event === 'timers') this.#timers.fire();
+    else if (event === 'timeout') this.#perform(this.#shard.tick(moment(LATER)), () => {});
     else if (event === 'silence') {
       this.#stream++;
-      const waiting = [...this.#unanswered.values()];
-      this.#unanswered.clear();
-      for (const { name, answered } of waiting) this.#settle(name, undefined, answered);
+      const waiting = [...this.#pending.values()];
+      this.#pending.clear();
+      for (const { name, onResponse } of waiting) this.#settle(name, undefined, onResponse);
     } else if (event.kind === 'moved') this.#leaderEpochs = event.leaderEpochs;
     else if (event.kind === 'marked') {
       const key = JSON.stringify(event.marker);
-      const waiting = this.#unanswered.get(key);
-      this.#unanswered.delete(key);
-      if (waiting !== undefined) this.#settle(waiting.name, event.errorCode, waiting.answered);
-    } else this.#asked(event);
+      const waiting = this.#pending.get(key);
+      this.#pending.delete(key);
+      if (waiting !== undefined) this.#settle(waiting.name, event.errorCode, waiting.onResponse);
+    } else this.#handleRequest(event);
   }
 
-  #asked({ from: to, number, question }: Asked): void {
-    const answer = (reply: Partial<Answered> & Pick<Answered, 'errorCode'>) => {
+  #handleRequest({ from: to, number, request: body }: RequestMessage): void {
+    const respond = (reply: Partial<ResponseMessage> & Pick<ResponseMessage, 'errorCode'>) => {
       const { errorCode, producerId = NO_PRODUCER, producerEpoch = -1 } = reply;
-      this.#outputs.push({ kind: 'answered', to, number, errorCode, producerId, producerEpoch });
+      this.#outputs.push({ kind: 'response', to, number, errorCode, producerId, producerEpoch });
     };
-    if (this.#state === 'over') return answer({ errorCode: Errors.NOT_COORDINATOR });
-    const { type, ...request } = requestOf(question);
-    this.#decide(type, request as never, answer);
+    if (this.#state === 'over') return respond({ errorCode: Errors.NOT_COORDINATOR });
+    const { type, ...request } = requestOf(body);
+    this.#decide(type, request as never, respond);
   }
 
-  #decide<Name extends Question['type'] | 'completeTransaction'>(
+  #decide<Name extends CoordinatorRequest['type'] | 'completeTransaction'>(
     type: Name,
     request: TransactionCalls[Name]['request'],
-    answer: (reply: Answered) => void = () => {},
+    respond: (reply: ResponseMessage) => void = () => {},
   ): void {
     const input = { type, request, caller: 0 as Caller } as unknown as TransactionInput;
-    this.#perform(this.#shard.decide(input, moment(0 as Instant)), answer);
+    this.#perform(this.#shard.decide(input, moment(0 as Instant)), respond);
   }
 
-  /** Of a deposed coordinator nothing is committed any more, and it cannot prove anything. */
-  #perform(decision: ReturnType<TransactionShard['decide']>, answer: (reply: Answered) => void): void {
+  /** A deposed coordinator can neither commit records nor confirm its leadership. */
+  #perform(decision: ReturnType<TransactionShard['decide']>, respond: (reply: ResponseMessage) => void): void {
     const { records, whenCommitted } = decision;
     for (const record of records) this.#replay(record);
     const isLost = this.#state !== 'leads' && records.length > 0;
     for (const effect of whenCommitted)
       if (effect.type === 'response') {
         const isTrue = !isLost && (this.#state === 'leads' || effect.proven !== true);
-        answer((isTrue ? effect.reply : { errorCode: Errors.NOT_COORDINATOR }) as Answered);
+        respond((isTrue ? effect.reply : { errorCode: Errors.NOT_COORDINATOR }) as ResponseMessage);
       } else if (effect.type === 'work' && !isLost) effect.begin();
   }
 
-  /** As another coordinator would read it. */
+  /** Replays the record after encoding and decoding it, as another coordinator would read it. */
   #replay(written: TransactionRecord): void {
     const { key, value } = transactionRecords.encode(written);
     const record = transactionRecords.decode(key, value)!;
@@ -206,13 +213,13 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
       leaderEpoch,
       ...marker
     }: Parameters<ConstructorParameters<typeof MarkerSender>[0]['writer']['write']>[0],
-    answered: (error?: ErrorCode) => void,
+    onResponse: (error?: ErrorCode) => void,
   ): void {
     const { producerId, producerEpoch, committed, transactionVersion, coordinatorEpoch } = marker;
     const version = transactionVersion === 2 ? 2 : 1;
     const message: Marker = {
       kind: 'marker',
-      from: this.#start.place,
+      from: this.#start.index,
       partition,
       leaderEpoch,
       stream: this.#stream,
@@ -220,20 +227,20 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     };
     const name = `${partition} ${producerId} ${producerEpoch} ${committed}`;
     this.#again.delete(name);
-    this.#unanswered.set(JSON.stringify(message), { name, answered });
+    this.#pending.set(JSON.stringify(message), { name, onResponse });
     this.#outputs.push(message);
   }
 
-  #settle(name: string, error: ErrorCode | undefined, answered: (error?: ErrorCode) => void): void {
+  #settle(name: string, error: ErrorCode | undefined, onResponse: (error?: ErrorCode) => void): void {
     if (error !== Errors.NONE) this.#again.add(name);
-    answered(error);
+    onResponse(error);
   }
 }
 
-function requestOf(question: Question) {
-  if (question.type === 'initProducerId') return { ...question, transactionalId: ID, timeoutMs: 1000 };
-  if (question.type === 'endTransaction') return { ...question, transactionalId: ID };
-  return { ...question, transactionalId: ID, partitions: [{ topic: TOPIC, partitionIds: question.partitions }] };
+function requestOf(body: CoordinatorRequest) {
+  if (body.type === 'initProducerId') return { ...body, transactionalId: ID, timeoutMs: 1000 };
+  if (body.type === 'endTransaction') return { ...body, transactionalId: ID };
+  return { ...body, transactionalId: ID, partitions: [{ topic: TOPIC, partitionIds: body.partitions }] };
 }
 
 function moment(now: Instant): Moment {

@@ -14,9 +14,9 @@ import {
 import { ClusterImage, type PartitionRegistration } from '@moldau/metadata';
 import { Partition, RejectedBatches } from '@moldau/replication';
 import type { Actor } from '../actor-states.ts';
-import { LateTimers } from './late-timers.ts';
+import { ManualTimers } from './manual-timers.ts';
 import { type Entry, encodeEntry, TransactionLog } from './transaction-log.ts';
-import type { Answered, Marker, Message, Produced, Question } from './transaction-messages.ts';
+import type { CoordinatorRequest, Marker, Message, Produced, ResponseMessage } from './transaction-messages.ts';
 
 const NO_SETTINGS = new ClusterImage();
 
@@ -24,26 +24,29 @@ export interface PartitionStart {
   readonly partition: 0 | 1;
   readonly leaderEpoch: number;
   readonly entries: readonly Entry[];
-  /** Whom the broker takes for the coordinator. */
+  /** The coordinator that this broker believes to be current. */
   readonly coordinator: number;
 }
 
-/** `silence`: answers of the coordinator do not come. */
+/** `silence` means that requests to the coordinator get no response. */
 export type PartitionEvent =
   | Produced
-  | Answered
+  | ResponseMessage
   | Marker
-  | { readonly kind: 'coordinator'; readonly place: number }
+  | { readonly kind: 'coordinator'; readonly index: number }
   | 'silence'
   | 'timers';
 
 export interface PartitionView extends PartitionStart {
-  /** Requests that wait at the gate, and questions to the coordinator with whether a marker came since. */
+  /**
+   * The produce requests that await verification, and the coordinator requests in flight with whether a marker overtook
+   * each.
+   */
   readonly waiting: readonly Produced[];
-  readonly asked: readonly (readonly [number: number, isOvertaken: boolean])[];
+  readonly inFlight: readonly (readonly [number: number, isOvertaken: boolean])[];
   readonly retries: number;
   readonly lastNumber: number;
-  /** What the gate was told last, with whether a marker came since. */
+  /** The last successful verification, with `!` appended if a marker has arrived since. */
   readonly joined: string;
   /** The newest stream of each coordinator. */
   readonly streams: readonly number[];
@@ -51,21 +54,21 @@ export interface PartitionView extends PartitionStart {
 }
 
 const HERE = 1 as NodeId;
-/** More than questions can be late at once. */
+/** More than the number of requests that can be delayed at once. */
 const NUMBERS = 64;
 const configuration = defaultConfiguration();
 
-/** A broker that leads one partition: the shipped gate, partition and memory of producers. */
+/** A broker that leads one partition, with the production TransactionVerifier, Partition and producer state. */
 export class PartitionActor implements Actor<PartitionEvent, Message, PartitionView> {
   readonly #start: PartitionStart;
   readonly #log: TransactionLog;
   readonly #partition: Partition;
-  readonly #gate: TransactionVerifier;
+  readonly #verifier: TransactionVerifier;
   readonly #markers: MarkerWriter;
-  readonly #timers = new LateTimers();
+  readonly #timers = new ManualTimers();
   #coordinator: number;
   readonly #waiting: Produced[] = [];
-  readonly #asked = new Map<number, { isOvertaken: boolean; readonly done: (error: ErrorCode) => void }>();
+  readonly #inFlight = new Map<number, { isOvertaken: boolean; readonly done: (error: ErrorCode) => void }>();
   #lastNumber: number;
   #joined = '';
   readonly #streams: number[] = [];
@@ -76,7 +79,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
     const { partition, leaderEpoch, entries, coordinator } = start;
     this.#start = start;
     this.#coordinator = coordinator;
-    // Answers to the leader before are none of this one.
+    // Responses meant for the previous leader must not match this leader's request numbers.
     this.#lastNumber = (leaderEpoch * NUMBERS) / 2;
     this.#log = new TransactionLog(entries);
     this.#partition = new Partition(this.#log.asReplicaLog, {
@@ -95,20 +98,20 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       onLeadershipChange: () => {},
     });
     this.#partition.lead(registration(partition, leaderEpoch), 1, 0 as Instant);
-    this.#gate = new TransactionVerifier({
+    this.#verifier = new TransactionVerifier({
       image: NO_SETTINGS,
       configuration,
       clock: this.#timers,
       timers: this.#timers,
       join: ({ producerId, producerEpoch, version }, _, done) => {
         const type = version === 1 ? 'verifyPartitions' : 'addPartitions';
-        this.#ask({ type, producerId, producerEpoch, partitions: [partition], version }, done);
+        this.#sendRequest({ type, producerId, producerEpoch, partitions: [partition], version }, done);
       },
     });
     this.#markers = new MarkerWriter({
       replicas: { partition: () => this.#partition },
       groups: { transactionEnded: () => {} },
-      verifier: this.#gate,
+      verifier: this.#verifier,
       clock: this.#timers,
     });
   }
@@ -133,7 +136,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       entries: [...this.#log.entries],
       coordinator: this.#coordinator,
       waiting: [...this.#waiting],
-      asked: Array.from(this.#asked, ([number, { isOvertaken }]) => [number, isOvertaken] as const),
+      inFlight: Array.from(this.#inFlight, ([number, { isOvertaken }]) => [number, isOvertaken] as const),
       retries: this.#timers.waiting,
       lastNumber: this.#lastNumber,
       joined: this.#joined,
@@ -143,62 +146,62 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
   }
 
   #take(event: PartitionEvent): void {
-    if (event === 'timers') this.#timers.ring();
+    if (event === 'timers') this.#timers.fire();
     else if (event === 'silence') {
-      const asked = [...this.#asked.values()];
-      this.#asked.clear();
-      for (const { done } of asked) done(Errors.COORDINATOR_NOT_AVAILABLE);
-    } else if (event.kind === 'coordinator') this.#coordinator = event.place;
-    else if (event.kind === 'answered') {
-      const asked = this.#asked.get(event.number);
-      this.#asked.delete(event.number);
-      asked?.done(event.errorCode);
+      const inFlight = [...this.#inFlight.values()];
+      this.#inFlight.clear();
+      for (const { done } of inFlight) done(Errors.COORDINATOR_NOT_AVAILABLE);
+    } else if (event.kind === 'coordinator') this.#coordinator = event.index;
+    else if (event.kind === 'response') {
+      const inFlight = this.#inFlight.get(event.number);
+      this.#inFlight.delete(event.number);
+      inFlight?.done(event.errorCode);
     } else if (event.kind === 'marker') this.#end(event);
     else this.#produce(event);
   }
 
-  #ask(question: Question, done: (error: ErrorCode) => void): void {
+  #sendRequest(request: CoordinatorRequest, done: (error: ErrorCode) => void): void {
     const number = (this.#lastNumber + 1) % NUMBERS;
     this.#lastNumber = number;
-    this.#asked.set(number, { isOvertaken: false, done });
-    this.#outputs.push({ kind: 'asked', from: this.#start.partition, to: this.#coordinator, number, question });
+    this.#inFlight.set(number, { isOvertaken: false, done });
+    this.#outputs.push({ kind: 'request', from: this.#start.partition, to: this.#coordinator, number, request });
   }
 
   #produce(produced: Produced): void {
     const { producerId, producerEpoch, sequence, transaction, version, from: to, number } = produced;
     this.#waiting.push(produced);
-    const answer = (errorCode: ErrorCode) =>
-      this.#outputs.push({ kind: 'answered', to, number, errorCode, producerId: NO_PRODUCER, producerEpoch: -1 });
-    this.#gate.verify({ transactionalId: 'id', producerId, producerEpoch, version }, [this.#partition], (error) => {
+    const respond = (errorCode: ErrorCode) =>
+      this.#outputs.push({ kind: 'response', to, number, errorCode, producerId: NO_PRODUCER, producerEpoch: -1 });
+    this.#verifier.verify({ transactionalId: 'id', producerId, producerEpoch, version }, [this.#partition], (error) => {
       this.#waiting.splice(this.#waiting.indexOf(produced), 1);
-      if (error !== Errors.NONE) return void answer(error);
+      if (error !== Errors.NONE) return void respond(error);
       this.#joined = `${producerId} ${producerEpoch} ${version}`;
       const entry = { producerId, producerEpoch, sequence, transaction };
       this.#log.next = entry;
-      const waiter = { isCompleted: false, settled: (_slot: number, outcome: ErrorCode) => void answer(outcome) };
+      const waiter = { isCompleted: false, settled: (_slot: number, outcome: ErrorCode) => void respond(outcome) };
       const batch = encodeEntry(entry, 0 as Offset);
       const append = this.#partition.append(batch, -1, this.#timers.wall(), waiter, 0, version);
-      if (append.error !== Errors.NONE) answer(append.error);
+      if (append.error !== Errors.NONE) respond(append.error);
       this.#partition.logAdvanced(0 as Instant);
     });
   }
 
-  /** Former streams of a coordinator are shut out. */
+  /** Writes a marker, unless it arrives on a superseded stream of its coordinator. */
   #end(message: Marker): void {
     const { from, stream, leaderEpoch, marker } = message;
     if (stream < (this.#streams[from] ?? 0)) return;
-    for (let place = this.#streams.length; place <= from; place++) this.#streams[place] = 0;
+    for (let index = this.#streams.length; index <= from; index++) this.#streams[index] = 0;
     this.#streams[from] = stream;
-    for (const asked of this.#asked.values()) asked.isOvertaken = true;
+    for (const inFlight of this.#inFlight.values()) inFlight.isOvertaken = true;
     if (!this.#joined.endsWith('!')) this.#joined += '!';
     const { producerId, producerEpoch, committed, version, coordinatorEpoch } = marker;
     this.#log.next = { producerId, producerEpoch, end: committed ? 'commit' : 'abort', coordinatorEpoch };
-    const place = {
+    const index = {
       topicId: 'topic' as TopicId,
       partition: this.#start.partition,
       leaderEpoch: leaderEpoch as LeaderEpoch,
     };
-    this.#markers.write({ ...marker, ...place, transactionVersion: version }, (errorCode) =>
+    this.#markers.write({ ...marker, ...index, transactionVersion: version }, (errorCode) =>
       this.#outputs.push({ kind: 'marked', to: from, marker: message, errorCode }),
     );
     this.#partition.logAdvanced(0 as Instant);

@@ -3,11 +3,11 @@ import { encodeBatch, encodeControlBatch } from '@moldau/records';
 import type { LeaderAppend, ReplicaLog } from '@moldau/replication';
 import { ProducerState } from '@moldau/storage';
 
-/** One record, or the end of a transaction. */
+/** One record or transaction marker. */
 export interface Entry {
   readonly producerId: ProducerId;
   readonly producerEpoch: number;
-  /** The transaction that the record was meant for. */
+  /** The transaction for which the producer sent the record. */
   readonly transaction?: string;
   readonly sequence?: number;
   readonly end?: 'commit' | 'abort';
@@ -16,14 +16,14 @@ export interface Entry {
 
 const AT_ONCE = 0 as Timestamp;
 
-/** The log of a partition in memory, with what storage remembers of its producers. All is flushed at once. */
+/** An in-memory partition log with the production producer state. Appends are flushed immediately. */
 export class TransactionLog {
   readonly entries: Entry[] = [];
   readonly topicName = 'topic';
   readonly startOffset = 0 as Offset;
   highWatermark = 0 as Offset;
   readonly producers = new ProducerState();
-  /** What is appended next. */
+  /** The entry that the next append writes. */
   next: Entry | undefined;
 
   constructor(found: readonly Entry[]) {
@@ -48,14 +48,16 @@ export class TransactionLog {
     origin: 'client' | 'marker',
     version: number,
   ): LeaderAppend {
-    const verdict =
+    const result =
       origin === 'marker' ? this.producers.checkMarker(batch, version) : this.producers.check(batch, 0, version);
-    if (verdict === Errors.NONE) {
+    if (result === Errors.NONE) {
       const baseOffset = this.endOffset;
       this.#write(this.next!, encodeEntry(this.next!, baseOffset));
-      return answer(Errors.NONE, baseOffset, false);
+      return appendResult(Errors.NONE, baseOffset, false);
     }
-    return typeof verdict === 'number' ? answer(verdict, -1 as Offset, false) : answer(Errors.NONE, verdict.at, true);
+    return typeof result === 'number'
+      ? appendResult(result, -1 as Offset, false)
+      : appendResult(Errors.NONE, result.at, true);
   }
 
   beginEpoch(): void {}
@@ -63,7 +65,7 @@ export class TransactionLog {
     this.highWatermark = offset;
   }
 
-  /** For a partition that asks for no more than this. */
+  /** This log implements only the part of ReplicaLog that the model's partition uses. */
   get asReplicaLog(): ReplicaLog {
     return this as unknown as ReplicaLog;
   }
@@ -74,14 +76,14 @@ export class TransactionLog {
   }
 }
 
-function answer(error: ErrorCode, baseOffset: Offset, duplicate: boolean): LeaderAppend {
+function appendResult(error: ErrorCode, baseOffset: Offset, duplicate: boolean): LeaderAppend {
   return { error, baseOffset, nextOffset: (baseOffset + 1) as Offset, logAppendTime: -1 as Timestamp, duplicate };
 }
 
 export function encodeEntry(entry: Entry, baseOffset: Offset): Buffer {
   const { producerId, producerEpoch, sequence = 0, end, coordinatorEpoch = 0 } = entry;
-  const place = { baseOffset, producerId, producerEpoch };
-  if (end !== undefined) return encodeControlBatch({ ...place, type: end, coordinatorEpoch, timestamp: AT_ONCE });
+  const header = { baseOffset, producerId, producerEpoch };
+  if (end !== undefined) return encodeControlBatch({ ...header, type: end, coordinatorEpoch, timestamp: AT_ONCE });
   const records = [{ timestamp: AT_ONCE, value: null }];
-  return encodeBatch({ ...place, records, baseSequence: sequence, transactional: true });
+  return encodeBatch({ ...header, records, baseSequence: sequence, transactional: true });
 }

@@ -1,15 +1,15 @@
 import type { MarkerRound, TransactionVersion } from '@moldau/coordinator';
 import type { ErrorCode, ProducerId } from '@moldau/core';
 
-/** A producer by its name, or the leader of a partition by its number. */
-export type Asker = 'a' | 'b' | 0 | 1;
+/** A producer by its name, or a partition leader by its partition number. */
+export type Requester = 'a' | 'b' | 0 | 1;
 
 interface Identity {
   readonly producerId: ProducerId;
   readonly producerEpoch: number;
 }
 
-export type Question =
+export type CoordinatorRequest =
   | ({ readonly type: 'initProducerId' } & Identity)
   | ({
       readonly type: 'addPartitions' | 'verifyPartitions';
@@ -18,23 +18,23 @@ export type Question =
     } & Identity)
   | ({ readonly type: 'endTransaction'; readonly committed: boolean; readonly version: TransactionVersion } & Identity);
 
-/** To a coordinator, by its place among all that there were. `number` tells this question from the one before. */
-export interface Asked {
-  readonly kind: 'asked';
-  readonly from: Asker;
+/** A request to the coordinator with the index `to`. `number` distinguishes it from the sender's earlier requests. */
+export interface RequestMessage {
+  readonly kind: 'request';
+  readonly from: Requester;
   readonly to: number;
   readonly number: number;
-  readonly question: Question;
+  readonly request: CoordinatorRequest;
 }
 
-export interface Answered extends Identity {
-  readonly kind: 'answered';
-  readonly to: Asker;
+export interface ResponseMessage extends Identity {
+  readonly kind: 'response';
+  readonly to: Requester;
   readonly number: number;
   readonly errorCode: ErrorCode;
 }
 
-/** One record of a producer. `transaction` names the one that the producer means it for. */
+/** One record of a producer. `transaction` names the transaction for which it was sent. */
 export interface Produced extends Identity {
   readonly kind: 'produced';
   readonly from: 'a' | 'b';
@@ -45,7 +45,7 @@ export interface Produced extends Identity {
   readonly transaction: string;
 }
 
-/** On the newest stream of its coordinator, or a former one. */
+/** A marker, sent on the current or an earlier stream of its coordinator. */
 export interface Marker {
   readonly kind: 'marker';
   readonly from: number;
@@ -62,4 +62,4 @@ export interface Marked {
   readonly errorCode: ErrorCode;
 }
 
-export type Message = Asked | Answered | Produced | Marker | Marked;
+export type Message = RequestMessage | ResponseMessage | Produced | Marker | Marked;

@@ -4,22 +4,30 @@ import type { Model, Move } from '../explore.ts';
 import { Interner } from '../interner.ts';
 import { CoordinatorActor, type CoordinatorEvent, type CoordinatorStart } from './coordinator-actor.ts';
 import { PartitionActor, type PartitionEvent, type PartitionStart } from './partition-actor.ts';
-import { ask, type Client, giveUp, hear, isDone, newClient, type Plan } from './transaction-client.ts';
-import type { Answered, Message } from './transaction-messages.ts';
+import {
+  type Client,
+  giveUp,
+  handleResponse,
+  isDone,
+  newClient,
+  nextRequest,
+  type Plan,
+} from './transaction-client.ts';
+import type { Message, ResponseMessage } from './transaction-messages.ts';
 import { brokenAtRest, brokenTransactionRule } from './transactions-rules.ts';
 import type { TransactionsState } from './transactions-state.ts';
 
 const ONGOING = 1;
-/** With any of them a producer may be shut out before it is done. */
+/** Either of these faults may fence a producer before it has finished. */
 const SUCCESSOR = 'a successor begins';
-const PATIENCE = 'the transaction takes too long';
-/** Nothing needs longer to come to rest. */
+const TIMEOUT = 'the transaction takes too long';
+/** Every correct execution settles within this many steps. */
 const STEPS_MAX = 400;
 
 /**
- * The transactions of one producer and its successor over two partitions: the shipped coordinator, markers, gates and partitions.
- * By itself everything happens in order; a fault is a message that is late or lost, another coordinator, another leader of a
- * partition, a transaction that takes too long, or the successor.
+ * The transactions of one producer and its successor over two partitions, with the production coordinator, marker
+ * sender, verifiers and partitions. Without faults everything happens in order. A fault is a late or lost message, a
+ * new coordinator, a new partition leader, a transaction timeout, or the start of the successor.
  */
 export class TransactionsModel implements Model<TransactionsState> {
   readonly starts: readonly TransactionsState[];
@@ -29,14 +37,14 @@ export class TransactionsModel implements Model<TransactionsState> {
   readonly #partitions = new ActorStates((start: PartitionStart) => new PartitionActor(start), this.#messages);
   readonly #events = new Interner<CoordinatorEvent & PartitionEvent & object>();
   readonly #successor: readonly Plan[];
-  /** States that lead to rest, with nothing wrong there. */
+  /** The states that are known to settle without a violation. */
   readonly #settling = new Set<string>();
 
-  /** `plans`: what the first producer does, once for each list. */
+  /** Each entry of `plans` gives one initial state, and lists the transactions of the first producer. */
   constructor(plans: readonly (readonly Plan[])[], successor: readonly Plan[]) {
     this.#successor = successor;
     this.starts = plans.map((plan) => {
-      const coordinator = this.#coordinators.begin({ place: 0, known: null, leaderEpochs: [0, 0] });
+      const coordinator = this.#coordinators.begin({ index: 0, known: null, leaderEpochs: [0, 0] });
       const partitions = ([0, 1] as const).map((partition) =>
         this.#partitions.begin({ partition, leaderEpoch: 0, entries: [], coordinator: 0 }),
       );
@@ -46,16 +54,16 @@ export class TransactionsModel implements Model<TransactionsState> {
         clients: [this.#clients.one(newClient('a', plan, 0))],
         due: [],
         late: [],
-        misfortunes: [],
+        pastFaults: [],
       };
     });
   }
 
-  key({ coordinators, partitions, clients, due, late, misfortunes }: TransactionsState): string {
+  key({ coordinators, partitions, clients, due, late, pastFaults }: TransactionsState): string {
     const actors = [...coordinators, ...partitions].map(({ id }) => id);
-    const people = clients.map((client) => this.#clients.numberOf(client));
+    const producers = clients.map((client) => this.#clients.numberOf(client));
     const [next, held] = [due, late].map((all) => all.map((message) => this.#messages.numberOf(message)));
-    return `${actors};${people};${next};${held};${misfortunes}`;
+    return `${actors};${producers};${next};${held};${pastFaults}`;
   }
 
   *moves(state: TransactionsState): Iterable<Move<TransactionsState>> {
@@ -63,9 +71,9 @@ export class TransactionsModel implements Model<TransactionsState> {
     if (next !== undefined) yield next;
     for (const message of state.late) {
       const late = state.late.filter((other) => other !== message);
-      // A newcomer of long ago shuts out whoever has the name by now.
-      const isNewcomer = message.kind === 'asked' && message.question.producerEpoch < 0;
-      const next = isNewcomer ? suffer({ ...state, late }, SUCCESSOR) : { ...state, late };
+      // A late InitProducerId request of a new producer fences the current owner of the transactional id.
+      const isNewcomer = message.kind === 'request' && message.request.producerEpoch < 0;
+      const next = isNewcomer ? withFault({ ...state, late }, SUCCESSOR) : { ...state, late };
       yield { what: `late: ${describe(message)}`, to: this.#deliver(next, message) };
     }
   }
@@ -79,12 +87,12 @@ export class TransactionsModel implements Model<TransactionsState> {
       yield { what: `held up: ${describe(first)}`, to: { ...state, due, late } };
     }
     if (state.coordinators.at(-1)!.view.known?.transactionStatus === ONGOING) yield this.#giveUp(state);
-    yield* this.#misfortunes(state);
+    yield* this.#oneTimeFaults(state);
   }
 
   problem(state: TransactionsState): string | undefined {
-    const wrong = brokenTransactionRule(state);
-    if (wrong !== undefined) return wrong;
+    const problem = brokenTransactionRule(state);
+    if (problem !== undefined) return problem;
     const way: string[] = [];
     for (let at = state; way.length < STEPS_MAX; ) {
       const key = this.key(at);
@@ -103,31 +111,33 @@ export class TransactionsModel implements Model<TransactionsState> {
     return 'X8 it never comes to rest';
   }
 
-  /** What happens by itself; undefined when everything is at rest. */
+  /** Returns the next fault-free step, or undefined if everything has settled. */
   #next(state: TransactionsState): Move<TransactionsState> | undefined {
     const [first, ...due] = state.due;
     if (first !== undefined) return { what: describe(first), to: this.#deliver({ ...state, due }, first) };
-    const eager = state.clients.findIndex((client) => !isDone(client) && !client.asked && !client.isPatient);
-    return eager < 0 ? this.#patience(state) : this.#ask(state, eager);
+    const eager = state.clients.findIndex((client) => !isDone(client) && !client.inFlight && !client.isBackingOff);
+    return eager < 0 ? this.#timeOut(state) : this.#sendRequest(state, eager);
   }
 
-  /** Time passes: who waits for an answer gives up, and tries again. */
-  #patience(state: TransactionsState): Move<TransactionsState> | undefined {
+  /** Lets time pass, so that a pending request times out or is retried. */
+  #timeOut(state: TransactionsState): Move<TransactionsState> | undefined {
     const last = state.coordinators.length - 1;
     const deposed = state.coordinators.findIndex(({ view }) => view.state === 'deposed');
-    if (deposed >= 0) return { what: 'the former coordinator hears of it', to: this.#tell(state, deposed, 'over') };
-    const { unanswered, again: late, known } = state.coordinators[last]!.view;
-    if (unanswered.length > 0) return { what: 'markers have no answer', to: this.#tell(state, last, 'silence') };
-    if (late.length > 0) return { what: 'markers are sent again', to: this.#tell(state, last, 'timers') };
+    if (deposed >= 0)
+      return { what: 'the former coordinator hears of it', to: this.#notifyCoordinator(state, deposed, 'over') };
+    const { pendingMarkers, again: late, known } = state.coordinators[last]!.view;
+    if (pendingMarkers.length > 0)
+      return { what: 'markers have no answer', to: this.#notifyCoordinator(state, last, 'silence') };
+    if (late.length > 0) return { what: 'markers are sent again', to: this.#notifyCoordinator(state, last, 'timers') };
     for (const [partition, { view }] of state.partitions.entries()) {
-      if (view.asked.length > 0)
-        return { what: `gate ${partition} has no answer`, to: this.#tellPartition(state, partition, 'silence') };
+      if (view.inFlight.length > 0)
+        return { what: `gate ${partition} has no answer`, to: this.#notifyPartition(state, partition, 'silence') };
       if (view.retries > 0)
-        return { what: `gate ${partition} asks again`, to: this.#tellPartition(state, partition, 'timers') };
+        return { what: `gate ${partition} asks again`, to: this.#notifyPartition(state, partition, 'timers') };
     }
-    const again = state.clients.findIndex((client) => !isDone(client) && !client.asked);
-    if (again >= 0) return this.#ask(state, again);
-    const silent = state.clients.findIndex((client) => client.asked && !isDone(client));
+    const again = state.clients.findIndex((client) => !isDone(client) && !client.inFlight);
+    if (again >= 0) return this.#sendRequest(state, again);
+    const silent = state.clients.findIndex((client) => client.inFlight && !isDone(client));
     if (silent >= 0) {
       const client = this.#clients.one(giveUp(state.clients[silent]!));
       return { what: `${client.name} has no answer`, to: { ...state, clients: state.clients.with(silent, client) } };
@@ -137,17 +147,20 @@ export class TransactionsModel implements Model<TransactionsState> {
   }
 
   #giveUp(state: TransactionsState): Move<TransactionsState> {
-    return { what: PATIENCE, to: this.#tell(suffer(state, PATIENCE), state.coordinators.length - 1, 'patience') };
+    return {
+      what: TIMEOUT,
+      to: this.#notifyCoordinator(withFault(state, TIMEOUT), state.coordinators.length - 1, 'timeout'),
+    };
   }
 
-  /** Each happens once at most. */
-  *#misfortunes(state: TransactionsState): Iterable<Move<TransactionsState>> {
+  /** The faults that happen at most once. */
+  *#oneTimeFaults(state: TransactionsState): Iterable<Move<TransactionsState>> {
     const once = (what: string, to: (state: TransactionsState) => TransactionsState) =>
-      state.misfortunes.includes(what) ? [] : [{ what, to: to(suffer(state, what)) }];
+      state.pastFaults.includes(what) ? [] : [{ what, to: to(withFault(state, what)) }];
     if (this.#successor.length > 0)
       yield* once(SUCCESSOR, (next) => {
         const successor = this.#clients.one(newClient('b', this.#successor, state.coordinators.length - 1));
-        return this.#ask({ ...next, clients: [...next.clients, successor] }, next.clients.length).to;
+        return this.#sendRequest({ ...next, clients: [...next.clients, successor] }, next.clients.length).to;
       });
     yield* once('another broker leads partition 0', (next) => this.#move(next));
     if (state.coordinators.length > 1) {
@@ -165,7 +178,7 @@ export class TransactionsModel implements Model<TransactionsState> {
       };
   }
 
-  /** Who asked the former broker hears nothing more. */
+  /** Moves partition 0 to a new leader. Requests that wait at the previous leader get no response. */
   #move(state: TransactionsState): TransactionsState {
     const { partition, leaderEpoch, entries } = state.partitions[0]!.view;
     const newest = state.coordinators.length - 1;
@@ -173,76 +186,80 @@ export class TransactionsModel implements Model<TransactionsState> {
     const partitions = state.partitions.with(0, this.#partitions.begin(start).after);
     const leaderEpochs = partitions.map(({ view }) => view.leaderEpoch);
     const moved = this.#events.one({ kind: 'moved', leaderEpochs } as never);
-    return state.coordinators.reduce<TransactionsState>((next, _, place) => this.#tell(next, place, moved), {
-      ...state,
-      partitions,
-    });
+    return state.coordinators.reduce<TransactionsState>(
+      (next, _, index) => this.#notifyCoordinator(next, index, moved),
+      {
+        ...state,
+        partitions,
+      },
+    );
   }
 
   #failOver(state: TransactionsState, unaware: number | undefined): TransactionsState {
     const { known, leaderEpochs } = state.coordinators[0]!.view;
-    const { after, outputs } = this.#coordinators.begin({ place: 1, known, leaderEpochs });
-    const begun = this.#tell(state, 0, 'deposed');
+    const { after, outputs } = this.#coordinators.begin({ index: 1, known, leaderEpochs });
+    const begun = this.#notifyCoordinator(state, 0, 'deposed');
     const next = { ...begun, coordinators: [...begun.coordinators, after], due: [...begun.due, ...outputs] };
     return [0, 1]
       .filter((partition) => partition !== unaware)
-      .reduce<TransactionsState>((told, partition) => this.#learn(told, partition), next);
+      .reduce<TransactionsState>((outcomes, partition) => this.#learn(outcomes, partition), next);
   }
 
   #learn(state: TransactionsState, partition: number): TransactionsState {
-    const place = state.coordinators.length - 1;
-    return this.#tellPartition(state, partition, this.#events.one({ kind: 'coordinator', place } as never));
+    const index = state.coordinators.length - 1;
+    return this.#notifyPartition(state, partition, this.#events.one({ kind: 'coordinator', index } as never));
   }
 
-  #ask(state: TransactionsState, place: number): Move<TransactionsState> {
-    const { client, message } = ask(state.clients[place]!);
-    const clients = state.clients.with(place, this.#clients.one(client));
+  #sendRequest(state: TransactionsState, index: number): Move<TransactionsState> {
+    const { client, message } = nextRequest(state.clients[index]!);
+    const clients = state.clients.with(index, this.#clients.one(client));
     return { what: `${client.name} asks`, to: { ...state, clients, due: [...state.due, this.#messages.one(message)] } };
   }
 
   #deliver(state: TransactionsState, message: Message): TransactionsState {
-    if (message.kind === 'asked' || message.kind === 'marked') return this.#tell(state, message.to, message);
-    if (message.kind !== 'answered') return this.#tellPartition(state, message.partition, message);
+    if (message.kind === 'request' || message.kind === 'marked')
+      return this.#notifyCoordinator(state, message.to, message);
+    if (message.kind !== 'response') return this.#notifyPartition(state, message.partition, message);
     const { to } = message;
-    if (typeof to === 'string') return this.#hear(state, to, message);
-    const next = this.#tellPartition(state, to, message);
+    if (typeof to === 'string') return this.#deliverToClient(state, to, message);
+    const next = this.#notifyPartition(state, to, message);
     return message.errorCode === Errors.NOT_COORDINATOR ? this.#learn(next, to) : next;
   }
 
-  #hear(state: TransactionsState, name: string, answer: Answered): TransactionsState {
+  #deliverToClient(state: TransactionsState, name: string, response: ResponseMessage): TransactionsState {
     const newest = state.coordinators.length - 1;
     const clients = state.clients.map((client) =>
-      client.name === name ? this.#clients.one(hear(client, answer, newest)) : client,
+      client.name === name ? this.#clients.one(handleResponse(client, response, newest)) : client,
     );
     return { ...state, clients };
   }
 
-  #tell(state: TransactionsState, place: number, event: CoordinatorEvent): TransactionsState {
-    const { after, outputs } = state.coordinators[place]!.take(event);
-    return { ...state, coordinators: state.coordinators.with(place, after), due: [...state.due, ...outputs] };
+  #notifyCoordinator(state: TransactionsState, index: number, event: CoordinatorEvent): TransactionsState {
+    const { after, outputs } = state.coordinators[index]!.take(event);
+    return { ...state, coordinators: state.coordinators.with(index, after), due: [...state.due, ...outputs] };
   }
 
-  #tellPartition(state: TransactionsState, partition: number, event: PartitionEvent): TransactionsState {
+  #notifyPartition(state: TransactionsState, partition: number, event: PartitionEvent): TransactionsState {
     const { after, outputs } = state.partitions[partition]!.take(event);
     return { ...state, partitions: state.partitions.with(partition, after), due: [...state.due, ...outputs] };
   }
 }
 
-/** Nobody but the first producer itself ends its transactions. */
-function isUndisturbed({ misfortunes }: TransactionsState): boolean {
-  return !misfortunes.includes(SUCCESSOR) && !misfortunes.includes(PATIENCE);
+/** Whether only the first producer itself has ended its transactions. */
+function isUndisturbed({ pastFaults }: TransactionsState): boolean {
+  return !pastFaults.includes(SUCCESSOR) && !pastFaults.includes(TIMEOUT);
 }
 
-function suffer(state: TransactionsState, what: string): TransactionsState {
-  if (state.misfortunes.includes(what)) return state;
-  return { ...state, misfortunes: [...state.misfortunes, what].sort() };
+function withFault(state: TransactionsState, what: string): TransactionsState {
+  if (state.pastFaults.includes(what)) return state;
+  return { ...state, pastFaults: [...state.pastFaults, what].sort() };
 }
 
 function describe(message: Message): string {
   switch (message.kind) {
-    case 'asked':
-      return `${message.from} asks coordinator ${message.to}: ${message.question.type}, epoch ${message.question.producerEpoch}`;
-    case 'answered':
+    case 'request':
+      return `${message.from} asks coordinator ${message.to}: ${message.request.type}, epoch ${message.request.producerEpoch}`;
+    case 'response':
       return `${message.to} hears ${message.errorCode}`;
     case 'produced':
       return `${message.from} writes for ${message.transaction} to partition ${message.partition}`;

@@ -1,23 +1,26 @@
 import { pushAll } from '@moldau/core';
-import type { Client, Told } from './transaction-client.ts';
+import type { Client, Outcome } from './transaction-client.ts';
 import type { Entry } from './transaction-log.ts';
 import type { TransactionsState } from './transactions-state.ts';
 
 /** Empty, CompleteCommit and CompleteAbort. */
 const SETTLED: readonly number[] = [0, 4, 5];
 
-/** What holds at every moment. */
+/** Checks the invariants that hold in every state. */
 export function brokenTransactionRule({ coordinators, partitions }: TransactionsState): string | undefined {
   const broken = [...coordinators, ...partitions].find(({ view }) => view.broken !== undefined)?.view.broken;
   if (broken !== undefined) return `R a node threw ${broken}`;
   for (const { view } of partitions) {
-    const { wrong } = contentsOf(view.entries);
-    if (wrong !== undefined) return `X5 partition ${view.partition}: ${wrong}`;
+    const { problem } = contentsOf(view.entries);
+    if (problem !== undefined) return `X5 partition ${view.partition}: ${problem}`;
   }
   return undefined;
 }
 
-/** What holds when nothing is left to happen. `isUndisturbed`: nobody took the name, and no transaction was open for too long. */
+/**
+ * Checks the invariants of a settled state. `isUndisturbed` means that no successor started and no transaction timed
+ * out.
+ */
 export function brokenAtRest(state: TransactionsState, isUndisturbed: boolean): string | undefined {
   const { coordinators, partitions, clients } = state;
   const status = coordinators.at(-1)!.view.known?.transactionStatus ?? 0;
@@ -25,35 +28,35 @@ export function brokenAtRest(state: TransactionsState, isUndisturbed: boolean): 
   const contents = partitions.map(({ view }) => contentsOf(view.entries));
   const open = contents.findIndex(({ isOpen }) => isOpen);
   if (open >= 0) return `X8 a transaction stays open in partition ${open}`;
-  for (const { name, plans, told } of clients)
-    for (const [place, outcome] of told.entries()) {
-      if (plans[place]!.isEmpty) continue;
-      const wrong = otherThanTold(`${name}${place}`, outcome, contents);
-      if (wrong !== undefined) return wrong;
+  for (const { name, plans, outcomes } of clients)
+    for (const [index, outcome] of outcomes.entries()) {
+      if (plans[index]!.isEmpty) continue;
+      const problem = outcomeMismatch(`${name}${index}`, outcome, contents);
+      if (problem !== undefined) return problem;
     }
-  return isUndisturbed ? spoiled(clients[0]!) : undefined;
+  return isUndisturbed ? unexpectedOutcome(clients[0]!) : undefined;
 }
 
-/** A transaction that did not end as it was meant to, for no reason that its producer knows. */
-function spoiled({ name, plans, told, gaveUp }: Client): string | undefined {
-  const place = plans.findIndex(
-    ({ commits }, i) => told[i] !== (commits && !gaveUp.includes(i) ? 'committed' : 'aborted'),
+/** Describes a transaction that did not end as planned although its producer saw no failure. */
+function unexpectedOutcome({ name, plans, outcomes, gaveUp }: Client): string | undefined {
+  const index = plans.findIndex(
+    ({ commits }, i) => outcomes[i] !== (commits && !gaveUp.includes(i) ? 'committed' : 'aborted'),
   );
-  return place < 0 ? undefined : `L1 transaction ${name}${place} is ${told[place] ?? 'never done'}, for no reason`;
+  return index < 0 ? undefined : `L1 transaction ${name}${index} is ${outcomes[index] ?? 'never done'}, for no reason`;
 }
 
 interface Contents {
-  /** Transactions that count, by the names that their records bear. */
+  /** The committed transactions, by the names in their records. */
   readonly counted: readonly string[];
   readonly isOpen: boolean;
-  readonly wrong: string | undefined;
+  readonly problem: string | undefined;
 }
 
-function otherThanTold(transaction: string, told: Told, contents: readonly Contents[]): string | undefined {
+function outcomeMismatch(transaction: string, outcomes: Outcome, contents: readonly Contents[]): string | undefined {
   const times = contents.map(({ counted }) => counted.filter((name) => name === transaction).length);
   if (new Set(times).size > 1) return `X1 transaction ${transaction} counts in one partition`;
-  const isFine = told === 'unknown' || times[0] === (told === 'committed' ? 1 : 0);
-  return isFine ? undefined : `X3 transaction ${transaction} is ${told}, and counts ${times[0]} times`;
+  const matches = outcomes === 'unknown' || times[0] === (outcomes === 'committed' ? 1 : 0);
+  return matches ? undefined : `X3 transaction ${transaction} is ${outcomes}, and counts ${times[0]} times`;
 }
 
 const known = new WeakMap<readonly Entry[], Contents>();
@@ -67,17 +70,17 @@ function contentsOf(entries: readonly Entry[]): Contents {
 function readContents(entries: readonly Entry[]): Contents {
   const open = new Map<number, { readonly epoch: number; readonly names: string[] }>();
   const counted: string[] = [];
-  let wrong: string | undefined;
+  let problem: string | undefined;
   for (const { producerId, producerEpoch: epoch, transaction, end } of entries) {
     const begun = open.get(producerId);
     if (end === undefined) {
       if (begun !== undefined && (begun.epoch !== epoch || begun.names[0] !== transaction))
-        wrong ??= `a record of ${transaction} is in the transaction of ${begun.names[0]}`;
+        problem ??= `a record of ${transaction} is in the transaction of ${begun.names[0]}`;
       open.set(producerId, { epoch, names: [...(begun?.names ?? []), transaction!] });
     } else {
       open.delete(producerId);
       if (end === 'commit' && begun !== undefined) pushAll(counted, begun.names);
     }
   }
-  return { counted, isOpen: open.size > 0, wrong };
+  return { counted, isOpen: open.size > 0, problem };
 }

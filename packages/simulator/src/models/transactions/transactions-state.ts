@@ -8,14 +8,14 @@ export type CoordinatorState = ActorState<CoordinatorEvent, Message, Coordinator
 export type PartitionState = ActorState<PartitionEvent, Message, PartitionView>;
 
 export interface TransactionsState {
-  /** All that there were; the last one leads. */
+  /** All coordinators so far. The last one leads. */
   readonly coordinators: readonly CoordinatorState[];
   readonly partitions: readonly PartitionState[];
   readonly clients: readonly Client[];
-  /** Arrive by themselves, in this order. */
+  /** The messages that arrive next, in this order. */
   readonly due: readonly Message[];
-  /** Held up on their way: they arrive at any time, or never. */
+  /** Delayed messages, which may arrive at any time or never. */
   readonly late: readonly Message[];
-  /** What has gone wrong so far, each once. */
-  readonly misfortunes: readonly string[];
+  /** The one-time faults that have happened. */
+  readonly pastFaults: readonly string[];
 }

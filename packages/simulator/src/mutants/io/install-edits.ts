@@ -1,7 +1,7 @@
 import { registerHooks } from 'node:module';
 import { type Edit, mutate } from '../mutant.ts';
 
-/** Plants a bug into every module of the product that this thread loads from now on. Nothing changes on disk. */
+/** Applies the edits to every module that this thread loads from now on. No file changes. */
 export function installEdits(edits: readonly Edit[]): void {
   registerHooks({
     load(url, context, nextLoad) {

@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { type CliOptions, startVitest, type TestCase } from 'vitest/node';
-import type { Catch } from '../catch.ts';
+import type { Detection } from '../detection.ts';
 import { type Edit, mutate } from '../mutant.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
-/** Runs a test, by its path below `packages/`, with the bug in what it imports. */
-export async function runTest(test: string, edits: readonly Edit[]): Promise<Catch> {
-  const plant = {
+/** Runs a test, given by its path below `packages/`, with the edits applied to its imports. */
+export async function runTest(test: string, edits: readonly Edit[]): Promise<Detection> {
+  const mutantPlugin = {
     name: 'plant',
     enforce: 'pre',
     transform(source: string, id: string) {
@@ -15,7 +15,7 @@ export async function runTest(test: string, edits: readonly Edit[]): Promise<Cat
       return here.length === 0 ? undefined : here.reduce(mutate, source);
     },
   } as const;
-  // What is cached of one mutant would show up in the next.
+  // A module cache would leak one mutant into the next.
   const settings: CliOptions = {
     fsModuleCache: false,
     root,
@@ -24,10 +24,10 @@ export async function runTest(test: string, edits: readonly Edit[]): Promise<Cat
     reporters: [{}],
     include: [`**/${test}`],
   };
-  const vitest = await startVitest('test', [], settings, { plugins: [plant] });
+  const vitest = await startVitest('test', [], settings, { plugins: [mutantPlugin] });
   const failed = vitest.state.getTestModules().flatMap((module) => [...module.children.allTests('failed')]);
   await vitest.close();
-  process.exitCode = 0; // a failed test is what was wanted
+  process.exitCode = 0; // the test is expected to fail
   return { by: failed.length > 0 ? 'test' : undefined, problem: failed.map(describe).join('; ') };
 }
 

@@ -1,0 +1,126 @@
+import type { NodeId, TopicId, Transport } from '@moldau/core';
+import type { Partition } from '@moldau/replication';
+import type { ClusterMember, RunningNode } from '../cluster/cluster-member.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
+import { ImageMonitor } from './image/image-monitor.ts';
+import { LogView } from './log-view.ts';
+import type { InspectedLog } from './observed-log.ts';
+import type { Replica } from './partition/partition-check.ts';
+import { PartitionMonitor } from './partition/partition-monitor.ts';
+import { observeVoteRequests } from './quorum/observe-votes.ts';
+import type { QuorumMember } from './quorum/quorum-check.ts';
+import { QuorumMonitor } from './quorum/quorum-monitor.ts';
+import { storedBatches } from './stored-batches.ts';
+
+const METADATA = { id: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, directory: '__cluster_metadata-0' };
+
+interface MonitoredNode {
+  readonly member: ClusterMember;
+  readonly running: RunningNode;
+  readonly metadata: InspectedLog;
+  readonly quorum: QuorumMember;
+  /** The replicas in the order in which the node last listed them. This saves a lookup per replica and event. */
+  readonly replicas: MonitoredReplica[];
+}
+
+interface MonitoredReplica {
+  readonly monitor: PartitionMonitor;
+  readonly replica: Replica;
+}
+
+/** Inspects a node after each of its events and runs the invariant checks on its state. */
+export class ClusterMonitor {
+  readonly #quorum = new QuorumMonitor();
+  readonly #image: ImageMonitor;
+  readonly #partitions = new Map<string, PartitionMonitor>();
+  /** Maps every replica seen so far to its monitor. */
+  readonly #replicas = new WeakMap<Partition, MonitoredReplica>();
+  readonly #incarnations = new Map<Incarnation, MonitoredNode>();
+
+  /** `agreed` is called for each new or changed partition once the change is committed. */
+  constructor(agreed: ConstructorParameters<typeof ImageMonitor>[0]) {
+    this.#image = new ImageMonitor(agreed);
+  }
+
+  /** The number of leader changes in the metadata quorum and in all partitions. */
+  get leaderChanges(): number {
+    return [this.#quorum, ...this.#partitions.values()].reduce((sum, { elections }) => sum + Math.max(0, elections), 0);
+  }
+
+  /** The name of each check and the number of comparisons that it made. */
+  get checks(): { readonly name: string; readonly compared: number }[] {
+    const compared = new Map<string, number>();
+    for (const { checks } of [this.#quorum, this.#image, ...this.#partitions.values()])
+      for (const check of checks) compared.set(check.name, (compared.get(check.name) ?? 0) + check.compared);
+    return [...compared].map(([name, count]) => ({ name, compared: count }));
+  }
+
+  /** Wraps the transport of a node so that the checks see its Vote requests. */
+  observeVotes(transport: Transport, candidate: NodeId): Transport {
+    return observeVoteRequests(transport, this.#quorum.electionOf(candidate));
+  }
+
+  /** Registers a node that has just started, before any event reaches it. */
+  started(member: ClusterMember, running: RunningNode, voter: boolean): void {
+    const { node, incarnation } = running;
+    const metadata = new LogView(node.logs.get(METADATA.id, 0)!);
+    const stored = storedBatches(member.machine.disk, METADATA.directory);
+    const quorum = this.#quorum.join(member.id, voter, metadata, stored, node.quorum);
+    node.quorum.subscribe(this.#quorum.listener(quorum));
+    this.#image.join(node);
+    for (const previous of this.#incarnations.keys()) if (!previous.alive) this.#incarnations.delete(previous);
+    this.#incarnations.set(incarnation, { member, running, metadata, quorum, replicas: [] });
+  }
+
+  /** Records that a node's disk was replaced by an empty one. */
+  replaced(id: NodeId): void {
+    this.#quorum.replaced(id);
+  }
+
+  /** The committed metadata. */
+  get image(): ImageMonitor['image'] {
+    return this.#image.image;
+  }
+
+  /** Sets the one listener that receives each committed metadata record. */
+  onMetadata(listener: ImageMonitor['listener']): void {
+    this.#image.listener = listener;
+  }
+
+  /** Sets the one listener that receives each committed metadata batch. */
+  followMetadataBatches(listener: (batch: Buffer) => void): void {
+    this.#image.onBatch = listener;
+  }
+
+  /** The largest high watermark that the partition ever had. */
+  committedTo(topicId: TopicId, partition: number): number {
+    return this.#partitions.get(`${topicId} ${partition}`)?.committedTo ?? 0;
+  }
+
+  /** Runs the checks after an event of this incarnation. */
+  inspect(incarnation: Incarnation): void {
+    const monitored = this.#incarnations.get(incarnation);
+    if (monitored === undefined || !incarnation.alive) return;
+    const { member, running, metadata, quorum, replicas } = monitored;
+    this.#quorum.inspect(quorum);
+    this.#image.inspect(running.node, metadata, () => storedBatches(member.machine.disk, METADATA.directory));
+    let index = 0;
+    for (const partition of running.node.broker?.replicas.partitions() ?? []) {
+      if (replicas[index]?.replica.partition !== partition)
+        replicas[index] = this.#replicas.get(partition) ?? this.#join(member, running, partition);
+      const { monitor, replica } = replicas[index++]!;
+      monitor.inspect(replica);
+    }
+  }
+
+  #join(member: ClusterMember, running: RunningNode, partition: Partition): MonitoredReplica {
+    const { topicId, topicName, partition: index } = partition;
+    const key = `${topicId} ${index}`;
+    const monitor =
+      this.#partitions.get(key) ?? new PartitionMonitor(topicName, () => this.image.partition(topicId, index));
+    this.#partitions.set(key, monitor);
+    const joined = { monitor, replica: monitor.join(member, running, partition) };
+    this.#replicas.set(partition, joined);
+    return joined;
+  }
+}

@@ -1,0 +1,22 @@
+import type { ClusterImage, ImageDelta } from '@moldau/metadata';
+import type { ImageCheck } from './image-check.ts';
+import { isReassigning } from './is-reassigning.ts';
+
+/** P23: a reassignment completes only with an ISR as large as the old or the new replica set, whichever is smaller. */
+export class CompleteReassignments implements ImageCheck {
+  readonly name = 'P23 moves end with whole replicas';
+  compared = 0;
+
+  changed(_image: ClusterImage, delta: ImageDelta): string | undefined {
+    for (const { before, after } of delta.partitions()) {
+      if (before === undefined || after === undefined) continue;
+      this.compared++;
+      if (!isReassigning(before) || isReassigning(after)) continue;
+      const previous = before.replicas.filter((id) => !before.adding.includes(id));
+      if (previous.every((id) => after.replicas.includes(id))) continue; // no replica was removed
+      if (after.isr.length < Math.min(previous.length, after.replicas.length))
+        return `partition ${after.partition} moved from ${previous} to ${after.replicas}, and only ${after.isr} are whole`;
+    }
+    return undefined;
+  }
+}

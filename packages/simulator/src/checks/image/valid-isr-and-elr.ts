@@ -1,0 +1,38 @@
+import { NO_LEADER } from '@moldau/core';
+import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
+import type { ImageCheck } from './image-check.ts';
+
+/**
+ * P12: ISR members are assigned and unfenced, and the leader is one of them. The ELR is disjoint from the ISR, and is
+ * empty while the ISR has at least `min.insync.replicas` members.
+ */
+export class ValidIsrAndElr implements ImageCheck {
+  readonly name = 'P12 seats are sound';
+  compared = 0;
+
+  changed(image: ClusterImage): string | undefined {
+    for (const topic of image.topics.values()) {
+      for (const partition of topic.partitions) {
+        this.compared++;
+        const minimum = effectiveMinInsyncReplicas(image, topic.name, partition);
+        const problem = problemOf(partition, minimum, image);
+        if (problem !== undefined)
+          return `partition ${partition.partition}: ${problem} in ${JSON.stringify(partition)}`;
+      }
+    }
+    return undefined;
+  }
+}
+
+function problemOf(
+  { replicas, isr, elr, inDoubt, leader }: PartitionRegistration,
+  minimum: number,
+  { brokers }: ClusterImage,
+): string | undefined {
+  if (leader !== NO_LEADER && !isr.includes(leader)) return 'the leader is not in sync';
+  if ([...isr, ...elr].some((id) => !replicas.includes(id))) return 'a seat of a broker without a replica';
+  if (isr.some((id) => brokers.get(id)?.fenced !== false)) return 'a fenced broker is in sync';
+  if (isr.some((id) => elr.includes(id))) return 'a broker has two seats';
+  if (inDoubt.some((id) => !elr.includes(id))) return 'doubt about a broker without a seat';
+  return elr.length > 0 && isr.length >= minimum ? 'eligible replicas beside enough in-sync ones' : undefined;
+}

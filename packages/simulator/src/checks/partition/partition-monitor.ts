@@ -1,0 +1,105 @@
+import type { NodeId, Offset } from '@moldau/core';
+import type { PartitionRegistration } from '@moldau/metadata';
+import type { Partition } from '@moldau/replication';
+import { onlyAdvances } from '../../client/rising-groups.ts';
+import type { ClusterMember, RunningNode } from '../../cluster/cluster-member.ts';
+import { isCompacted } from '../compacted-topics.ts';
+import { LogView } from '../log-view.ts';
+import { Digests, ObservedLog } from '../observed-log.ts';
+import { isSwapping, storedBatches, storedLog } from '../stored-batches.ts';
+import { ViolationError } from '../violation.ts';
+import { gatherCommits } from './commit.ts';
+import { OffsetsNeverFall } from './offsets-never-fall.ts';
+import type { PartitionCheck, Replica } from './partition-check.ts';
+import { partitionChecks } from './partition-checks.ts';
+
+/** Runs the checks of one partition as its replicas change. A violation ends the run immediately. */
+export class PartitionMonitor {
+  readonly checks: readonly PartitionCheck[];
+  /** The checks that run after every event of a leader. They are filtered once to keep that path cheap. */
+  readonly #whileLeading: readonly PartitionCheck[];
+  /** The number of leaders after the first. */
+  elections = -1;
+  /** The largest high watermark so far. */
+  committedTo = 0 as Offset;
+  readonly #digests: Digests;
+  readonly #replicas = new Map<NodeId, Replica>();
+  /**
+   * Whether the topic ever had `log.durability=page-cache`. Committed records are then lost if all replicas lose power
+   * (P2).
+   */
+  #mayLose = false;
+
+  /** `agreed` returns the committed state of the partition. */
+  constructor(topic: string, agreed: () => PartitionRegistration | undefined) {
+    this.#digests = new Digests({ keepsBatches: isCompacted(topic) });
+    const ofGroups = topic === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances)] : [];
+    this.checks = [...partitionChecks(agreed), ...ofGroups];
+    this.#whileLeading = this.checks.filter(({ leading }) => leading !== undefined);
+  }
+
+  /** Registers a new incarnation of a replica, with the batches that are on its disk. */
+  join({ id, machine }: ClusterMember, running: RunningNode, partition: Partition): Replica {
+    const { topicId, topicName, partition: index } = partition;
+    const memory = running.node.logs.get(topicId, index)!;
+    const view = new LogView(memory);
+    // The directory of a new, empty log may still hold files of a deleted topic with the same name.
+    const stored = view.endOffset === 0 ? undefined : storedBatches(machine.disk, `${topicName}-${index}`);
+    const log = new ObservedLog(view, this.#digests, stored);
+    const { highWatermark, flushedOffset } = partition.log;
+    const commits = gatherCommits(partition);
+    const position = { highWatermark, flushedOffset, leads: undefined };
+    const replica = { node: id, machine, running, partition, log, memory, commits, ...position };
+    this.#replicas.set(id, replica);
+    return replica;
+  }
+
+  /** Must be called after every event of the node. */
+  inspect(replica: Replica): void {
+    if (replica.partition.commitPosition !== 'flushedOffset') this.#mayLose = true;
+    if (hasChanged(replica)) this.#check(replica);
+    if (replica.leads === undefined) return;
+    for (const check of this.#whileLeading) {
+      if (this.#mayLose && check.needsFlush) continue;
+      const what = check.leading!(replica, this.#replicas);
+      if (what !== undefined) throw new ViolationError({ check: check.name, what });
+    }
+  }
+
+  #check(replica: Replica): void {
+    const { partition, commits, leads } = replica;
+    this.#notify((check) => check.changed?.(replica));
+    replica.leads = partition.role.kind === 'leader' ? partition.leaderEpoch : undefined;
+    const epoch = replica.leads;
+    if (epoch !== undefined && epoch !== leads) {
+      this.elections++;
+      const directory = `${partition.topicName}-${partition.partition}`;
+      const { disk } = replica.machine;
+      const stored = isSwapping(disk, directory) ? [] : storedLog(disk, directory);
+      this.#notify((check) => check.elected?.(replica, epoch, stored));
+    }
+    replica.highWatermark = partition.highWatermark;
+    if (partition.highWatermark > this.committedTo) this.committedTo = partition.highWatermark;
+    replica.flushedOffset = partition.log.flushedOffset;
+    for (const commit of commits.splice(0)) this.#notify((check) => check.committed?.(replica, commit, this.#replicas));
+  }
+
+  #notify(call: (check: PartitionCheck) => string | undefined): void {
+    for (const check of this.checks) {
+      if (this.#mayLose && check.needsFlush) continue;
+      const what = call(check);
+      if (what !== undefined) throw new ViolationError({ check: check.name, what });
+    }
+  }
+}
+
+/** Runs after every event, so it must be cheap. */
+function hasChanged({ partition, log, highWatermark, flushedOffset, leads }: Replica): boolean {
+  const { role } = partition;
+  return (
+    partition.highWatermark !== highWatermark ||
+    partition.log.flushedOffset !== flushedOffset ||
+    log.isBehind ||
+    (role.kind === 'leader' ? role.leaderEpoch : undefined) !== leads
+  );
+}

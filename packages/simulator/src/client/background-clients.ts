@@ -1,0 +1,69 @@
+import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import { CHECKED_TOPIC } from './checked-topic.ts';
+import { GroupMembers } from './group/group-members.ts';
+import { KafkaApiWorkload } from './kafka-api-workload.ts';
+import { Operator } from './operator.ts';
+import type { WorkloadOptions } from './workload.ts';
+
+export interface BackgroundOptions {
+  /** The mean pauses between the operator's tasks and between Kafka API requests. */
+  readonly choreMs: number;
+  readonly questionMs: number;
+}
+
+const GROUP_MEMBERS = 3;
+const topics = ['orders', 'clicks', 'clicks.old'];
+
+/** The addresses of the brokers, in the order of their ids. */
+export interface Reachable {
+  readonly addresses: readonly string[];
+  readonly brokerIds: readonly number[];
+}
+
+/** The clients that run beside the checked workload: an operator, two consumer groups and a Kafka API client. */
+export class BackgroundClients {
+  readonly #options: BackgroundOptions;
+  #operator: Operator | undefined;
+  #kafkaApis: KafkaApiWorkload | undefined;
+  #groups: readonly GroupMembers[] = [];
+
+  constructor(options: BackgroundOptions) {
+    this.#options = options;
+  }
+
+  start(machine: SimulatedMachine, cluster: Reachable, workload: WorkloadOptions): void {
+    const { addresses: brokers, brokerIds } = cluster;
+    const { choreMs, questionMs } = this.#options;
+    const busy = { name: CHECKED_TOPIC, partitions: workload.partitions, replicas: workload.replicationFactor };
+    machine.start((ports) => {
+      this.#operator = new Operator(ports, { brokers, brokerIds, topics, busy, pauseMs: choreMs });
+      const topic = { name: busy.name, partitions: busy.partitions };
+      this.#groups = (['classic', 'consumer'] as const).map((protocol) => {
+        return new GroupMembers(ports, { group: protocol, protocol, members: GROUP_MEMBERS, brokers, topic });
+      });
+      this.#kafkaApis = new KafkaApiWorkload(ports, { brokers, topics, busy: busy.name, pauseMs: questionMs });
+    });
+  }
+
+  get checks(): readonly { readonly name: string; readonly compared: number }[] {
+    const groups = this.#groups.flatMap(({ history }) => history.checks);
+    return this.#kafkaApis === undefined ? [] : [this.#kafkaApis, ...groups];
+  }
+
+  stop(): void {
+    this.#operator?.stop();
+    this.#kafkaApis?.stop();
+    for (const group of this.#groups) group.settle();
+  }
+
+  /** Requests an unclean election for partitions whose leader only an operator can choose. */
+  elect(partitions: Parameters<Operator['elect']>[0]): void {
+    this.#operator?.elect(partitions);
+  }
+
+  /** After `stop`: describes what is unfinished, or returns undefined. */
+  get waitsFor(): string | undefined {
+    const group = this.#groups.find(({ waitsFor }) => waitsFor !== undefined);
+    return this.#operator?.waitsFor ?? this.#kafkaApis?.waitsFor ?? group?.waitsFor;
+  }
+}

@@ -1,0 +1,2 @@
+/** The topic with `cleanup.policy=compact`. */
+export const COMPACTED_TOPIC = 'prices';

@@ -1,0 +1,4 @@
+/** Thrown by a simulated application to abort its transaction. */
+export class ApplicationAbort extends Error {
+  override readonly name = 'ChangedMind';
+}

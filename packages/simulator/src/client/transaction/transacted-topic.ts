@@ -1,2 +1,0 @@
-/** The topic whose records are all written in transactions. */
-export const TRANSACTED_TOPIC = 'payments';

@@ -1,0 +1,77 @@
+import { batchBytes, decodeBatch, nextOffset } from '@moldau/records';
+import { readTransactions } from '../../checks/transaction-log.ts';
+import { ViolationError } from '../../checks/violation.ts';
+import type { TransactionHistory } from '../../history/transaction-history.ts';
+import { decodeValue } from '../record-value.ts';
+
+/** The contents of a partition at rest. */
+interface Contents {
+  /** The numbers of the committed records, in order. */
+  readonly numbers: readonly number[];
+  readonly end: number;
+}
+
+export interface Reading {
+  readonly position: number;
+  readonly numbers: readonly number[];
+}
+
+/** Compares the logs of a topic with the results that its producers and consumers saw. */
+export class TransactionChecker {
+  readonly #ownEnd = { name: 'X5 a transaction has one epoch, and its own end', compared: 0 };
+  readonly #asRead = { name: 'X2 readers of committed records see those that count', compared: 0 };
+  readonly #history: TransactionHistory;
+  readonly #hasOwnEpochs: (transactionalId: string) => boolean;
+  #contents: readonly Contents[] = [];
+
+  /** `hasOwnEpochs` returns whether each transaction of the id has its own producer epoch. */
+  constructor(history: TransactionHistory, hasOwnEpochs: (transactionalId: string) => boolean) {
+    this.#history = history;
+    this.#hasOwnEpochs = hasOwnEpochs;
+  }
+
+  get checks(): readonly { readonly name: string; readonly compared: number }[] {
+    return [...this.#history.checks, this.#ownEnd, this.#asRead];
+  }
+
+  /** Takes the log of each partition. All producers must have stopped. */
+  take(logs: readonly Buffer[]): void {
+    this.#contents = logs.map((log, partition) => this.#contentsOf(log, partition));
+  }
+
+  /** Whether the readers have reached the end of every partition. */
+  haveRead(readings: readonly Reading[]): boolean {
+    return this.#contents.every(({ end }, partition) => readings[partition]!.position >= end);
+  }
+
+  /** `offsets` has the committed offset of the group of each transactional id. */
+  check(readings: readonly Reading[], offsets: ReadonlyMap<string, number>): void {
+    this.#history.check(
+      this.#contents.map(({ numbers }) => numbers),
+      offsets,
+    );
+    for (const [partition, { numbers }] of this.#contents.entries()) {
+      const read = readings[partition]!.numbers;
+      this.#asRead.compared += numbers.length;
+      const index = Array.from({ length: Math.max(numbers.length, read.length) }, (_, i) => i).find(
+        (i) => numbers[i] !== read[i],
+      );
+      if (index === undefined) continue;
+      const what = `of partition ${partition} record ${numbers[index]} counts, and ${read[index]} was read in its place`;
+      throw new ViolationError({ check: this.#asRead.name, what });
+    }
+  }
+
+  #contentsOf(log: Buffer, partition: number): Contents {
+    const numbersIn = (at: number) => decodeBatch(log, at).map(({ value }) => decodeValue(value));
+    const { counted, problem } = readTransactions(log, (at) => {
+      this.#ownEnd.compared++;
+      return this.#hasOwnEpochs(this.#history.writerOf(numbersIn(at)[0]!)!.transactionalId);
+    });
+    if (problem !== undefined)
+      throw new ViolationError({ check: this.#ownEnd.name, what: `in partition ${partition} ${problem}` });
+    let end = 0;
+    for (let at = 0; at < log.length; at += batchBytes(log, at)) end = nextOffset(log, at);
+    return { numbers: counted.flatMap(numbersIn), end };
+  }
+}

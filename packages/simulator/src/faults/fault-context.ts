@@ -1,0 +1,45 @@
+import type { ClusterImage } from '@moldau/metadata';
+import type { MoldauNode } from '@moldau/server';
+import type { Scheduler } from '../kernel/scheduler.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
+import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import type { SimulatedNetwork } from '../network/simulated-network.ts';
+import type { DiskFaultPolicy } from './disk-fault-policy.ts';
+
+/** The metadata quorum, or a partition of the checked topic, of the pipeline's input, or of `__transaction_state`. */
+export type Led = 'quorum' | 'partition' | 'input' | 'transactions';
+
+/** A state that a fault is meant to bring about, but does not always. */
+export type Effect = 'stale active broker' | 'stale leader' | 'snapshot restarted';
+
+/** The cluster as faults see it. */
+export interface FaultContext {
+  readonly machines: readonly SimulatedMachine[];
+  /** The machines that vote in the metadata quorum, and those that are only brokers. `others` may be empty. */
+  readonly voters: readonly SimulatedMachine[];
+  readonly others: readonly SimulatedMachine[];
+  /** The client machines. Faults never crash them, but may cut their links. */
+  readonly clients: readonly SimulatedMachine[];
+  readonly network: SimulatedNetwork;
+  readonly scheduler: Scheduler;
+  readonly diskPolicy: DiskFaultPolicy;
+  /** The committed metadata. */
+  readonly image: ClusterImage;
+  /** The node that runs on a machine, if one does. */
+  nodeOn(machine: SimulatedMachine): MoldauNode | undefined;
+  /** Counts an effect for the summary of the run. */
+  observed(effect: Effect): void;
+  /** Returns the machine that currently leads the quorum or a partition of the given kind, if there is one. */
+  leader(of: Led): SimulatedMachine | undefined;
+  /** Starts the node of a machine that is down. */
+  start(machine: SimulatedMachine): void;
+  /** Stops a machine and gives it an empty disk. Returns false if the cluster is not healthy enough for that. */
+  replaceDisk(machine: SimulatedMachine): boolean;
+  /** Shuts the node down gracefully and starts it again. */
+  restart(machine: SimulatedMachine): void;
+  /** Starts a rolling restart, and returns a function that cancels it. */
+  restartAll(): () => void;
+}
+
+/** Injects one kind of fault. Returns a function that undoes it, or undefined if the fault is not applicable. */
+export type Fault = (context: FaultContext, random: SeededRandom, target: SimulatedMachine) => (() => void) | undefined;

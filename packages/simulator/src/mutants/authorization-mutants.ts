@@ -1,0 +1,34 @@
+import type { Mutant } from './mutant.ts';
+
+/** Bugs in authorization. */
+export const authorizationMutants: readonly Mutant[] = [
+  {
+    id: 115,
+    name: 'the rule of an API is left out',
+    edits: [
+      {
+        file: 'controller/src/security/request-authorizer.ts',
+        from: 'return authorizer && controllerRules',
+        to: "return name === 'incrementalAlterConfigs' ? undefined : authorizer && controllerRules",
+      },
+    ],
+  },
+  {
+    id: 116,
+    name: 'a Deny counts only where there is no Allow',
+    edits: [
+      { file: 'security/src/authorization/authorizer.ts', from: 'return allowed & ~denied;', to: 'return allowed;' },
+    ],
+  },
+  {
+    id: 117,
+    name: 'a connection keeps the right of a removed entry',
+    edits: [
+      {
+        file: 'security/src/authorization/acl-index.ts',
+        from: 'this.#entries.delete(id);\n    this.#changes++;',
+        to: 'this.#entries.delete(id);',
+      },
+    ],
+  },
+];

@@ -1,0 +1,29 @@
+import { Worker } from 'node:worker_threads';
+import { searchMutant } from '../../models/io/search-mutant.ts';
+import type { Detection } from '../detection.ts';
+import type { Mutant } from '../mutant.ts';
+import { SEEDS_MAX } from '../search-options.ts';
+import { runTest } from './run-test.ts';
+
+export interface SeedSearch {
+  /** The name of the mutant. */
+  readonly name: string;
+  readonly start: number;
+  readonly seeds: number;
+  readonly minutes: number;
+}
+
+const MINUTES_MAX = 10;
+const STATES_MAX = 1_000_000;
+
+/** Runs what the mutant declares as its detector: seeds from `start` on, a model or a test. */
+export async function findMutant({ name, edits, model, test }: Mutant, start: number): Promise<Detection> {
+  if (test !== undefined) return await runTest(test, edits);
+  if (model !== undefined) {
+    const { problem } = await searchMutant(name, STATES_MAX);
+    return problem === undefined ? { by: undefined, problem: '' } : { by: 'model', problem };
+  }
+  const workerData: SeedSearch = { name, start, seeds: SEEDS_MAX, minutes: MINUTES_MAX };
+  const worker = new Worker(new URL('./seeds-worker.ts', import.meta.url), { workerData });
+  return await new Promise((resolve, reject) => worker.once('message', resolve).once('error', reject));
+}

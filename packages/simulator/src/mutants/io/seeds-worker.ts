@@ -1,0 +1,18 @@
+// Runs seeds against one mutant, in a worker thread. The edits apply as modules are loaded, and no file changes.
+import { parentPort, workerData } from 'node:worker_threads';
+import type { Detection } from '../detection.ts';
+import { mutants } from '../mutants.ts';
+import type { SeedSearch } from './find-mutant.ts';
+import { installEdits } from './install-edits.ts';
+
+const { name, start, seeds, minutes } = workerData as SeedSearch;
+installEdits(mutants.find((mutant) => mutant.name === name)!.edits);
+
+const { runSeed } = await import('../../run/run-seed.ts');
+const end = performance.now() + minutes * 60_000;
+let caught: Detection = { by: undefined, problem: '' };
+for (let seed = start; seed < start + seeds && caught.by === undefined && performance.now() < end; seed++) {
+  const { outcome, problem } = await runSeed(seed);
+  if (outcome === 'broken' || outcome === 'stuck') caught = { by: seed, problem };
+}
+parentPort!.postMessage(caught);

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { readSearchOptions } from './search-options.ts';
+
+const mutants = [3, 55, 55].map((id) => ({ id, name: 'some bug', edits: [] }));
+const read = (line: string) => readSearchOptions(line.split(' ').filter(Boolean), mutants, 2);
+
+test('every mutant is hunted from seed 1 on, one on each core', () => {
+  expect(read('')).toEqual({ chosen: mutants, starts: [1], parallel: 2 });
+});
+
+test('ranges follow each other, and a number may stand for several mutants', () => {
+  expect(read('--start 7 --ranges 3 --only 55 --parallel 1')).toEqual({
+    chosen: mutants.slice(1),
+    starts: [7, 1007, 2007],
+    parallel: 1,
+  });
+});
+
+test.each(['--start -1', '--start x', '--start=', '--ranges 0', '--only 4', '--parallel 0', '--seeds 5', '5'])(
+  '%s makes no sense',
+  (line) => expect(read(line)).toBeUndefined(),
+);

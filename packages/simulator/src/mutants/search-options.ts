@@ -1,0 +1,44 @@
+import { parseArgs } from 'node:util';
+import type { Mutant } from './mutant.ts';
+
+export interface SearchOptions {
+  readonly chosen: readonly Mutant[];
+  /** The first seed of each range. */
+  readonly starts: readonly number[];
+  /** The number of mutants that run at the same time. */
+  readonly parallel: number;
+}
+
+/** A mutant that survives this many seeds counts as missed. */
+export const SEEDS_MAX = 1000;
+const RANGES_MAX = 100;
+
+/** Returns undefined for invalid arguments. `cores` is the default of `--parallel`. */
+export function readSearchOptions(
+  args: readonly string[],
+  mutants: readonly Mutant[],
+  cores: number,
+): SearchOptions | undefined {
+  const text = { type: 'string' } as const;
+  try {
+    const options = { start: text, ranges: text, only: text, parallel: text };
+    const { values } = parseArgs({ args: [...args], options });
+    const start = wholeNumber(values.start, 1);
+    const ranges = wholeNumber(values.ranges, 1);
+    const parallel = wholeNumber(values.parallel, cores);
+    const chosen = mutants.filter(({ id }) => values.only === undefined || id === Number(values.only));
+    const last = start + ranges * SEEDS_MAX;
+    const isValid =
+      ranges > 0 && ranges <= RANGES_MAX && parallel > 0 && chosen.length > 0 && Number.isSafeInteger(last);
+    if (!isValid) return undefined;
+    return { chosen, parallel, starts: Array.from({ length: ranges }, (_, i) => start + i * SEEDS_MAX) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns NaN if the text is not a whole number. */
+function wholeNumber(given: string | undefined, otherwise: number): number {
+  if (given === undefined) return otherwise;
+  return /^\d+$/.test(given) ? Number(given) : Number.NaN;
+}
