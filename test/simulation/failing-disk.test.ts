@@ -27,7 +27,7 @@ async function expectOthersToLead(breakDisk: (leader: Machine) => void, settings
   expect(known.leader).not.toBe(member.id);
 }
 
-describe('others lead', () => {
+describe('another broker takes over', () => {
   test.each(['fdatasync', 'write'] as const)('when the disk of a leader fails: %s', async (operation) => {
     await expectOthersToLead(({ disk }) => disk.failNext(operation, 'EIO', { path: '-0/' }));
   });

@@ -14,7 +14,7 @@ test.each([
   ['0', IN_FLIGHT_MAX],
   ['1', IN_FLIGHT_MAX],
   ['all', 0],
-] as const)('with acks=%s two moves of a leader cost at most %i records', async (acks, lostMax) => {
+] as const)('with acks=%s two leader changes lose at most %i records', async (acks, lostMax) => {
   const world = new ClusterWorld(new SeededRandom(1), { nodes: 3, voters: 3, settings: {} });
   const { scheduler, addresses: bootstrap } = world;
   world.startAll();

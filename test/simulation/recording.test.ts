@@ -6,7 +6,7 @@ import { runSeed } from '../../packages/simulator/src/run/run-seed.ts';
 /** Enough events for some faults and their consequences. */
 const until = 25_000;
 
-test('a seed goes the same way filmed as not, and its film has faults, decisions and logs that grow', async () => {
+test('recording does not change a run, and captures its faults, metadata changes and growing logs', async () => {
   const recorder = new RunRecorder();
   const recorded = await runSeed(1, { until, onBegin: recorder.begin });
   expect(recorded.hash).toBe((await runSeed(1, { until })).hash);

@@ -33,7 +33,7 @@ function watch({ transport }: Ports, node: number, request: messages.peer.WatchR
   return Object.assign(received, { stream });
 }
 
-test('a node tells of its replicas as often as it is asked to, of nothing but its life while they rest, and ends with its watcher', async () => {
+test('a node reports its replicas at the requested rate, sends only heartbeats while they are idle, and stops when canceled', async () => {
   const { world, workload, ports, pass, place } = await scenario();
   const partitions = [9, 0].map((partition) => ({ topicId: uuidToBytes(place.topicId), partition }));
   const leader = world.monitor.image.partition(place.topicId, 0)!.leader;
@@ -59,11 +59,11 @@ test('a node tells of its replicas as often as it is asked to, of nothing but it
   const { quorum } = world.members[leader - 1]!.running!.node;
   broker!.stream.cancel();
   await pass(100);
-  quorum.own = () => expect.unreachable('it still looks');
+  quorum.own = () => expect.unreachable('the node still samples its state');
   await pass(1000);
 });
 
-test('too many partitions are refused', async () => {
+test('a request for too many partitions is rejected', async () => {
   const { ports, pass } = await scenario();
   const received = watch(ports, 2, {
     partitions: new Array(1001).fill({ topicId: Buffer.alloc(16), partition: 0 }),
@@ -76,7 +76,7 @@ test('too many partitions are refused', async () => {
   });
 });
 
-test('the console tells a node that is paused from one that has ended, and both from one of an older version', async () => {
+test('the console distinguishes a paused node, a dead node and a node of an older version', async () => {
   const { world, ports, pass, place } = await scenario();
   const statesAt = (address: string) => {
     const watch = new NodeWatch(ports);

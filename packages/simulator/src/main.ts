@@ -45,7 +45,7 @@ function writeRecording(path: string, text: string): void {
   try {
     writeFileSync(path, text);
   } catch (error) {
-    throw new Error(`--film ${path}: ${(error as Error).message}`);
+    throw new Error(`cannot write the recording to ${path}: ${(error as Error).message}`);
   }
 }
 
@@ -92,7 +92,7 @@ async function repeat(first: SeedResult, runSeed: RunSeed, run: SeedOptions): Pr
 /** A hash that differs from the accepted one means that behavior has changed or depends on this machine. */
 function compare(result: SeedResult, accepted = result.hash): SeedResult {
   if (result.hash === accepted) return result;
-  const problem = `it ended in ${accepted} before, now in ${result.hash}; if that is meant: npm run sim:accept`;
+  const problem = `the trace hash is ${result.hash}, but ${accepted} is accepted; if the change is intended, run npm run sim:accept`;
   return { ...result, outcome: 'nondeterministic', problem };
 }
 

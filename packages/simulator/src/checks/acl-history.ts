@@ -51,8 +51,11 @@ export class AclHistory {
     const first = this.#states.findLastIndex(({ from }) => from <= since);
     if (this.#states.slice(first).some(({ entries }) => allows([...entries.values()], user, required) === allowed))
       return;
-    const decision = `${user.principal} was ${allowed ? 'allowed' : 'refused'} ${what} of ${required.name}`;
-    throw new ViolationError({ check: this.newest.name, what: `${decision}, against ${JSON.stringify(this.entries)}` });
+    const decision = `${user.principal} was ${allowed ? 'allowed' : 'denied'} ${what} of ${required.name}`;
+    throw new ViolationError({
+      check: this.newest.name,
+      what: `${decision}, contrary to the ACLs ${JSON.stringify(this.entries)}`,
+    });
   }
 
   #created(name: string, operation: number, type: number): void {
@@ -64,7 +67,7 @@ export class AclHistory {
     if (operation === CREATE && allows(this.entries, user, onCluster)) return;
     throw new ViolationError({
       check: this.unchanged.name,
-      what: `${user.principal} has made ${name} without a right`,
+      what: `${user.principal} created or changed ${name} without permission`,
     });
   }
 }

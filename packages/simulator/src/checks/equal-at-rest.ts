@@ -30,7 +30,7 @@ export function unequalAtRest(
     );
     const other = others.findIndex((stored) => !stored.equals(first!));
     if (other < 0) continue;
-    const what = `partition ${partition} is on node ${replicas[other + 1]} other than on node ${replicas[0]}`;
+    const what = `partition ${partition} differs between node ${replicas[other + 1]} and node ${replicas[0]}`;
     return { check: 'P25 replicas are equal byte for byte', what };
   }
   return undefined;

@@ -22,7 +22,8 @@ export function unequalByKey(members: readonly ClusterMember[], agreed: ClusterI
       const [first, ...others] = disks.map((disk) => contentsOf(storedBatches(disk, directory), gapsBelow));
       for (const { values, rest } of others) {
         const missing = first!.values.missingIn(values) ?? values.missingIn(first!.values);
-        const what = missing ?? (rest.equals(first!.rest) ? undefined : 'what was never compacted differs');
+        const what =
+          missing ?? (rest.equals(first!.rest) ? undefined : 'the uncompacted range differs between replicas');
         if (what !== undefined) return { check: 'P25 compacted replicas say the same', what: `${directory}: ${what}` };
       }
     }

@@ -243,19 +243,15 @@ test.each(Object.entries(partitionScenarios))('%s', (name, scenario) => {
 test.each([
   { membership: 'the ELR', elr: [TWO], violation: ['P2 P9 committed is on disk everywhere'] },
   { membership: 'neither', elr: [], violation: [] },
-])(
-  'a replica without its copy is excused only when it has left both ISR and ELR: $membership',
-  ({ elr, violation }) => {
-    const later = { ...agreed, partitionEpoch: 2, isr: [ONE], elr } as unknown as PartitionRegistration;
-    const scenario = (notify: Notify<PartitionCheck>) =>
-      agreedOn(notify, {}, replica(TWO, [A, B], { flushedOffset: 0 }));
-    const found = violations(
-      partitionChecks(() => later),
-      scenario,
-    );
-    expect(found).toEqual(violation);
-  },
-);
+])('a replica may lack committed records only when it has left both ISR and ELR: $membership', ({ elr, violation }) => {
+  const later = { ...agreed, partitionEpoch: 2, isr: [ONE], elr } as unknown as PartitionRegistration;
+  const scenario = (notify: Notify<PartitionCheck>) => agreedOn(notify, {}, replica(TWO, [A, B], { flushedOffset: 0 }));
+  const found = violations(
+    partitionChecks(() => later),
+    scenario,
+  );
+  expect(found).toEqual(violation);
+});
 
 test('a replica is proposed for the ISR once it has everything committed', () => {
   const propose = (joiner: Replica) => (notify: Notify<PartitionCheck>) => {
@@ -271,7 +267,7 @@ test('a replica is proposed for the ISR once it has everything committed', () =>
   expect(found).toEqual([['P1 P11 who leads or may lead has everything committed'], []]);
 });
 
-test('a replica with a seat keeps everything committed', () => {
+test('an ISR member must keep every committed record', () => {
   const found = violations(
     partitionChecks(() => agreed),
     (notify) => {
@@ -282,7 +278,7 @@ test('a replica with a seat keeps everything committed', () => {
   expect(found).toEqual(['P1 P11 who leads or may lead has everything committed']);
 });
 
-test('there is a story for every check', () => {
+test('there is a scenario for every check', () => {
   const names = [...quorumChecks(), ...partitionChecks(() => agreed)].map(({ name }) => name);
   const covered = [...Object.keys(quorumScenarios), ...Object.keys(partitionScenarios)];
   // This check depends on elapsed time, so it has a test of its own.

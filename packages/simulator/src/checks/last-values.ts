@@ -45,7 +45,7 @@ export class LastValues {
     for (const [key, { offset, value }] of this.#last) {
       const found = other.#last.get(key);
       if (found === undefined ? value === undefined : found.offset === offset && found.value === value) continue;
-      return `${key} was last written at offset ${offset}, and is there as of ${found?.offset ?? 'never'}`;
+      return `${key} was last written at offset ${offset}, but its latest offset in this log is ${found?.offset ?? 'none'}`;
     }
     return undefined;
   }

@@ -19,16 +19,16 @@ function read(hasOwnEpoch: boolean, ...entries: readonly Entry[]) {
   return { counted: counted.map((at) => starts.indexOf(at)), openSince, problem };
 }
 
-test('what is committed counts, in the order of the log', () => {
+test('committed batches are returned in log order', () => {
   const entries: Entry[] = [[1, 0], [2, 0], [1, 0], [2, 1, 'commit'], [1, 1, 'commit'], [2, 1], [2, 2, 'abort']]; // biome-ignore format: a log
   expect(read(true, ...entries)).toEqual({ counted: [0, 1, 2], openSince: undefined, problem: undefined });
 });
 
-test('what nobody ended is open', () => {
+test('a transaction without a marker is open', () => {
   expect(read(true, [1, 0], [1, 1, 'abort'], [2, 0], [1, 1])).toMatchObject({ counted: [], openSince: 2 });
 });
 
-test('a record of a newer epoch has no place in an open transaction', () => {
+test('a record of a newer epoch in an open transaction is a violation', () => {
   expect(read(true, [1, 0], [1, 1], [1, 1, 'abort']).problem).toContain('offset 1 of producer 1 has epoch 1');
 });
 

@@ -36,7 +36,7 @@ export class TransactionsAtRest {
     const member = this.#members[partitions[partition]!.leader - 1];
     const end = member?.running?.node.logs.get(id, partition)?.flushedOffset;
     const directory = `${name}-${partition}`;
-    if (member === undefined || end === undefined) return `nobody leads ${directory}`;
+    if (member === undefined || end === undefined) return `${directory} has no leader`;
     const known = this.#seen.get(directory);
     if (known?.end === end) return known.open;
     const log = storedBatches(member.machine.disk, directory);

@@ -78,7 +78,7 @@ export class CompactionWorkload {
   /** After `stop`: describes what is unfinished, or returns undefined. */
   get waitsFor(): string | undefined {
     if (this.#topic === undefined) return 'no compacted topic could be created';
-    return this.#pending > 0 ? `${this.#pending} updates of keys have no answer` : undefined;
+    return this.#pending > 0 ? `${this.#pending} sends to the compacted topic have not completed` : undefined;
   }
 
   /** Starts the final read of all partitions. */
@@ -92,7 +92,7 @@ export class CompactionWorkload {
     for (const [partition, end] of this.#ends)
       if (end > 0 && (this.#consumer!.position({ topic: COMPACTED_TOPIC, partition }) ?? 0) < end) return false;
     const problem = this.#history.check(this.#followed, () => true, true);
-    if (problem !== undefined) this.#fail(`who follows the topic: ${problem}`);
+    if (problem !== undefined) this.#fail(`the consumer of the compacted topic: ${problem}`);
     return true;
   }
 

@@ -54,7 +54,7 @@ export class EpochProbe {
       if (response === undefined) return;
       this.compared++;
       if (response.partitions[0]?.error !== 0) return;
-      const what = `${broker} leads epoch ${target.leaderEpoch} of partition ${target.partition} and served the one before`;
+      const what = `${broker} leads epoch ${target.leaderEpoch} of partition ${target.partition} but served a fetch of the previous epoch`;
       throw new ViolationError({ check: this.name, what });
     });
   }

@@ -84,7 +84,7 @@ export class KafkaApiWorkload {
   /** After `stop`: describes the oldest request without a response, or returns undefined. */
   get waitsFor(): string | undefined {
     const [oldest] = this.#pending;
-    return oldest && `nobody answered ${oldest.name} ${oldest.version}`;
+    return oldest && `no response to ${oldest.name} version ${oldest.version}`;
   }
 
   #pause(): void {
@@ -149,7 +149,8 @@ export class KafkaApiWorkload {
         if (stream !== this.#stream) return;
         const [oldest] = this.#pending.splice(0);
         this.#stream = undefined;
-        if (kind === 'cancelled') this.#fail(`${broker} closed the connection over ${oldest?.name} ${oldest?.version}`);
+        if (kind === 'cancelled')
+          this.#fail(`${broker} closed the connection during ${oldest?.name} version ${oldest?.version}`);
       },
     });
     return stream;
@@ -167,11 +168,12 @@ export class KafkaApiWorkload {
 
   #handleResponse(frame: Buffer): void {
     const sent = this.#pending.shift();
-    if (sent === undefined) return this.#fail('an answer to nothing');
+    if (sent === undefined) return this.#fail('a response arrived without a request');
     const { name, version } = sent;
     const api = apis[name] as unknown as Api;
     const { correlationId, bodyAt } = readResponseHeader(api, version, frame);
-    if (correlationId !== sent.correlationId) this.#fail(`the answer to ${name} ${version} is one to another question`);
+    if (correlationId !== sent.correlationId)
+      this.#fail(`the response to ${name} version ${version} has the wrong correlation id`);
     const response = decodeResponse(api, version, frame, bodyAt);
     this.compared++;
     if (name === 'apiVersions') this.#learnVersions(response as unknown as ResponseOf<'apiVersions'>);
@@ -189,7 +191,8 @@ export class KafkaApiWorkload {
 
   /** I6: a producer id is allocated only once in the whole cluster. */
   #learnProducerId({ producerId }: ResponseOf<'initProducerId'>): void {
-    if (producerId >= 0 && this.#producerIds.has(producerId)) this.#fail(`producer id ${producerId} given twice`);
+    if (producerId >= 0 && this.#producerIds.has(producerId))
+      this.#fail(`producer id ${producerId} was allocated twice`);
     this.#producerIds.add(producerId);
   }
 

@@ -55,11 +55,11 @@ export class ListOffsetsChecker {
     this.compared++;
     if (result.offset === expected.offset && result.timestamp === expected.timestamp) return;
     const [actualText, expectedText] = [result, expected].map(
-      ({ offset, timestamp }) => `offset ${offset} of time ${timestamp}`,
+      ({ offset, timestamp }) => `offset ${offset} with timestamp ${timestamp}`,
     );
     throw new ViolationError({
       check: this.name,
-      what: `asked for ${queried}, a leader told ${actualText}; it is ${expectedText}`,
+      what: `ListOffsets for ${queried} returned ${actualText}; expected ${expectedText}`,
     });
   }
 }

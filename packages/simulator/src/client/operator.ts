@@ -45,12 +45,12 @@ export class Operator {
 
   /** Requests an unclean leader election for these partitions. */
   elect(partitions: readonly { topic: string; partition: number }[]): void {
-    this.#work('elect by hand', () => this.#admin.electLeaders({ partitions, unclean: true }));
+    this.#work('run an unclean election', () => this.#admin.electLeaders({ partitions, unclean: true }));
   }
 
   /** After `stop`: describes the unfinished task, or returns undefined. */
   get waitsFor(): string | undefined {
-    return this.#busyWith && `the operator waits for an end of '${this.#busyWith}'`;
+    return this.#busyWith && `the operator's task '${this.#busyWith}' has not completed`;
   }
 
   /** Runs a random task after a pause. */
@@ -83,7 +83,7 @@ export class Operator {
         this.#options.topics.map((name) => ({ name })),
         { timeoutMs: STARTUP_TIMEOUT_MS },
       ),
-    'try a topic': () => this.#admin.createTopic(this.#newTopic(), { validateOnly: true }),
+    'validate a topic': () => this.#admin.createTopic(this.#newTopic(), { validateOnly: true }),
     'delete a topic': () => this.#admin.deleteTopics([this.#topic]),
     'add partitions': () => this.#admin.createPartitions(this.#topic, 1 + this.#ports.random.integer(PARTITIONS_MAX)),
     'change a topic': () => this.#admin.alterConfigs({ type: 'topic', name: this.#topic }, this.#change()),
@@ -96,27 +96,28 @@ export class Operator {
         this.#pick([CHANGED, { remove: Object.keys(CHANGED.set) }]),
       );
     },
-    'throttle moves': () => this.#throttle({ set: { [RATE]: '200000' } }, { set: { [THROTTLED]: '*' } }),
-    'throttle them no more': () => this.#throttle({ remove: [RATE] }, { remove: [THROTTLED] }),
-    'look at settings': () =>
+    'throttle reassignments': () => this.#throttle({ set: { [RATE]: '200000' } }, { set: { [THROTTLED]: '*' } }),
+    'remove the throttle': () => this.#throttle({ remove: [RATE] }, { remove: [THROTTLED] }),
+    'describe settings': () =>
       this.#admin.describeConfigs([
         { type: 'topic', name: this.#topic },
         { type: 'broker', name: '1' },
       ]),
-    'look at the cluster': () => this.#admin.metadata({ internal: true }),
-    'look at the quorum': () => this.#admin.describeQuorum(),
-    'look at offsets': () =>
+    'describe the cluster': () => this.#admin.metadata({ internal: true }),
+    'describe the quorum': () => this.#admin.describeQuorum(),
+    'list offsets': () =>
       this.#admin.listOffsets([{ ...this.#busyPartition(), at: this.#pick(['beginning', 'end'] as const) }]),
-    'look at replicas': () =>
+    'describe replicas': () =>
       this.#admin.describeReplicas([this.#busyPartition(), { topic: this.#topic, partition: 0 }]),
     'elect leaders': () => this.#admin.electLeaders(),
     'elect a leader': () => this.#admin.electLeaders({ partitions: [this.#busyPartition()] }),
-    'move a partition': () =>
+    'reassign a partition': () =>
       this.#admin.alterPartitionReassignments([{ topic: this.#topic, partition: 0, replicas: this.#nodes(2) }]),
-    'move a busy partition': () => this.#reassignBusy(),
-    'move another': () => this.#reassignBusy(),
-    'call a move off': () => this.#admin.alterPartitionReassignments([{ ...this.#busyPartition(), replicas: null }]),
-    'look at moves': () => this.#admin.listPartitionReassignments(),
+    'reassign a busy partition': () => this.#reassignBusy(),
+    'reassign another busy partition': () => this.#reassignBusy(),
+    'cancel a reassignment': () =>
+      this.#admin.alterPartitionReassignments([{ ...this.#busyPartition(), replicas: null }]),
+    'list reassignments': () => this.#admin.listPartitionReassignments(),
   };
 
   async #throttle(rate: Change, replicas: Change): Promise<void> {

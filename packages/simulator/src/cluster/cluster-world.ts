@@ -122,7 +122,7 @@ export class ClusterWorld implements FaultContext {
   }
 
   #startLater(machine: SimulatedMachine): void {
-    this.scheduler.after(1000, this.scheduler.world, 'look at the disk', () => {
+    this.scheduler.after(1000, this.scheduler.world, 'check the disk', () => {
       if (machine.disk.capacity === Number.POSITIVE_INFINITY) this.start(machine);
       else this.#startLater(machine);
     });
@@ -177,7 +177,7 @@ export class ClusterWorld implements FaultContext {
           machine.crash('process'); // the node reports the error and exits, and is restarted later
           this.#startLater(machine);
         } else
-          this.scheduler.after(0, incarnation, 'refuses to start', () => {
+          this.scheduler.after(0, incarnation, 'fails to start', () => {
             throw error;
           });
       });
@@ -206,7 +206,7 @@ export class ClusterWorld implements FaultContext {
   restart(machine: SimulatedMachine): void {
     const running = this.members.find((each) => each.machine === machine)?.running;
     if (running === undefined || running.incarnation !== machine.incarnation) return;
-    this.scheduler.after(0, running.incarnation, 'told to stop', () => {
+    this.scheduler.after(0, running.incarnation, 'graceful shutdown', () => {
       void running.node.stop().then(() => {
         machine.crash('process');
         this.start(machine);
@@ -257,7 +257,7 @@ export class ClusterWorld implements FaultContext {
   #notAtRest(): string | undefined {
     const nodes = this.members.map(({ running }) => (running?.incarnation.alive ? running.node : undefined));
     for (const [index, node] of nodes.entries()) {
-      if (node === undefined) return `node ${index + 1} does not run`;
+      if (node === undefined) return `node ${index + 1} is not running`;
       if (node.broker !== undefined && node.broker.state !== 'active')
         return `node ${index + 1} is ${node.broker.state}`;
     }
@@ -277,7 +277,7 @@ export class ClusterWorld implements FaultContext {
 
   #partitionNotAtRest(topicId: TopicId, { partition, leader, isr, replicas, adding, removing }: PartitionRegistration) {
     if (leader === NO_LEADER) return 'has no leader';
-    if (adding.length + removing.length > 0) return `is on its way to ${adding} from ${removing}`;
+    if (adding.length + removing.length > 0) return `is being reassigned (adding ${adding}, removing ${removing})`;
     if (isr.length < replicas.length) return `has only ${isr} of ${replicas} in sync`;
     const ends = replicas.flatMap((id) => {
       const replica = this.members[id - 1]!.running!.node.broker?.replicas.partition(topicId, partition);

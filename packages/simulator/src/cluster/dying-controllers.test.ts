@@ -17,9 +17,9 @@ type Response = { readonly topics: readonly { readonly error: number; readonly m
 test.each<[string, (controller: Controller) => void]>([
   ['is killed', (controller) => controller.crash('process')],
   ['loses its power', (controller) => controller.crash('power')],
-  ['stands still', (controller) => controller.pause(DOWN_MS)],
+  ['is paused', (controller) => controller.pause(DOWN_MS)],
 ])(
-  'no change of topics fails while the controller %s three times',
+  'no topic operation fails while the controller %s three times',
   async (_, end) => {
     const options = { nodes: 5, voters: 3, separateRoles: true, settings: {} };
     const world = new ClusterWorld(new SeededRandom(1), options);

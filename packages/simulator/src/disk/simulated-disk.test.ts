@@ -57,7 +57,7 @@ describe('a power cut', () => {
     expect(survivors.size).toBeGreaterThan(4);
   });
 
-  test('takes a new name back unless its directory was flushed', async () => {
+  test('may undo a new directory entry unless its directory was flushed', async () => {
     const seen = new Set<boolean>();
     for (let seed = 0; seed < 20; seed++) {
       const { disk, run } = machine(seed);
@@ -75,7 +75,7 @@ describe('a power cut', () => {
     expect(seen).toEqual(new Set([true, false]));
   });
 
-  test('a replaced file is the old one or the new one, whole', async () => {
+  test('leaves either the complete old or the complete new version of a replaced file', async () => {
     for (let seed = 0; seed < 20; seed++) {
       const { disk, run, scheduler } = machine(seed);
       await run((files) => files.replaceFile('/facts', Buffer.from('old')));
@@ -87,7 +87,7 @@ describe('a power cut', () => {
     }
   });
 
-  test('after a failed fdatasync loses what it was to cover, though the next one succeeds', async () => {
+  test('loses the writes of a failed fdatasync, even if the next one succeeds', async () => {
     const { disk, run } = machine(3);
     await run(async (files) => {
       const file = await files.open('/log', 'write');
@@ -103,7 +103,7 @@ describe('a power cut', () => {
   });
 });
 
-test('what was written again after a failed fdatasync is on the disk after the next', async () => {
+test('data that is rewritten after a failed fdatasync is durable after the next one', async () => {
   const { disk, run } = machine(3);
   await run(async (files) => {
     const file = await files.open('/log', 'write');
@@ -129,7 +129,7 @@ describe('a crash of the process alone', () => {
   });
 });
 
-test('a full disk takes what fits and says ENOSPC', async () => {
+test('a full disk writes what fits and fails with ENOSPC', async () => {
   const { disk, run } = machine(1);
   disk.capacity = 6;
   await run(async (files) => {

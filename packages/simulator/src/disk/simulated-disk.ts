@@ -144,7 +144,7 @@ export class SimulatedDisk implements DiskDevice {
     trigger.isArmed ||= path.includes(trigger.path);
     if (!trigger.isArmed || trigger.operations-- > 0) return;
     this.#trigger = undefined;
-    this.#scheduler.after(0, this.#scheduler.world, 'ambush', trigger.fire);
+    this.#scheduler.after(0, this.#scheduler.world, 'disk trigger', trigger.fire);
   }
 
   #failureOf(operation: DiskOperation, path: string): Failure | undefined {

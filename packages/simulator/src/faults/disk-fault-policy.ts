@@ -84,7 +84,7 @@ export class DiskFaultPolicy {
   get unrepaired(): string | undefined {
     this.#corrupted = this.#corrupted.filter((replica) => !this.#isRepaired(replica));
     const [corrupted] = this.#corrupted;
-    return corrupted && `${corrupted.machine.name} has not noticed that partition ${corrupted.partition} is damaged`;
+    return corrupted && `${corrupted.machine.name} has not noticed that partition ${corrupted.partition} is corrupt`;
   }
 
   #isRepaired({ topicId, partition, machine }: CorruptedReplica): boolean {

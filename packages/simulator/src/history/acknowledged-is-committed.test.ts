@@ -3,7 +3,7 @@ import { AcknowledgedIsCommitted } from './acknowledged-is-committed.ts';
 
 const send = { number: 7, producer: 1, partition: 2, acks: 'all', idempotent: true } as const;
 
-test('only acks=all promises that a record is committed, and whoever reads it relies on that', () => {
+test('a record must be committed when it is read or acknowledged with acks=all', () => {
   const check = new AcknowledgedIsCommitted((partition) => 10 * partition);
   expect(check.acknowledged(send, 19)).toBeUndefined();
   expect(check.acknowledged(send, 20)).toContain('committed up to 20');

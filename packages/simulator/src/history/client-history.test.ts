@@ -25,7 +25,7 @@ const readAll = (history: ClientHistory, sends: Send[], highWatermark = 100) => 
 };
 
 describe('the checks of a history', () => {
-  test('find nothing wrong where nothing is', () => {
+  test('accept a correct history', () => {
     const violated = violatedInvariants((history) => {
       const sends = [0, 1, 2].map(() => history.send(ordinary));
       for (const [offset, send] of sends.entries()) history.acknowledge(send, offset);
@@ -44,7 +44,7 @@ describe('the checks of a history', () => {
     expect(violated).toEqual(['P1']);
   });
 
-  test('but not one that retention removed, nor one nobody promised', () => {
+  test('but not one that retention removed, nor one that was never acknowledged', () => {
     const violated = violatedInvariants((history) => {
       const [a, b] = [history.send(ordinary), history.send(ordinary)];
       history.send(ordinary);
@@ -85,7 +85,7 @@ describe('the checks of a history', () => {
     expect([swapped, beforeItsPast]).toEqual([['I2'], ['I2']]);
   });
 
-  test('a record above the high watermark, a refused record, a skipped and a repeated one', () => {
+  test('a record above the high watermark, a rejected record, a skipped and a repeated one', () => {
     const above = violatedInvariants((history) => readAll(history, [history.send(ordinary)], 0));
     const rejected = violatedInvariants((history) => {
       const send = history.send(ordinary);

@@ -7,7 +7,7 @@ test.each([
   ['a time', 20, 3],
   ['a time between two', 31, 5],
   ['the newest time', 50, 5],
-  ['a time to come', 51, -1],
+  ['a future time', 51, -1],
   ['the newest record', NEWEST, 5],
   ['the beginning', EARLIEST, 3],
   ['the end', LATEST, 8],

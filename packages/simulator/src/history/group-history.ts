@@ -35,7 +35,7 @@ export class GroupHistory {
       const key = `${generation}/${partition}`;
       const owner = this.#owners.get(key) ?? member;
       if (owner !== member)
-        fail(this.#oneOwner.name, `${owner} and ${member} have partition ${partition} in ${generation}`);
+        fail(this.#oneOwner.name, `${owner} and ${member} both own partition ${partition} in generation ${generation}`);
       this.#owners.set(key, owner);
       this.#givenIn[partition] = Math.max(this.#givenIn[partition] ?? 0, generation);
       this.#oneOwner.compared++;
@@ -46,7 +46,8 @@ export class GroupHistory {
   joined(member: string, generation: number): void {
     const previous = this.#joined.get(member) ?? -1;
     this.#rises.compared++;
-    if (generation < previous) fail(this.#rises.name, `${member} was in ${previous} and then in ${generation}`);
+    if (generation < previous)
+      fail(this.#rises.name, `${member} was in generation ${previous} and then in ${generation}`);
     this.#joined.set(member, generation);
   }
 
@@ -61,7 +62,7 @@ export class GroupHistory {
     if (generation < known)
       fail(
         this.#staleRejected.name,
-        `${member} committed in ${generation}, when ${partition} had an owner in ${known}`,
+        `${member} committed in generation ${generation}, after partition ${partition} was assigned in ${known}`,
       );
     this.#acknowledged[partition] = Math.max(this.#acknowledged[partition] ?? 0, offset);
     this.#lost = this.#lost.filter((lost) => lost.partition !== partition || lost.generation >= generation);
@@ -83,7 +84,7 @@ export class GroupHistory {
     if (offset < floor || offset > highest)
       fail(
         this.#staysCommitted.name,
-        `${member} was told ${offset} for partition ${partition}, where ${floor} to ${highest} may be`,
+        `${member} fetched offset ${offset} for partition ${partition}; expected ${floor} to ${highest}`,
       );
   }
 }

@@ -44,11 +44,11 @@ export class NewestOfEachKey {
       const found = last.get(key);
       const expectation = `key ${key} was last written at offset ${newest.offset}`;
       if (found === undefined) {
-        if (!mayBeGone) return `${expectation}, and is gone`;
+        if (!mayBeGone) return `${expectation}, but is missing`;
       } else if (found.offset < newest.offset) {
         if (!(isSlow && mayBeGone)) return `${expectation}, and read at ${found.offset}`;
       } else if (found.number >= 0 && this.#updates[found.number]?.key !== key)
-        return `${expectation}, and has the value of another`;
+        return `${expectation}, but has the value of another key`;
     }
     return undefined;
   }

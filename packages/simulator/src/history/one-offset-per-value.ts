@@ -30,6 +30,6 @@ export class OneOffsetPerValue implements HistoryCheck {
     if (known === undefined) return undefined;
     this.compared++;
     if (known === offset) return undefined;
-    return `record ${send.number} stands at offsets ${known} and ${offset} of partition ${send.partition}`;
+    return `record ${send.number} is at offsets ${known} and ${offset} of partition ${send.partition}`;
   }
 }

@@ -24,6 +24,6 @@ export class RejectedIsNeverRead implements HistoryCheck {
 
   #checkAbsent(send: Send): string | undefined {
     this.compared++;
-    return this.#rejected.has(send.number) ? `record ${send.number} was refused and yet read` : undefined;
+    return this.#rejected.has(send.number) ? `record ${send.number} was rejected but later read` : undefined;
   }
 }

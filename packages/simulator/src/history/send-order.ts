@@ -28,7 +28,7 @@ export class SendOrder implements HistoryCheck {
       const last = lastOf.get(send.producer) ?? -1;
       lastOf.set(send.producer, send.number);
       if (send.idempotent && send.number < last)
-        return `producer ${send.producer} sent record ${send.number} before ${last}, which stands before it in partition ${partition}`;
+        return `producer ${send.producer} sent record ${send.number} before ${last}, which precedes it in partition ${partition}`;
       const problem = this.#checkAboveFloor(send, offset);
       if (problem !== undefined) return problem;
     }
@@ -39,6 +39,6 @@ export class SendOrder implements HistoryCheck {
     this.compared++;
     const floor = this.#floors[send.number] ?? -1;
     if (offset > floor) return undefined;
-    return `record ${send.number} stands at offset ${offset}, though ${floor} was acknowledged before it was sent`;
+    return `record ${send.number} is at offset ${offset}, though ${floor} was acknowledged before it was sent`;
   }
 }

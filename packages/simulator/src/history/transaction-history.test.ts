@@ -11,8 +11,8 @@ function twoTransactions() {
 
 const at = (offset: number) => new Map([['payer', offset]]);
 
-describe('what producers were told', () => {
-  test('fits logs that have it all', () => {
+describe('the transaction history', () => {
+  test('accepts logs that match the results of the producers', () => {
     const { history, attempts, a, b } = twoTransactions();
     attempts[0].outcome = 'committed';
     const committed = [[a[0]!, b[0]!], [a[1]!, b[1]!]]; // biome-ignore format: by partition
@@ -44,7 +44,7 @@ describe('what producers were told', () => {
     ],
     [
       'X9',
-      'an offset that does not count with its records',
+      'an offset that is not committed with its records',
       [
         [0, 2],
         [1, 3],
@@ -57,19 +57,19 @@ describe('what producers were told', () => {
     expect(() => history.check(counted, at(offset))).toThrow(`${check} `);
   });
 
-  test('X3: an aborted transaction that counts', () => {
+  test('X3: an aborted transaction that is visible', () => {
     const { history, attempts } = twoTransactions();
     attempts[1].outcome = 'aborted';
     expect(() => history.check([[0, 2], [1, 3]], at(3))).toThrow('X3 '); // biome-ignore format: by partition
   });
 
-  test('X10: a transaction over inputs that another one had worked off', () => {
+  test('X10: a transaction over inputs that another one has processed', () => {
     const { history } = twoTransactions();
     const again = history.begin('payer', 1, 3);
     expect(() => history.check([[0, history.write(again)], [1]], at(3))).toThrow('X10 ');
   });
 
-  test('X9: an offset that falls, or that nobody committed', () => {
+  test('X9: an offset that decreases or was never committed', () => {
     const { history, attempts } = twoTransactions();
     attempts[0].outcome = 'committed';
     attempts[1].outcome = 'aborted';

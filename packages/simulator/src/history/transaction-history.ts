@@ -66,7 +66,7 @@ export class TransactionHistory {
     this.#withOffsets.compared++;
     const mayCount = this.#of(transactionalId).some(({ to, outcome }) => to === offset && outcome !== 'aborted');
     if (offset < floor || (offset > 0 && !mayCount))
-      fail(this.#withOffsets.name, `${transactionalId} was told offset ${offset}, after ${floor} was committed`);
+      fail(this.#withOffsets.name, `${transactionalId} fetched offset ${offset} after ${floor} was committed`);
   }
 
   /** Checks the committed records of the topic and the committed offsets of the groups at the end of a run. */
@@ -79,11 +79,17 @@ export class TransactionHistory {
         if (!this.#isCommitted(attempt, there)) continue;
         this.#once.compared++;
         if (attempt.from !== next)
-          fail(this.#once.name, `${describe(attempt)} counts, where results up to input ${next - 1} are there`);
+          fail(
+            this.#once.name,
+            `${describe(attempt)} is committed, but the results before it end at input ${next - 1}`,
+          );
         next = attempt.to;
       }
       if (offset !== next)
-        fail(this.#withOffsets.name, `${transactionalId} goes on at ${offset}, and has results up to ${next - 1}`);
+        fail(
+          this.#withOffsets.name,
+          `${transactionalId} has the committed offset ${offset}, but results up to input ${next - 1}`,
+        );
     }
   }
 
@@ -107,11 +113,12 @@ export class TransactionHistory {
     const found = records.filter((number) => there.has(number)).length;
     this.#whole.compared++;
     if (found > 0 && found < records.length)
-      fail(this.#whole.name, `of ${describe(attempt)} ${found} of ${records.length} records count`);
+      fail(this.#whole.name, `only ${found} of ${records.length} records of ${describe(attempt)} are committed`);
     this.#asReported.compared++;
     if (outcome === 'committed' && found === 0)
-      fail(this.#asReported.name, `${describe(attempt)} is committed, and gone`);
-    if (outcome === 'aborted' && found > 0) fail(this.#asReported.name, `${describe(attempt)} is aborted, and counts`);
+      fail(this.#asReported.name, `${describe(attempt)} was reported as committed but is missing`);
+    if (outcome === 'aborted' && found > 0)
+      fail(this.#asReported.name, `${describe(attempt)} was reported as aborted but is visible`);
     return found > 0;
   }
 }

@@ -5,7 +5,7 @@ import { SeededRandom } from './seeded-random.ts';
 import { SimulatedClock, WallClock } from './simulated-clock.ts';
 
 describe('the scheduler', () => {
-  test('runs events by time, and those of one time in the order they were asked for', async () => {
+  test('runs events by time, and those of one time in the order they were scheduled', async () => {
     const scheduler = new Scheduler();
     const random = new SeededRandom(1);
     const expected: [time: number, order: number][] = [];
@@ -33,7 +33,7 @@ describe('the scheduler', () => {
     expect(seen).toEqual(['task', 'event']);
   });
 
-  test('keeps the events of a paused life back while its clock runs on, then delivers them in order', async () => {
+  test('holds the events of a paused process while its clock runs on, then delivers them in order', async () => {
     const scheduler = new Scheduler();
     const incarnation = scheduler.begin('node');
     const clock = new SimulatedClock(scheduler, incarnation, new WallClock(scheduler, { offsetMs: 0, drift: 0 }), 1000);
@@ -55,7 +55,7 @@ describe('the scheduler', () => {
     expect(seen).toEqual([10, 25, 30, 40]);
   });
 
-  test('a dead life gets no events and a cancelled timer never runs', async () => {
+  test('a dead process gets no events and a canceled timer never runs', async () => {
     const scheduler = new Scheduler();
     const incarnation = scheduler.begin('node');
     const seen: string[] = [];
@@ -66,7 +66,7 @@ describe('the scheduler', () => {
     expect(seen).toEqual([]);
   });
 
-  test('equal seeds give equal hashes, other seeds others', async () => {
+  test('equal seeds give equal hashes, and different seeds different ones', async () => {
     const run = async (seed: number) => {
       const scheduler = new Scheduler();
       const random = new SeededRandom(seed);
@@ -80,7 +80,7 @@ describe('the scheduler', () => {
   });
 });
 
-describe('seeded chance', () => {
+describe('SeededRandom', () => {
   test('a fork does not depend on what its parent has drawn', () => {
     const fresh = new SeededRandom(5);
     const used = new SeededRandom(5);
@@ -89,7 +89,7 @@ describe('seeded chance', () => {
     expect(used.fork('disk').next()).not.toBe(fresh.fork('network').next());
   });
 
-  test('is spread evenly', () => {
+  test('is uniformly distributed', () => {
     const random = new SeededRandom(9);
     const counts = new Array(10).fill(0);
     for (let i = 0; i < 100_000; i++) counts[random.integer(10)]++;

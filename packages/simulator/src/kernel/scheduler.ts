@@ -100,7 +100,7 @@ export class Scheduler {
 
   /** Releases the held events when the pause ends, which may be extended in the meantime. */
   #releaseLater(incarnation: Incarnation): void {
-    this.at(incarnation.heldUntil, this.world, `${incarnation.name} goes on`, () => {
+    this.at(incarnation.heldUntil, this.world, `${incarnation.name} resumes`, () => {
       if (incarnation.heldUntil > this.#now) return this.#releaseLater(incarnation);
       const held = this.#held.get(incarnation)!;
       this.#held.delete(incarnation);
@@ -127,8 +127,8 @@ export class Scheduler {
     }
     this.#eventsNow = event.time === this.#now ? this.#eventsNow + 1 : 0;
     if (this.#eventsNow > EVENTS_AT_ONE_TIME_MAX)
-      throw new Error(`time stands still at ${this.#now} ms: ${event.what}`);
-    if (this.#events >= this.lastEvent) throw new EventLimitReached(`cut short after event ${this.#events}`);
+      throw new Error(`simulated time does not advance at ${this.#now} ms: ${event.what}`);
+    if (this.#events >= this.lastEvent) throw new EventLimitReached(`stopped by --until after event ${this.#events}`);
     this.#now = event.time;
     this.#events++;
     this.trace.happened(event);

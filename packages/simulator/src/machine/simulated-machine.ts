@@ -61,7 +61,7 @@ export class SimulatedMachine {
 
   /** Starts a process. `main` is called with its ports in a new event. */
   start(main: (ports: Ports, incarnation: Incarnation) => void): Incarnation {
-    if (this.#incarnation !== undefined) throw new Error(`${this.name} runs already`);
+    if (this.#incarnation !== undefined) throw new Error(`${this.name} is already running`);
     const incarnation = this.#options.scheduler.begin(this.name);
     this.#incarnation = incarnation;
     this.#options.scheduler.after(0, incarnation, 'start', () => main(this.#ports(incarnation), incarnation));
@@ -128,7 +128,7 @@ export class SimulatedMachine {
 function scrapedMetrics(scheduler: Scheduler, incarnation: Incarnation): Metrics {
   const gauges = new Map<() => number, string>();
   const scrape = () => {
-    for (const [read, name] of gauges) if (Number.isNaN(read())) throw new Error(`${name} is no number`);
+    for (const [read, name] of gauges) if (Number.isNaN(read())) throw new Error(`${name} is not a number`);
     scheduler.after(SCRAPE_MS, incarnation, 'scrape', scrape);
   };
   scheduler.after(SCRAPE_MS, incarnation, 'scrape', scrape);

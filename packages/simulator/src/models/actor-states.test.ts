@@ -30,7 +30,7 @@ class Adder implements Actor<number, Sum, number> {
   }
 }
 
-test('equal states are one, and nothing runs twice', () => {
+test('equal states are one object, and no transition runs twice', () => {
   const first = new ActorStates((_: null) => new Adder((sum) => sum), new Interner<Sum>()).begin(null).after;
   const three = first.take(1).after.take(2);
   const before = made;
@@ -40,7 +40,7 @@ test('equal states are one, and nothing runs twice', () => {
   expect(made - before).toBe(1); // the actor of the first state had moved on, so one had to be created
 });
 
-test('a view that leaves something out is found out', () => {
+test('an incomplete view is detected', () => {
   const states = new ActorStates((_: null) => new Adder((sum) => sum % 10), new Interner<Sum>());
   const turn = () => {
     let state = states.begin(null).after;

@@ -122,7 +122,7 @@ export class ActorStates<Start, Input, Output extends object, View> {
     const isSame = others.length === outputs.length && others.every((output, at) => output === outputs[at]);
     invariant(
       isSame && JSON.stringify(actor.view()) === JSON.stringify(after.view),
-      `two ways to one state go on differently, so its view leaves something out: ${JSON.stringify(state.view)}`,
+      `two paths to one state behave differently, so its view leaves something out: ${JSON.stringify(state.view)}`,
     );
   }
 

@@ -10,7 +10,7 @@ const counter = (bad: number, end = 100): Model<number> => ({
   problem: (state) => (state === bad ? `it is ${state}` : undefined),
 });
 
-test('the way to a problem has as few faults as can be, then as few moves', () => {
+test('the path to a problem has the fewest faults, then the fewest moves', () => {
   const { problem, trace, isComplete } = explore(counter(22), { statesMax: 1000 });
   expect([problem, isComplete]).toEqual(['it is 22', false]);
   expect(trace).toEqual(['start 1', 'jump', 'jump', 'up', 'up']);

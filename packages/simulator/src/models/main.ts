@@ -7,11 +7,11 @@ import { type ModelName, modelNames, search } from './models.ts';
 import { modelMutants } from './mutants.ts';
 
 const USAGE = `usage: npm run models -- [options]
-  --states N    different states of each model (1000000)
-  --minutes M   for each model: end earlier after so long
+  --states N    distinct states to visit in each model (1000000)
+  --minutes M   time limit for each model
   --only NAME   ${modelNames.join(', ')}
-  --json        one object for each model instead of text
-  --mutants     plant known bugs, and see whether the models find them`;
+  --json        print one JSON object per model
+  --mutants     apply known bugs and report whether the models detect them`;
 const EXIT_USAGE = 64;
 const EXIT_UNKNOWN = 4;
 
@@ -65,7 +65,7 @@ function describe(name: ModelName, result: Exploration, seconds: number): string
   if (problem !== undefined) return [`${name}: ${problem}`, ...trace.map((what) => `  ${what}`)].join('\n');
   const byFaults = states.map((count, faults) => `${count} with ${faults}`).join(', ');
   const part = result.isComplete ? '' : ' (not all)';
-  const caveat = hasTriedEnough(result) ? '' : '; unknown: not even all ways with one fault were tried';
+  const caveat = hasTriedEnough(result) ? '' : '; unknown: not all paths with one fault were tried';
   return `${name}: ${total(result)} states in ${seconds} s; by faults needed: ${byFaults}${part}${caveat}`;
 }
 
@@ -87,11 +87,12 @@ function readOptions(): Options | string {
       options: { states: text, minutes: text, only: text, json: flag, mutants: flag },
     });
     const names = modelNames.filter((name) => values.only === undefined || name === values.only);
-    if (names.length === 0) return `--only is '${values.only}'`;
+    if (names.length === 0) return `--only is '${values.only}'; it must be one of ${modelNames.join(', ')}`;
     const statesMax = Number(values.states ?? 1_000_000);
-    if (!(Number.isSafeInteger(statesMax) && statesMax > 0)) return `--states is '${values.states}'`;
+    if (!(Number.isSafeInteger(statesMax) && statesMax > 0))
+      return `--states is '${values.states}'; it must be a positive whole number`;
     const minutes = Number(values.minutes ?? Number.POSITIVE_INFINITY);
-    if (!(minutes > 0)) return `--minutes is '${values.minutes}'`;
+    if (!(minutes > 0)) return `--minutes is '${values.minutes}'; it must be a positive number`;
     return { names, statesMax, minutes, json: values.json, mutants: values.mutants };
   } catch (error) {
     return (error as Error).message;

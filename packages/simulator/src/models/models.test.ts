@@ -20,7 +20,7 @@ test.each(quick)('the search finds: %s', { timeout: 120_000 }, async (name) => {
   expect(trace.length).toBeGreaterThan(1);
 });
 
-test.each(modelMutants)('the bug fits the source as it is: $name', ({ edits }) => {
+test.each(modelMutants)('the mutant applies to the current source: $name', ({ edits }) => {
   for (const edit of edits) {
     const source = readFileSync(new URL(`../../../${edit.file}`, import.meta.url), 'utf8');
     expect(mutate(source, edit)).not.toBe(source);

@@ -7,10 +7,10 @@ import { mutants } from './mutants.ts';
 import { readSearchOptions, SEEDS_MAX, type SearchOptions } from './search-options.ts';
 
 const USAGE = `usage: npm run sim:mutants -- [options]
-  --start S      first seed for each of them (1)
-  --ranges N     look again from S+${SEEDS_MAX}, S+${2 * SEEDS_MAX}…, and tell the median of the seeds needed (1)
-  --only ID      those with this number in docs/development/mutants.md
-  --parallel N   so many at a time (one for each core)`;
+  --start S      first seed for each mutant (1)
+  --ranges N     search again from S+${SEEDS_MAX}, S+${2 * SEEDS_MAX}…, and report the median number of seeds needed (1)
+  --only ID      only the mutants with this number in docs/development/mutants.md
+  --parallel N   mutants to run at the same time (one per core)`;
 const EXIT_USAGE = 64;
 
 const options = readSearchOptions(process.argv.slice(2), mutants, availableParallelism());

@@ -23,6 +23,7 @@ export interface Mutant {
 /** Returns the source with the edit applied. Throws if the source has changed and the mutant must be updated. */
 export function mutate(source: string, { file, from, to }: Edit): string {
   const pieces = source.split(from);
-  if (pieces.length !== 2) throw new Error(`${file} has ${pieces.length - 1} times '${from}': adapt the mutant`);
+  if (pieces.length !== 2)
+    throw new Error(`${file} contains '${from}' ${pieces.length - 1} times instead of once; update the mutant`);
   return pieces.join(to);
 }

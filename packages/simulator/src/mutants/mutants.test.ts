@@ -5,7 +5,7 @@ import { mutants } from './mutants.ts';
 
 const packages = new URL('../../../', import.meta.url);
 
-test.each(mutants)('mutant $id, $name, fits the source as it is', ({ edits, test: path }) => {
+test.each(mutants)('mutant $id, $name, applies to the current source', ({ edits, test: path }) => {
   for (const edit of edits) {
     const source = readFileSync(new URL(edit.file, packages), 'utf8');
     expect(mutate(source, edit)).not.toBe(source);
@@ -13,7 +13,7 @@ test.each(mutants)('mutant $id, $name, fits the source as it is', ({ edits, test
   if (path !== undefined) expect(existsSync(new URL(path, packages))).toBe(true);
 });
 
-test('each has a name of its own', () => {
+test('mutant names are unique', () => {
   expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
 });
 

@@ -4,7 +4,7 @@ import { readSearchOptions } from './search-options.ts';
 const mutants = [3, 55, 55].map((id) => ({ id, name: 'some bug', edits: [] }));
 const read = (line: string) => readSearchOptions(line.split(' ').filter(Boolean), mutants, 2);
 
-test('every mutant is hunted from seed 1 on, one on each core', () => {
+test('by default every mutant runs from seed 1, one per core', () => {
   expect(read('')).toEqual({ chosen: mutants, starts: [1], parallel: 2 });
 });
 
@@ -17,6 +17,6 @@ test('ranges follow each other, and a number may stand for several mutants', () 
 });
 
 test.each(['--start -1', '--start x', '--start=', '--ranges 0', '--only 4', '--parallel 0', '--seeds 5', '5'])(
-  '%s makes no sense',
+  '%s is rejected',
   (line) => expect(read(line)).toBeUndefined(),
 );

@@ -62,7 +62,7 @@ describe('a simulated stream', () => {
     expect(client).toEqual(['x', 'y', 'closed ok']);
   });
 
-  test('says when its credit is used up and when there is some again', async () => {
+  test('reports when its credit is exhausted and when it is available again', async () => {
     const [client, server]: [string[], string[]] = [[], []];
     let accepted: MessageStream | undefined;
     const { scheduler, open } = twoMachines(1, (stream) => {
@@ -80,7 +80,7 @@ describe('a simulated stream', () => {
     expect([client, server]).toEqual([['drained'], ['small', 'too much']]);
   });
 
-  test('a break lets a prefix through, maybe late, and both sides hear of it once', async () => {
+  test('a break lets a prefix through, maybe late, and both sides are notified once', async () => {
     const outcomes = new Set<number>();
     for (let seed = 0; seed < 50; seed++) {
       const [client, server]: [string[], string[]] = [[], []];

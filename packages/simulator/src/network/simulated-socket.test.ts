@@ -5,7 +5,7 @@ import { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
 import { KAFKA_METHOD, SimulatedSocket } from './simulated-socket.ts';
 
-test('bytes fill the room there is, answers come back in order, and an end is an end for both', async () => {
+test('bytes fill the receive buffer, responses arrive in order, and end closes both sides', async () => {
   const scheduler = new Scheduler();
   const network = new SimulatedNetwork(scheduler, new SeededRandom(1));
   const [client, server] = [scheduler.begin('client'), scheduler.begin('server')];
@@ -18,8 +18,8 @@ test('bytes fill the room there is, answers come back in order, and an end is an
       room,
       arrived(bytes) {
         pieces.push(room.toString('latin1', 0, bytes));
-        if (pieces.join('') !== 'a question') return;
-        socket.write([Buffer.from('an '), Buffer.from('answer')]);
+        if (pieces.join('') !== 'a request') return;
+        socket.write([Buffer.from('a '), Buffer.from('response')]);
         socket.end();
       },
       drained() {},
@@ -36,9 +36,9 @@ test('bytes fill the room there is, answers come back in order, and an end is an
     },
     closed: ({ kind }) => void ends.push(`client ${kind}`),
   });
-  for (const part of ['a que', 'stion']) stream.send(Buffer.from(part));
+  for (const part of ['a req', 'uest']) stream.send(Buffer.from(part));
   await scheduler.runUntil(1000);
-  expect(pieces).toEqual(['a q', 'ue', 'sti', 'on']);
-  expect(response).toBe('an answer');
+  expect(pieces).toEqual(['a r', 'eq', 'ues', 't']);
+  expect(response).toBe('a response');
   expect(ends.sort()).toEqual(['client ok', 'server']);
 });

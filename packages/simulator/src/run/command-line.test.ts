@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readOptions } from './command-line.ts';
 
-test('one seed is looked at closely, many are not', () => {
+test('the debugging options need a single seed, and invalid values are rejected', () => {
   expect(readOptions(['--seed', '7', '--faults', '3,12', '--until', '500'])).toMatchObject({
     ...{ start: 7, seeds: 1 },
     run: { profile: 'swarm', onlyFaults: [3, 12], until: 500 },

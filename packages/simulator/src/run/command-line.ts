@@ -3,19 +3,19 @@ import { type Profile, profiles } from './run-options.ts';
 import type { SeedOptions } from './run-seed.ts';
 
 export const USAGE = `usage: npm run sim -- [options]
-  --seeds N      seeds to run, one after the other (100)
+  --seeds N      number of consecutive seeds to run (100)
   --start S      first seed, 0 to 2^53-1 (drawn from the clock)
-  --seed S       this one only, twice: it must go the same way
+  --seed S       run only this seed, twice, and compare the two trace hashes
   --profile P    ${profiles.join(' or ')} (${profiles[0]})
-  --minutes M    begin no seed after so long; without --seeds, as many as fit
-  --json         one object for each seed instead of text
-  --hashes FILE  where it says how a seed goes, it must go that way; with --accept FILE is written
+  --minutes M    start no seed after M minutes; without --seeds, run as many as fit
+  --json         print one JSON object per seed
+  --hashes FILE  compare trace hashes with those in FILE; with --accept, write FILE instead
 with --seed:
-  --trace        every event
-  --until EVENT  end after so many events and show the last of them
-  --shrink       when it fails, find the faults that it needs
-  --faults N,N   only these faults of its plan
-  --film FILE    write a film of it, which the glass of the console plays`;
+  --trace        print every event
+  --until EVENT  stop after this many events and print the last ones
+  --shrink       if the seed fails, find the faults that the failure needs
+  --faults N,N   inject only the faults with these numbers
+  --record FILE  write a recording for the console's Glass page (alias: --film)`;
 
 export interface Options {
   /** Undefined takes the first seed from the clock. */
@@ -51,9 +51,9 @@ export function readOptions(args: readonly string[]): Options {
   const recording = values.record ?? values.film;
   if (values.record !== undefined && values.film !== undefined)
     throw new Error('--record and --film are the same option; give only one of them');
-  if (!isProfile(profile)) throw new Error(`--profile is '${profile}'`);
+  if (!isProfile(profile)) throw new Error(`--profile is '${profile}'; it must be ${profiles.join(' or ')}`);
   const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
-  if (!(minutes > 0)) throw new Error(`--minutes is '${values.minutes}'`);
+  if (!(minutes > 0)) throw new Error(`--minutes is '${values.minutes}'; it must be a positive number`);
   const one = wholeNumber('seed', values.seed);
   const until = wholeNumber('until', values.until);
   const onlyFaults = values.faults?.split(',').map((number) => wholeNumber('faults', number)!);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runSeed } from './run-seed.ts';
 
-test('a seed runs whole nodes through a minute of faults, twice the same way', async () => {
+test('a seed runs a cluster through a minute of faults, with the same hash in two runs', async () => {
   const result = await runSeed(88);
   expect(result).toMatchObject({ outcome: 'clean', problem: '' });
   expect((await runSeed(88)).hash).toBe(result.hash);

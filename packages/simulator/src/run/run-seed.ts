@@ -93,13 +93,13 @@ class Run {
   readonly keyed: CompactionWorkload;
   readonly transactions: TransactionWorkload;
   readonly pipeline: Pipeline;
-  readonly neighbours: BackgroundClients;
+  readonly background: BackgroundClients;
   /** Defined only in runs with an authorizer. */
   readonly acls: AclWorkload | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
-    const { cluster, workload, keyed, transactions, pipeline, neighbours, faults } = options;
+    const { cluster, workload, keyed, transactions, pipeline, faults } = options;
     this.#options = options;
     this.world = new ClusterWorld(random.fork('world'), cluster);
     this.plan = faults && new FaultPlan(this.world.scheduler, this.world, random.fork('faults'), faults);
@@ -107,7 +107,7 @@ class Run {
     this.keyed = new CompactionWorkload(keyed);
     this.transactions = new TransactionWorkload(transactions);
     this.pipeline = new Pipeline(this.world, random.fork('pipeline'), pipeline);
-    this.neighbours = new BackgroundClients(neighbours);
+    this.background = new BackgroundClients(options.neighbours);
     this.acls = cluster.settings['authorizer.class.name'] ? new AclWorkload(this.world) : undefined;
   }
 
@@ -127,11 +127,11 @@ class Run {
 
   /** Resolves to what the run still waits for at the end, or to undefined if it completed. */
   async #runPhases(): Promise<string | undefined> {
-    const { world, plan, workload, keyed, transactions, pipeline, neighbours } = this;
+    const { world, plan, workload, keyed, transactions, pipeline, background } = this;
     const { scheduler } = world;
     world.startAll();
     workload.start(world.addClient(), world.addresses);
-    neighbours.start(world.addClient(), world, this.#options.workload);
+    background.start(world.addClient(), world, this.#options.workload);
     keyed.start(world.addClient(), world.addresses);
     transactions.start(world);
     pipeline.start();
@@ -143,11 +143,11 @@ class Run {
     const provesEnough = () =>
       this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged &&
       pipeline.hasCopies &&
-      neighbours.checks.every(({ compared }) => compared > 0);
+      background.checks.every(({ compared }) => compared > 0);
     await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
-    for (const users of [workload, keyed, transactions, pipeline, neighbours, this.acls]) users?.stop();
+    for (const users of [workload, keyed, transactions, pipeline, background, this.acls]) users?.stop();
     // `transactions` comes last, because it looks for open transactions in logs that must be at rest.
-    const parties = [workload, keyed, pipeline, neighbours, world, transactions];
+    const parties = [workload, keyed, pipeline, background, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
     await this.#runWithOperator(FAULTS_END + RECOVERY_MS, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
@@ -158,23 +158,23 @@ class Run {
     for (const users of readers) users.readAll();
     const allRead = () => readers.every((users) => users.allRead);
     await scheduler.runUntil(scheduler.now + READING_MS, allRead);
-    return allRead() ? undefined : 'the last readers';
+    return allRead() ? undefined : 'the final reads have not finished';
   }
 
   /** Runs until `end` or `isDone`. Meanwhile the operator elects the leaders that the controller must not choose. */
   async #runWithOperator(end: number, isDone: () => boolean): Promise<void> {
-    const { world, neighbours } = this;
+    const { world, background } = this;
     const { scheduler } = world;
     while (scheduler.now < end && !isDone()) {
       await scheduler.runUntil(end, () => isDone() || world.undecided.length > 0);
-      if (world.undecided.length > 0) neighbours.elect(world.undecided);
+      if (world.undecided.length > 0) background.elect(world.undecided);
       await scheduler.runUntil(scheduler.now + ELECTION_MS, isDone);
     }
   }
 
   compared(): Record<string, number> {
-    const { workload, keyed, transactions, pipeline, neighbours } = this;
-    const users = [workload, keyed, transactions, pipeline, neighbours].flatMap(({ checks }) => checks);
+    const { workload, keyed, transactions, pipeline, background } = this;
+    const users = [workload, keyed, transactions, pipeline, background].flatMap(({ checks }) => checks);
     const checks = [...this.checks, ...this.world.monitor.checks, ...users, ...(this.acls?.checks ?? [])];
     return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));
   }

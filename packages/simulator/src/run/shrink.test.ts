@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { shrink } from './shrink.ts';
 
-test('only what is needed remains', async () => {
+test('only the items that the failure needs remain', async () => {
   const needs =
     (...needed: number[]) =>
     async (kept: readonly number[]) =>

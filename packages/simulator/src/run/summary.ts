@@ -48,7 +48,7 @@ export class Summary {
       ...tallyRows(this.#faults),
       row('effect', 'observed', 'in seeds'),
       ...tallyRows(this.#effects),
-      ...(shares.length === 0 ? [] : [row('at work', 'of the time'), ...shares]),
+      ...(shares.length === 0 ? [] : [row('package', 'CPU time'), ...shares]),
     ];
   }
 

@@ -25,7 +25,7 @@ function check(...changes: PartitionChange[]): string | undefined {
   return new CleanElections().changed(new ClusterImage(), delta);
 }
 
-test('who came into sync with the decision that ends a move may lead, who is in doubt may not', () => {
+test('a replica that joins the ISR as a reassignment completes may lead, but a replica in doubt may not', () => {
   const inSync = { isr: [three, one], elr: [], inDoubt: [] };
   expect(check(inSync, { replicas: [one], isr: [one], removing: [], leader: one })).toBeUndefined();
   expect(check({ isr: [one], elr: [three], inDoubt: [], leader: one })).toContain('elected in doubt');

@@ -17,13 +17,13 @@ export class CleanElections implements ImageCheck {
       this.compared++;
       const where = `partition ${after.partition}: ${JSON.stringify(before)} became ${JSON.stringify(after)}`;
       if (after.leaderEpoch < before.leaderEpoch || after.partitionEpoch <= before.partitionEpoch)
-        return `an epoch fell, ${where}`;
+        return `an epoch decreased, ${where}`;
       if (after.leader === before.leader) continue;
       if (after.leaderEpoch === before.leaderEpoch) return `a new leader in an old epoch, ${where}`;
       if (after.leader === NO_LEADER) continue;
       if (completesReassignment(before, after) && after.isr.includes(after.leader)) continue;
       const members = [...before.isr, ...before.elr];
-      if (!members.includes(after.leader)) return `elected without a seat, ${where}`;
+      if (!members.includes(after.leader)) return `elected from outside the ISR and ELR, ${where}`;
       const trusted = members.filter((id) => !before.inDoubt.includes(id));
       if (before.inDoubt.includes(after.leader) && trusted.length > 0) return `elected in doubt, ${where}`;
     }

@@ -15,7 +15,7 @@ export class CompleteReassignments implements ImageCheck {
       const previous = before.replicas.filter((id) => !before.adding.includes(id));
       if (previous.every((id) => after.replicas.includes(id))) continue; // no replica was removed
       if (after.isr.length < Math.min(previous.length, after.replicas.length))
-        return `partition ${after.partition} moved from ${previous} to ${after.replicas}, and only ${after.isr} are whole`;
+        return `partition ${after.partition} was reassigned from ${previous} to ${after.replicas} with only ${after.isr} in the ISR`;
     }
     return undefined;
   }

@@ -29,10 +29,10 @@ function problemOf(
   minimum: number,
   { brokers }: ClusterImage,
 ): string | undefined {
-  if (leader !== NO_LEADER && !isr.includes(leader)) return 'the leader is not in sync';
-  if ([...isr, ...elr].some((id) => !replicas.includes(id))) return 'a seat of a broker without a replica';
-  if (isr.some((id) => brokers.get(id)?.fenced !== false)) return 'a fenced broker is in sync';
-  if (isr.some((id) => elr.includes(id))) return 'a broker has two seats';
-  if (inDoubt.some((id) => !elr.includes(id))) return 'doubt about a broker without a seat';
-  return elr.length > 0 && isr.length >= minimum ? 'eligible replicas beside enough in-sync ones' : undefined;
+  if (leader !== NO_LEADER && !isr.includes(leader)) return 'the leader is not in the ISR';
+  if ([...isr, ...elr].some((id) => !replicas.includes(id))) return 'an ISR or ELR member is not a replica';
+  if (isr.some((id) => brokers.get(id)?.fenced !== false)) return 'a fenced broker is in the ISR';
+  if (isr.some((id) => elr.includes(id))) return 'a broker is in both the ISR and the ELR';
+  if (inDoubt.some((id) => !elr.includes(id))) return 'a broker in doubt is not in the ELR';
+  return elr.length > 0 && isr.length >= minimum ? 'the ELR is not empty although the ISR is large enough' : undefined;
 }

@@ -10,7 +10,7 @@ import { SeededRandom } from '../../kernel/seeded-random.ts';
 /** So late that no replica is added back to the ISR. */
 const LATER = Number.MAX_SAFE_INTEGER as Instant;
 
-test('a commit is judged by the ISR that it was made by', async () => {
+test('a commit is checked against the ISR under which it was made', async () => {
   const world = new ClusterWorld(new SeededRandom(1), { nodes: 3, voters: 3, settings: {} });
   const { scheduler, monitor, members } = world;
   const history = new ClientHistory([], () => {});

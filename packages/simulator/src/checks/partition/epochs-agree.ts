@@ -11,7 +11,7 @@ export class EpochsAgree implements PartitionCheck {
   changed({ node, partition, log }: Replica): string | undefined {
     const epoch = log.marks.at(-1)?.epoch ?? -1;
     if (partition.role.kind === 'offline' || epoch <= partition.leaderEpoch) return undefined;
-    return `partition ${partition.partition} of node ${node} is in epoch ${partition.leaderEpoch} and took a record of epoch ${epoch}`;
+    return `partition ${partition.partition} of node ${node} is in epoch ${partition.leaderEpoch} but appended a record of epoch ${epoch}`;
   }
 
   leading({ node, partition: { role, partition }, running }: Replica): string | undefined {
@@ -20,7 +20,7 @@ export class EpochsAgree implements PartitionCheck {
       const registered = running.node.loader.image.brokers.get(id)?.epoch ?? -1;
       this.compared++;
       if (id !== node && brokerEpoch >= 0 && brokerEpoch < registered)
-        return `node ${node} counts for partition ${partition} what node ${id} said in epoch ${brokerEpoch}, before ${registered}`;
+        return `node ${node} counts a position of node ${id} in partition ${partition} from broker epoch ${brokerEpoch}, but the registered epoch is ${registered}`;
     }
     return undefined;
   }

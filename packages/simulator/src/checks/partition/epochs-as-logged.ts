@@ -18,7 +18,7 @@ export class EpochsAsLogged implements PartitionCheck {
         const offset = Math.max(baseOffset(batches, at), startOffset) as Offset;
         const [known, logged] = [memory.epochAt(offset), leaderEpochOf(batches, at)];
         if (known !== logged)
-          return `node ${node} leads partition ${partition.partition} and takes offset ${offset} for one of epoch ${known}, which is of ${logged}`;
+          return `node ${node} leads partition ${partition.partition} with epoch ${known} for offset ${offset} in its epoch cache, but the batch has epoch ${logged}`;
       }
     return undefined;
   }

@@ -18,7 +18,7 @@ export class EpochsAscend implements PartitionCheck {
       if (endOffset < last.endOffset && (epoch === last.epoch || endOffset < last.baseOffset)) continue;
       const remembered = log.endOffsetForEpoch(epoch);
       if (remembered.epoch !== epoch || remembered.endOffset !== endOffset)
-        return `${where} takes offset ${remembered.endOffset} of epoch ${remembered.epoch} for the end of epoch ${epoch}, which is ${endOffset}`;
+        return `${where} reports offset ${remembered.endOffset} of epoch ${remembered.epoch} as the end of epoch ${epoch}, but it ends at ${endOffset}`;
     }
     return undefined;
   }

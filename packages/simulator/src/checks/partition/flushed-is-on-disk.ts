@@ -20,7 +20,7 @@ export class FlushedIsOnDisk implements PartitionCheck {
       // A log may start in the middle of a batch. Losing records before the start offset is harmless.
       const atRisk = Math.max(baseOffset(HEADER, 0), log.startOffset);
       if (atRisk >= log.flushedOffset) continue;
-      return `partition ${partition} of node ${node} claims to have flushed up to ${log.flushedOffset}, but ${atRisk} is not`;
+      return `partition ${partition} of node ${node} claims to have flushed up to ${log.flushedOffset}, but offset ${atRisk} is not flushed`;
     }
     return undefined;
   }

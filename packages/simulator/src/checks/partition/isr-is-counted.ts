@@ -20,6 +20,6 @@ export class IsrIsCounted implements PartitionCheck {
     this.compared++;
     const missing = agreed.isr.find((id) => !commit.maximalIsr.includes(id));
     if (missing === undefined) return undefined;
-    return `node ${node} committed partition ${partition.partition} up to ${commit.highWatermark} without asking for node ${missing}, which is in sync`;
+    return `node ${node} committed partition ${partition.partition} up to ${commit.highWatermark} without waiting for node ${missing}, which is in sync`;
   }
 }

@@ -43,7 +43,7 @@ export class LeaderHasCommitted implements PartitionCheck {
     const { flushedOffset } = log.log;
     const { endOffset } = this.#committed;
     if (flushedOffset >= endOffset) return undefined;
-    return `node ${node} has a seat in partition ${partition} and has flushed up to ${flushedOffset} of ${endOffset} committed`;
+    return `node ${node} is electable in partition ${partition} but has flushed only up to ${flushedOffset} of ${endOffset} committed`;
   }
 
   /** A follower that is added too early catches up within milliseconds, so the check runs when it is proposed. */

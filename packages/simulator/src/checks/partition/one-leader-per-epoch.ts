@@ -13,7 +13,7 @@ export class OneLeaderPerEpoch implements PartitionCheck {
     const other = this.#leaders.get(epoch) ?? incarnation;
     this.#leaders.set(epoch, incarnation);
     if (other === incarnation) return undefined;
-    const leaderName = other.name === incarnation.name ? 'an earlier life of it' : other.name;
+    const leaderName = other.name === incarnation.name ? 'its previous incarnation' : other.name;
     return `${incarnation.name} leads epoch ${epoch} of partition ${partition.partition}, which ${leaderName} led`;
   }
 }

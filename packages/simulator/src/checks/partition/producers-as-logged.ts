@@ -44,7 +44,7 @@ export class ProducersAsLogged implements PartitionCheck {
       const time = timeAt(lastOffset ?? -1, timestamp);
       const remembered = String([epoch, firstSequence, lastSequence, lastOffset, offsetDelta, time]);
       if (remembered !== last)
-        return `node ${node} leads partition ${partition.partition} and takes ${remembered} for the last batch of producer ${id}, which is ${last}`;
+        return `node ${node} leads partition ${partition.partition} with ${remembered} as the last batch of producer ${id}, but the log has ${last}`;
     }
     return undefined;
   }

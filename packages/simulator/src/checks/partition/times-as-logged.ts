@@ -18,7 +18,7 @@ export class TimesAsLogged implements PartitionCheck {
       for (let at = 0; at < bytes; at += batchBytes(batches, at))
         if (recordCountOf(batches, at) > 0) newest = Math.max(newest, maxTimestamp(batches, at));
       if (known !== newest)
-        return `node ${node} leads partition ${partition.partition} and takes ${known} for the newest time of segment ${baseOffset}, which is ${newest}`;
+        return `node ${node} leads partition ${partition.partition} with ${known} as the maximum timestamp of segment ${baseOffset}, but the log has ${newest}`;
     }
     return undefined;
   }

@@ -15,6 +15,8 @@ export class CommittedStays implements QuorumCheck {
 
   changed({ id, log, highWatermark }: QuorumMember): string | undefined {
     const { endOffset } = log.log;
-    return endOffset >= highWatermark ? undefined : `node ${id} cut its log at ${endOffset}, below ${highWatermark}`;
+    return endOffset >= highWatermark
+      ? undefined
+      : `node ${id} truncated its log to ${endOffset}, below the high watermark ${highWatermark}`;
   }
 }

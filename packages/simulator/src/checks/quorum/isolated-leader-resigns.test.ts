@@ -19,7 +19,7 @@ function firstViolation(awakeAt: readonly number[]): string | undefined {
   return undefined;
 }
 
-test('a leader that goes on without a majority is found, one that has just woken up is not', () => {
+test('a leader that continues without a majority is reported, but one that was just paused is not', () => {
   const everyTenMs = Array.from({ length: 300 }, (_, i) => i * 10);
   expect(firstViolation(everyTenMs)).toContain('only 1 of 3 voters');
   expect(firstViolation([0, 10, 20_000, 20_005])).toBeUndefined();

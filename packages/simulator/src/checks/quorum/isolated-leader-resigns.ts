@@ -34,6 +34,6 @@ export class IsolatedLeaderResigns implements QuorumCheck {
     this.#alone.set(member, { epoch, ms, at: now });
     this.compared++;
     if (ms <= ALONE_MAX_MS) return undefined;
-    return `node ${member.id} still leads epoch ${epoch}, and only ${reachable.length} of ${voters.length} voters are with it`;
+    return `node ${member.id} still leads epoch ${epoch}, and only ${reachable.length} of ${voters.length} voters fetch from it`;
   }
 }

@@ -6,7 +6,7 @@ const id = (node: number) => node as NodeId;
 const epoch = (number: number) => number as LeaderEpoch;
 
 // Seed 354302: a voter that had been paused responded to a pre-vote request of the previous epoch.
-test('a late promise does not take back the others', () => {
+test('a late pre-vote of an earlier epoch does not discard the newer ones', () => {
   const check = new WinnableElections();
   check.preVoted(id(5), epoch(5), id(2));
   check.preVoted(id(4), epoch(4), id(2));

@@ -20,6 +20,6 @@ export class WinnableElections implements QuorumCheck {
     const preVotes = this.#preVotes.get(candidate);
     const count = preVotes !== undefined && preVotes.epoch < epoch ? preVotes.voters.size : 1;
     if (count * 2 > voters) return undefined;
-    return `node ${candidate} stands for epoch ${epoch}, and only ${count} of ${voters} had said they would vote for it`;
+    return `node ${candidate} requests votes in epoch ${epoch} with only ${count} of ${voters} pre-votes`;
   }
 }

@@ -57,7 +57,7 @@ export class TransactionChecker {
         (i) => numbers[i] !== read[i],
       );
       if (index === undefined) continue;
-      const what = `of partition ${partition} record ${numbers[index]} counts, and ${read[index]} was read in its place`;
+      const what = `partition ${partition} has the committed record ${numbers[index]} where the consumer read ${read[index]}`;
       throw new ViolationError({ check: this.#asRead.name, what });
     }
   }

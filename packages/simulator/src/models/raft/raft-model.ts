@@ -60,8 +60,11 @@ export class RaftModel implements Model<RaftState> {
     if (typeof first === 'number') yield { what: `${first} flushes later`, to: { ...state, due } };
     else if (first !== undefined) {
       const late = this.#sorted([...state.late, first]);
-      yield { what: `held up: ${describe(first)}`, to: { ...state, due, late } };
-      yield { what: `${describe(first)}, and will again`, to: this.#deliver({ ...state, due, late }, first) };
+      yield { what: `delayed: ${describe(first)}`, to: { ...state, due, late } };
+      yield {
+        what: `${describe(first)}, and a duplicate is delayed`,
+        to: this.#deliver({ ...state, due, late }, first),
+      };
     }
     yield* this.#spontaneousMoves(state, first === undefined);
     for (const { view } of state.nodes) yield { what: `${view.id} crashes`, to: this.#crash(state, view) };
@@ -76,7 +79,7 @@ export class RaftModel implements Model<RaftState> {
     for (const node of state.nodes) {
       const { id, leads, epoch } = node.view;
       if (epoch < this.#bounds.epochs && (state.due.length > 0 || isSpurious === isServed(state.nodes, node)))
-        yield { what: `${id} loses patience`, to: this.#after(state, id, node.take('expire')) };
+        yield { what: `${id} times out`, to: this.#after(state, id, node.take('expire')) };
       if (leads !== undefined && !isSpurious && state.appended < this.#bounds.appended) {
         const appended = state.appended + 1;
         yield { what: `${id} appends`, to: this.#after({ ...state, appended }, id, node.take(appended)) };
@@ -129,6 +132,6 @@ function isServed(nodes: readonly RaftNodeState[], { view: { id, leads, waiting 
 
 function describe({ from, to, request: { type, epoch }, response }: RaftMessage): string {
   return response === undefined
-    ? `${from} asks ${to}: ${type} of epoch ${epoch}`
-    : `${from} answers ${to}: ${type} of epoch ${epoch}`;
+    ? `${from} sends to ${to}: ${type} request of epoch ${epoch}`
+    : `${from} sends to ${to}: ${type} response of epoch ${epoch}`;
 }

@@ -35,18 +35,18 @@ const mutants: Readonly<Record<Moment, Edit>> = {
 };
 
 const moments = {
-  'becoming leader': '2 hears of a decision',
-  'change of the ISR': '1 hears of a decision',
+  'becoming leader': '2 applies metadata',
+  'change of the ISR': '1 applies metadata',
   'local flush': '1 has written',
-  'follower fetch': '2 copies from its leader',
-  'fetch response': '2 copies from its leader',
+  'follower fetch': '2 fetches from its leader',
+  'fetch response': '2 fetches from its leader',
 };
 
 test('the high watermark rises as soon as it can', () => {
   expect(highWatermarkMoments()).toEqual(moments);
 });
 
-test.each(Object.entries(mutants))('%s is a moment of its own', { timeout: 60_000 }, async (moment, workerData) => {
+test.each(Object.entries(mutants))('%s is a separate trigger', { timeout: 60_000 }, async (moment, workerData) => {
   const worker = new Worker(new URL('../io/moments-worker.ts', import.meta.url), { workerData });
   const found = await new Promise<object>((resolve, reject) => worker.once('message', resolve).once('error', reject));
   const others = Object.fromEntries(Object.entries(moments).filter(([name]) => name !== moment));

@@ -5,7 +5,7 @@ import { ReplicationCluster } from './replication-cluster.ts';
 import type { Broker, BrokerState, Impairment, ReplicationState } from './replication-state.ts';
 import { healthyState, nextTask, settle } from './replication-tasks.ts';
 
-const IMPAIRMENTS: readonly Impairment[] = ['deaf', 'mute', 'cut off', 'slow'];
+const IMPAIRMENTS: readonly Impairment[] = ['missing metadata', 'missing heartbeats', 'cut off', 'slow'];
 const NO_RESPONSE: BrokerEvent = { type: 'decided', response: undefined };
 
 export interface ReplicationBounds {
@@ -57,7 +57,7 @@ export class ReplicationModel implements Model<ReplicationState> {
       yield* this.#delays(state, broker, broker.actor);
       if (broker.actor.view.leads !== undefined)
         yield {
-          what: `${broker.id} stands still, and all seem to lag`,
+          what: `${broker.id} is paused, so all followers appear to lag`,
           to: this.#cluster.deliver(state, broker.id, 'lag'),
         };
     }
@@ -71,8 +71,8 @@ export class ReplicationModel implements Model<ReplicationState> {
     for (const broker of state.brokers) {
       const { id, actor, impairments } = broker;
       const isFenced = brokers.find((one) => one.id === id)!.fenced;
-      if (!isFenced && (actor === undefined || impairments.includes('mute')))
-        yield { what: `the controller misses ${id}`, to: cluster.command(state, { type: 'silence', id }) };
+      if (!isFenced && (actor === undefined || impairments.includes('missing heartbeats')))
+        yield { what: `the heartbeats of ${id} time out`, to: cluster.command(state, { type: 'silence', id }) };
       if (actor === undefined) yield { what: `${id} starts`, to: cluster.boot(state, broker) };
       for (const impairment of impairments) {
         const others = impairments.filter((other) => other !== impairment);
@@ -82,7 +82,7 @@ export class ReplicationModel implements Model<ReplicationState> {
         yield { what: `${id} appends`, to: cluster.append(state, id) };
     }
     if (partition?.leader === NO_LEADER && !hasWaited)
-      yield { what: 'the controller has waited long enough', to: cluster.command(state, 'recovery timeout') };
+      yield { what: 'the recovery timeout elapses', to: cluster.command(state, 'recovery timeout') };
   }
 
   /** The process crashes, or the machine loses power and its unflushed data, or the disk is corrupted. */
@@ -97,7 +97,7 @@ export class ReplicationModel implements Model<ReplicationState> {
     if (isPromised || losses <= this.#bounds.losses)
       yield { what: `${id} loses power`, to: this.#cluster.kill(isPromised ? state : damaged, broker, stored) };
     if (losses <= this.#bounds.losses)
-      yield { what: `${id} dies, its disk damaged`, to: this.#cluster.kill(damaged, broker, undefined) };
+      yield { what: `${id} crashes with a corrupt disk`, to: this.#cluster.kill(damaged, broker, undefined) };
   }
 
   *#impairments(state: ReplicationState, broker: Broker): Iterable<Move<ReplicationState>> {
@@ -116,7 +116,7 @@ export class ReplicationModel implements Model<ReplicationState> {
       const to = isProposal ? 'controller' : message.type === 'fetch' ? actor.view.follows : undefined;
       const held = to && this.#cluster.hold(state, to, message);
       if (held === undefined) continue;
-      const what = `a ${message.type} of ${id} is held up`;
+      const what = `a ${message.type} of ${id} is delayed`;
       yield { what, to: isProposal ? this.#cluster.deliver(held, id, NO_RESPONSE) : held };
     }
   }

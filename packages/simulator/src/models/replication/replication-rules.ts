@@ -17,7 +17,8 @@ export function brokenByBroker(
   const early = acknowledged.find((value) => !committed.some((record) => record.value === value));
   if (early !== undefined) return `P2 ${view.id} has acknowledged ${early} before it was committed`;
   for (const [at, record] of before.committed.slice(0, view.highWatermark).entries())
-    if (!isSame(view.records[at], record)) return `P3 ${view.id} shows another record at ${at} than was shown before`;
+    if (!isSame(view.records[at], record))
+      return `P3 ${view.id} exposes a different record at ${at} than was exposed before`;
   for (const { actor: other } of brokers) {
     if (other === undefined || other.view.id === view.id) continue;
     if (view.leads !== undefined && view.leads === other.view.leads)
@@ -50,7 +51,7 @@ export function brokenByController(before: ControllerState, { view }: Controller
   const { isr, elr, inDoubt, leader } = partition;
   const fenced = isr.find((id) => view.brokers.find((broker) => broker.id === id)?.fenced);
   if (fenced !== undefined) return `P12 ${fenced} is in sync and fenced`;
-  if (elr.some((id) => isr.includes(id))) return 'P12 a replica is in sync and merely eligible at once';
+  if (elr.some((id) => isr.includes(id))) return 'P12 a replica is in both the ISR and the ELR';
   if (leader !== NO_LEADER && !isr.includes(leader)) return `P12 ${leader} leads and is not in sync`;
   return previous === undefined
     ? undefined

@@ -10,9 +10,9 @@ export type ControllerState = ActorState<ControllerEvent, ControllerOutput, Cont
 /** A temporary condition that impairs a running broker. */
 export type Impairment =
   /** It receives nothing from the controller. */
-  | 'deaf'
+  | 'missing metadata'
   /** The controller receives nothing from it. */
-  | 'mute'
+  | 'missing heartbeats'
   /** It cannot reach the leader. */
   | 'cut off'
   /** Its disk is stalled. */

@@ -17,30 +17,34 @@ type Task = (
  * The steps that brokers take by themselves, in priority order. Disk work comes last, so that a crash has much to undo.
  */
 const tasks: Readonly<Record<string, Task>> = {
-  'hears of a decision': (cluster, state, broker) => {
+  'applies metadata': (cluster, state, broker) => {
     const [next, ...pending] = broker.pending;
-    if (next === undefined || broker.impairments.includes('deaf')) return undefined;
+    if (next === undefined || broker.impairments.includes('missing metadata')) return undefined;
     return cluster.deliver(cluster.with(state, { ...broker, pending }), broker.id, next);
   },
 
-  'speaks to the controller': (cluster, state, { impairments }, actor) => {
+  'sends a heartbeat': (cluster, state, { impairments }, actor) => {
     const { id, epoch } = actor.view;
     const isRegistered = state.controller.view.brokers.some((broker) => broker.id === id && broker.epoch === epoch);
     const heartbeat = outgoing(actor, 'heartbeat') as ControllerEvent;
-    if (impairments.includes('mute') || !isRegistered || state.controller.take(heartbeat).after === state.controller)
+    if (
+      impairments.includes('missing heartbeats') ||
+      !isRegistered ||
+      state.controller.take(heartbeat).after === state.controller
+    )
       return undefined;
     return cluster.command(state, heartbeat);
   },
 
   proposes: (cluster, state, { id, impairments }, actor) => {
     const proposal = outgoing(actor, 'proposal') as ControllerEvent | undefined;
-    if (proposal === undefined || impairments.includes('mute')) return undefined;
+    if (proposal === undefined || impairments.includes('missing heartbeats')) return undefined;
     const response = state.controller.take(proposal).outputs.find(({ type }) => type === 'decided') as BrokerEvent;
     const after = cluster.deliver(cluster.command(state, proposal), id, response);
     return cluster.key(after) === cluster.key(state) ? undefined : after; // rejected, and proposed again
   },
 
-  'copies from its leader': (cluster, state, { id, impairments }, actor) => {
+  'fetches from its leader': (cluster, state, { id, impairments }, actor) => {
     const fetch = outgoing(actor, 'fetch') as BrokerEvent | undefined;
     const leader = state.brokers.find((broker) => broker.id === actor.view.follows)?.actor;
     if (fetch === undefined || leader === undefined || impairments.includes('cut off')) return undefined;

@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, errorInfo } from '@moldau/core';
 import { ActorStates } from '../actor-states.ts';
 import type { Model, Move } from '../explore.ts';
 import { Interner } from '../interner.ts';
@@ -19,8 +19,8 @@ import type { TransactionsState } from './transactions-state.ts';
 
 const ONGOING = 1;
 /** Either of these faults may fence a producer before it has finished. */
-const SUCCESSOR = 'a successor begins';
-const TIMEOUT = 'the transaction takes too long';
+const SUCCESSOR = 'a successor starts';
+const TIMEOUT = 'the transaction times out';
 /** Every correct execution settles within this many steps. */
 const STEPS_MAX = 400;
 
@@ -84,7 +84,7 @@ export class TransactionsModel implements Model<TransactionsState> {
       const late = [...new Set([...state.late, first])].sort(
         (a, b) => this.#messages.numberOf(a) - this.#messages.numberOf(b),
       );
-      yield { what: `held up: ${describe(first)}`, to: { ...state, due, late } };
+      yield { what: `delayed: ${describe(first)}`, to: { ...state, due, late } };
     }
     if (state.coordinators.at(-1)!.view.known?.transactionStatus === ONGOING) yield this.#giveUp(state);
     yield* this.#oneTimeFaults(state);
@@ -108,7 +108,7 @@ export class TransactionsModel implements Model<TransactionsState> {
       if (problem === undefined) for (const passed of way) this.#settling.add(passed);
       return problem;
     }
-    return 'X8 it never comes to rest';
+    return 'X8 the transaction never settles';
   }
 
   /** Returns the next fault-free step, or undefined if everything has settled. */
@@ -124,23 +124,29 @@ export class TransactionsModel implements Model<TransactionsState> {
     const last = state.coordinators.length - 1;
     const deposed = state.coordinators.findIndex(({ view }) => view.state === 'deposed');
     if (deposed >= 0)
-      return { what: 'the former coordinator hears of it', to: this.#notifyCoordinator(state, deposed, 'over') };
+      return {
+        what: 'the previous coordinator learns that it is deposed',
+        to: this.#notifyCoordinator(state, deposed, 'over'),
+      };
     const { pendingMarkers, again: late, known } = state.coordinators[last]!.view;
     if (pendingMarkers.length > 0)
-      return { what: 'markers have no answer', to: this.#notifyCoordinator(state, last, 'silence') };
+      return { what: 'markers get no response', to: this.#notifyCoordinator(state, last, 'silence') };
     if (late.length > 0) return { what: 'markers are sent again', to: this.#notifyCoordinator(state, last, 'timers') };
     for (const [partition, { view }] of state.partitions.entries()) {
       if (view.inFlight.length > 0)
-        return { what: `gate ${partition} has no answer`, to: this.#notifyPartition(state, partition, 'silence') };
+        return {
+          what: `verifier ${partition} gets no response`,
+          to: this.#notifyPartition(state, partition, 'silence'),
+        };
       if (view.retries > 0)
-        return { what: `gate ${partition} asks again`, to: this.#notifyPartition(state, partition, 'timers') };
+        return { what: `verifier ${partition} retries`, to: this.#notifyPartition(state, partition, 'timers') };
     }
     const again = state.clients.findIndex((client) => !isDone(client) && !client.inFlight);
     if (again >= 0) return this.#sendRequest(state, again);
     const silent = state.clients.findIndex((client) => client.inFlight && !isDone(client));
     if (silent >= 0) {
       const client = this.#clients.one(giveUp(state.clients[silent]!));
-      return { what: `${client.name} has no answer`, to: { ...state, clients: state.clients.with(silent, client) } };
+      return { what: `${client.name} gets no response`, to: { ...state, clients: state.clients.with(silent, client) } };
     }
     if (known?.transactionStatus !== ONGOING) return undefined;
     return this.#giveUp(state);
@@ -165,7 +171,7 @@ export class TransactionsModel implements Model<TransactionsState> {
     yield* once('another broker leads partition 0', (next) => this.#move(next));
     if (state.coordinators.length > 1) {
       if (state.coordinators[0]!.view.state === 'deposed')
-        yield* once('a asks the former coordinator', (next) => {
+        yield* once('a uses the previous coordinator', (next) => {
           const [client, ...others] = next.clients;
           return { ...next, clients: [this.#clients.one({ ...client!, coordinator: 0 }), ...others] };
         });
@@ -173,7 +179,7 @@ export class TransactionsModel implements Model<TransactionsState> {
     }
     for (const unaware of [undefined, 0, 1] as const)
       yield {
-        what: `another coordinator${unaware === undefined ? '' : `, and gate ${unaware} does not know`}`,
+        what: `another coordinator${unaware === undefined ? '' : `, and verifier ${unaware} does not know`}`,
         to: this.#failOver(state, unaware),
       };
   }
@@ -213,7 +219,10 @@ export class TransactionsModel implements Model<TransactionsState> {
   #sendRequest(state: TransactionsState, index: number): Move<TransactionsState> {
     const { client, message } = nextRequest(state.clients[index]!);
     const clients = state.clients.with(index, this.#clients.one(client));
-    return { what: `${client.name} asks`, to: { ...state, clients, due: [...state.due, this.#messages.one(message)] } };
+    return {
+      what: `${client.name} sends a request`,
+      to: { ...state, clients, due: [...state.due, this.#messages.one(message)] },
+    };
   }
 
   #deliver(state: TransactionsState, message: Message): TransactionsState {
@@ -258,14 +267,14 @@ function withFault(state: TransactionsState, what: string): TransactionsState {
 function describe(message: Message): string {
   switch (message.kind) {
     case 'request':
-      return `${message.from} asks coordinator ${message.to}: ${message.request.type}, epoch ${message.request.producerEpoch}`;
+      return `${message.from} sends to coordinator ${message.to}: ${message.request.type}, epoch ${message.request.producerEpoch}`;
     case 'response':
-      return `${message.to} hears ${message.errorCode}`;
+      return `${message.to} receives ${errorInfo(message.errorCode).name}`;
     case 'produced':
       return `${message.from} writes for ${message.transaction} to partition ${message.partition}`;
     case 'marker':
       return `coordinator ${message.from} ends epoch ${message.marker.producerEpoch} in partition ${message.partition}`;
     case 'marked':
-      return `partition ${message.marker.partition} answers coordinator ${message.to}: ${message.errorCode}`;
+      return `partition ${message.marker.partition} responds to coordinator ${message.to}: ${errorInfo(message.errorCode).name}`;
   }
 }

@@ -54,9 +54,9 @@ interface Contents {
 
 function outcomeMismatch(transaction: string, outcomes: Outcome, contents: readonly Contents[]): string | undefined {
   const times = contents.map(({ counted }) => counted.filter((name) => name === transaction).length);
-  if (new Set(times).size > 1) return `X1 transaction ${transaction} counts in one partition`;
+  if (new Set(times).size > 1) return `X1 transaction ${transaction} is committed in only one partition`;
   const matches = outcomes === 'unknown' || times[0] === (outcomes === 'committed' ? 1 : 0);
-  return matches ? undefined : `X3 transaction ${transaction} is ${outcomes}, and counts ${times[0]} times`;
+  return matches ? undefined : `X3 transaction ${transaction} is ${outcomes}, but is visible ${times[0]} times`;
 }
 
 const known = new WeakMap<readonly Entry[], Contents>();

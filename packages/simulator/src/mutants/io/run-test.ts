@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL('../../../../', import.meta.url));
 /** Runs a test, given by its path below `packages/`, with the edits applied to its imports. */
 export async function runTest(test: string, edits: readonly Edit[]): Promise<Detection> {
   const mutantPlugin = {
-    name: 'plant',
+    name: 'mutant',
     enforce: 'pre',
     transform(source: string, id: string) {
       const here = edits.filter(({ file }) => id.endsWith(`/packages/${file}`));
