@@ -442,6 +442,12 @@ importers:
         specifier: workspace:*
         version: link:../records
 
+  packages/test-kit:
+    dependencies:
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+
   packages/testing:
     dependencies:
       '@moldau/client':

@@ -25,6 +25,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   cli: 'core client server records metadata rpc security operations console',
   simulator:
     'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client server security console',
+  'test-kit': 'core',
   testing: 'core server client',
 };
 

@@ -145,6 +145,9 @@ test('only tests and test support may import test support', () => {
   expect(untidy('packages/storage/src/log/log.ts', text)).toEqual([expect.stringContaining('is test support')]);
   expect(untidy('packages/storage/src/log/log.test.ts', text)).toEqual([]);
   expect(untidy('packages/storage/src/testing/sample-log.ts', text)).toEqual([]);
+  const kit = "import { VirtualTime } from '@moldau/test-kit';";
+  expect(untidy('packages/raft/src/raft-node.ts', kit)).toEqual([expect.stringContaining('is test support')]);
+  expect(untidy('packages/raft/src/raft-node.test.ts', kit)).toEqual([]);
   const acrossPackages = "import { FakeMachine } from '@moldau/storage/testing';";
   expect(untidy('packages/broker/src/broker.ts', acrossPackages)).toEqual([expect.stringContaining('is test support')]);
 });

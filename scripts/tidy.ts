@@ -91,7 +91,7 @@ function imports({ path, text }: SourceFile): Finding[] {
   if (allowed === undefined) return [`${path}: package '${from}' is unknown: add it to scripts/package-map.ts`];
   return importsIn(text).flatMap(({ module, line }) => {
     const [, to, subpath] = /^@moldau\/([\w-]+)(\/.+)?$/.exec(module) ?? [];
-    if (to === undefined || to === from) return [];
+    if (to === undefined || to === from || to === 'test-kit') return []; // `testSupport` restricts test-kit.
     if (!allowed.split(' ').includes(to))
       return [`${path}:${line}: ${from} may not import ${to}; allowed are ${allowed.replaceAll(' ', ', ') || 'none'}`];
     if (subpath !== undefined && !subpathsWithoutIo.includes(subpath) && !mayDoIo(path))
@@ -104,7 +104,7 @@ function imports({ path, text }: SourceFile): Finding[] {
 function testSupport({ path, text }: SourceFile): Finding[] {
   if (packageOf(path) === undefined || isTest(path) || /\/src\/(?:.*\/)?testing\//.test(path)) return [];
   return importsIn(text)
-    .filter(({ module }) => /^(?:\.|@moldau\/[\w-]+).*\/testing(?:\/|$)/.test(module))
+    .filter(({ module }) => /^(?:\.|@moldau\/[\w-]+).*\/testing(?:\/|$)|^@moldau\/test-kit$/.test(module))
     .map(({ module, line }) => `${path}:${line}: ${module} is test support, which only tests may import`);
 }
 

@@ -5,7 +5,6 @@ import {
   Errors,
   type Instant,
   type LeaderEpoch,
-  type Logger,
   type NodeId,
   type Timestamp,
   type Uuid,
@@ -15,12 +14,12 @@ import type { MetadataRecord, RequestInputOf, ResponseInputOf } from '@moldau/ka
 import { ClusterImage, type PartitionRegistration } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { AuditLog } from '@moldau/security';
+import { silentLogger } from '@moldau/test-kit';
 import type { Report } from '../decision.ts';
 import { QuorumController } from '../quorum-controller.ts';
 import type { CallName, ControllerCalls, Requester } from '../runtime/controller-calls.ts';
 
 const clusterId = 'Y2x1c3Rlci1pZC0xMjM0NQ' as Uuid;
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const epoch = 1 as LeaderEpoch;
 
 export interface Start {
@@ -186,7 +185,7 @@ export class ControllerHarness {
   #activate(image: ClusterImage): QuorumController {
     const random = { uuid: () => this.#uuid() };
     const clock = { now: () => this.now, wall: () => 0 as Timestamp };
-    const audit = new AuditLog('denied', { logger: silent, clock });
+    const audit = new AuditLog('denied', { logger: silentLogger, clock });
     const options = { clusterId, configuration: this.configuration, random, audit, voterLevels: () => this.voters };
     this.controller = new QuorumController(image, options, this.now);
     this.call('activate', undefined);

@@ -1,18 +1,11 @@
 import {
-  type Clock,
   type Configuration,
   defaultConfiguration,
-  type Instant,
   type LeaderEpoch,
-  type Logger,
-  type Metrics,
   type NodeId,
   type Offset,
   type StreamEnd,
   type StreamHandler,
-  type Timer,
-  type Timers,
-  type Timestamp,
   type Transport,
   type Uuid,
   ZERO_UUID,
@@ -21,17 +14,15 @@ import { MetadataLoader } from '@moldau/metadata';
 import type { QuorumListener, QuorumStatus } from '@moldau/raft';
 import { encodeControlBatch, nextOffset, stampBatch } from '@moldau/records';
 import { AuditLog } from '@moldau/security';
+import { noMetrics, silentLogger, VirtualTime } from '@moldau/test-kit';
 import { ControllerHost } from '../runtime/controller-host.ts';
 
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
-const metrics: Metrics = { count() {}, duration() {}, gauge: () => () => {} };
-
 /** A ControllerHost on a fake quorum. The test decides when records commit and when the clock advances. */
-export class SingleVoterQuorum implements Clock, Timers {
+export class SingleVoterQuorum {
   readonly loader = new MetadataLoader();
   readonly host: ControllerHost;
   readonly #applied = new Map<number, Offset>();
-  #now = 0;
+  readonly time = new VirtualTime({ wallAtZero: 1_700_000_000_000 });
   #epoch = 0;
   #leads = false;
   #endOffset = 0 as Offset;
@@ -49,7 +40,6 @@ export class SingleVoterQuorum implements Clock, Timers {
       resume() {},
     }),
   };
-  readonly #timers = new Set<{ readonly deadline: Instant; readonly callback: () => void }>();
 
   constructor(settings: Partial<Configuration> = {}) {
     const configuration = defaultConfiguration({ 'metadata.max.idle.interval.ms': 0, ...settings });
@@ -58,11 +48,11 @@ export class SingleVoterQuorum implements Clock, Timers {
       {
         replica: this,
         loader: this.loader,
-        clock: this,
-        timers: this,
-        logger: silent,
-        metrics,
-        audit: new AuditLog('denied', { logger: silent, clock: this }),
+        clock: this.time,
+        timers: this.time,
+        logger: silentLogger,
+        metrics: noMetrics,
+        audit: new AuditLog('denied', { logger: silentLogger, clock: this.time }),
         transport: this.#transport,
         random: {
           next: () => 0,
@@ -82,7 +72,7 @@ export class SingleVoterQuorum implements Clock, Timers {
     for (const listener of this.#listeners) listener.onLeader?.(this.#epoch as LeaderEpoch, epochStart);
     const voters = [{ voterId: 1 as NodeId, voterDirectoryId: ZERO_UUID }];
     const change = { type: 'leader-change', leaderId: 1 as NodeId, voters, grantingVoters: voters } as const;
-    this.append(this.#epoch as LeaderEpoch, encodeControlBatch({ ...change, timestamp: this.wall() }));
+    this.append(this.#epoch as LeaderEpoch, encodeControlBatch({ ...change, timestamp: this.time.wall() }));
   }
 
   /** Loses leadership and drops the uncommitted records. */
@@ -113,23 +103,7 @@ export class SingleVoterQuorum implements Clock, Timers {
   }
 
   advance(ms: number): void {
-    this.#now += ms;
-    for (const timer of [...this.#timers])
-      if (timer.deadline <= this.#now && this.#timers.delete(timer)) timer.callback();
-  }
-
-  now(): Instant {
-    return this.#now as Instant;
-  }
-
-  wall(): Timestamp {
-    return (1_700_000_000_000 + this.#now) as Timestamp;
-  }
-
-  at(deadline: Instant, callback: () => void): Timer {
-    const timer = { deadline, callback };
-    this.#timers.add(timer);
-    return { cancel: () => this.#timers.delete(timer) };
+    this.time.jump(ms);
   }
 
   append(epoch: LeaderEpoch, batch: Buffer): Offset | undefined {
@@ -153,7 +127,7 @@ export class SingleVoterQuorum implements Clock, Timers {
     const leader = (this.#leads ? 1 : 2) as NodeId;
     const common = { leader, epoch: this.#epoch as LeaderEpoch, highWatermark: this.loader.loadedOffset };
     if (!this.#leads) return { ...common, role: 'follower', voters: [], observers: [] };
-    const now = this.now();
+    const now = this.time.now();
     const replica = { id: leader, directoryId: ZERO_UUID, logEndOffset: this.#endOffset };
     const silentReplica = { ...replica, id: 2 as NodeId, logEndOffset: -1 as Offset };
     return {

@@ -27,6 +27,9 @@ const assertions = {
 /**
  * Matches whole names, such as topic names, against a pattern in RE2 syntax. It simulates an NFA, so matching takes at
  * most the name's length times the number of states. A backtracking RegExp could take exponential time.
+ *
+ * The `re2js` library does not fit: it counts no steps, so a search cannot yield to the event loop, and it spends seconds
+ * and hundreds of megabytes compiling a 7 kB pattern before its size can be checked.
  */
 export class NamePattern {
   /** The total number of steps taken by all matches so far. */

@@ -1,14 +1,6 @@
-import {
-  type ErrorCode,
-  Errors,
-  type Instant,
-  type IoError,
-  type LeaderEpoch,
-  type Offset,
-  type Timer,
-  type Timestamp,
-} from '@moldau/core';
+import { type ErrorCode, Errors, type IoError, type LeaderEpoch, type Offset } from '@moldau/core';
 import { batchBytes, nextOffset, stampBatch } from '@moldau/records';
+import { VirtualTime } from '@moldau/test-kit';
 import type { ShardLog, ShardRead } from '../runtime/shard-log.ts';
 
 /** One partition of an internal topic and a clock, both controlled by the test. Appended records survive elections. */
@@ -25,10 +17,8 @@ export class FakeShardLog implements ShardLog {
   appendError: ErrorCode = Errors.NONE;
   isCold = false;
   readonly proofs: ((leads: boolean) => void)[] = [];
-  readonly clock = { now: () => this.#now, wall: () => this.#now as number as Timestamp };
-  readonly timers = { at: (deadline: Instant, callback: () => void) => this.#at(deadline, callback) };
-  #now = 1_000 as Instant;
-  #timers: { readonly deadline: Instant; readonly callback: () => void }[] = [];
+  readonly clock = new VirtualTime({ now: 1_000 });
+  readonly timers = this.clock;
 
   /** Starts a new leader epoch at the end of the log. */
   elect(): void {
@@ -54,7 +44,7 @@ export class FakeShardLog implements ShardLog {
 
   load(_from: Offset, _maxBytes: number, done: (error: IoError | null) => void): void {
     this.isCold = false;
-    this.#at(this.#now, () => done(null));
+    this.timers.after(0, () => done(null));
   }
 
   confirm(done: (leads: boolean) => void): void {
@@ -63,28 +53,10 @@ export class FakeShardLog implements ShardLog {
 
   /** Advances the clock and fires the timers in order. */
   advance(ms: number): void {
-    const end = this.#now + ms;
-    for (;;) {
-      const [next] = this.#timers.toSorted((a, b) => a.deadline - b.deadline);
-      if (next === undefined || next.deadline > end) break;
-      this.#timers.splice(this.#timers.indexOf(next), 1);
-      this.#now = Math.max(this.#now, next.deadline) as Instant;
-      next.callback();
-    }
-    this.#now = end as Instant;
+    this.clock.advance(ms);
   }
 
   get waitingTimers(): number {
-    return this.#timers.length;
-  }
-
-  #at(deadline: Instant, callback: () => void): Timer {
-    const timer = { deadline: Math.max(deadline, this.#now) as Instant, callback };
-    this.#timers.push(timer);
-    return {
-      cancel: () => {
-        this.#timers = this.#timers.filter((other) => other !== timer);
-      },
-    };
+    return this.timers.pending;
   }
 }

@@ -1,7 +1,7 @@
 import { type IoDone, type LeaderEpoch, NO_EPOCH, type Offset, type Uuid } from '@moldau/core';
+import type { SeededRandom, VirtualTime } from '@moldau/test-kit';
 import type { SnapshotId } from '../messages.ts';
 import type { QuorumVote, VoteStore } from '../vote-store.ts';
-import type { SeededRandom, VirtualTime } from './virtual-time.ts';
 
 /** One record: its epoch, its value, and a digest of the log up to and including it. */
 export interface Entry {

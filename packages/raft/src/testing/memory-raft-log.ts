@@ -1,9 +1,9 @@
 import { type IoDone, type IoError, type LeaderEpoch, NO_EPOCH, type NodeId, type Offset } from '@moldau/core';
+import type { SeededRandom, VirtualTime } from '@moldau/test-kit';
 import type { EpochEnd, SnapshotId } from '../messages.ts';
 import type { RaftLog, SnapshotWriter } from '../raft-log.ts';
 import { EMPTY, type Entry, type MemoryDisk, type Snapshot } from './memory-disk.ts';
 import type { LogView } from './quorum-rules.ts';
-import type { SeededRandom, VirtualTime } from './virtual-time.ts';
 
 const RECORD_BYTES = 8;
 const SNAPSHOT_BYTES = 16;

@@ -1,4 +1,5 @@
-import { type Instant, type LeaderEpoch, type Logger, type NodeId, type Offset, ZERO_UUID } from '@moldau/core';
+import { type Instant, type LeaderEpoch, type NodeId, type Offset, ZERO_UUID } from '@moldau/core';
+import { SeededRandom, VirtualTime } from '@moldau/test-kit';
 import type { RaftRequest, RaftResponse } from '../messages.ts';
 import { QuorumReplica } from '../quorum-replica.ts';
 import type { RaftTransport } from '../raft-transport.ts';
@@ -6,9 +7,6 @@ import type { QuorumVote } from '../vote-store.ts';
 import { MemoryDisk, MemoryVoteStore } from './memory-disk.ts';
 import { MemoryRaftLog } from './memory-raft-log.ts';
 import { isVoteDurable, type NodeView, QuorumHistory, violatedQuorumRule } from './quorum-rules.ts';
-import { SeededRandom, VirtualTime } from './virtual-time.ts';
-
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
 /** The transport's deadline for a call. */
 const CALL_TIMEOUT_MS = 2_000;
@@ -164,7 +162,7 @@ export class HarnessNode implements NodeView {
         clock: time,
         timers: { at: (deadline, callback) => time.at(deadline, () => this.#awake(replica, callback)) },
         random,
-        logger: { ...silent, warn: (message) => this.warnings.push(message) },
+        logger: { ...silentLogger, warn: (message) => this.warnings.push(message) },
         halt: (reason) => {
           throw new Error(`node ${this.id} halted: ${reason}`);
         },

@@ -4,7 +4,6 @@ import {
   defaultConfiguration,
   type ErrorCode,
   type LogFields,
-  type Logger,
   type NodeId,
   type Offset,
   type Timestamp,
@@ -31,7 +30,6 @@ type AlterResponse = messages.peer.AlterPartitionResponse;
 
 const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const LAG_MS = 1000;
-const QUIET: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => QUIET };
 
 /** The outcome of an append. `error` is undefined until it completes. */
 export interface Sent {
@@ -153,7 +151,7 @@ export class ScenarioBroker {
       controller: { alterPartition: (request, done) => this.#cluster.propose(node, request, done) },
       transport: node.transport,
       scheduler: new DeadlineScheduler(node),
-      logger: { ...QUIET, warn: (message, fields) => void this.#cluster.warnings.push({ message, ...fields }) },
+      logger: { ...silentLogger, warn: (message, fields) => void this.#cluster.warnings.push({ message, ...fields }) },
       lost: () => {},
     });
     this.#cluster.world.listen(node, new Map([[methods.Replication.Fetch.path, this.manager.acceptFollower]]));

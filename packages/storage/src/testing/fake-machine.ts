@@ -1,4 +1,5 @@
 // Test support: a fake machine whose disk loses unflushed changes in a crash. The test drives its I/O and its clock.
+
 import {
   type Clock,
   defaultConfiguration,
@@ -13,10 +14,10 @@ import {
   pushAll,
   resolveTopicConfiguration,
   type StateStore,
-  type Timers,
   type Timestamp,
   type TopicConfiguration,
 } from '@moldau/core';
+import { VirtualTime } from '@moldau/test-kit';
 import { LogManager, type LogManagerOptions } from '../directory/log-manager.ts';
 import { FakePageCache } from './fake-page-cache.ts';
 
@@ -104,10 +105,9 @@ export class FakeMachine {
   /** After this many I/O calls, none completes until the next crash. */
   callsLeft = Number.POSITIVE_INFINITY;
   settings: TopicConfiguration;
-  #now = 1000;
+  readonly #time = new VirtualTime({ now: 1000, wallAtZero: 1_700_000_000_000 });
   #root = new DiskDirectory();
   #pending: (() => void)[] = [];
-  #timers = new Set<{ deadline: number; callback: () => void }>();
   #state = new Map<string, unknown>();
   #transactions: { changes: readonly (readonly [string, unknown])[]; flushed: boolean }[] = [];
   #incarnation = 0;
@@ -133,9 +133,9 @@ export class FakeMachine {
       path: '/data',
       files: this.#files(),
       state: this.#store(),
-      frames: new FramePool({ clock: this.clock, timers: this.#timerPort, metrics: this.#metrics }),
+      frames: new FramePool({ clock: this.clock, timers: this.#time, metrics: this.#metrics }),
       clock: this.clock,
-      timers: this.#timerPort,
+      timers: this.#time,
       logger: this.#logger,
       metrics: this.#metrics,
       pause: () => Promise.resolve(),
@@ -145,8 +145,8 @@ export class FakeMachine {
   }
 
   readonly clock: Clock = {
-    now: () => this.#now as Instant,
-    wall: () => (this.#now + 1_700_000_000_000) as Timestamp,
+    now: () => this.#time.now(),
+    wall: () => this.#time.wall(),
   };
 
   /** Completes all pending I/O and returns the result of `work`. */
@@ -178,7 +178,7 @@ export class FakeMachine {
   }
 
   get timers(): number {
-    return this.#timers.size;
+    return this.#time.pending;
   }
 
   release(call: string): void {
@@ -187,16 +187,9 @@ export class FakeMachine {
 
   /** Advances the clock and fires the timers that become due. */
   async advance(ms: number): Promise<void> {
-    const end = this.#now + ms;
-    for (;;) {
-      await this.run();
-      const next = [...this.#timers].sort((a, b) => a.deadline - b.deadline)[0];
-      if (next === undefined || next.deadline > end) break;
-      this.#timers.delete(next);
-      this.#now = Math.max(this.#now, next.deadline);
-      next.callback();
-    }
-    this.#now = end;
+    const end = (this.#time.now() + ms) as Instant;
+    do await this.run();
+    while (this.#time.step(end));
   }
 
   /** Simulates a power failure. `survives` decides for each unflushed change and each state store transaction. */
@@ -205,7 +198,7 @@ export class FakeMachine {
     this.callsLeft = Number.POSITIVE_INFINITY;
     this.#pending = [];
     this.#onHold.clear();
-    this.#timers.clear();
+    this.#time.cancelAll();
     const flushed = this.#transactions.findLastIndex((transaction) => transaction.flushed) + 1;
     while (this.#transactions.length > flushed && survives() !== 'kept') this.#transactions.pop();
     this.#state = new Map();
@@ -422,14 +415,6 @@ export class FakeMachine {
       else this.#state.set(key, value);
     }
   }
-
-  readonly #timerPort: Timers = {
-    at: (deadline, callback) => {
-      const timer = { deadline, callback };
-      this.#timers.add(timer);
-      return { cancel: () => this.#timers.delete(timer) };
-    },
-  };
 
   readonly #logger: Logger = {
     debug: () => {},

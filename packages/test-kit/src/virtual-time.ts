@@ -1,4 +1,4 @@
-import type { Clock, Instant, Random, Timer, Timers, Timestamp, Uuid } from '@moldau/core';
+import type { Clock, Instant, Timer, Timers, Timestamp } from '@moldau/core';
 
 interface Event {
   readonly at: Instant;
@@ -7,18 +7,30 @@ interface Event {
   run: (() => void) | undefined;
 }
 
-/** An event queue ordered by time. The same seed gives the same run. */
+/** A clock and timers for tests. Time passes only when the test advances it. */
 export class VirtualTime implements Clock, Timers {
-  #now = 0 as Instant;
+  #now: Instant;
+  readonly #wallAtZero: number;
   #next = 0;
   readonly #heap: Event[] = [];
+
+  /** The monotonic clock starts at `now`. The wall clock is always `wallAtZero` ahead of it. */
+  constructor({ now = 0, wallAtZero = 0 }: { readonly now?: number; readonly wallAtZero?: number } = {}) {
+    this.#now = now as Instant;
+    this.#wallAtZero = wallAtZero;
+  }
+
+  /** The number of timers that have neither fired nor been canceled. */
+  get pending(): number {
+    return this.#heap.filter(({ run }) => run !== undefined).length;
+  }
 
   now(): Instant {
     return this.#now;
   }
 
   wall(): Timestamp {
-    return this.#now as number as Timestamp;
+    return (this.#wallAtZero + this.#now) as Timestamp;
   }
 
   at(deadline: Instant, callback: () => void): Timer {
@@ -35,7 +47,28 @@ export class VirtualTime implements Clock, Timers {
     return this.at((this.#now + ms) as Instant, callback);
   }
 
-  /** Runs the next event; false when there is none before `end`. */
+  /** Advances the clock by `ms`, and fires each timer at its deadline. */
+  advance(ms: number): void {
+    const end = (this.#now + ms) as Instant;
+    while (this.step(end));
+  }
+
+  /** Moves the clock forward at once and then fires the due timers, as after a pause. Timers that they set wait. */
+  jump(ms: number): void {
+    this.#now = (this.#now + ms) as Instant;
+    const due: Event[] = [];
+    for (let next = this.#heap[0]; next !== undefined && next.at <= this.#now; next = this.#heap[0]) {
+      due.push(next);
+      this.#pop();
+    }
+    for (const event of due) event.run?.();
+  }
+
+  cancelAll(): void {
+    this.#heap.length = 0;
+  }
+
+  /** Fires the next timer that is due by `end`. If there is none, moves the clock to `end` and returns false. */
   step(end: Instant): boolean {
     for (let next = this.#heap[0]; next !== undefined && next.at <= end; next = this.#heap[0]) {
       this.#pop();
@@ -79,37 +112,4 @@ export class VirtualTime implements Clock, Timers {
 
 function isBefore(a: Event, b: Event): boolean {
   return a.at < b.at || (a.at === b.at && a.order < b.order);
-}
-
-/** A small generator (mulberry32) with nothing but a seed. */
-export class SeededRandom implements Random {
-  #state: number;
-
-  constructor(seed: number) {
-    this.#state = Math.imul(seed + 1, 0x9e3779b1);
-  }
-
-  next(): number {
-    this.#state = (this.#state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(this.#state ^ (this.#state >>> 15), 1 | this.#state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  }
-
-  integer(bound: number): number {
-    return Math.floor(this.next() * bound);
-  }
-
-  /** True once in `n` times. */
-  oneIn(n: number): boolean {
-    return this.next() * n < 1;
-  }
-
-  bytes(length: number): Buffer {
-    return Buffer.from(Array.from({ length }, () => this.integer(256)));
-  }
-
-  uuid(): Uuid {
-    return this.bytes(16).toString('base64url') as Uuid;
-  }
 }

@@ -1,0 +1,5 @@
+import type { Logger, Metrics } from '@moldau/core';
+
+export const silentLogger: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silentLogger };
+
+export const noMetrics: Metrics = { count() {}, duration() {}, gauge: () => () => {} };
