@@ -6,12 +6,12 @@ import { modelMutants } from './mutants.ts';
 
 /** These mutants are found within few states. `npm run models -- --mutants` covers the rest. */
 const quick = [
-  'vote sent before it is on disk',
-  'what is not flushed counts',
-  'the high watermark counts what is not flushed',
-  'restart continues its leader epoch',
-  'records of the next transaction go by what was said of the last one',
-  'the gate asks once for both kinds of transactions',
+  'a vote is sent before it is on disk',
+  'a follower reports unflushed records',
+  'the high watermark counts unflushed records',
+  'a restarted broker continues its leader epoch',
+  "a transaction's records reuse the verification of the previous one",
+  'the verifier shares one verification between transaction versions',
 ];
 
 test.each(quick)('the search finds: %s', { timeout: 120_000 }, async (name) => {

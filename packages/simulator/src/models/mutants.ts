@@ -23,7 +23,7 @@ export const modelMutants: readonly ModelMutant[] = [
   }),
   {
     model: 'raft',
-    name: 'two votes in one epoch',
+    name: 'a voter votes twice in one epoch',
     edits: [
       {
         file: 'raft/src/voting.ts',
@@ -34,7 +34,7 @@ export const modelMutants: readonly ModelMutant[] = [
   },
   {
     model: 'raft',
-    name: 'vote for a log that lacks records',
+    name: 'a candidate that lacks records gets a vote',
     edits: [
       {
         file: 'raft/src/voting.ts',
@@ -45,7 +45,7 @@ export const modelMutants: readonly ModelMutant[] = [
   },
   {
     model: 'raft',
-    name: 'what is not flushed counts',
+    name: 'a follower reports unflushed records',
     edits: [
       {
         file: 'raft/src/fetching.ts',

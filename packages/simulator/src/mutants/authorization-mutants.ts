@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 export const authorizationMutants: readonly Mutant[] = [
   {
     id: 115,
-    name: 'the rule of an API is left out',
+    name: 'an API is not authorized',
     edits: [
       {
         file: 'controller/src/security/request-authorizer.ts',
@@ -15,14 +15,14 @@ export const authorizationMutants: readonly Mutant[] = [
   },
   {
     id: 116,
-    name: 'a Deny counts only where there is no Allow',
+    name: 'a Deny applies only where there is no Allow',
     edits: [
       { file: 'security/src/authorization/authorizer.ts', from: 'return allowed & ~denied;', to: 'return allowed;' },
     ],
   },
   {
     id: 117,
-    name: 'a connection keeps the right of a removed entry',
+    name: 'a connection keeps the permission of a deleted ACL',
     edits: [
       {
         file: 'security/src/authorization/acl-index.ts',

@@ -6,7 +6,7 @@ const reader = 'client/src/consumer/partition-reader.ts';
 export const clientMutants: readonly Mutant[] = [
   {
     id: 64,
-    name: 'more batches follow an unanswered one than brokers recognise',
+    name: 'more batches follow a pending one than brokers can deduplicate',
     edits: [
       {
         file: 'client/src/producer/partition-queue.ts',
@@ -18,7 +18,7 @@ export const clientMutants: readonly Mutant[] = [
   },
   {
     id: 70,
-    name: 'a consumer drops what it holds when the leader changes',
+    name: 'a consumer drops its buffered records when the leader changes',
     edits: [
       {
         file: reader,
@@ -29,13 +29,13 @@ export const clientMutants: readonly Mutant[] = [
   },
   {
     id: 71,
-    name: 'a consumer goes on where logs part, though it has not come so far',
+    name: 'a consumer skips ahead to the offset at which the logs diverge',
     edits: [{ file: reader, from: 'Math.min(this.#position, end) as Offset', to: 'end' }],
     test: 'client/src/consumer/consumer.test.ts',
   },
   {
     id: 72,
-    name: 'a late answer counts for a batch that went again',
+    name: 'a late response is applied to a batch that was sent again',
     edits: [
       {
         file: 'client/src/producer/producer-machine.ts',
@@ -47,7 +47,7 @@ export const clientMutants: readonly Mutant[] = [
   },
   {
     id: 76,
-    name: 'unknown tagged fields in the header of a request taken for its body',
+    name: 'unknown tagged fields in a request header are parsed as the body',
     edits: [
       {
         file: 'kafka-protocol/src/frame.ts',

@@ -7,12 +7,12 @@ const swap = 'storage/src/compaction/segment-swap.ts';
 export const compactionMutants: readonly Mutant[] = [
   {
     id: 31,
-    name: 'compaction drops the newest value',
+    name: 'compaction drops the latest value',
     edits: [{ file: cleaner, from: 'keys.get(key) > offset', to: 'keys.get(key) >= offset' }],
   },
   {
     id: 32,
-    name: 'a start drops the segment that was taking the place of others',
+    name: 'recovery drops a cleaned segment that was replacing others',
     edits: [
       {
         file: 'storage/src/recovery/finish-swap.ts',
@@ -24,7 +24,7 @@ export const compactionMutants: readonly Mutant[] = [
   },
   {
     id: 77,
-    name: 'a cleaned segment takes the place of others before the row says so',
+    name: 'a cleaned segment replaces others before the checkpoint records it',
     edits: [
       { file: swap, from: '() => this.#host.begin(range),', to: '' },
       {
@@ -36,12 +36,12 @@ export const compactionMutants: readonly Mutant[] = [
   },
   {
     id: 78,
-    name: 'a deletion goes while a replica lacks it',
+    name: 'a tombstone is removed while a replica lacks it',
     edits: [{ file: cleaner, from: 'return offset < this.#rules.allHave;', to: 'return offset >= 0;' }],
   },
   {
     id: 79,
-    name: 'a replica that missed deletions goes on',
+    name: 'a replica that missed tombstones continues to fetch',
     edits: [
       {
         file: 'replication/src/follower/copy-leader.ts',
@@ -53,7 +53,7 @@ export const compactionMutants: readonly Mutant[] = [
   },
   {
     id: 80,
-    name: 'a deletion goes by the time that another replica set',
+    name: 'a tombstone expires at a time that another replica set',
     edits: [
       {
         file: cleaner,
@@ -65,7 +65,7 @@ export const compactionMutants: readonly Mutant[] = [
   },
   {
     id: 81,
-    name: 'a pass that stops half-way counts as whole',
+    name: 'an interrupted cleaning pass counts as complete',
     edits: [
       {
         file: 'storage/src/compaction/cleaning-pass.ts',
@@ -77,7 +77,7 @@ export const compactionMutants: readonly Mutant[] = [
   },
   {
     id: 82,
-    name: 'compaction goes on behind the keys that it knows',
+    name: 'compaction continues beyond the keys in its table',
     edits: [
       {
         file: 'storage/src/compaction/cleaning-pass.ts',
@@ -88,19 +88,19 @@ export const compactionMutants: readonly Mutant[] = [
   },
   {
     id: 83,
-    name: 'the last marker of a producer goes',
+    name: 'compaction removes the last marker of a producer',
     edits: [{ file: cleaner, from: 'isKnownProducer(id) && transactions.isLastMarker(batch, at)', to: 'false' }],
     test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 84,
-    name: 'the first batch of a leader epoch goes',
+    name: 'compaction removes the first batch of a leader epoch',
     edits: [{ file: cleaner, from: 'cleaned ?? (isFirstOfEpoch ?', to: 'cleaned ?? (false ?' }],
     test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 85,
-    name: 'a cleaned segment gets its name before the old ones are gone for good',
+    name: 'a cleaned segment is renamed before the old ones are durably deleted',
     edits: [
       {
         file: swap,
@@ -120,7 +120,7 @@ export const compactionMutants: readonly Mutant[] = [
   },
   {
     id: 114,
-    name: 'compaction takes a transaction for committed while its marker is not in the files',
+    name: 'compaction treats a transaction as committed before its marker is written',
     edits: [
       {
         file: 'storage/src/compaction/cleanable-range.ts',

@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 export const electionMutants: readonly Mutant[] = [
   {
     id: 17,
-    name: 'another incarnation joins the ISR',
+    name: 'a replica with a stale broker epoch joins the ISR',
     edits: [
       {
         file: 'controller/src/partitions/alter-partition.ts',
@@ -21,7 +21,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 18,
-    name: 'a proposal on an older state accepted',
+    name: 'an ISR proposal with a stale partition epoch is accepted',
     edits: [
       {
         file: 'controller/src/partitions/alter-partition.ts',
@@ -33,7 +33,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 20,
-    name: 'a replica whose disk was lost keeps its seat',
+    name: 'a replica whose disk was lost stays in the ISR or ELR',
     edits: [
       {
         file: 'controller/src/brokers/broker-registration-control.ts',
@@ -45,7 +45,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 21,
-    name: 'the first replica in doubt that is back leads',
+    name: 'the first replica in doubt that returns is elected',
     edits: [
       {
         file: 'controller/src/partitions/partition-control.ts',
@@ -57,7 +57,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 57,
-    name: 'restart continues its leader epoch',
+    name: 'a restarted broker continues its leader epoch',
     edits: [
       {
         file: 'replication/src/replica-manager.ts',
@@ -73,14 +73,14 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 68,
-    name: 'a snapshot of the metadata forgets who is in doubt',
+    name: 'a metadata snapshot omits the replicas in doubt',
     edits: [
       { file: 'metadata/src/partition-registration.ts', from: 'inDoubt: partition.inDoubt,', to: 'inDoubt: [],' },
     ],
   },
   {
     id: 69,
-    name: 'of equally late logs the last one told leads',
+    name: 'among logs with the same last epoch, the last to report is elected',
     edits: [
       {
         file: 'controller/src/partitions/partition-control.ts',
@@ -92,7 +92,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 62,
-    name: 'a member in doubt elected beside one without doubt',
+    name: 'a replica in doubt is elected although another candidate is not in doubt',
     edits: [
       {
         file: 'controller/src/partitions/partition-change.ts',

@@ -6,7 +6,7 @@ const cache = 'storage/src/read/batch-cache.ts';
 export const frameMutants: readonly Mutant[] = [
   {
     id: 102,
-    name: 'a frame goes back while its records wait at the gate of a transaction',
+    name: 'a frame is released while its records await transaction verification',
     edits: [
       {
         file: 'broker/src/api/records/produce.ts',
@@ -18,7 +18,7 @@ export const frameMutants: readonly Mutant[] = [
   },
   {
     id: 103,
-    name: 'a log does not hold the frame of its batches',
+    name: 'a log does not retain the frame of its batches',
     edits: [
       {
         file: cache,
@@ -29,13 +29,13 @@ export const frameMutants: readonly Mutant[] = [
   },
   {
     id: 104,
-    name: 'a read does not hold the frames of its batches',
+    name: 'a read does not retain the frames of its batches',
     edits: [{ file: cache, from: 'holds.push(hold);', to: 'hold.release();' }],
     test: 'storage/src/log/log-frames.test.ts',
   },
   {
     id: 105,
-    name: 'a frame goes back when a truncation drops its batch',
+    name: 'a frame is released when a truncation drops its batch',
     edits: [
       { file: cache, from: 'chunk.owner = undefined;', to: 'chunk.owner = undefined;\n    chunk.hold?.release();' },
     ],
@@ -43,7 +43,7 @@ export const frameMutants: readonly Mutant[] = [
   },
   {
     id: 106,
-    name: 'frames go back when an answer to a follower is sent, not when it has arrived',
+    name: 'frames are released when a fetch response is sent, not when it has arrived',
     edits: [
       {
         file: 'replication/src/leader/replica-fetch-session.ts',

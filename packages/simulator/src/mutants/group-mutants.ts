@@ -7,13 +7,13 @@ const classicGroup = 'coordinator/src/group/classic/classic-group.ts';
 export const groupMutants: readonly Mutant[] = [
   {
     id: 48,
-    name: 'a partition given before its last owner is done with it',
+    name: 'a partition is assigned before its previous owner has released it',
     edits: [{ file: reconcile, from: 'if (goal.isFree(topicId, partition)) {', to: 'if (partition >= 0) {' }],
     test: 'coordinator/src/group/consumer/random-groups.test.ts',
   },
   {
     id: 49,
-    name: 'a commit of a former generation accepted',
+    name: 'an offset commit of a previous generation is accepted',
     edits: [
       {
         file: classicGroup,
@@ -25,7 +25,7 @@ export const groupMutants: readonly Mutant[] = [
   },
   {
     id: 50,
-    name: 'the last commit before another coordinator is not loaded',
+    name: 'a new coordinator does not load the last commit of its predecessor',
     edits: [
       {
         file: 'coordinator/src/runtime/shard-loader.ts',
@@ -36,13 +36,13 @@ export const groupMutants: readonly Mutant[] = [
   },
   {
     id: 51,
-    name: 'a member that has to give up partitions is not waited for',
+    name: 'the coordinator does not wait for a member to revoke its partitions',
     edits: [{ file: reconcile, from: 'if (revoked.size > 0 && mayOwn(goal, revoked))', to: 'if (revoked.size < 0)' }],
     test: 'coordinator/src/group/consumer/random-groups.test.ts',
   },
   {
     id: 52,
-    name: 'a coordinator serves before all that it has loaded is committed',
+    name: 'a coordinator serves before everything it loaded is committed',
     edits: [
       {
         file: 'coordinator/src/runtime/shard-host.ts',
@@ -54,7 +54,7 @@ export const groupMutants: readonly Mutant[] = [
   },
   {
     id: 87,
-    name: 'the epoch of a member rises while it has partitions to give up',
+    name: "a member's epoch advances while it has partitions to revoke",
     edits: [
       {
         file: reconcile,
@@ -66,7 +66,7 @@ export const groupMutants: readonly Mutant[] = [
   },
   {
     id: 88,
-    name: 'partitions that a member has to give up have no owner',
+    name: 'partitions that are pending revocation have no owner',
     edits: [
       {
         file: 'coordinator/src/group/consumer/group-state.ts',
@@ -78,7 +78,7 @@ export const groupMutants: readonly Mutant[] = [
   },
   {
     id: 89,
-    name: 'the place of a group follows from a setting instead of its topic',
+    name: "a group's coordinator partition follows from a setting instead of the topic",
     edits: [
       {
         file: 'coordinator/src/runtime/shards.ts',
@@ -89,7 +89,7 @@ export const groupMutants: readonly Mutant[] = [
   },
   {
     id: 90,
-    name: 'a deposed coordinator tells what was committed',
+    name: 'a deposed coordinator returns committed offsets',
     edits: [{ file: 'coordinator/src/group/fetch-offsets.ts', from: 'proven: true', to: 'proven: false' }],
     test: 'broker/src/coordination/groups/group-coordinator.test.ts',
   },

@@ -17,7 +17,7 @@ export const historyMutants: readonly Mutant[] = [
   },
   {
     id: 55,
-    name: "neighbours in the history have each other's offset",
+    name: "adjacent records in the history have each other's offset",
     edits: [
       {
         file,

@@ -6,12 +6,12 @@ const state = 'storage/src/producers/producer-state.ts';
 export const producerMutants: readonly Mutant[] = [
   {
     id: 34,
-    name: 'no batch remembered',
+    name: 'no producer batch is remembered for deduplication',
     edits: [{ file: state, from: 'DUPLICATE_WINDOW = 5', to: 'DUPLICATE_WINDOW = 0' }],
   },
   {
     id: 35,
-    name: 'followers know no producers',
+    name: 'followers keep no producer state',
     edits: [
       {
         file: 'storage/src/log/log.ts',
@@ -22,7 +22,7 @@ export const producerMutants: readonly Mutant[] = [
   },
   {
     id: 36,
-    name: 'a duplicate answered with another offset',
+    name: 'a duplicate batch is acknowledged with the wrong offset',
     edits: [
       {
         file: 'storage/src/append/leader-append.ts',
@@ -33,7 +33,7 @@ export const producerMutants: readonly Mutant[] = [
   },
   {
     id: 37,
-    name: 'a gap in the sequence accepted',
+    name: 'a sequence gap is accepted',
     edits: [
       {
         file: state,
@@ -45,7 +45,7 @@ export const producerMutants: readonly Mutant[] = [
   },
   {
     id: 38,
-    name: 'a block of producer ids given twice',
+    name: 'a block of producer ids is allocated twice',
     edits: [
       {
         file: 'controller/src/producer-id-control.ts',
@@ -56,7 +56,7 @@ export const producerMutants: readonly Mutant[] = [
   },
   {
     id: 66,
-    name: 'producers not truncated with the log',
+    name: 'the producer state is not truncated with the log',
     edits: [{ file: 'storage/src/log/log.ts', from: 'this.producers.truncateTo(offset);', to: '' }],
     test: 'storage/src/log/log-transactions.test.ts',
   },

@@ -4,12 +4,12 @@ import type { Mutant } from './mutant.ts';
 export const raftMutants: readonly Mutant[] = [
   {
     id: 1,
-    name: 'vote not persisted',
+    name: 'a vote is not persisted',
     edits: [{ file: 'server/src/quorum/vote-table.ts', from: '[[KEY, vote]]', to: '[]' }],
   },
   {
     id: 2,
-    name: 'vote sent before it is on disk',
+    name: 'a vote is sent before it is on disk',
     model: 'raft',
     edits: [
       {
@@ -21,7 +21,7 @@ export const raftMutants: readonly Mutant[] = [
   },
   {
     id: 3,
-    name: 'commit records of a former epoch by count',
+    name: 'a leader commits records of an earlier epoch by counting replicas',
     model: 'raft',
     edits: [
       {
@@ -33,7 +33,7 @@ export const raftMutants: readonly Mutant[] = [
   },
   {
     id: 5,
-    name: 'a leader without followers goes on',
+    name: 'a leader without followers does not resign',
     edits: [
       {
         file: 'raft/src/transition.ts',
@@ -44,7 +44,7 @@ export const raftMutants: readonly Mutant[] = [
   },
   {
     id: 6,
-    name: 'log deleted before its snapshot is durable',
+    name: 'the metadata log is deleted before its snapshot is durable',
     edits: [
       {
         file: 'raft/src/quorum-replica.ts',
@@ -55,7 +55,7 @@ export const raftMutants: readonly Mutant[] = [
   },
   {
     id: 73,
-    name: 'the last part of a snapshot is known by its own size',
+    name: 'the last part of a snapshot is recognized by its own size',
     edits: [
       {
         file: 'raft/src/snapshot-copier.ts',
@@ -66,7 +66,7 @@ export const raftMutants: readonly Mutant[] = [
   },
   {
     id: 75,
-    name: 'a copy of a snapshot that broke off goes on with the next snapshot',
+    name: 'an interrupted snapshot transfer continues with the next snapshot',
     edits: [
       {
         file: 'raft/src/snapshot-copier.ts',
@@ -78,7 +78,7 @@ export const raftMutants: readonly Mutant[] = [
   },
   {
     id: 8,
-    name: 'a wiped voter votes as if it had forgotten nothing',
+    name: 'a voter with a wiped disk votes as if it had lost nothing',
     edits: [
       {
         file: 'raft/src/base-response.ts',

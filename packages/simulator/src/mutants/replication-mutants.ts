@@ -9,7 +9,7 @@ const manager = 'replication/src/replica-manager.ts';
 export const replicationMutants: readonly Mutant[] = [
   {
     id: 4,
-    name: 'epoch not checked on fetch',
+    name: 'the leader epoch of a fetch is not checked',
     edits: [
       {
         file: partition,
@@ -20,7 +20,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 9,
-    name: 'acknowledge what only the leader has written',
+    name: 'acks=all is acknowledged when only the leader has written',
     edits: [
       {
         file: 'replication/src/leader/parked-appends.ts',
@@ -31,14 +31,14 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 10,
-    name: 'acknowledge what waits when too few are left in sync',
+    name: 'waiting appends are acknowledged when the ISR shrinks below the minimum',
     edits: [
       { file: partition, from: 'this.#parked.notEnoughReplicas();', to: 'this.#parked.committed(this.log.endOffset);' },
     ],
   },
   {
     id: 11,
-    name: 'the high watermark counts what is not flushed',
+    name: 'the high watermark counts unflushed records',
     edits: [
       {
         file: leadership,
@@ -49,7 +49,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 12,
-    name: 'the high watermark does not wait for the leader',
+    name: "the high watermark does not wait for the leader's flush",
     edits: [
       {
         file: leadership,
@@ -60,14 +60,14 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 13,
-    name: 'commit below the minimum of in-sync replicas',
+    name: 'the high watermark advances below min.insync.replicas',
     edits: [
       { file: 'replication/src/leader/high-watermark.ts', from: 'isr.isr.length < minInsyncReplicas || ', to: '' },
     ],
   },
   {
     id: 14,
-    name: 'truncate to the high watermark',
+    name: 'a follower truncates to its high watermark',
     edits: [
       {
         file: partition,
@@ -78,7 +78,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 16,
-    name: 'last epoch of a follower not compared',
+    name: "a follower's last fetched epoch is not compared",
     edits: [
       {
         file: partition,
@@ -89,7 +89,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 19,
-    name: 'an addition to the ISR counts only once it is agreed',
+    name: 'a replica proposed for the ISR counts only once the change is committed',
     edits: [
       {
         file: 'replication/src/leader/isr-state.ts',
@@ -101,7 +101,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 22,
-    name: 'a deposed leader acknowledges what waits',
+    name: 'a deposed leader acknowledges waiting appends',
     edits: [
       {
         file: partition,
@@ -112,7 +112,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 23,
-    name: 'consumers read to the end of the log',
+    name: 'consumers read to the log end offset',
     edits: [
       { file: reads, from: 'log.lastStableOffset : highWatermark;', to: 'log.lastStableOffset : log.endOffset;' },
       {
@@ -124,7 +124,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 24,
-    name: 'a topic made anew goes on with the log of the one before',
+    name: 'a re-created topic continues the log of the deleted one',
     edits: [
       {
         file: manager,
@@ -136,7 +136,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 58,
-    name: 'late fetch of a former incarnation counted',
+    name: 'a late fetch from a previous incarnation is counted',
     edits: [
       {
         file: 'replication/src/peer-brokers.ts',
@@ -147,13 +147,13 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 59,
-    name: 'refusal of a resent proposal drops the addition',
+    name: 'the rejection of a retried ISR proposal drops the added replica',
     edits: [{ file: 'replication/src/leader/isr-state.ts', from: 'if (state.unconfirmed <= 1) return', to: 'return' }],
     test: 'replication/src/leader/isr-proposals.test.ts',
   },
   {
     id: 61,
-    name: 'role taken from an image before the present registration',
+    name: 'a broker applies roles from metadata older than its registration',
     edits: [
       {
         file: manager,
@@ -169,7 +169,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 65,
-    name: 'a replica joins the ISR by what it has not flushed',
+    name: 'a replica joins the ISR based on unflushed records',
     edits: [
       {
         file: leadership,
@@ -180,7 +180,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 63,
-    name: 'a page-cache topic counts what is in memory',
+    name: 'a page-cache topic commits records that are only in memory',
     model: 'replication-page-cache',
     edits: [{ file: partition, from: "'flushedOffset' : 'writtenOffset';", to: "'flushedOffset' : 'logEndOffset';" }],
   },

@@ -8,18 +8,18 @@ const recovery = 'storage/src/recovery/recover-log.ts';
 export const storageMutants: readonly Mutant[] = [
   {
     id: 15,
-    name: 'epochs not truncated with the log',
+    name: 'the epoch cache is not truncated with the log',
     edits: [{ file: 'storage/src/log/log.ts', from: 'this.#epochs.truncateFromEnd(offset);', to: '' }],
     test: 'storage/src/log/log.test.ts',
   },
   {
     id: 25,
-    name: 'fdatasync skipped',
+    name: 'fdatasync is skipped',
     edits: [{ file: writer, from: 'handle.fdatasync((error) => {', to: 'queueMicrotask(() => { const error = null;' }],
   },
   {
     id: 26,
-    name: 'error of fdatasync swallowed',
+    name: 'an fdatasync error is ignored',
     edits: [
       {
         file: writer,
@@ -30,7 +30,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 27,
-    name: 'directory not flushed when a segment begins',
+    name: 'the directory is not flushed when a segment is created',
     edits: [
       {
         file: 'storage/src/directory/replica-files.ts',
@@ -41,7 +41,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 28,
-    name: 'cut at the first broken batch, wherever it is',
+    name: 'recovery truncates at the first corrupt batch, even below the flushed offset',
     edits: [
       { file: recovery, from: 'if (corruption !== undefined) return corruption;', to: '' },
       { file: recovery, from: 'if (this.#endOffset < this.#flushedOffset) {', to: 'if (this.#endOffset < 0) {' },
@@ -50,7 +50,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 29,
-    name: 'index trusted',
+    name: 'an index entry is used without verification',
     edits: [
       {
         file: 'storage/src/read/cold-read.ts',
@@ -62,7 +62,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 30,
-    name: 'short write taken for a whole one',
+    name: 'a short write is treated as complete',
     edits: [
       {
         file: 'server/src/io/disk/system-file.ts',
@@ -74,18 +74,18 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 33,
-    name: 'retention deletes what is not committed',
+    name: 'retention deletes uncommitted records',
     edits: [{ file: 'storage/src/log/retention.ts', from: 'segment.nextOffset > highWatermark || ', to: '' }],
     test: 'storage/src/log/retention.test.ts',
   },
   {
     id: 67,
-    name: 'a segment keeps the newest time that it had before a cut',
+    name: 'a segment keeps its maximum timestamp after a truncation',
     edits: [{ file: 'storage/src/segment/log-segment.ts', from: 'this.maxTimestamp = found.maxTimestamp;', to: '' }],
   },
   {
     id: 74,
-    name: 'a segment whose newest time is wanted is passed over',
+    name: 'a lookup by timestamp skips the segment with that maximum timestamp',
     edits: [
       {
         file: 'storage/src/read/search-by-time.ts',
@@ -96,13 +96,13 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 56,
-    name: 'flush completion ignores the generation',
+    name: 'a completed flush ignores the log generation',
     edits: [{ file: writer, from: 'else if (generation === this.generation)', to: 'else' }],
     test: 'storage/src/append/log-writer.test.ts',
   },
   {
     id: 60,
-    name: 'bytes found after a crash taken as flushed',
+    name: 'data found after a crash is treated as flushed',
     edits: [
       { file: recovery, from: 'if (end > middle) await rewriteRange(file, middle, end, pause);', to: '' },
       { file: recovery, from: 'if (end < to || end > middle) await fdatasync(file);', to: '' },
@@ -110,7 +110,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 110,
-    name: 'regions reach to the end of the log',
+    name: 'regions extend to the log end offset',
     edits: [
       {
         file: 'storage/src/read/log-reader.ts',
@@ -122,7 +122,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 111,
-    name: 'pages that have left the page cache are sent unread',
+    name: 'pages evicted from the page cache are sent without verification',
     edits: [
       { file: 'storage/src/read/read-parts.ts', from: '!handle.pages.has(position, end - position)', to: 'false' },
       {
@@ -135,7 +135,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 112,
-    name: 'pages that the kernel read ahead count as checked',
+    name: 'pages that the kernel read ahead count as verified',
     edits: [{ file: 'storage/src/segment/watched-file.ts', from: ' + READ_AHEAD_BYTES)', to: ')' }],
     test: parts,
   },

@@ -30,7 +30,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 41,
-    name: 'an open transaction does not hold readers back',
+    name: 'an open transaction does not hold back the last stable offset',
     edits: [
       {
         file: 'storage/src/producers/open-transactions.ts',
@@ -41,7 +41,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 42,
-    name: 'readers are not told of the last aborted transaction',
+    name: 'a fetch response omits the last aborted transaction',
     edits: [
       {
         file: 'storage/src/producers/transaction-index.ts',
@@ -52,7 +52,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 43,
-    name: 'the coordinator serves a producer that is over',
+    name: 'the coordinator serves a fenced producer',
     edits: [
       {
         file: transaction,
@@ -64,18 +64,18 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 44,
-    name: 'records of the next transaction go by what was said of the last one',
+    name: "a transaction's records reuse the verification of the previous one",
     edits: [{ file: verifier, from: 'this.#verified.get(partition)?.delete(producerId);', to: '' }],
     model: 'transactions',
   },
   {
     id: 45,
-    name: 'offsets count before their transaction is committed',
+    name: 'offsets take effect before their transaction commits',
     edits: [{ file: offsets, from: 'if (producerId === NO_PRODUCER) {', to: 'if (producerId >= NO_PRODUCER) {' }],
   },
   {
     id: 46,
-    name: 'another coordinator does not finish what was decided',
+    name: 'a new coordinator does not complete a prepared transaction',
     edits: [
       {
         file: 'coordinator/src/transaction/transaction-shard.ts',
@@ -87,7 +87,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 47,
-    name: 'an end that comes while another one is under way succeeds',
+    name: 'EndTxn succeeds while another EndTxn is in progress',
     edits: [
       {
         file: endTransaction,
@@ -111,7 +111,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 92,
-    name: 'a newer epoch enters an open transaction',
+    name: 'a record of a newer producer epoch joins an open transaction',
     edits: [
       { file: transactionChecks, from: 'if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;', to: '' },
     ],
@@ -125,13 +125,13 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 94,
-    name: 'the gate takes an answer from before a marker',
+    name: 'the verifier accepts a response from before a marker',
     edits: [{ file: verifier, from: '|| write.isStale ||', to: '||' }],
     model: 'transactions',
   },
   {
     id: 95,
-    name: 'a producer that asks again is known by the epoch below',
+    name: "a producer's retry is recognized by the next lower epoch",
     edits: [
       {
         file: transaction,
@@ -143,7 +143,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 96,
-    name: 'a late request for an epoch aborts the transaction of now',
+    name: 'a late InitProducerId aborts the current transaction',
     edits: [
       {
         file: 'coordinator/src/transaction/init-producer-id.ts',
@@ -167,7 +167,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 98,
-    name: 'a deposed coordinator says yes',
+    name: 'a deposed coordinator reports success',
     edits: [
       {
         file: 'coordinator/src/transaction/respond.ts',
@@ -179,7 +179,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 99,
-    name: 'a marker for a former leader is taken',
+    name: 'a marker for a previous leader epoch is accepted',
     edits: [
       {
         file: partition,
@@ -203,7 +203,7 @@ export const transactionMutants: readonly Mutant[] = [
   },
   {
     id: 101,
-    name: 'the gate asks once for both kinds of transactions',
+    name: 'the verifier shares one verification between transaction versions',
     edits: [{ file: verifier, from: ' && verification.version === version;', to: ';' }],
     model: 'transactions',
   },
