@@ -46,7 +46,7 @@ test.each([
   [{ principal: 'User:ana,User:bo' }, 'repeat the option'],
   [{ principal: 'User:ana\r' }, 'control character'],
   [{ principal: 'User: ana' }, 'white space'],
-  [{ principal: 'User:etl-*' }, 'no wildcard'],
+  [{ principal: 'User:etl-*' }, 'not a wildcard'],
   [{ principal: 'Group:ops' }, 'User:NAME or Role:NAME'],
   [{ resourceName: 'web,web2' }, 'one ACL per topic'],
   [{ resourceName: 'w*b' }, 'prefixed'],

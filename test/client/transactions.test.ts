@@ -51,7 +51,7 @@ test('a producer of the same name takes over, and what the first one had open ne
   expect(await client.admin.listTransactions({ states: ['Ongoing'] })).toHaveLength(1);
   await second!.transaction((tx) => void tx.send({ topic: 'orders', value: 'kept' }));
   overtaken.resolve();
-  await expect(lost).rejects.toThrow('a newer producer with this transactional id has taken over');
+  await expect(lost).rejects.toThrow('fenced by a newer one with the same transactional id');
   await expect(first!.transaction(() => {})).rejects.toMatchObject({ error: 'PRODUCER_FENCED' });
   expect(await read(client, 'orders', 1)).toEqual(['kept']);
 });

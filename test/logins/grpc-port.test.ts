@@ -115,7 +115,7 @@ describe('gRPC', () => {
       '16 the user is unknown or the password is wrong',
       expect.stringMatching(/^16 authorization is neither/),
     ]);
-    expect(await channel.topics()).toMatch(/^16 listener CLIENTS wants a login, with PLAIN or /);
+    expect(await channel.topics()).toMatch(/^16 listener CLIENTS requires authentication with PLAIN or /);
   });
 
   test('a stream ends with its token, and with the credential of its user', async () => {
@@ -226,12 +226,12 @@ describe('the SDK', () => {
   });
 
   test.each<[ConnectOptions, string, 'CLIENTS' | 'SEALED']>([
-    [{ securityProtocol: 'PLAINTEXT' }, 'listener CLIENTS wants a login, with PLAIN', 'CLIENTS'],
+    [{ securityProtocol: 'PLAINTEXT' }, 'listener CLIENTS requires authentication with PLAIN', 'CLIENTS'],
     [{ username: 'bob', password: PLANTED }, 'the user is unknown or the password is wrong', 'CLIENTS'],
     [{ token: PLANTED }, 'the token is not accepted', 'CLIENTS'],
-    [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'wants a login, with SCRAM-SHA-512, not PLAIN', 'SEALED'],
-    [{ username: 'bob' }, 'SCRAM-SHA-512 without a login', 'CLIENTS'],
-    [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'a login with security.protocol=PLAINTEXT', 'CLIENTS'],
+    [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'requires authentication with SCRAM-SHA-512, not PLAIN', 'SEALED'],
+    [{ username: 'bob' }, 'SCRAM-SHA-512 without credentials', 'CLIENTS'],
+    [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'credentials with security.protocol=PLAINTEXT', 'CLIENTS'],
     [
       { saslJaasConfig: `a.B required password=a ${PLANTED};` },
       "sasl.jaas.config: '=' is missing at character",
@@ -246,7 +246,7 @@ describe('the SDK', () => {
   test('does not go on as anybody where no login is wanted (W12)', async () => {
     await using cluster = await startCluster({ brokers: 1 });
     const options = { ...as('alice'), securityProtocol: 'SASL_PLAINTEXT', bootstrap: cluster.bootstrap } as const;
-    await expect(connect(options)).rejects.toThrow('this listener wants no login');
+    await expect(connect(options)).rejects.toThrow('this listener does not use SASL');
   });
 
   test('prolongs its session with a new token, and sends nothing twice', async () => {
@@ -346,7 +346,7 @@ sasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=a.ScramLoginModule required usern
   );
   expect(await moldau(['topics', 'list'], { MOLDAU_CONFIG: byToken })).toBe('0 carol\n');
   expect(await moldau(['topics', 'list', '--bootstrap', plain])).toMatch(
-    /^1 moldau: .*wants a login.*--config FILE or --user NAME\n$/,
+    /^1 moldau: .*requires authentication.*--config FILE or --user NAME\n$/,
   );
   const call = ['grpc', 'call', 'Admin.Metadata', '{"allTopics":true}', '--config', file, '--user', 'bob'];
   expect(await moldau(call, { MOLDAU_PASSWORD: passwordOf('bob') })).toMatch(/^0 .*"name":"bob"/);

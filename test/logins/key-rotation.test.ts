@@ -9,7 +9,7 @@ test('a client with a rotated key connects once the JWKS endpoint has recovered'
   issuer.broken = { status: 503, body: '' };
   const connecting = node.connect({ token: issuer.token() });
   connecting.catch(() => {});
-  await node.nodes.logged('the keys of tokens cannot be read');
+  await node.nodes.logged('cannot read the JWKS of the token issuer');
   issuer.broken = undefined;
   await using client = await connecting;
   expect((await client.admin.metadata({ topics: [] })).brokers).toHaveLength(1);

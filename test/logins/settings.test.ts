@@ -49,7 +49,7 @@ test.each<[string, () => Given]>([
   ['without sasl.oauthbearer.expected.audience', () => tokens({ 'sasl.oauthbearer.expected.audience': '' })],
   [`${KEYS} is no safe way to keys`, () => tokens({ [KEYS]: 'keys.json' })],
   [`${KEYS} is no safe way to keys`, () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${PLANTED}@`) })],
-  ['is no JSON Web Key Set', () => tokens({ [KEYS]: `file://${nodes.authority.file}` })],
+  ['is not a JSON Web Key Set', () => tokens({ [KEYS]: `file://${nodes.authority.file}` })],
 ])('the start is refused (W12): %s', async (words, given) => {
   const error = await start(given()).catch((thrown) => thrown);
   expect(error).toMatchObject({ name: 'StartRefused', message: expect.stringContaining(words) });
@@ -97,14 +97,14 @@ test.each([
     nodes.log.length = 0;
     await start(tokens({ 'sasl.oauthbearer.jwks.endpoint.refresh.ms': 1000 }));
     await nodes.ready(1);
-    await nodes.logged(words, 'every token is refused meanwhile');
+    await nodes.logged(words, 'all tokens are rejected until then');
     const logIn = async () => (await client({ token: issuer.token() })).close();
     const waiting = logIn(); // it is not told that its token is bad, so it tries on
     await nodes.logged('the keys of the issuer could not be read yet');
     issuer.broken = undefined;
     await waiting;
     issuer.broken = broken;
-    await nodes.logged(words, 'the former keys count');
+    await nodes.logged(words, 'the previous keys stay in use');
     await logIn();
   },
 );

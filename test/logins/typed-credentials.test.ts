@@ -95,7 +95,7 @@ test('a node reads a JAAS file by its URL, and the keys of tokens from behind a 
   await expect(node.restart(settings('ssl.truststore.location="/none"'))).rejects.toThrow('/none cannot be read');
   await expect(node.restart(settings('ssl.trustore.location="/none"'))).rejects.toThrow('ssl.trustore.location');
   await node.restart(settings(`ssl.truststore.location="${node.nodes.authority.file}"`));
-  await node.nodes.logged('the keys of tokens cannot be read', 'certificate');
+  await node.nodes.logged('cannot read the JWKS of the token issuer', 'certificate');
   await node.restart(
     settings(`ssl.truststore.location="${authority.file}" ssl.truststore.type=PEM ssl.protocol=TLSv1.2`),
   );

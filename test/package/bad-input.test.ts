@@ -56,7 +56,8 @@ async function portInUse(): Promise<{ readonly port: number; free(): void }> {
   return { port: (other.address() as AddressInfo).port, free: () => other.close() };
 }
 
-const INSTALL = 'install Moldau again on this machine, with optional dependencies; they are there for Linux, macOS and';
+const INSTALL =
+  'install Moldau again on this machine, with optional dependencies; binaries are available for Linux, macOS and';
 
 test('an old Node is told what is missing', () => {
   const old = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '20.1.0' } });`;
@@ -92,7 +93,7 @@ test('a release cannot be packed without the checksum addon', () => {
 
 test('parts for this machine that are not installed are named', () => {
   without('@lmdb', () => {
-    const missing = `the part of lmdb for this machine is missing; ${INSTALL}`;
+    const missing = `the native binary of lmdb for this platform is missing; ${INSTALL}`;
     expect(complaint(server('data'))).toContain(missing);
     expect(complaint(moldau('up', '--port', '0', '--dir', 'cluster'))).toMatch(
       new RegExp(`^moldau: node \\d: ${missing}`),
@@ -105,7 +106,7 @@ test('parts for this machine that are not installed are named', () => {
     ['snappy', 'snappy'],
   ] as const)
     without(name, () =>
-      expect(complaint(pack(codec))).toMatch(new RegExp(`^the part of ${name} for .*; ${INSTALL}.*\n$`)),
+      expect(complaint(pack(codec))).toMatch(new RegExp(`^the native binary of ${name} for .*; ${INSTALL}.*\n$`)),
     );
   // The checksum has a slower form of its own.
   without('@node-rs', () =>

@@ -49,7 +49,7 @@ test('PEM text may stand in the settings, on one line', () => {
   const context = contextOf({ sslKeystoreKey, sslKeystoreCertificateChain: chain, sslTruststoreCertificates: chain });
   expect([context.keystore?.chain[0].subject, context.truststore?.length]).toEqual(['CN=inline', 1]);
   const other = readFileSync(fixture('locked.pem'), 'utf8').replace(/^.*(?=-----BEGIN CERT)/s, '');
-  expect(() => contextOf({ sslKeystoreKey, sslKeystoreCertificateChain: other })).toThrow('the key does not fit');
+  expect(() => contextOf({ sslKeystoreKey, sslKeystoreCertificateChain: other })).toThrow('the key does not match');
 });
 
 test("Java's names of cipher suites also decide the versions", () => {
@@ -64,15 +64,15 @@ test("Java's names of cipher suites also decide the versions", () => {
 test.each<[ClientOptions, string]>([
   [keystore('openssl.p12', 'planted-wrong'), 'wrong password; set ssl.keystore.password'],
   [keystore('locked.pem', 'planted-wrong'), 'wrong password for its key; set ssl.key.password'],
-  [keystore('locked.pem', ''), 'its key is locked; set ssl.key.password'],
-  [truststore('trust.p12', ''), 'it is locked; set ssl.truststore.password'],
+  [keystore('locked.pem', ''), 'its key is encrypted; set ssl.key.password'],
+  [truststore('trust.p12', ''), 'it is password-protected; set ssl.truststore.password'],
   [keystore('trust.p12'), 'holds 0 private keys and 1 certificates'],
   [keystore('java.jks'), 'java.jks.p12 -deststoretype PKCS12'],
   [keystore('rc2.p12'), 'RC2 or another old cipher; convert it: openssl pkcs12 -in'],
   [keystore('subject.txt'), 'is not PEM, DER or PKCS12'],
   [keystore('.'), 'cannot be read'],
   [{ ...keystore('locked.pem'), sslKeystoreKey: PASSWORD }, 'are both set'],
-  [{ sslKeystoreType: 'PKCS11' }, 'there are PEM and PKCS12'],
+  [{ sslKeystoreType: 'PKCS11' }, 'use PEM or PKCS12'],
   [{ sslEnabledProtocols: ['TLSv1.2', 'TLSv1.1'] }, 'holds TLSv1.1; write TLSv1.2,TLSv1.3'],
   [{ sslCipherSuites: ['TLS_RSA_WITH_RC4_128_MD5'] }, 'unknown or too weak'],
 ])('refusal %#: %j', (options, why) => {

@@ -157,7 +157,7 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
     [{ 'ssl.client.auth': 'yes' }, 'ssl.client.auth is yes; write required, requested or none'],
     [
       { 'listener.name.clients.ssl.engine.factory.class': 'a.B' },
-      'listener.name.clients.ssl.engine.factory.class names a class',
+      'listener.name.clients.ssl.engine.factory.class names a Java class',
     ],
     [{ 'ssl.principal.mapping.rules': 'RULE:(/x/' }, 'ssl.principal.mapping.rules: Invalid regular expression'],
     [{ 'security.inter.broker.protocol': 'SASL_SSL' }, 'set listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config='],

@@ -1,8 +1,8 @@
 /** The remedy when a native package is not installed for this platform. */
 export const INSTALL_PARTS =
-  'install Moldau again on this machine, with optional dependencies; they are there for Linux, macOS and Windows on x64 and arm64';
+  'install Moldau again on this machine, with optional dependencies; binaries are available for Linux, macOS and Windows on x64 and arm64';
 
 /** The cause that goes with `INSTALL_PARTS`. */
 export function missingPart(name: string): string {
-  return `the part of ${name} for this machine is missing`;
+  return `the native binary of ${name} for this platform is missing`;
 }

@@ -38,13 +38,13 @@ export function call<Request, Response>(
     },
     closed: (end) => {
       if (end.kind !== 'ok') finish(end);
-      else if (response === undefined) finish({ kind: 'failed', message: `${method.path} ended without an answer` });
+      else if (response === undefined) finish({ kind: 'failed', message: `${method.path} ended without a response` });
       else finish(undefined);
     },
   });
   const timer = options.timers.at((options.clock.now() + options.timeoutMs) as Instant, () => {
     stream.cancel();
-    finish({ kind: 'unavailable', message: `no answer from ${address} within ${options.timeoutMs} ms` });
+    finish({ kind: 'unavailable', message: `no response from ${address} within ${options.timeoutMs} ms` });
   });
   stream.send(request);
   stream.end();

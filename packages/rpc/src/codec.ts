@@ -259,7 +259,7 @@ function packedBytes(type: 'int32' | 'int64' | 'bool', items: readonly (number |
 function integer(type: 'int32' | 'int64' | 'bool', value: number | boolean): number {
   const number = Number(value);
   if (type === 'int32' ? number !== (number | 0) : !Number.isSafeInteger(number))
-    throw new TypeError(`${value} is no ${type}`);
+    throw new TypeError(`${value} is not a valid ${type}`);
   return number;
 }
 

@@ -1,7 +1,8 @@
 import type { AclFilter } from './authorization/acl.ts';
 
 /** The error message for SECURITY_DISABLED. */
-export const NO_AUTHORIZER = 'this cluster checks no rights: set authorizer.class.name=moldau on every node';
+export const NO_AUTHORIZER =
+  'authorization is disabled in this cluster: set authorizer.class.name=moldau on every node';
 
 /** An ACL filter with the field names of DescribeAcls and DeleteAcls. */
 export interface RequestFilter {

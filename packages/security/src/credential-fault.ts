@@ -12,13 +12,15 @@ export interface SaltedPassword {
 
 /** Returns why this is not a valid SCRAM credential, or undefined. */
 export function credentialFault({ iterations, salt, saltedPassword }: SaltedPassword): string | undefined {
-  if (salt.length === 0 || salt.length > SALT_BYTES_MAX) return `a salt has 1 to ${SALT_BYTES_MAX} bytes`;
+  if (salt.length === 0 || salt.length > SALT_BYTES_MAX) return `a salt must have 1 to ${SALT_BYTES_MAX} bytes`;
   return iterationsFault(iterations) ?? (saltedPassword.length === 0 ? 'the salted password is empty' : undefined);
 }
 
 export function iterationsFault(iterations: number): string | undefined {
   const fits = Number.isInteger(iterations) && iterations >= SCRAM_ITERATIONS_MIN && iterations <= SCRAM_ITERATIONS_MAX;
-  return fits ? undefined : `iterations are from ${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}, not ${iterations}`;
+  return fits
+    ? undefined
+    : `iterations must be from ${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}, not ${iterations}`;
 }
 
 /** Why a new user with this name could not authenticate as intended, or undefined. */

@@ -37,7 +37,7 @@ test.each([
   ['SCRAM-SHA-256=[name=a]', 'give it a password'],
   ['SCRAM-SHA-256=[name=a,saltedpassword=planted]', 'needs its salt'],
   ['SCRAM-SHA-256=[name=a,salt=AAAA,saltedpassword=planted]', 'has 32 bytes'],
-  ['SCRAM-SHA-256=[name=a,password=planted,iterations=999999999]', 'iterations are from 4096 to 16384'],
+  ['SCRAM-SHA-256=[name=a,password=planted,iterations=999999999]', 'iterations must be from 4096 to 16384'],
 ])('%s is refused without being repeated', (text, why) => {
   expect(() => parse(text)).toThrow(why);
   expect(() => parse(text)).not.toThrow('planted');

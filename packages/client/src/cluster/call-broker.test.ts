@@ -6,7 +6,7 @@ test('a number too wide for its field is refused, and the client can be closed a
   const made = cluster.admin.createTopic({ name: 'web', partitions: 2 ** 32 + 1 });
   await expect(world.settle(made)).rejects.toMatchObject({
     error: 'INVALID_REQUEST',
-    message: /4294967297 is no int32/,
+    message: /4294967297 is not a valid int32/,
   });
   await world.settle(cluster.close());
 });

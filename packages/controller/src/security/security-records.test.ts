@@ -186,7 +186,7 @@ describe('quotas', () => {
     [{ user: 'a' }, { producer_byte_rate: 1.5 }, 'whole number'],
     [{ user: 'a' }, { connection_creation_rate: 1 }, 'of addresses'],
     [{ user: 'a', ip: '10.0.0.7' }, { connection_creation_rate: 1 }, 'cannot name a user'],
-    [{ ip: '10.0.0.256' }, { connection_creation_rate: 1 }, 'no IP address'],
+    [{ ip: '10.0.0.256' }, { connection_creation_rate: 1 }, 'not an IP address'],
   ])('%j cannot have %j', (entity, limits, why) => {
     const cluster = new SecurityHarness();
     expect(cluster.limit(entity, limits)).toMatchObject({ errorCode: 42, errorMessage: expect.stringContaining(why) });

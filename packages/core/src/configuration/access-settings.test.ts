@@ -13,7 +13,7 @@ test.each([
 });
 
 test.each([
-  ['authorizer.class.name=io.example.RangerAuthorizer', 'write moldau'],
+  ['authorizer.class.name=io.example.RangerAuthorizer', 'use moldau'],
   ['allow.everyone.if.no.acl.found=false', 'add authorizer.class.name=moldau'],
   ['authorizer.class.name=moldau\nsuper.users=User:admin;Role:ops', 'and no role'],
   ['authorizer.class.name=moldau\nsuper.users=admin', 'write users as User:admin'],

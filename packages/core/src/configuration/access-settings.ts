@@ -8,7 +8,7 @@ export const accessSettings = {
     form: {
       pattern:
         /^(?:moldau|org\.apache\.kafka\.metadata\.authorizer\.StandardAuthorizer|kafka\.security\.authorizer\.AclAuthorizer)$/,
-      says: "Java's classes cannot be loaded; write moldau, which judges as Kafka's StandardAuthorizer does",
+      says: "Java classes cannot be loaded; use moldau, which behaves like Kafka's StandardAuthorizer",
     },
     meaning:
       "Enables authorization. Accepts `moldau`, or the class name of Kafka's StandardAuthorizer or AclAuthorizer. If empty, every request is allowed.",

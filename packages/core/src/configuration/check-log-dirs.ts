@@ -24,7 +24,7 @@ export function checkLogDirs(
 
 function newDirectoryProblem(path: string, { lostBackslash }: GivenSetting, exists: PathExists): string | undefined {
   const misread = Buffer.from(path, 'latin1').toString(); // An earlier version decoded the file as Latin-1.
-  if (exists(misread)) return `${path}: its data lies in ${misread}; rename that directory`;
+  if (exists(misread)) return `${path}: its data is in ${misread}; rename that directory`;
   const doubt = doubtAboutDirectory(path, lostBackslash);
   const inOneLine = path.replace(/\p{Cc}/gu, (control) => JSON.stringify(control).slice(1, -1));
   return doubt === undefined ? undefined : `${inOneLine}: ${doubt}`;
@@ -39,6 +39,6 @@ function dataInDefaultDirectory(
   if (byDefault === undefined || /^(--set|MOLDAU_)/.test(origin)) return undefined;
   const [here, there] = [text, byDefault.text].map((path) => exists(`${path.trim()}/state.mdb`));
   return there && !here
-    ? `${text}: the data of this node lies in ${byDefault.text}; move it, or name that directory`
+    ? `${text}: the data of this node is in ${byDefault.text}; move it, or name that directory`
     : undefined;
 }

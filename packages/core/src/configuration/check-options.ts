@@ -55,7 +55,7 @@ export function checkAreOptions(options: unknown, form: string): void {
  */
 export function checkIsList(given: unknown, form: string): void {
   if (typeof given === 'object' && given !== null && Symbol.iterator in given) return;
-  throw invalidCall(`${formOf(given)} is no list`, { hint: `write ${form}` });
+  throw invalidCall(`${formOf(given)} is not a list`, { hint: `write ${form}` });
 }
 
 /** Suggests the closest of `names`. If none is close, the hint lists `all`. */
@@ -66,7 +66,7 @@ export function unknownOption(option: string, names: readonly string[], all: rea
   const isHere = other !== undefined && names.includes(other.replace(/:.*/, ''));
   const suggestion = isHere ? other : nearestName(option, names);
   const hint =
-    suggestion === undefined ? all.length > 0 && `there are ${all.join(', ')}` : `did you mean ${suggestion}?`;
+    suggestion === undefined ? all.length > 0 && `the options are ${all.join(', ')}` : `did you mean ${suggestion}?`;
   return new MoldauError('INVALID_CONFIG', `unknown option '${option}'`, hint ? { hint } : {});
 }
 

@@ -18,7 +18,7 @@ describe('a directory that can hardly be meant', () => {
     ['$HOME/water', 'only a shell'],
     ['wat\ufffdr', 'UTF-8'],
   ])('%s is refused, and the reason is said', (value, reason) => {
-    expect(errorsOf(value)).toEqual([expect.stringMatching(/^log\.dirs=.*make it first$/)]);
+    expect(errorsOf(value)).toEqual([expect.stringMatching(/^log\.dirs=.*create it first$/)]);
     expect(errorsOf(value)[0]).toContain(reason);
   });
 
@@ -41,7 +41,7 @@ test.each(['./water', '/var/lib/kafka', 'řeka/Vltava', "/mnt/Jan's disk/C#", '/
 
 test('data that an earlier version put under a misread name is pointed at', () => {
   expect(errorsOf('./watér', './wat\ufffdr')).toEqual([
-    'log.dirs=./watér: its data lies in ./wat\ufffdr; rename that directory',
+    'log.dirs=./watér: its data is in ./wat\ufffdr; rename that directory',
   ]);
 });
 
@@ -55,12 +55,12 @@ test('data in the directory of an installation is not left behind for an empty o
   expect(errors()).toEqual([]);
   expect(errors('/data/state.mdb', '/var/lib/moldau/state.mdb')).toEqual([]);
   expect(errors('/var/lib/moldau/state.mdb')).toEqual([
-    'KAFKA_LOG_DIRS=/data: the data of this node lies in /var/lib/moldau; move it, or name that directory',
+    'KAFKA_LOG_DIRS=/data: the data of this node is in /var/lib/moldau; move it, or name that directory',
   ]);
 });
 
 test('elsewhere a word is said and the value kept, as in Kafka', () => {
   const { configuration, notes, errors } = resolveConfiguration({ properties: 'broker.rack="a"' });
   expect([configuration['broker.rack'], errors]).toEqual(['"a"', []]);
-  expect(notes).toEqual(['broker.rack: the quotes count as part of the value; write it without them']);
+  expect(notes).toEqual(['broker.rack: the quotes are part of the value; write it without them']);
 });

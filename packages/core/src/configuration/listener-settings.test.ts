@@ -45,7 +45,7 @@ test('a listener without its protocol is refused on a secured node, beside a key
   for (const properties of ['listeners=OUT://:1,SSL://:2', 'listeners=TLS_OUT://:1', `listeners=OUT://:1\n${key}`])
     expect(resolveConfiguration({ properties }).errors).toEqual([line]);
   expect(resolveConfiguration({ properties: 'listener.security.protocol.map=PLAINTEXT:TLS' }).errors).toEqual([
-    expect.stringContaining('PLAINTEXT:TLS names no protocol'),
+    expect.stringContaining('PLAINTEXT:TLS has an unknown security protocol'),
   ]);
 });
 
@@ -56,7 +56,7 @@ test('W14: a secret shows nowhere, however it was typed', () => {
   });
   expect(listenerSetting(whole.configuration, 'ssl.keystore.password', 'OUT')?.reveal()).toBe('planted');
   const cut = resolveConfiguration({ properties: 'ssl.keystore.key=-----BEGIN PRIVATE KEY-----\nplanted\n-----END' });
-  expect(cut.errors).toEqual([expect.stringContaining('the PEM text breaks off')]);
+  expect(cut.errors).toEqual([expect.stringContaining('the PEM text is truncated')]);
   for (const resolved of [whole, cut])
     expect(JSON.stringify(resolved) + inspect(resolved, { depth: 5 })).not.toContain('planted');
 });

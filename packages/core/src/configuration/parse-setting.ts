@@ -16,7 +16,7 @@ export function parseSetting(name: string, text: string, settings: Settings = no
   const setting = Object.hasOwn(settings, name) ? settings[name] : undefined;
   if (setting === undefined) return { error: `${name}: ${unknownSetting(settings, name, text)}` };
   if (text.length > CHARACTERS_MAX)
-    return { error: `${name}: a value of ${text.length} characters, allowed are ${CHARACTERS_MAX}` };
+    return { error: `${name}: the value has ${text.length} characters, but the limit is ${CHARACTERS_MAX}` };
   return parseValue(name, setting, text);
 }
 
@@ -28,14 +28,14 @@ export function parseValue(name: string, setting: Setting, text: string): Parsed
   switch (setting.type) {
     case 'boolean': {
       const lower = trimmed.toLowerCase();
-      return lower === 'true' || lower === 'false' ? { value: lower === 'true' } : reject('allowed are true and false');
+      return lower === 'true' || lower === 'false' ? { value: lower === 'true' } : reject('must be true or false');
     }
     case 'string':
       if (trimmed === '' && setting.default === null) return { value: null };
       return { value: setting.sensitive ? new Secret(trimmed) : trimmed };
     case 'enum': {
       const value = member(setting, trimmed);
-      return value === undefined ? reject(`allowed are ${setting.allowed?.join(', ')}`) : { value };
+      return value === undefined ? reject(`must be one of ${setting.allowed?.join(', ')}`) : { value };
     }
     case 'list': {
       const words = trimmed === '' ? [] : trimmed.split(',').map((word) => word.trim());

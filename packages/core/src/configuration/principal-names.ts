@@ -16,7 +16,7 @@ export function principalProblem(principal: string): string | undefined {
   if (stray !== undefined) return stray;
   if (name === '' || (type !== 'User' && type !== 'Role')) return 'a principal is User:NAME or Role:NAME';
   if (/^(?:User|Role):/.test(name)) return 'it has its type twice';
-  return hasWildcard(name) && principal !== 'User:*' ? 'a * is no wildcard in a name; only User:* is' : undefined;
+  return hasWildcard(name) && principal !== 'User:*' ? 'a * is not a wildcard in a name; only User:* is' : undefined;
 }
 
 /** Detects characters that a shell loop over a CRLF file, or a careless paste, leaves in a name. */

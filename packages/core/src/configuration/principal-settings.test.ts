@@ -17,7 +17,7 @@ test.each([
   ['super.users=User:admin;Group:ops', 'User:NAME'],
   ['super.users=user:admin', 'User:NAME'],
   ['super.users=User: admin', 'white space'],
-  ['super.users=User:*', 'no wildcard'],
+  ['super.users=User:*', 'not a wildcard'],
   ['super.users=User:admin,bob', 'not a list'],
   ['super.users=User:CN=app, O=Shop', 'is CN=app,O=Shop'],
   ['super.users=User:C = DE, O = Shop, CN = app', 'probably CN=app,O=Shop,C=DE'],
@@ -25,7 +25,7 @@ test.each([
   ['super.users=User:cn=app,O="Shop, Inc",S=BY', 'is CN=app,O=Shop\\, Inc,ST=BY'],
   ['super.users=User:EMAILADDRESS=a@b, CN=app', 'is 1.2.840.113549.1.9.1=#1603614062,CN=app'],
   ['role.members=ops:alice;ops:bob', 'with a comma'],
-  ['role.members=ops:etl-*', 'no wildcard'],
+  ['role.members=ops:etl-*', 'not a wildcard'],
 ])('%s starts with a warning', (set, warning) => {
   expect(resolve(set)).toMatchObject({ errors: [], notes: [expect.stringContaining(warning)] });
 });

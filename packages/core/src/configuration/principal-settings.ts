@@ -29,7 +29,7 @@ export function principalRemarks(setting: string, value: string): PrincipalRemar
       };
     if (isRoles && /[;\s][^\s:;]+:/.test(principal))
       return { text: `${quoted} is one member; separate members with a comma, as ops:alice,ops:bob`, isCertain: true };
-    const problem = principal === 'User:*' ? 'a * is no wildcard here' : principalProblem(principal);
+    const problem = principal === 'User:*' ? 'a * is not a wildcard here' : principalProblem(principal);
     if (problem !== undefined) return { text: `${quoted} matches no client: ${problem}`, isCertain: true };
     const doubt = userNameDoubt(principal.slice('User:'.length));
     return doubt === undefined ? [] : { text: `${quoted} may match no client: ${doubt}`, isCertain: false };

@@ -39,7 +39,7 @@ export function readSettings(
     return {
       values,
       notes,
-      errors: [`${truncatedPem[1].origin}: the PEM text breaks off; end each line but the last with \\`],
+      errors: [`${truncatedPem[1].origin}: the PEM text is truncated; end each line but the last with \\`],
     };
   const truncated = truncatedJaas(new Map([...given].filter(([name]) => !isIdle(name))), settings !== nodeSettings);
   if (truncated !== undefined) return { values, notes, errors: [truncated] };

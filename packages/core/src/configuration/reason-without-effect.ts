@@ -1,8 +1,8 @@
 /** Kafka settings that are accepted but have no effect, keyed by the reason that is shown to the user. */
 export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
-  'there is no ZooKeeper, the nodes keep the metadata themselves': ['zookeeper.*'],
-  '`moldau topics create` makes topics': ['create.topics'],
-  'one event loop does this work; for more cores run more brokers': [
+  'there is no ZooKeeper, because the nodes store the metadata themselves': ['zookeeper.*'],
+  'create topics with `moldau topics create`': ['create.topics'],
+  'one event loop does this work; run more brokers to use more cores': [
     'num.io.threads',
     'num.network.threads',
     'background.threads',
@@ -19,28 +19,31 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'socket.receive.buffer.bytes',
     'replica.socket.receive.buffer.bytes',
   ],
-  'nodes talk to each other on their peer listener': ['control.plane.listener.name', 'controller.socket.timeout.ms'],
-  'node ids are given, not generated; set node.id': ['broker.id.generation.enable', 'reserved.broker.max.id'],
-  'versions are agreed through metadata.version': ['inter.broker.protocol.version'],
+  'nodes communicate over their peer listener': ['control.plane.listener.name', 'controller.socket.timeout.ms'],
+  'node ids are never generated; set node.id': ['broker.id.generation.enable', 'reserved.broker.max.id'],
+  'versions are negotiated through metadata.version': ['inter.broker.protocol.version'],
   'only the current record format is written and read': [
     'log.message.format.version',
     'log.message.downconversion.enable',
   ],
   'commits always wait for all in-sync replicas': ['offsets.commit.required.acks'],
-  'leaderships are evened out as soon as a preferred leader is in sync': ['leader.imbalance.per.broker.percentage'],
-  'a broker goes on handing over until it is done or told to stop': [
+  'leadership is rebalanced whenever a preferred leader is in sync': ['leader.imbalance.per.broker.percentage'],
+  'a controlled shutdown continues until it completes or is interrupted': [
     'controlled.shutdown.max.retries',
     'controlled.shutdown.retry.backoff.ms',
   ],
-  'waiting requests are removed when they are answered': [
+  'delayed requests are removed when they complete': [
     'fetch.purgatory.purge.interval.requests',
     'producer.purgatory.purge.interval.requests',
     'delete.records.purgatory.purge.interval.requests',
   ],
-  'a client is read no further while requests of it wait': ['queued.max.requests', 'queued.max.request.bytes'],
-  'a quota belongs to a user or a client id, not to a file': ['quota.producer.default', 'quota.consumer.default'],
+  'the broker stops reading from a client whose requests are queued': [
+    'queued.max.requests',
+    'queued.max.request.bytes',
+  ],
+  'quotas are dynamic; set them for a user or a client id': ['quota.producer.default', 'quota.consumer.default'],
   'it protected passwords kept in ZooKeeper': ['password.encoder.*'],
-  'there is no Java virtual machine; the limit of the container is what memory a node has': [
+  'there is no Java virtual machine; the container limit determines the memory of a node': [
     'heap.opts',
     'jvm.performance.opts',
     'gc.log.opts',
@@ -55,8 +58,8 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'client.passwords',
   ],
   'metrics are at /metrics of http.listener': ['jmx.*'],
-  'MOLDAU_LOG_LEVEL says how much is logged': ['log4j.*', 'tools.log4j.*'],
-  'classes of the Java virtual machine cannot be loaded': [
+  'MOLDAU_LOG_LEVEL sets the log level': ['log4j.*', 'tools.log4j.*'],
+  'Java classes cannot be loaded': [
     'metric.reporters',
     'kafka.metrics.*',
     'auto.include.jmx.reporter',
@@ -74,27 +77,27 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'partitioner.class',
     'confluent.*',
   ],
-  'metrics are served on the http port as they are': [
+  'metrics are served unsampled on the HTTP port': [
     'metrics.num.samples',
     'metrics.recording.level',
     'metrics.sample.window.ms',
   ],
-  'TLS is that of Node.js': [
+  'Node.js provides the TLS implementation': [
     'ssl.provider',
     'ssl.keymanager.algorithm',
     'ssl.trustmanager.algorithm',
     'ssl.secure.random.implementation',
   ],
-  'the table of keys is filled as far as it works well': ['log.cleaner.io.buffer.load.factor'],
+  'the offset map of the log cleaner has a fixed load factor': ['log.cleaner.io.buffer.load.factor'],
   'there is no Kerberos': ['sasl.kerberos.*'],
   'there are no delegation tokens': ['delegation.token.*'],
-  'scopes give no rights; sasl.oauthbearer.roles.claim.name=scope makes roles of them': [
+  'scopes grant no permissions; sasl.oauthbearer.roles.claim.name=scope turns them into roles': [
     'sasl.oauthbearer.scope.claim.name',
   ],
-  'a failed read of the keys is retried after a second, and at least once a minute': [
+  'a failed JWKS refresh is retried after a second, and at least once a minute': [
     'sasl.oauthbearer.jwks.endpoint.retry.*',
   ],
-  'tokens are not fetched: nodes log in by password or certificate, clients are given their token': [
+  'tokens are never fetched: nodes authenticate with a password or certificate, and clients are given their token': [
     'sasl.login.class',
     'sasl.login.connect.*',
     'sasl.login.read.*',
@@ -108,18 +111,24 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'sasl.oauthbearer.header.urlencode',
     'sasl.oauthbearer.scope',
   ],
-  'tiered storage is not there yet': [
+  'tiered storage is not supported': [
     'remote.*',
     'log.remote.*',
     'log.local.retention.*',
     'local.retention.*',
     'follower.fetch.last.tiered.offset.enable',
   ],
-  'brokers set it for all members of a group, by group.consumer.*': ['session.timeout.ms', 'heartbeat.interval.ms'],
+  'the broker sets it for all members of a group, through group.consumer.*': [
+    'session.timeout.ms',
+    'heartbeat.interval.ms',
+  ],
   'the SDK always uses the consumer protocol (KIP-848)': ['group.protocol'],
-  'a coordinator writes at once': ['group.coordinator.append.linger.ms', 'group.coordinator.cached.buffer.max.bytes'],
-  'classic groups and consumer groups are always there': ['group.coordinator.rebalance.protocols'],
-  'share groups and streams groups are not there yet': [
+  'a coordinator appends records immediately': [
+    'group.coordinator.append.linger.ms',
+    'group.coordinator.cached.buffer.max.bytes',
+  ],
+  'the classic and consumer protocols are always enabled': ['group.coordinator.rebalance.protocols'],
+  'share groups and streams groups are not supported': [
     'group.share.*',
     'group.streams.*',
     'share.coordinator.*',
@@ -129,15 +138,15 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'cordoned.log.dirs',
     'replica.alter.log.dirs.io.max.bytes.per.second',
   ],
-  'a transaction is aborted at its timeout': ['transaction.abort.*'],
-  'no coordinator outside the cluster can finish a transaction': ['transaction.two.phase.commit.enable'],
-  'the metadata log lies in the first of log.dirs, and goes back to its newest snapshots': [
+  'a transaction is aborted as soon as it times out': ['transaction.abort.*'],
+  'two-phase commit with an external coordinator is not supported': ['transaction.two.phase.commit.enable'],
+  'the metadata log is stored in the first of log.dirs, and is kept back to its latest snapshots': [
     'metadata.log.dir',
     'metadata.log.segment.*',
     'metadata.max.retention.*',
     'metadata.log.max.snapshot.interval.ms',
   ],
-  'the quorum asks as soon as it can, in pieces of its own size': [
+  'the quorum uses its own request timing and fetch sizes': [
     'controller.quorum.append.linger.ms',
     'controller.quorum.request.timeout.ms',
     'controller.quorum.retry.backoff.ms',
@@ -148,27 +157,27 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'controller.quorum.bootstrap.servers',
     'controller.quorum.auto.join.enable',
   ],
-  'followers get what is new at once, in pieces of up to replica.fetch.response.max.bytes': [
+  'followers receive new records immediately, in responses of up to replica.fetch.response.max.bytes': [
     'replica.fetch.max.bytes',
     'replica.fetch.min.bytes',
     'replica.fetch.backoff.ms',
   ],
-  'rates are measured over a second': ['*replication.quota.window.*'],
-  'each codec works at its usual level': ['compression.*.level'],
-  'files grow as they are written, and roll when they are due': [
+  'replication rates are measured over one second': ['*replication.quota.window.*'],
+  'each codec uses its default level': ['compression.*.level'],
+  'segments are not preallocated, and roll without jitter': [
     'log.roll.jitter.*',
     'log.preallocate',
     'segment.jitter.ms',
     'preallocate',
   ],
-  'it is noted whenever there is something to note': [
+  'the checkpoint is written whenever it changes': [
     'log.flush.offset.checkpoint.interval.ms',
     'log.flush.start.offset.checkpoint.interval.ms',
   ],
   'a broker expires producers during its retention check': ['producer.id.expiration.check.interval.ms'],
-  'a stop in order always hands leaderships over': ['controlled.shutdown.enable'],
-  'a broker tries to register for as long as it takes': ['initial.broker.registration.timeout.ms'],
-  'a node whose directory failed stops at once': ['log.dir.failure.timeout.ms'],
+  'a clean shutdown always transfers leaderships': ['controlled.shutdown.enable'],
+  'a broker retries its registration indefinitely': ['initial.broker.registration.timeout.ms'],
+  'a node stops immediately when its directory fails': ['log.dir.failure.timeout.ms'],
 };
 
 /** `*` matches any text. */

@@ -49,7 +49,7 @@ describe('sources', () => {
       'log.segment.size: no such setting; did you mean log.segment.bytes?',
       'retention.ms: no such setting; did you mean log.retention.ms?',
       'quite.another.thing: no such setting',
-      'KAFKA_CREATE_TOPICS: `moldau topics create` makes topics',
+      'KAFKA_CREATE_TOPICS: create topics with `moldau topics create`',
     ]);
     expect(errors).toEqual([
       '--set nonsense: write it as name=value',
@@ -64,9 +64,9 @@ describe('sources', () => {
     });
     expect(errors).toEqual([
       'node.id=first: not a whole number',
-      'log.durability=maybe: allowed are fsync, page-cache',
+      'log.durability=maybe: must be one of fsync, page-cache',
       'process.roles=brokr: each must be one of broker, controller',
-      'KAFKA_AUTO_CREATE_TOPICS_ENABLE=yes: allowed are true and false',
+      'KAFKA_AUTO_CREATE_TOPICS_ENABLE=yes: must be true or false',
       'KAFKA_LOG_ROLL_HOURS=0: must be at least 1',
     ]);
   });
@@ -107,7 +107,7 @@ describe('sources', () => {
       listeners: ['PLAINTEXT://:19092', 'CONTROLLER://:9093'],
     });
     expect(notes).toEqual([
-      'KAFKA_HEAP_OPTS: there is no Java virtual machine; the limit of the container is what memory a node has',
+      'KAFKA_HEAP_OPTS: there is no Java virtual machine; the container limit determines the memory of a node',
       'KAFKA_JMX_PORT: metrics are at /metrics of http.listener',
     ]);
     expect(errors).toEqual([]);
@@ -146,7 +146,9 @@ describe('a server.properties of the ZooKeeper years', () => {
     const silent = [...parseProperties(properties).keys()].filter((name) => !given.has(name) && !named.has(name));
     expect(silent.sort()).toEqual(renamed.sort());
     expect(notes.filter((line) => line.includes('no such setting'))).toEqual([]);
-    expect(notes).toContain('zookeeper.connect: there is no ZooKeeper, the nodes keep the metadata themselves');
+    expect(notes).toContain(
+      'zookeeper.connect: there is no ZooKeeper, because the nodes store the metadata themselves',
+    );
   });
 
   test('older still, with host and port instead of listeners', () => {
@@ -180,8 +182,8 @@ test('what is known and not there yet is said, not silently taken', () => {
   expect(resolveConfiguration({ properties })).toMatchObject({
     errors: [],
     notes: [
-      'remote.log.manager.task.interval.ms: tiered storage is not there yet',
-      expect.stringMatching(/^metadata.log.dir: the metadata log lies/),
+      'remote.log.manager.task.interval.ms: tiered storage is not supported',
+      expect.stringMatching(/^metadata.log.dir: the metadata log is stored/),
       expect.stringMatching(/^replica.fetch.max.bytes: /),
     ],
   });

@@ -5,7 +5,7 @@ const errorsOf = (properties: string) => resolveConfiguration({ properties }).er
 
 test('a protocol that does not exist is refused, for data would lie open', () => {
   expect(errorsOf('listener.security.protocol.map=PLAINTEXT:SASL')).toEqual([
-    'listener.security.protocol.map: PLAINTEXT:SASL names no protocol; there are PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL',
+    'listener.security.protocol.map: PLAINTEXT:SASL has an unknown security protocol; use one of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL',
   ]);
 });
 
@@ -13,7 +13,7 @@ test('a class that would name the users is refused where there are users', () =>
   const builder = 'principal.builder.class=com.example.Builder';
   expect(errorsOf(builder)).toEqual([]);
   expect(errorsOf(`${builder}\nlisteners=SASL_SSL://:9092`)).toEqual([
-    expect.stringContaining('no class can be loaded'),
+    expect.stringContaining('Java classes cannot be loaded'),
   ]);
 });
 
@@ -21,7 +21,7 @@ test('a placeholder of a provider does not become a password', () => {
   const jaas = `sasl.jaas.config=a.B required user_alice="\${file:/planted:alice}";`;
   const secured = `listeners=SASL_SSL://:9092\n${jaas}`;
   expect(errorsOf(`${secured}\nconfig.providers=env, file`)).toEqual([
-    'sasl.jaas.config: no class can be loaded, so the provider file fills nothing in; write the value of sasl.jaas.config itself',
+    'sasl.jaas.config: Java classes cannot be loaded, so the config provider file expands nothing; write the value of sasl.jaas.config itself',
   ]);
   expect(errorsOf(secured)).toEqual([expect.stringContaining('which is not expanded')]);
   expect(errorsOf(`${jaas}\nconfig.providers=file`)).toEqual([]);

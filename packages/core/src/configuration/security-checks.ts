@@ -16,7 +16,7 @@ type Given = ReadonlyMap<string, GivenSetting>;
 export function securityErrors(given: Given): string[] {
   const unknown = securedListeners(given).flatMap(({ name, protocol }) =>
     securityProtocolNamed(protocol) === undefined
-      ? `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`
+      ? `${given.get(MAP)?.origin}: ${name}:${protocol} has an unknown security protocol; use one of ${SECURITY_PROTOCOLS.join(', ')}`
       : [],
   );
   const unmapped = withoutProtocol(given, (name) => isSecured(given) || isMeantToBeSecured(given, name));
@@ -62,7 +62,7 @@ export function disabledSecuritySettings(given: Given): (name: string) => boolea
 export function securityWarnings(given: Given): string[] {
   const isIdle = disabledSecuritySettings(given);
   const origins = [...given].flatMap(([name, { origin }]) => (isTlsOrSaslSetting(name) && isIdle(name) ? origin : []));
-  const unused = `${origins.join(', ')}: without effect, for every listener is PLAINTEXT; ${MAP} gives one TLS or a login`;
+  const unused = `${origins.join(', ')}: no effect, because every listener is PLAINTEXT; enable TLS or SASL in ${MAP}`;
   return [...withoutProtocol(given, (name) => /SSL|SASL|TLS/.test(name)), ...(origins.length > 0 ? [unused] : [])];
 }
 
@@ -70,7 +70,7 @@ export function securityWarnings(given: Given): string[] {
 function withoutAuthorizer(given: Given): string[] {
   const closed = given.get('allow.everyone.if.no.acl.found');
   if (closed?.text.trim().toLowerCase() !== 'false' || given.get('authorizer.class.name')?.text.trim()) return [];
-  return [`${closed.origin}: without an authoriser everything is allowed; add authorizer.class.name=moldau`];
+  return [`${closed.origin}: without an authorizer everything is allowed; add authorizer.class.name=moldau`];
 }
 
 /** A custom builder would produce other principals. Ignoring it would make Deny ACLs miss their users. */
@@ -78,7 +78,7 @@ function customPrincipalBuilder(given: Given): string[] {
   const { origin, text = '' } = given.get('principal.builder.class') ?? {};
   if (!isSecured(given) || /^$|\.DefaultKafkaPrincipalBuilder$/.test(text.trim())) return [];
   return [
-    `${origin}: no class can be loaded; take it out, and name users by their login or ssl.principal.mapping.rules`,
+    `${origin}: Java classes cannot be loaded; remove it, and derive user names from SASL or ssl.principal.mapping.rules`,
   ];
 }
 
@@ -92,7 +92,7 @@ function placeholders(given: Given): string[] {
     const provider = secured ? providers.find((one) => text.includes(`\${${one}:`)) : undefined;
     const placeholder = isIdle(name) ? undefined : placeholderInCredential(name, text);
     if (provider !== undefined)
-      return `${origin}: no class can be loaded, so the provider ${provider} fills nothing in; write the value of ${name} itself`;
+      return `${origin}: Java classes cannot be loaded, so the config provider ${provider} expands nothing; write the value of ${name} itself`;
     return placeholder === undefined
       ? []
       : `${origin} contains ${placeholder}, which is not expanded; write the value itself, or give the whole setting as a variable`;

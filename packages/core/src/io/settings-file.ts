@@ -7,7 +7,7 @@ import { decodeText } from '../text/decode-text.ts';
  */
 export function readSettingsFile(path: string): string {
   const { text } = decodeText(readBytes(path));
-  if (text.includes('\0')) throw new Error(`${path} is no file of settings: it holds bytes that are no text`);
+  if (text.includes('\0')) throw new Error(`${path} is not a properties file: it contains binary data`);
   return text;
 }
 

@@ -161,7 +161,7 @@ function limitUnauthenticated(call: ServerCall, bytesMax: number): void {
   const inner = (call as unknown as { call: { decoder: { maxReadMessageLength: number }; incomingEncoding: string } })
     .call;
   inner.decoder.maxReadMessageLength = bytesMax;
-  inner.incomingEncoding = 'any, before a login';
+  inner.incomingEncoding = 'any, before authentication';
 }
 
 /** grpc-js reads this field only while it decompresses a message. It has no option for that either, so a test watches the field. */

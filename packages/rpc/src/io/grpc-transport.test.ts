@@ -62,7 +62,7 @@ describe('a unary call', () => {
     );
     expect((await callVote(silent, 20))[0]).toEqual({
       kind: 'unavailable',
-      message: `no answer from ${silent} within 20 ms`,
+      message: `no response from ${silent} within 20 ms`,
     });
     expect((await callVote(garbled, 1000))[0]).toMatchObject({ kind: 'failed', message: /VoteResponse is malformed/ });
   });

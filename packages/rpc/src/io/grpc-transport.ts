@@ -47,9 +47,9 @@ export class GrpcTransport implements Transport {
   }
 
   open(address: string, method: string, traffic: Traffic): MessageStream {
-    if (!isAddress(address)) return new ClosedStream(`'${address}' is no host:port`);
-    if (this.#closed) return new ClosedStream('this node closes its connections');
-    if (this.#isCut?.(address, method)) return new ClosedStream(`the way to ${address} is cut`);
+    if (!isAddress(address)) return new ClosedStream(`'${address}' is not a valid host:port`);
+    if (this.#closed) return new ClosedStream('the transport is closing its connections');
+    if (this.#isCut?.(address, method)) return new ClosedStream(`the link to ${address} is cut by an injected fault`);
     const connection = this.#slot(address, traffic).connection();
     return this.#authenticators.get(connection)?.open(method) ?? this.#open(connection, method);
   }
@@ -80,13 +80,13 @@ export class GrpcTransport implements Transport {
         method,
       },
     ] of this.#streams)
-      if (isCut?.(address, method)) stream.break(`the way to ${address} is cut`);
+      if (isCut?.(address, method)) stream.break(`the link to ${address} is cut by an injected fault`);
   }
 
   /** Breaks all streams. Later streams end as `unreachable`. */
   close(): void {
     this.#closed = true;
-    for (const stream of this.#streams.keys()) stream.break('this node closes its connections');
+    for (const stream of this.#streams.keys()) stream.break('the transport is closing its connections');
     for (const slot of this.#slots.values()) slot.close();
   }
 
@@ -128,7 +128,7 @@ export class GrpcTransport implements Transport {
   }
 
   #drop(connection: GrpcConnection): void {
-    this.#authenticators.get(connection)?.close('the connection was closed before its login');
+    this.#authenticators.get(connection)?.close('the connection was closed before it authenticated');
     connection.close();
   }
 }

@@ -51,12 +51,12 @@ export class LaneServer {
       return undefined;
     };
     const timeoutMs = idleMs < 0 ? TICKET_MS : Math.min(idleMs, TICKET_MS);
-    const timeout = this.#after(timeoutMs, () => reject('and showed no ticket'));
+    const timeout = this.#after(timeoutMs, () => reject('but presented no ticket'));
     const greeted = (greeting: Buffer) => {
       timeout.cancel();
       const admit = this.#tickets.get(greeting.toString('hex', LANE_PREFACE.length));
       if (admit !== undefined) onTicket?.();
-      return admit?.(bytes) ?? reject('with a ticket that is used, old or not from this port');
+      return admit?.(bytes) ?? reject('with a ticket that is used, expired or not from this port');
     };
     bytes.receive(new Greeting(LANE_PREFACE.length + TICKET_BYTES, { greeted, closed: () => timeout.cancel() }));
   }

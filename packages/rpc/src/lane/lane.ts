@@ -168,7 +168,7 @@ export class Lane implements MessageStream, ByteReceiver {
   }
 
   #deliver(frame: Buffer, hold: Hold | undefined): void {
-    if (this.#peerHasEnded) return this.#fail('a frame behind the end of a lane');
+    if (this.#peerHasEnded) return this.#fail('a frame after the end of a lane');
     if (frame[0] === FrameKind.message) return this.#handler!.message(frame.subarray(KIND_BYTES), hold);
     if (frame[0] !== FrameKind.end || frame.length > KIND_BYTES)
       return this.#fail('a frame that is neither a message nor the end of a lane');

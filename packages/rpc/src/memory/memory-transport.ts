@@ -29,7 +29,7 @@ export class MemoryTransport implements Transport {
     const stream = new MemoryStream(this.#time, this.#streams);
     const server = this.#isClosed ? undefined : this.#registry.get(address);
     const accept = server === undefined ? undefined : server.#services.get(method);
-    if (server === undefined) stream.break({ kind: 'unreachable', message: `nobody serves at ${address}` });
+    if (server === undefined) stream.break({ kind: 'unreachable', message: `no node is listening at ${address}` });
     else if (accept === undefined) stream.break({ kind: 'unimplemented', message: `${address} has no ${method}` });
     else {
       const serverEnd = new MemoryStream(this.#time, server.#streams, stream);

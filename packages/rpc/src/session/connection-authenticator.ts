@@ -110,7 +110,7 @@ export class ConnectionAuthenticator {
     };
     const unreachable = (message: string) => finish({ kind: 'unreachable', message });
     const timeout = this.#after(AUTHENTICATION_TIMEOUT_MS, () =>
-      unreachable(`no login within ${AUTHENTICATION_TIMEOUT_MS} ms`),
+      unreachable(`authentication did not finish within ${AUTHENTICATION_TIMEOUT_MS} ms`),
     );
     this.#abort = finish;
     this.#options.attempt(this.#address).then(
@@ -118,7 +118,7 @@ export class ConnectionAuthenticator {
         if (!('first' in attempt)) finish({ kind: 'failed', message: attempt.rejected, refusal: 'login' });
         else if (this.#abort === finish) exchange = this.#exchange(attempt, finish);
       },
-      (error) => unreachable(`nothing to log in with: ${error instanceof Error ? error.message : error}`),
+      (error) => unreachable(`cannot obtain credentials: ${error instanceof Error ? error.message : error}`),
     );
   }
 
@@ -149,9 +149,9 @@ export class ConnectionAuthenticator {
         },
         closed(end) {
           if (end.kind === 'unimplemented')
-            return reject('this listener wants no login, and would take the client for anybody');
+            return reject('this listener does not use SASL, and would treat the client as anonymous');
           if (end.kind === 'failed' && end.refusal === 'login') return done(end); // The port requires TLS.
-          done({ kind: 'unreachable', message: 'message' in end ? end.message : 'the login broke off' });
+          done({ kind: 'unreachable', message: 'message' in end ? end.message : 'authentication was interrupted' });
         },
       },
     );

@@ -24,14 +24,14 @@ const entry: AclEntry = {
 };
 
 test.each([
-  [{ resourceType: 0 }, 'the resource type UNKNOWN (0) is none of TOPIC, GROUP'],
-  [{ operation: Operation.ANY }, 'the operation ANY (1) is none of ALL, READ'],
-  [{ permissionType: 9 }, 'the permission UNKNOWN (9) is none of DENY, ALLOW'],
+  [{ resourceType: 0 }, 'the resource type UNKNOWN (0) is not one of TOPIC, GROUP'],
+  [{ operation: Operation.ANY }, 'the operation ANY (1) is not one of ALL, READ'],
+  [{ permissionType: 9 }, 'the permission UNKNOWN (9) is not one of DENY, ALLOW'],
   [{ patternType: Pattern.MATCH }, 'LITERAL or PREFIXED'],
-  [{ resourceName: '' }, 'needs the name of a resource'],
+  [{ resourceName: '' }, 'needs a resource name'],
   [{ resourceType: AclResource.CLUSTER }, 'the cluster is named kafka-cluster'],
-  [{ host: '10.0.0.0/33' }, 'is no range'],
-  [{ host: '10.0.300.0/24' }, 'is no range'],
+  [{ host: '10.0.0.0/33' }, 'is not a valid CIDR range'],
+  [{ host: '10.0.300.0/24' }, 'is not a valid CIDR range'],
   [{ principal: 'alice' }, 'write User:alice'],
 ])('%j is no entry', (change, words) => {
   expect(entryFault({ ...entry, ...change })).toContain(words);

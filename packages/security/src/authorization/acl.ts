@@ -125,13 +125,14 @@ export function entryFault(entry: AclEntry): string | undefined {
   const { resourceType, resourceName, patternType, principal, host } = entry;
   const unknown = unknownNumber(entry, [ANY]);
   if (unknown !== undefined) return unknown;
-  if (patternType === Pattern.MATCH) return 'MATCH finds entries; the pattern of an entry is LITERAL or PREFIXED';
-  if (resourceName === '') return `an entry needs the name of a resource; ${WILDCARD} stands for all`;
+  if (patternType === Pattern.MATCH)
+    return 'MATCH is valid only in filters; the pattern of an ACL is LITERAL or PREFIXED';
+  if (resourceName === '') return `an ACL needs a resource name; ${WILDCARD} matches all`;
   if (resourceType === AclResource.CLUSTER && resourceName !== CLUSTER_NAME)
-    return `the cluster is named ${CLUSTER_NAME} in an entry, not '${resourceName}'`;
+    return `the cluster is named ${CLUSTER_NAME} in an ACL, not '${resourceName}'`;
   if (!principal.includes(':')) return `the principal '${principal}' has no type; write User:${principal}`;
   if (host.includes('/') && hostRange(host) === undefined)
-    return `the host '${host}' is no range, as 10.0.0.0/8 or 2001:db8::/32 are`;
+    return `the host '${host}' is not a valid CIDR range, such as 10.0.0.0/8 or 2001:db8::/32`;
   return undefined;
 }
 
@@ -150,7 +151,7 @@ function unknownNumber(given: AclFilter, excluded: readonly number[]): string | 
   for (const [field, words, number] of fields) {
     const known = Object.entries(words).filter(([, other]) => !excluded.includes(other));
     if (known.some(([, other]) => other === number)) continue;
-    return `the ${field} ${wordOf(words, number)} (${number}) is none of ${known.map(([word]) => word).join(', ')}`;
+    return `the ${field} ${wordOf(words, number)} (${number}) is not one of ${known.map(([word]) => word).join(', ')}`;
   }
   return undefined;
 }

@@ -38,5 +38,5 @@ test('what a template lacks or cannot use is refused', () => {
   expect(granted('reader', {})).toContain('needs a topic');
   expect(granted('writer', { topic: 'a', group: 'g' })).toContain('takes no group');
   expect(granted('reader', { topic: 'a', transactionalId: 't' })).toContain('takes no transactional id');
-  expect(granted('auditor', { moves: true })).toContain('only an operator');
+  expect(granted('auditor', { moves: true })).toContain('only the operator template');
 });

@@ -5,8 +5,8 @@ export const TEMPLATES = {
   reader: 'reads a topic, as a member of a group if one is named',
   writer: 'writes to a topic and may create it, in transactions if a transactional id is named',
   owner: 'does everything with the topics, groups and transactional ids of a name or prefix',
-  operator: 'manages topics, groups and settings, and sees no records',
-  auditor: 'sees all but records, and changes nothing',
+  operator: 'manages topics, groups and settings, but cannot read records',
+  auditor: 'describes everything, but cannot read records or make changes',
 } as const;
 
 export type TemplateName = keyof typeof TEMPLATES;
@@ -66,7 +66,7 @@ export function templateEntries(template: TemplateName, grant: Grant): AclEntry[
   if (grant.group !== undefined && !has(GROUP)) return { error: `${template} takes no group; grant reader as well` };
   if (grant.transactionalId !== undefined && !has(TRANSACTIONAL_ID))
     return { error: `${template} takes no transactional id; grant writer as well` };
-  if (grant.moves && template !== 'operator') return { error: 'only an operator moves partitions' };
+  if (grant.moves && template !== 'operator') return { error: 'only the operator template can reassign partitions' };
   return rows.flatMap(([resourceType, name, ...operations]) => {
     if (name === undefined) return [];
     const entry = { resourceType, ...patternOf(name), principal, host, permissionType: Permission.ALLOW };

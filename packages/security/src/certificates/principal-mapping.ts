@@ -11,7 +11,7 @@ export function principalMapping(text: string): PrincipalMapping | { readonly er
   for (oneRule.lastIndex = 0; oneRule.lastIndex < all.length; ) {
     const rest = all.slice(oneRule.lastIndex);
     const [found, pattern, replacement = '', letters] = oneRule.exec(all) ?? [];
-    if (found === undefined) return { error: `'${rest}' is no rule` };
+    if (found === undefined) return { error: `'${rest}' is not a valid rule` };
     try {
       rules.push(pattern === undefined ? (subject) => subject : rule(pattern, replacement, letters));
     } catch (error) {
@@ -31,7 +31,7 @@ function rule(pattern: string, replacement: string, letters: string | undefined)
   const source = ignoresCase ? pattern.slice(4) : pattern;
   // JavaScript would read this Java syntax as literal characters, and match different subjects.
   const javaOnly = /\\[AEGHQRVXZhpPz]|&&/.exec(source.replaceAll('\\\\', ''));
-  if (javaOnly !== null) throw new Error(`${javaOnly[0]} in '${pattern}' is known to Java only`);
+  if (javaOnly !== null) throw new Error(`${javaOnly[0]} in '${pattern}' is supported only by Java`);
   const whole = new RegExp(`^(?:${new RegExp(source).source})$`, ignoresCase ? 'i' : '');
   return (subject) => {
     const match = whole.exec(subject);

@@ -46,7 +46,7 @@ export function readKeystore(source: TlsSource): Keystore | undefined {
   const own = certificates.find((certificate) => certificate.checkPrivateKey(key));
   if (own === undefined)
     throw new TlsFault(
-      `${where}: the key does not fit its certificate`,
+      `${where}: the key does not match its certificate`,
       'give the certificate that was made for this key',
     );
   return { key, chain: [own, ...certificates.filter((other) => other !== own)], where, isReadByOthers };
@@ -56,7 +56,7 @@ export function readKeystore(source: TlsSource): Keystore | undefined {
 export function readTruststore(source: TlsSource): readonly X509Certificate[] | undefined {
   const contents = contentsOf(source, 'truststore', ['ssl.truststore.certificates']);
   if (contents?.certificates.length === 0)
-    throw new TlsFault(`${contents.where} holds no certificate`, 'put those of the trusted authorities there');
+    throw new TlsFault(`${contents.where} holds no certificate`, 'add the certificates of the trusted CAs');
   return contents?.certificates;
 }
 
@@ -77,12 +77,13 @@ function withKeyFile(source: TlsSource, contents: Contents | undefined): Content
 function contentsOf(source: TlsSource, store: Store, inline: readonly TlsSettingName[]): Contents | undefined {
   const type = source.value(`ssl.${store}.type`);
   if (!/^(?:PEM|PKCS12|JKS|)$/i.test(type))
-    throw new TlsFault(`${source.nameOf(`ssl.${store}.type`)} is ${type}`, 'there are PEM and PKCS12');
+    throw new TlsFault(`${source.nameOf(`ssl.${store}.type`)} is ${type}`, 'use PEM or PKCS12');
   const path = source.value(`ssl.${store}.location`);
   const setting = source.nameOf(`ssl.${store}.location`);
   const given = inline.filter((name) => source.value(name) !== null);
   const texts = given.map((name) => source.nameOf(name)).join(' with ');
-  if (path !== null && given.length > 0) throw new TlsFault(`${setting} and ${texts} are both set`, 'take one out');
+  if (path !== null && given.length > 0)
+    throw new TlsFault(`${setting} and ${texts} are both set`, 'remove one of them');
   if (path !== null) return inFile(source, store, path, `${setting}=${path}`);
   const text = given
     .map((name) => (source.value(name) as { reveal(): string }).reveal())
@@ -135,7 +136,7 @@ function inDer(bytes: Buffer): Omit<Contents, 'where'> | undefined {
 }
 
 function readFile(path: string, where: string): { readonly bytes: Buffer; readonly mode: number } {
-  let why = 'no file of keys';
+  let why = 'not a regular file, or too large';
   try {
     const status = statSync(path);
     if (status.isFile() && status.size <= FILE_BYTES_MAX) return { bytes: readFileSync(path), mode: status.mode };
@@ -153,12 +154,12 @@ function inPkcs12(bytes: Buffer, source: TlsSource, store: Store, path: string, 
   } catch (error) {
     if (error instanceof WrongPassword)
       throw new TlsFault(
-        `${where}: ${password === null ? 'it is locked' : 'wrong password'}`,
+        `${where}: ${password === null ? 'it is password-protected' : 'wrong password'}`,
         `set ${setting} to its password`,
       );
     if (!(error instanceof MalformedDer)) throw error;
     throw new TlsFault(
-      `${where} is no PEM, and as PKCS12 ${error.message}`,
+      `${where} is not PEM, and cannot be read as PKCS12: ${error.message}`,
       `convert it: openssl pkcs12 -in ${path} -nodes -legacy -out ${path}.pem${error.message.includes('RC2') ? ', or in cert-manager set keystores.pkcs12.profile to Modern2023' : ''}`,
     );
   }
@@ -184,7 +185,7 @@ function certificateIn(der: Buffer, where: string): X509Certificate {
   try {
     return new X509Certificate(der);
   } catch {
-    throw new TlsFault(`${where} holds a damaged certificate`, 'copy it there again');
+    throw new TlsFault(`${where} holds a corrupt certificate`, 'copy it there again');
   }
 }
 
@@ -195,8 +196,8 @@ function decryptKey(key: string | Buffer, source: TlsSource, where: string): Key
     return createPrivateKey({ key, ...form, passphrase: password?.reveal() ?? '' });
   } catch {
     if (typeof key === 'string' && !key.includes('ENCRYPTED'))
-      throw new TlsFault(`${where} holds a damaged key`, 'copy it there again');
-    const why = password === null ? 'its key is locked' : 'wrong password for its key';
+      throw new TlsFault(`${where} holds a corrupt key`, 'copy it there again');
+    const why = password === null ? 'its key is encrypted' : 'wrong password for its key';
     throw new TlsFault(`${where}: ${why}`, `set ${source.nameOf('ssl.key.password')} to the password of the key`);
   }
 }

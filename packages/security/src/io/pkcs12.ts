@@ -88,7 +88,7 @@ function checkMac(mac: DerValue, checked: Buffer, password: string): void {
 function open(safe: DerValue, password: string): Buffer {
   const kind = identifierOf(partsOf(safe)[0]);
   if (kind === Id.data) return contentOf(inside(safe), Tag.OCTET_STRING);
-  if (kind !== Id.encryptedData) throw new MalformedDer('it is not locked by a password');
+  if (kind !== Id.encryptedData) throw new MalformedDer('it is not encrypted with a password');
   const [, algorithm, encrypted] = partsOf(partsOf(inside(safe))[1]);
   const [cipher, key, iv] = secretsOf(algorithm, password);
   const bytes = contentOf(encrypted, Tag.FIELD);
@@ -131,7 +131,7 @@ function known<Entry>(table: Readonly<Record<string, Entry>>, algorithm: DerValu
 
 function iterations(value: DerValue | undefined): number {
   const count = integerOf(value);
-  if (count < 1 || count > ITERATIONS_MAX) throw new MalformedDer(`it asks for ${count} iterations`);
+  if (count < 1 || count > ITERATIONS_MAX) throw new MalformedDer(`it requires ${count} iterations`);
   return count;
 }
 

@@ -35,7 +35,7 @@ export function startTls(
       checkServerIdentity: (name, presented) =>
         context.checksHost && !own?.equals(presented.raw) ? checkServerIdentity(name, presented) : undefined,
     });
-    const timer = setTimeout(() => secure.destroy(new Error('no answer to the TLS handshake')), HANDSHAKE_MS).unref();
+    const timer = setTimeout(() => secure.destroy(new Error('no response to the TLS handshake')), HANDSHAKE_MS).unref();
     secure.once('secureConnect', () => {
       clearTimeout(timer);
       resolve(secure);
@@ -45,7 +45,12 @@ export function startTls(
       const fault = faultOf(error, secure, address);
       if (fault !== undefined) onRejected(fault);
       const isCutOff = error.code === 'ECONNRESET' || error.code === 'ERR_SSL_WRONG_VERSION_NUMBER';
-      reject(fault ?? (isCutOff ? new Error(`${address} ended the TLS handshake: it starts, or has no TLS`) : error));
+      reject(
+        fault ??
+          (isCutOff
+            ? new Error(`${address} ended the TLS handshake: it is still starting, or does not use TLS`)
+            : error),
+      );
     });
     secure.once('close', () => reject(new Error(`${address} closed the connection`)));
   });
@@ -66,7 +71,7 @@ function faultOf(
   if (socket.authorizationError)
     return new TlsFault(
       `the certificate of ${address} is not trusted (${message.replace(/;.*/s, '')})`,
-      'name its authority in ssl.truststore.location',
+      'add its CA to ssl.truststore.location',
     );
   if (!code.includes('_ALERT_')) return undefined;
   const alert = code
@@ -75,6 +80,6 @@ function faultOf(
     .toLowerCase();
   const hint = /certificate|unknown ca/.test(alert)
     ? 'name a certificate that it trusts in ssl.keystore.location'
-    : 'compare ssl.enabled.protocols and ssl.cipher.suites, and see whether it wants a certificate';
-  return new TlsFault(`${address} refused the TLS handshake (${alert})`, hint);
+    : 'compare ssl.enabled.protocols and ssl.cipher.suites, and check whether it requires a client certificate';
+  return new TlsFault(`${address} rejected the TLS handshake (${alert})`, hint);
 }

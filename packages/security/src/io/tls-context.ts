@@ -22,8 +22,8 @@ type Version = (typeof VERSIONS)[number];
 export function tlsContext(source: TlsSource): TlsContext {
   if (source.value('ssl.engine.factory.class') !== null)
     throw new TlsFault(
-      `${source.nameOf('ssl.engine.factory.class')} names a class of Java, which would have decided whom to trust`,
-      'take it out, and set ssl.keystore.location and ssl.truststore.location',
+      `${source.nameOf('ssl.engine.factory.class')} names a Java class, which cannot be loaded and could decide which certificates are trusted`,
+      'remove it, and set ssl.keystore.location and ssl.truststore.location',
     );
   const algorithm = source.value('ssl.endpoint.identification.algorithm');
   if (!/^(?:https)?$/i.test(algorithm))
@@ -74,7 +74,7 @@ function versionsOf(source: TlsSource, ciphers: readonly string[]): Version[] {
   if (versions.length > 0) return versions;
   throw new TlsFault(
     `${source.nameOf('ssl.cipher.suites')} holds no suite of ${enabled}`,
-    'add one, or take the setting out',
+    'add one, or remove the setting',
   );
 }
 

@@ -45,7 +45,7 @@ export function entityFault(parts: readonly EntityPart[]): string | undefined {
   const { ip, ...others } = entityOf(parts);
   if (ip === undefined) return undefined;
   if (Object.keys(others).length > 0) return 'a quota of an address cannot name a user or client id too';
-  return ip !== null && canonicalAddress(ip) === undefined ? `'${ip}' is no IP address` : undefined;
+  return ip !== null && canonicalAddress(ip) === undefined ? `'${ip}' is not an IP address` : undefined;
 }
 
 /** Returns a key that identifies the entity, however its IP address is written. */

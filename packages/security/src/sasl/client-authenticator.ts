@@ -76,7 +76,10 @@ function exchangeFactoryOf(
   if (!hasSasl(protocol)) {
     // Kafka client files often keep a JAAS configuration even with a protocol that does not use it.
     if (username === null && given === null && token === undefined) return undefined;
-    throw invalid(`a login with security.protocol=${protocol}`, 'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS');
+    throw invalid(
+      `credentials with security.protocol=${protocol}`,
+      'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS',
+    );
   }
   const jaas = jaasOf(configuration['sasl.jaas.config']);
   const mechanism: SaslMechanism =
@@ -89,7 +92,7 @@ function exchangeFactoryOf(
     password: undefined,
   };
   if (!user || !password)
-    throw invalid(`${mechanism} without a login`, 'set username and password, or sasl.jaas.config');
+    throw invalid(`${mechanism} without credentials`, 'set username and password, or sasl.jaas.config');
   const origin = username === null ? ' in sasl.jaas.config' : '';
   rejectPlaceholder(`username${origin}`, user);
   rejectPlaceholder(`password${origin}`, password);
@@ -108,7 +111,7 @@ function tokenExchangeFactory(source: TokenSource | undefined): ExchangeFactory 
   if (typeof source === 'string') rejectPlaceholder('token', source);
   return async () => {
     const text: unknown = typeof source === 'string' ? source : await source();
-    if (typeof text !== 'string' || text.trim() === '') throw new Error('the source of tokens gave none');
+    if (typeof text !== 'string' || text.trim() === '') throw new Error('the token source returned no token');
     const secret = new Secret(text.trim());
     return { exchange: bearerClient(secret), secret };
   };

@@ -35,10 +35,10 @@ export function scramClient(
     const [, nonce = '', salt64 = '', count] = /^r=([^,]+),s=([^,]*),i=(\d+)(?:,|$)/.exec(message) ?? [];
     const [salt, iterations] = [Buffer.from(salt64, 'base64'), Number(count)];
     if (!nonce.startsWith(clientNonce) || nonce === clientNonce)
-      throw untrustedServer('does not answer with the nonce it was sent');
+      throw untrustedServer('did not return the nonce that it was sent');
     if (iterations < SCRAM_ITERATIONS_MIN || iterations > SCRAM_ITERATIONS_MAX)
       throw untrustedServer(
-        `asks for ${iterations} iterations, not ${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}`,
+        `requires ${iterations} iterations, not ${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}`,
       );
     const key = saltOnce({ mechanism, password, salt, iterations });
     const { storedKey, serverKey } = scramCredential(mechanism, key, salt, iterations);

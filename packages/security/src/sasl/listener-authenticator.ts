@@ -67,7 +67,7 @@ const AUTHENTICATION_TIMEOUT_MS = 10_000;
  */
 export const REVOCATION_GRACE_MS = 100;
 
-const CANNOT_VERIFY = 'this node cannot check logins at the moment; try again';
+const CANNOT_VERIFY = 'this node cannot verify credentials at the moment; try again';
 const NEEDS_TLS = 'a password or a token in the clear needs TLS';
 
 /** Authenticates the clients of one listener for all protocols, and ends sessions that expire or are revoked (W10). */
@@ -205,7 +205,7 @@ export class ListenerAuthenticator {
 
   /** The error message for a client that has not tried to authenticate. */
   get authenticationRequiredMessage(): string {
-    return `listener ${this.listener} wants a login, with ${this.mechanisms.join(' or ')}`;
+    return `listener ${this.listener} requires authentication with ${this.mechanisms.join(' or ')}`;
   }
 
   /** Audits a request that a client sent before it authenticated. */

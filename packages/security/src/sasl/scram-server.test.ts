@@ -107,9 +107,9 @@ test.each([
 });
 
 test.each([
-  [(nonce: string) => `r=x${nonce},s=AAAA,i=4096`, 'does not answer with the nonce'],
-  [(nonce: string) => `r=${nonce}x,s=AAAA,i=1`, 'asks for 1 iterations'],
-  [(nonce: string) => `r=${nonce}x,s=AAAA,i=2000000000`, 'asks for 2000000000 iterations'],
+  [(nonce: string) => `r=x${nonce},s=AAAA,i=4096`, 'did not return the nonce'],
+  [(nonce: string) => `r=${nonce}x,s=AAAA,i=1`, 'requires 1 iterations'],
+  [(nonce: string) => `r=${nonce}x,s=AAAA,i=2000000000`, 'requires 2000000000 iterations'],
 ])('a client gives no proof to a server that makes it cheap or endless (%#)', (challenge, message) => {
   const client = scramClient('SCRAM-SHA-512', 'alice', password, random);
   expect(() => client.next(Buffer.from(challenge(client.first.toString().split('r=')[1]!)))).toThrow(message);

@@ -92,9 +92,9 @@ export class TokenValidator {
       problem = (error as Error).message;
     }
     if (this.#isClosed) return problem;
-    const outcome = this.#keys === undefined ? 'every token is refused meanwhile' : 'the former keys count';
+    const outcome = this.#keys === undefined ? 'all tokens are rejected until then' : 'the previous keys stay in use';
     if (problem !== undefined && this.#failures === 0)
-      logger.warn(`the keys of tokens cannot be read: ${problem}; ${outcome}`);
+      logger.warn(`cannot read the JWKS of the token issuer: ${problem}; ${outcome}`);
     this.#failures = problem === undefined ? 0 : this.#failures + 1;
     const backoffMs = RETRY_MS * 2 ** (this.#failures - 1);
     const retryMs = this.#keys === undefined ? RETRY_MS : Math.min(backoffMs, refreshMs, UNKNOWN_KEY_PAUSE_MS);
@@ -167,7 +167,7 @@ function keySet(text: string): JWTVerifyGetKey {
   try {
     return createLocalJWKSet(JSON.parse(text));
   } catch {
-    throw new Error('what is there is no JSON Web Key Set, {"keys": […]}'); // The parser's own error would quote the text.
+    throw new Error('the content is not a JSON Web Key Set, {"keys": […]}'); // The parser's own error would quote the text.
   }
 }
 

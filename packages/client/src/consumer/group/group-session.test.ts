@@ -288,7 +288,7 @@ describe('members of a group', () => {
     expect(() => join({ assignments: [{ topic: 'web', partition: 0 }] })).toThrow('with topics and assignments');
     expect(() => join({ group: undefined as never, pattern: 'web.*' })).toThrow("pattern 'web.*' without a group");
     expect(() => join({ group: '' })).toThrow("group ''");
-    expect(() => join({ topics: 'web' as never })).toThrow('topics "web": the configuration is not allowed');
+    expect(() => join({ topics: 'web' as never })).toThrow('topics "web": the configuration is invalid');
     expect(() => join({ from: 'earliest' as never })).toThrow("write 'beginning', 'end'");
     expect(() => join({ topic: 'web' } as never)).toThrow('did you mean topics?');
   });

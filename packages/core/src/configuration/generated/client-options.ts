@@ -124,9 +124,9 @@ export interface ClientOptions {
   readonly maxPollRecords?: Value<'max.poll.records'>;
   /** Maximum time between polls. A consumer that exceeds it leaves the group. Under `run()` it limits the time in which no handler returns. Default: `300000`. */
   readonly maxPollIntervalMs?: Value<'max.poll.interval.ms'>;
-  /** Time without a heartbeat after which a member is removed from its group. **No effect**: brokers set it for all members of a group, by group.consumer.*. Default: `45000`. */
+  /** Time without a heartbeat after which a member is removed from its group. **No effect**: the broker sets it for all members of a group, through group.consumer.*. Default: `45000`. */
   readonly sessionTimeoutMs?: Value<'session.timeout.ms'>;
-  /** Interval between heartbeats to the group coordinator. **No effect**: brokers set it for all members of a group, by group.consumer.*. Default: `3000`. */
+  /** Interval between heartbeats to the group coordinator. **No effect**: the broker sets it for all members of a group, through group.consumer.*. Default: `3000`. */
   readonly heartbeatIntervalMs?: Value<'heartbeat.interval.ms'>;
   /** Whether the consumer automatically commits the offsets of the records that it has delivered. Default: `true`. */
   readonly enableAutoCommit?: Value<'enable.auto.commit'>;

@@ -340,7 +340,7 @@ describe('by hand,', () => {
     const lane = knock(node, ticket, frame(0, 'let me in'));
     await until(() => lane.socket.destroyed);
     expect([lane.heard.length, node.sides.length]).toEqual([0, served]);
-    expect(node.warnings).toEqual([expect.stringContaining('a ticket that is used, old or not from this port')]);
+    expect(node.warnings).toEqual([expect.stringContaining('a ticket that is used, expired or not from this port')]);
   }
 
   test('a lane carries frames, however its bytes are cut', async () => {
@@ -405,7 +405,7 @@ describe('by hand,', () => {
     await until(() => node.time.waiting.size === 1);
     node.time.pass(ms);
     await until(() => lane.socket.destroyed);
-    expect([lane.heard.length, node.warnings]).toEqual([0, [expect.stringContaining('showed no ticket')]]);
+    expect([lane.heard.length, node.warnings]).toEqual([0, [expect.stringContaining('presented no ticket')]]);
   });
 
   test('one call gets one ticket', async () => {
@@ -435,7 +435,7 @@ describe('by hand,', () => {
     ['no kind', Buffer.alloc(4), 'neither a message nor the end'],
     ['an unknown kind', frame(2), 'neither a message nor the end'],
     ['an end with bytes', frame(1, 'x'), 'neither a message nor the end'],
-    ['a message behind the end', Buffer.concat([frame(1), frame(0, 'x')]), 'behind the end'],
+    ['a message behind the end', Buffer.concat([frame(1), frame(0, 'x')]), 'after the end'],
   ])('a frame with %s fails its stream, and the node closes the lane', async (_, bytes, why) => {
     const node = await Node.start();
     const asked = await ask(node);
