@@ -20,8 +20,8 @@ export function acquireSlot(node: ConsoleNode, kind: Kind, signal: AbortSignal):
       429,
       'TOO_MANY',
       what,
-      'more would slow its clients',
-      'try again in a moment, or ask another node',
+      'more would slow down its Kafka clients',
+      'try again in a moment, or use another node',
     );
   }
   taken.set(kind, count + 1);

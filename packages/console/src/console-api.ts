@@ -71,8 +71,8 @@ export class ConsoleApi {
   #checkReady(): void {
     const { access, nodeId } = this.#node;
     if ((!access.isOn && this.#sessions.access !== 'login') || this.#node.wasReady()) return;
-    const why = 'it does not know yet who may do what';
-    throw new HttpError(503, 'NOT_READY', `node ${nodeId} is starting`, why, 'wait for it, or ask another node');
+    const why = 'it has not loaded the current ACLs and credentials yet';
+    throw new HttpError(503, 'NOT_READY', `node ${nodeId} is starting`, why, 'wait, or use another node');
   }
 
   async #session(request: HttpRequest): Promise<HttpResponse> {
@@ -118,7 +118,7 @@ export class ConsoleApi {
       throw new HttpError(
         403,
         'READ_ONLY',
-        'this console changes nothing',
+        'this console is read-only',
         'console.read.only is set',
         'use the command line',
       );
@@ -157,7 +157,7 @@ export class ConsoleApi {
         reason: (error as Error).stack,
       });
     const { status, failure } =
-      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the console has failed', '', 'the log of the node says why');
+      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the console failed to handle the request', '', "see the node's log for the cause");
     if (status !== 401) return json(status, { error: failure }, status === 429 ? { 'retry-after': '1' } : {});
     const { access } = this.#sessions;
     // A browser would respond to a challenge with its own login dialog.
@@ -191,8 +191,8 @@ function nameIn(part: string): string {
 
 function noRoute(methods: readonly string[]): HttpError {
   if (methods.length === 0)
-    return new HttpError(404, 'NO_ROUTE', 'there is no such route', '', 'docs/reference/http-api.md names all');
-  return new HttpError(405, 'NO_ROUTE', 'this route has another method', '', `use ${[...new Set(methods)].join(', ')}`);
+    return new HttpError(404, 'NO_ROUTE', 'there is no such route', '', 'see docs/reference/http-api.md');
+  return new HttpError(405, 'NO_ROUTE', 'this route does not support the method', '', `use ${[...new Set(methods)].join(', ')}`);
 }
 
 function readLogin(body: Buffer): NewSession {
@@ -200,7 +200,7 @@ function readLogin(body: Buffer): NewSession {
   const { token, username, password } = readBody(body, { token: given, username: given, password: given });
   if (token !== undefined) return { token };
   if (username !== undefined && password !== undefined) return { username, password };
-  throw invalidRequest('who is it?', 'give a token, or a username and a password');
+  throw invalidRequest('credentials are missing', 'give a token, or a username and a password');
 }
 
 function json(status: number, value: unknown, headers: HttpResponse['headers'] = {}): HttpResponse {

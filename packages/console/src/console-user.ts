@@ -72,7 +72,7 @@ export class ConsoleUser {
     if (this.may(operation, kind, name)) return;
     const missing = this.#node.access.check(this, 'Console', operations[operation], types[kind], name);
     const code = `${kind.toUpperCase()}_AUTHORIZATION_FAILED`;
-    throw new HttpError(403, code, missing ?? 'a right is missing', '', 'moldau acls add gives it');
+    throw new HttpError(403, code, missing ?? 'permission denied', '', 'grant it with moldau acls add');
   }
 
   /**

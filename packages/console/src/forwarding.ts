@@ -87,7 +87,7 @@ export function callNode<Request, Response>(
         new HttpError(
           503,
           'BROKER_NOT_AVAILABLE',
-          `node ${id} does not answer`,
+          `node ${id} does not respond`,
           why,
           'see the overview, and try again',
         ),

@@ -36,9 +36,9 @@ export function checkRequest(
 ): HttpError | undefined {
   const { name } = parseHost(request);
   if (name !== 'localhost' && !IP_ADDRESS.test(name) && !hosts.some((host) => host.toLowerCase() === name)) {
-    const what = `the console does not answer to the name '${name}'`;
-    const remedy = 'call it by its IP address, or add the name to console.hosts';
-    return new HttpError(421, 'UNKNOWN_HOST', what, 'anybody can make a name point here', remedy);
+    const what = `the console does not accept the host name '${name}'`;
+    const remedy = 'use the IP address, or add the name to console.hosts';
+    return new HttpError(421, 'UNKNOWN_HOST', what, 'unknown names are rejected to prevent DNS rebinding', remedy);
   }
   const site = headerOf(request, 'sec-fetch-site');
   const isForeign = request.url.startsWith('/api/') && (site === 'cross-site' || site === 'same-site');
@@ -52,7 +52,7 @@ export function checkRequest(
   const hasBody = bytes > 0 || headerOf(request, 'transfer-encoding') !== undefined || type !== undefined;
   if (!isSafe && hasBody && !JSON_TYPES.test(type ?? '')) {
     const remedy = 'send Content-Type: application/json, or application/x-ndjson';
-    return new HttpError(403, 'NOT_JSON', 'the body is not declared as JSON', 'forms of other sites look so', remedy);
+    return new HttpError(403, 'NOT_JSON', 'the body is not declared as JSON', 'other content types are rejected to prevent CSRF', remedy);
   }
   return bytes > bytesMax ? tooLarge(bytesMax) : undefined;
 }
@@ -60,7 +60,7 @@ export function checkRequest(
 export function tooLarge(bytesMax: number): HttpError {
   const what = `the request is larger than ${formatByteSize(bytesMax)}`;
   const remedy = 'send less at once; for records message.max.bytes is the limit';
-  return new HttpError(413, 'TOO_LARGE', what, 'nothing of it was done', remedy);
+  return new HttpError(413, 'TOO_LARGE', what, 'nothing was changed', remedy);
 }
 
 /** Whether the client is on this machine and the request did not pass through a proxy. */

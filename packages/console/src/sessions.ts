@@ -69,7 +69,7 @@ export class Sessions {
     if (session !== undefined) return session;
     const { certificate } = request;
     if (authorization === undefined && certificate === undefined)
-      throw noLogin('this cluster has logins', cookie === undefined ? '' : 'the session has ended');
+      throw noLogin('this cluster requires authentication', cookie === undefined ? '' : 'the session has ended');
     const presented = { ...(authorization !== undefined && { authorization }), ...(certificate && { certificate }) };
     const login = await this.#logIn(request, presented);
     whenAborted(request.signal, login.end);
@@ -155,9 +155,9 @@ function noToken(): HttpError {
   return new HttpError(
     401,
     'NO_SESSION',
-    'the console wants its token',
+    'the console requires its token',
     '',
-    'moldau console prints the link that has it',
+    'moldau console prints a link that includes it',
   );
 }
 

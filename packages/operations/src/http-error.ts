@@ -44,7 +44,7 @@ export function toHttpError(error: unknown): HttpError | undefined {
   const isLoading = code === 'COORDINATOR_LOAD_IN_PROGRESS';
   const status = isLoading ? 503 : (statuses.find(([errors]) => errors.test(code))?.[1] ?? (retriable ? 503 : 400));
   const [what, why] = wordsOf(error, status);
-  const remedy = status === 504 ? 'it may have been done: look before you try again' : '';
+  const remedy = status === 504 ? 'the operation may have succeeded: check before you retry' : '';
   return new HttpError(status, code, what, why, hint ?? remedy);
 }
 

@@ -58,7 +58,7 @@ describe('planReassignment', () => {
     ]);
   });
 
-  test('refuses when too few brokers are left', () => {
+  test('throws when too few brokers are eligible', () => {
     const plan = () => planReassignment([current(0, [1, 2, 3])], brokers([1, 2, 3], [], [3]), drain(3));
     expect(plan).toThrow('web-0 needs 3 replicas and only 2 (1, 2) may take them');
   });

@@ -87,7 +87,7 @@ async function findStuckGroups({
 }
 
 async function hostedReplicas({ node, user, params }: RequestContext): Promise<unknown> {
-  const id = whole(0)(typed(params.id!), 'the id of the broker');
+  const id = whole(0)(typed(params.id!), 'the broker id');
   checkBrokers([id], { brokers: brokersOf(node) });
   const { errorCode, results } = await sendKafkaRequest(node, user, id, 'describeLogDirs', { topics: null });
   if (errorCode !== 0) throw new MoldauError(errorInfo(errorCode as ErrorCode).name, `broker ${id}`);

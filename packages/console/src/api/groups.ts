@@ -146,9 +146,9 @@ async function reset(context: RequestContext): Promise<ResetResult> {
     throw new HttpError(
       409,
       'NO_OFFSET',
-      'there are no offsets to go by',
+      'no offsets to reset',
       '',
-      'name the topics where the group begins',
+      'name the topics for which to set offsets',
     );
   for (const topic of new Set(partitions.map((place) => place.topic))) user.authorize('read', 'topic', topic);
   const before = new Map(committed.map((place) => [topicPartitionName(place), place.offset]));
@@ -176,7 +176,7 @@ async function readTarget({ node, cluster, user }: RequestContext, to: string): 
     return { kind: 'each', offsets: await cluster.admin.groupOffsets(rest) };
   }
   const forms = 'give earliest, latest, offset:7, shift:-100, time:2026-01-31T12:00Z, duration:2h or group:OTHER';
-  throw invalidRequest(`to ${to.slice(0, 100)}: where is that?`, forms);
+  throw invalidRequest(`to ${to.slice(0, 100)}: unknown reset target`, forms);
 }
 
 /** Resolves entries such as `web` and `web:0,1` to distinct partitions. */
@@ -209,5 +209,5 @@ function inUse(group: string, members: readonly GroupMember[] = []): HttpError {
 function explained(group: string, error: MoldauError): Error {
   if (error.error === 'NON_EMPTY_GROUP' || error.error === 'UNKNOWN_MEMBER_ID') return inUse(group);
   if (error.error !== 'GROUP_ID_NOT_FOUND') return error;
-  return new HttpError(404, error.error, `no group '${group}'`, '', 'moldau groups list names all');
+  return new HttpError(404, error.error, `no group '${group}'`, '', 'moldau groups list shows all groups');
 }

@@ -73,12 +73,12 @@ interface Subscription {
 
 function readViews({ query }: RequestContext): Subscription[] {
   const names = [...new Set(readQuery(query, { views: text }, ['views']).views.split(','))];
-  if (names.length > VIEWS_MAX) throw invalidRequest(`${names.length} views`, `ask for ${VIEWS_MAX} at most`);
+  if (names.length > VIEWS_MAX) throw invalidRequest(`${names.length} views`, `request at most ${VIEWS_MAX}`);
   return names.map((name) => {
     const [word, ...rest] = name.split(':');
     const view = views.find((each) => each.name === word);
     if (view !== undefined) return { name, view, argument: rest.join(':') };
-    throw invalidRequest(`there is no view '${word}'`, `there are ${views.map((each) => each.name).join(', ')}`);
+    throw invalidRequest(`there is no view '${word}'`, `the views are ${views.map((each) => each.name).join(', ')}`);
   });
 }
 

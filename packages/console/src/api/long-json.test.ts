@@ -36,7 +36,7 @@ test('a long list is the same text in slices', async () => {
   expect([pieces.join(''), pieces.length > 100]).toEqual([JSON.stringify(value), true]);
 });
 
-test('many visitors share the slice of one turn', async () => {
+test('concurrent requests share one time slice per event-loop iteration', async () => {
   const world = slowWorld();
   await Promise.all(Array.from({ length: 64 }, () => slicerOf(world).each(Array(20).keys(), () => {})));
   expect(Math.max(...world.looks.slice(1)) * 0.1).toBeLessThanOrEqual(5);

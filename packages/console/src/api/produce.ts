@@ -50,7 +50,7 @@ async function produce(context: RequestContext): Promise<unknown> {
       throw new HttpError(400, 'INVALID_RECORD', `line ${number}: ${(error as Error).message}`, 'nothing was sent');
     }
   });
-  if (records.length === 0) throw invalidRequest('there is no record', 'send a line for each: {"key":"k","value":"v"}');
+  if (records.length === 0) throw invalidRequest('the body has no records', 'send a line for each: {"key":"k","value":"v"}');
   const results = await send(context, records);
   const failed = results.filter((result) => 'error' in result).length;
   return longJson(node, { records: records.length - failed, failed, results } satisfies Produced);
@@ -108,11 +108,11 @@ async function redrive(context: RequestContext): Promise<Redriven> {
   user.authorize('read', 'topic', topic);
   if (to !== undefined) user.authorize('write', 'topic', to);
   else if (!user.mayOnSome('write', 'topic')) user.authorize('write', 'topic', '*');
-  if (to === topic) throw invalidRequest(`to ${to}: there they are already`);
+  if (to === topic) throw invalidRequest(`to ${to}: the destination is the source topic`);
   const reader = new TopicReader(context, sieveOf(topic, given));
   const start = readStart(given.from ?? 'beginning', node.clock.wall());
   if (start.kind === 'newest' || start.kind === 'before')
-    throw invalidRequest('records are sent back in their order', 'give from as beginning, an offset or a time');
+    throw invalidRequest('a redrive cannot run backward', 'give from as beginning, an offset or a time');
   acquireSlot(node, 'searches', signal);
   await reader.checkSieve();
   const plan = {

@@ -16,8 +16,8 @@ function wrong(value: unknown, name: string, form: string): Error {
 
 /** A string that is limited only by the size of the request body. */
 export const longText: Reader<string> = (value, name) => {
-  if (typeof value !== 'string') throw wrong(value, name, 'a text in quotes');
-  if (!value.isWellFormed()) throw invalidRequest(`${name} has half a character, which UTF-8 has not`);
+  if (typeof value !== 'string') throw wrong(value, name, 'a string');
+  if (!value.isWellFormed()) throw invalidRequest(`${name} contains an unpaired surrogate, which UTF-8 cannot encode`);
   return value;
 };
 

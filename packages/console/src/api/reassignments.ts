@@ -130,9 +130,9 @@ function readPlanRequest({ node, user, body }: RequestContext): PlanRequest {
     replicationFactor: optional(whole(1, 2 ** 15 - 1)),
   });
   if (Object.values(goals).filter((goal) => goal !== undefined).length !== 1)
-    throw invalidRequest('what shall move?', 'give one of drain, balance, topic and file');
+    throw invalidRequest('the plan needs exactly one goal', 'give one of drain, balance, topic and file');
   if ((goals.topic === undefined) !== (replicasTo === undefined && replicationFactor === undefined))
-    throw invalidRequest('what shall change?', 'give topic together with replicasTo or replicationFactor');
+    throw invalidRequest('the topic change is incomplete', 'give topic together with replicasTo or replicationFactor');
   if (goals.drain !== undefined) return { kind: 'drain', brokers: goals.drain };
   if (goals.file !== undefined)
     return { kind: 'assign', source: 'file', assignments: parseAssignments('file', goals.file) };
@@ -180,7 +180,7 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
   const wanted = given.reassignments.map(({ topic, partition, replicas, removing = [] }) => {
     return { topic, partition, target: replicas.filter((id) => !removing.includes(id)) };
   });
-  if (new Set(wanted.map(topicPartitionName)).size < wanted.length) throw invalidRequest('a partition is there twice');
+  if (new Set(wanted.map(topicPartitionName)).size < wanted.length) throw invalidRequest('a partition is listed twice');
   const topics = new Set(wanted.map(({ topic }) => topic));
   for (const topic of topics) user.authorize('describe', 'topic', topic);
   if (given.throttle !== undefined) authorizeThrottle(user, topics);
@@ -247,7 +247,7 @@ async function finishLater(
   } catch (error) {
     if (!node.closing.aborted)
       node.logger.warn(
-        `moves have ended, and a throttle may be left: ${(error as Error).message}; moldau reassign wait lifts it`,
+        `the reassignments ended, but their throttle may remain: ${(error as Error).message}; run moldau reassign wait to remove it`,
       );
   }
 }
@@ -295,7 +295,7 @@ async function setThrottle({ node, user, cluster, body }: RequestContext): Promi
     await removeThrottle(node, cluster);
     return given;
   }
-  if (moves.length === 0) throw invalidRequest('nothing is being moved', 'give the throttle with the moves');
+  if (moves.length === 0) throw invalidRequest('no reassignment is running', 'set the throttle when you start a reassignment');
   authorizeThrottle(user, new Set(moves.map(({ topic }) => topic)));
   let applied: AppliedThrottle | undefined;
   try {

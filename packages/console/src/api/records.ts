@@ -186,7 +186,7 @@ async function oneRecord(context: RequestContext, given: Given, extent: ScanTask
         : `what is committed ends at ${read.end}`;
     throw new HttpError(404, 'NO_RECORD', `${params.topic}-${wanted} has no record at offset ${from}`, why);
   }
-  throw new HttpError(429, 'THROTTLED', 'the leader gives no records', 'a quota may hold them back', 'try again');
+  throw new HttpError(429, 'THROTTLED', 'the leader returned no records', 'a quota may be throttling the fetch', 'try again');
 }
 
 async function line(context: RequestContext, given: Given): Promise<StreamedBody> {

@@ -57,7 +57,7 @@ function resourceIn(given: { readonly [Name in keyof typeof resourceFields]: str
   const named = Object.entries({ topic, group, 'transactional-id': transactionalId, cluster }).filter(
     ([, name]) => name,
   );
-  if (named.length > 1) throw invalidRequest('about what?', 'give one of topic, group, transactionalId and cluster');
+  if (named.length > 1) throw invalidRequest('the query names several resources', 'give one of topic, group, transactionalId and cluster');
   const [resourceType, name] = named[0] ?? [];
   return resourceType === undefined
     ? undefined
@@ -84,7 +84,7 @@ function aclsIn(body: Buffer): Acl[] {
   const acls = readBody(body, { acls: list(acl) }).acls.map((given) => aclInWords(aclFromWords(given)));
   const isWide = (each: NewAcl) =>
     [each.permission, each.operation, each.resourceType, each.pattern].some((its) => its === 'any' || its === 'match');
-  if (acls.length === 0 || acls.some(isWide)) throw invalidRequest('which entries?', 'give each as GET acls lists it');
+  if (acls.length === 0 || acls.some(isWide)) throw invalidRequest('the ACL list is empty or contains a filter', 'give each ACL as GET acls lists it');
   return acls;
 }
 
@@ -112,7 +112,7 @@ function explain({ cluster, query }: RequestContext): Promise<unknown> {
   );
   const resource = resourceIn(named);
   if (resource === undefined)
-    throw invalidRequest('about what?', 'give one of topic, group, transactionalId and cluster');
+    throw invalidRequest('the query names no resource', 'give one of topic, group, transactionalId and cluster');
   return explainAccess(cluster, { principal, operation, ...resource, host });
 }
 
@@ -120,7 +120,7 @@ async function setUser({ node, cluster, params, body }: RequestContext): Promise
   const name = params.user!;
   const { password } = readBody(body, { password: text });
   if (name.startsWith('User:'))
-    throw invalidRequest('a user is named without its type', `write ${name.slice('User:'.length)}`);
+    throw invalidRequest('a user name has no User: prefix', `write ${name.slice('User:'.length)}`);
   const mistyped = userNameFault(name) ?? passwordFault(password);
   if (mistyped !== undefined) throw invalidRequest(mistyped, 'type it again');
   const placeholder = placeholderInNewPassword(password);

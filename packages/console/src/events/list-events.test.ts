@@ -86,14 +86,14 @@ const EXPECTED = [
   'topic web created',
 ];
 
-test('decisions are told newest first, many alike as one, and those of an aborted transaction not at all', async () => {
+test('lists events newest first, merges similar ones and omits aborted transactions', async () => {
   const { events, next } = await busyLog().list();
   expect(events.map(({ text }) => text)).toEqual(EXPECTED);
   expect(events[2]).toMatchObject({ kind: 'in-sync', topic: 'web', partition: 0, time: 6000 });
   expect(next).toBeNull();
 });
 
-test('a topic that the visitor may not describe is neither named nor counted', async () => {
+test('a topic that the user may not describe is neither named nor counted', async () => {
   const { events } = await busyLog().list(50, undefined, (topic) => topic === 'web');
   expect(JSON.stringify(events)).not.toContain('secret');
   expect(events.map(({ text }) => text)).toContain('1,200 partitions: another leader');
@@ -121,7 +121,7 @@ test('only what is new is read a second time, and nothing below the start of the
   expect(await written.list()).toEqual({ events: [], next: null });
 });
 
-test('the story of a partition counts its epochs back and names the former leader', () => {
+test("a partition's history derives its leader epochs and names the previous leader", () => {
   const written = busyLog();
   written.decide(change('web', 0, -1));
   written.decide(change('web', 0, 3, 3));

@@ -24,7 +24,7 @@ export const glassView: View = {
   follow({ node, user, signal }, argument, notify) {
     const [, topic, index] = /^([\w.-]{1,249})-(0|[1-9]\d{0,8})$/.exec(argument) ?? [];
     if (topic === undefined)
-      throw new HttpError(400, 'INVALID_REQUEST', 'the view glass names no partition', '', 'ask for glass:web-0');
+      throw new HttpError(400, 'INVALID_REQUEST', 'the view glass names no partition', '', 'request a view such as glass:web-0');
     user.authorize('describe', 'topic', topic);
     if (signal.aborted) return;
     const glasses = glassesOf(node);
@@ -34,7 +34,7 @@ export const glassView: View = {
         'TOO_MANY_GLASSES',
         `${GLASSES_MAX} partitions are watched here`,
         '',
-        'close one, or ask another node',
+        'close one, or use another node',
       );
     const glass = glasses.get(argument) ?? new PartitionGlass(node, topic, Number(index));
     glasses.set(argument, glass);

@@ -15,7 +15,7 @@ export function readTime(name: string, text: string, now: number): number {
   try {
     return timeOf(text, now);
   } catch (error) {
-    throw invalidRequest(`${name} ${text.slice(0, 100)}: that is no time`, (error as Error).message);
+    throw invalidRequest(`${name} ${text.slice(0, 100)}: invalid time`, (error as Error).message);
   }
 }
 
@@ -28,8 +28,8 @@ export function readStart(text: string, now: number): Start {
   const pairs = rest.split(',').map((pair) => /^(\d{1,9})=(\d{1,15})$/.exec(pair));
   if ((kind === 'at' || kind === 'before') && pairs.every((pair) => pair !== null))
     return { kind, offsets: new Map(pairs.map(([, partition, offset]) => [Number(partition), Number(offset)])) };
-  const forms = 'give newest, beginning, end, offset:7, time:2026-01-31T12:00Z, or the next of an earlier answer';
-  throw invalidRequest(`from ${text.slice(0, 100)}: where is that?`, forms);
+  const forms = 'give newest, beginning, end, offset:7, time:2026-01-31T12:00Z, or the next value of an earlier response';
+  throw invalidRequest(`from ${text.slice(0, 100)}: unknown start position`, forms);
 }
 
 export function startText(

@@ -147,7 +147,7 @@ class RangeScanner {
       });
     } catch (error) {
       const what = `the records of ${topic}-${partition} at offset ${baseOffset(bytes, at)} cannot be read`;
-      throw new HttpError(422, 'CORRUPT_MESSAGE', what, (error as Error).message, `go on at ${nextOffset(bytes, at)}`);
+      throw new HttpError(422, 'CORRUPT_MESSAGE', what, (error as Error).message, `continue at offset ${nextOffset(bytes, at)}`);
     }
   }
 
@@ -180,7 +180,7 @@ class RangeScanner {
         ),
       );
       if (typeof result === 'boolean') return result;
-      throw new Error('it gives neither true nor false');
+      throw new Error('the filter returned neither true nor false');
     } catch (error) {
       this.#failed++;
       this.#failure ??= reasonOf(error);
@@ -213,7 +213,7 @@ class RangeScanner {
   }
 
   #decode(value: Buffer): unknown {
-    if (value.length > DECODED_BYTES_MAX) throw new Error('a value of more than 16 MiB is not looked into');
+    if (value.length > DECODED_BYTES_MAX) throw new Error('a value of more than 16 MiB is not decoded');
     return this.#readers.decode(value);
   }
 

@@ -10,18 +10,18 @@ const recording: Recording = {
 };
 const text = JSON.stringify(recording);
 
-test('a film is read as it was written', () => {
+test('reads a recording back unchanged', () => {
   expect(readRecording(text)).toEqual(recording);
 });
 
 test.each([
-  ['', 'it is no JSON'],
-  ['null', 'it is JSON of another kind'],
-  [text.slice(0, 90), 'it ends too early or is damaged'],
+  ['', 'it is not JSON'],
+  ['null', 'it is a different kind of JSON file'],
+  [text.slice(0, 90), 'it is truncated or corrupt'],
   [text.replace('film-1', 'film-2'), 'another version of Moldau wrote it'],
   [JSON.stringify({ ...recording, reels: [] }), 'its reels is missing or wrong'],
   [text.replace('"id":1', '"id":1e99'), 'its reels[0].frames[0].nodes[0].id is missing or wrong'],
   [text.replace('"time":200', '"time":50'), 'its reels[0].frames[1].time is missing or wrong'],
-])('a file that is no film is refused with its reason (%#)', (contents, why) => {
+])('rejects a file that is not a recording, with the reason (%#)', (contents, why) => {
   expect(readRecording(contents)).toEqual({ why });
 });

@@ -90,11 +90,11 @@ export function readRecording(contents: string): Recording | { readonly why: str
     value = JSON.parse(contents);
   } catch {
     return {
-      why: contents.startsWith('{"format":"moldau-film-') ? 'it ends too early or is damaged' : 'it is no JSON',
+      why: contents.startsWith('{"format":"moldau-film-') ? 'it is truncated or corrupt' : 'it is not JSON',
     };
   }
   if (typeof value?.format !== 'string' || !value.format.startsWith('moldau-film-'))
-    return { why: 'it is JSON of another kind' };
+    return { why: 'it is a different kind of JSON file' };
   if (value.format !== RECORDING_FORMAT) return { why: 'another version of Moldau wrote it' };
   const wrong = recording(value);
   return wrong === undefined ? (value as Recording) : { why: `its ${wrong.slice(1)} is missing or wrong` };

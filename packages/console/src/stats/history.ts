@@ -4,7 +4,7 @@ import { type Range, truncation } from './log-rows.ts';
 
 /** How long a truncation stays visible in its row. */
 const TRUNCATION_MS = 1000;
-const STATE_WORDS = { heard: 'answers again', silent: 'silent', gone: 'gone' } as const;
+const STATE_WORDS = { heard: 'responds again', silent: 'silent', gone: 'gone' } as const;
 
 /** A frame, together with the network cuts and truncations known at its time. */
 export interface Moment extends GlassFrame {

@@ -48,7 +48,7 @@ test.each([
   ['retention', replica(50, { 0: 0, 1: 20 }), replica(50, { 1: 30 }), undefined],
   ['a shorter log', replica(50), replica(45), { from: 45, to: 50 }],
   ['a log that has grown again', replica(50), replica(70, { 0: 0, 1: 45 }), { from: 45, to: 50 }],
-  ['an epoch that nobody else has', replica(50, { 0: 0, 2: 40 }), replica(70), { from: 40, to: 50 }],
+  ['an epoch that only this replica had', replica(50, { 0: 0, 2: 40 }), replica(70), { from: 40, to: 50 }],
 ])('truncation: %s', (_, before, after, gone) => {
   expect(truncation(before, after)).toEqual(gone);
 });
@@ -68,7 +68,7 @@ test('a history follows a node through its death, another serving node and its t
   history.add(frame(2400, node(1, replica(80, { 0: 0, 1: 45 }))));
   expect(history.marks.map(({ time, text }) => `${time} ${text}`)).toEqual([
     '1200 node 1 gone',
-    '1300 node 1 answers again',
+    '1300 node 1 responds again',
     '1400 node 1 truncates offsets 45 to 49',
   ]);
   expect(history.at(1250)!.nodes[0]).toMatchObject({ state: 'gone', replica: led });

@@ -7,7 +7,7 @@ const placed = (replicas: number[], state: Partial<PartitionReplicaState> = {}):
 };
 const even = [0, 1, 2, 3, 4, 5].map((first) => placed([0, 1, 2].map((place) => ((first + place) % 3) + 1)));
 
-test('a topic that lies evenly has nothing to say', () => {
+test('an evenly spread topic has no skew', () => {
   expect(topicBalance(even, 3)).toEqual({ spread: 100, skew: 0, leaderSkew: 0, preferred: 100, underReplicated: 0 });
 });
 

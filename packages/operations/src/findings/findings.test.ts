@@ -23,32 +23,32 @@ function topic(partitions: number, state: object): Topic {
   return { name: 'web', partitions: all } as unknown as Topic;
 }
 
-test('a sound cluster has no findings', () => {
+test('a healthy cluster has no findings', () => {
   expect(findingsOf({ ...healthy, topics: [topic(3, {})] })).toEqual([]);
 });
 
-test('a broker that clients are sent past is one', () => {
+test('reports a broker whose advertised address is unreachable', () => {
   const [finding] = findingsOf({ ...healthy, lost: [{ id: 1, address: 'kafka:9092', reason: 'ENOTFOUND' }] });
   expect(finding).toMatch(
     /^broker 1 tells clients to connect to kafka:9092, .* \(ENOTFOUND\): set its advertised.listeners/,
   );
 });
 
-test('a full disk is one, even where the last of it is kept', () => {
+test('reports a full disk although its reserve is still free', () => {
   const [finding] = findingsOf({ ...healthy, disks: [{ ...disk, usableBytes: 3_800_000 }] });
   expect(finding).toMatch(/^the disk of broker 1 is full, 3.8 MB of 67.1 MB left for \/data: make room there/);
   expect(findingsOf({ ...healthy, disks: [{ ...disk, totalBytes: -1, usableBytes: -1 }] })).toEqual([]);
   expect(findingsOf({ ...healthy, disks: [{ ...disk, totalBytes: 5e12, usableBytes: 1e11 }] })).toEqual([]);
 });
 
-test('many partitions are told by a few names and their number', () => {
+test('names a few affected partitions and counts the rest', () => {
   const [leaderless] = findingsOf({ ...healthy, topics: [topic(3340, { leader: -1 })] });
   expect(leaderless).toMatch(/^without a leader: web-0, web-1, web-2, web-3, web-4 and 3335 more: start the brokers/);
   const [underReplicated] = findingsOf({ ...healthy, topics: [topic(2, { isr: [1] })] });
   expect(underReplicated).toMatch(/^not all replicas in sync: web-0, web-1: /);
 });
 
-test('two replicas in one rack are one, while a broker runs in a rack that has none', () => {
+test('reports two replicas in one rack while an active broker is in an unused rack', () => {
   const racks = (...names: string[]) => names.map((rack, index) => ({ ...broker, id: index + 1, rack }));
   const of = (brokers: ClusterHealth['brokers'], state = {}) =>
     findingsOf({ ...healthy, brokers, topics: [topic(1, state)] });
@@ -61,9 +61,9 @@ test('two replicas in one rack are one, while a broker runs in a rack that has n
   expect(of(racks('a', 'a', 'b', 'c'), { replicas: [1, 3, 2], isr: [1, 3, 2], removing: [2] })).toEqual([]);
 });
 
-test('too few replicas in sync refuse writes, which comes before all that only warns', () => {
+test('reports partitions below min.insync.replicas before any warning', () => {
   expect(findingsOf({ ...healthy, topics: [topic(1, { isr: [1] })], minInSync: 2 })).toEqual([
-    'writes with acks=all are refused in web-0: bring back broker 2',
+    'writes with acks=all are rejected in web-0: bring back broker 2',
     expect.stringMatching(/^not all replicas in sync: web-0/),
   ]);
 });
@@ -72,7 +72,7 @@ test('a replica that is being added is not behind', () => {
   expect(findingsOf({ ...healthy, topics: [topic(1, { replicas: [1, 2, 3], adding: [3] })] })).toEqual([]);
 });
 
-test('what takes watching is found where somebody has watched', () => {
+test('reports the problems that were observed over time', () => {
   const watched = {
     slow: [{ broker: 2, why: 'a flush takes 7s' }],
     filling: [{ broker: 1, fullInMs: 7_200_000 }],

@@ -75,30 +75,30 @@ function* nodeFindings(health: ClusterHealth): Generator<Finding> {
   if (!hasController)
     yield createFinding('bad', 'no-controller', {
       what: 'no active controller',
-      why: silentVoters.length === 0 ? '' : `no answer from node ${silentVoters.join(', ')}`,
-      do: 'start more of the controllers; until then other nodes may be down, too',
+      why: silentVoters.length === 0 ? '' : `no response from node ${silentVoters.join(', ')}`,
+      do: 'start a majority of the controllers; until then, other nodes may be down without being reported',
       command: silentVoters.length === 0 ? null : start(silentVoters[0]!),
       link: '#/brokers',
     });
   for (const { id, state } of brokers.filter(({ state }) => state !== 'active'))
     yield createFinding(state === 'fenced' ? 'bad' : 'warn', 'broker-gone', {
       what: `broker ${id} is ${state}`,
-      why: `${state === 'fenced' ? 'it has not taken part' : 'it has been leaving'}${since(goneSince?.get(id))}`,
-      do: 'start it, or see its log',
+      why: `${state === 'fenced' ? 'it has been inactive' : 'it has been shutting down'}${since(goneSince?.get(id))}`,
+      do: 'start it, or check its log',
       command: start(id),
       link: `#/brokers/${id}`,
     });
   for (const { id, address, reason } of lost)
     yield createFinding('bad', 'broker-unreachable', {
-      what: `broker ${id} tells clients to connect to ${address}, which fails from here (${reason})`,
-      do: 'set its advertised.listeners to where they reach it',
+      what: `broker ${id} advertises ${address}, which is unreachable from here (${reason})`,
+      do: 'set its advertised.listeners to an address that clients can reach',
       link: `#/brokers/${id}`,
     });
   for (const { broker, path, totalBytes, usableBytes } of disks.filter(isFull)) {
     const left = `${formatByteSize(usableBytes)} of ${formatByteSize(totalBytes)} left${path && ` for ${path}`}`;
     yield createFinding('bad', 'disk-full', {
       what: `the disk of broker ${broker} is full, ${left}`,
-      do: 'make room there, or lower retention.ms; without room it takes no records',
+      do: 'free disk space or lower retention.ms; the broker rejects records while its disk is full',
       link: `#/brokers/${broker}`,
     });
   }
@@ -115,31 +115,31 @@ function* partitionFindings({
     `broker ${[...affected.brokers].sort((one, other) => one - other).join(', ')}`;
   if (leaderless.count > 0)
     yield createFinding('bad', 'no-leader', {
-      what: `without a leader: ${leaderless.names}`,
-      why: `they are on ${brokers(leaderless)}`,
-      do: 'start the brokers that hold them, which moldau topics describe names',
+      what: `partitions without a leader: ${leaderless.names}`,
+      why: `their replicas are on ${brokers(leaderless)}`,
+      do: 'start the brokers that host them; moldau topics describe lists the replicas',
       command: `moldau topics describe ${leaderless.topic}`,
       link: link(leaderless),
     });
   if (underMinIsr.count > 0)
     yield createFinding('bad', 'writes-refused', {
-      what: `writes with acks=all are refused in ${underMinIsr.names}`,
+      what: `writes with acks=all are rejected in ${underMinIsr.names}`,
       why: 'fewer replicas are in sync than min.insync.replicas',
       do: `bring back ${brokers(underMinIsr)}`,
       link: link(underMinIsr),
     });
   if (underReplicated.count > 0)
     yield createFinding('warn', 'replicas-behind', {
-      what: `not all replicas in sync: ${underReplicated.names}`,
-      why: `those on ${brokers(underReplicated)} are behind, and catch up by themselves while it runs`,
-      do: 'moldau topics describe --replicas shows which',
+      what: `under-replicated partitions: ${underReplicated.names}`,
+      why: `the replicas on ${brokers(underReplicated)} are out of sync; they catch up automatically while their broker runs`,
+      do: 'moldau topics describe --replicas shows which replicas lag',
       command: `moldau topics describe ${underReplicated.topic} --replicas`,
       link: link(underReplicated),
     });
   if (sharingRack.count > 0)
     yield createFinding('warn', 'shared-rack', {
       what: `two replicas in one rack while another has none: ${sharingRack.names}`,
-      do: 'moldau reassign balance brings them apart',
+      do: 'run moldau reassign balance to spread them across racks',
       command: 'moldau reassign balance',
       link: '#/moves/new',
     });
@@ -152,9 +152,9 @@ function* partitionFindings({
 function* throttleFindings({ throttled = [], survey }: ClusterHealth): Generator<Finding> {
   if (throttled.length === 0 || survey.moving > 0) return;
   yield createFinding('warn', 'throttle-left', {
-    what: `nothing is being moved, and a throttle is left on ${throttled[0]}${throttled.length > 1 ? ` and ${throttled.length - 1} more` : ''}`,
-    why: 'replicas that fall behind there catch up slowly',
-    do: 'moldau reassign wait lifts it',
+    what: `no reassignment is running, but a throttle remains on ${throttled[0]}${throttled.length > 1 ? ` and ${throttled.length - 1} more` : ''}`,
+    why: 'lagging replicas of throttled topics catch up slowly',
+    do: 'run moldau reassign wait to remove it',
     command: 'moldau reassign wait',
   });
 }
@@ -162,23 +162,23 @@ function* throttleFindings({ throttled = [], survey }: ClusterHealth): Generator
 function* observedFindings(watched: Observations, survey: PartitionSurvey): Generator<Finding> {
   for (const { broker, fullInMs } of watched.filling)
     yield createFinding('warn', 'disk-full', {
-      what: `the disk of broker ${broker} is full in ${formatDuration(fullInMs)} at this rate`,
-      do: 'make room there, or lower retention.ms of its largest topics',
+      what: `the disk of broker ${broker} will be full in ${formatDuration(fullInMs)} at the current rate`,
+      do: 'free disk space, or lower retention.ms of its largest topics',
       link: `#/brokers/${broker}`,
     });
   for (const { broker, why } of watched.slow)
     yield createFinding('warn', 'node-slow', {
       what: `broker ${broker} is slow`,
       why,
-      do: 'look at its disk and its processor, or move partitions away from it',
+      do: 'check its disk and CPU, or reassign partitions to other brokers',
       link: `#/brokers/${broker}`,
     });
   const [first, ...others] = watched.stuckGroups;
   if (first !== undefined)
     yield createFinding('warn', 'group-stands', {
-      what: `group ${first.group} stands${others.length > 0 ? `, and ${others.length} more do` : ''}`,
+      what: `group ${first.group} is not making progress${others.length > 0 ? ` (and ${others.length} more)` : ''}`,
       why: `it is ${first.verdict} in ${first.topic}, with a lag of ${first.lag}`,
-      do: 'look at its consumers',
+      do: 'check its consumers',
       link: others.length > 0 ? '#/groups' : `#/groups/${encodeURIComponent(first.group.toWellFormed())}`,
     });
   if (watched.leadersElsewhere) yield leaderImbalanceFinding(survey);
@@ -194,8 +194,8 @@ export function hasLeaderImbalance({
 export function leaderImbalanceFinding({ elsewhere, partitions }: PartitionSurvey): Finding {
   return createFinding('warn', 'leaders-elsewhere', {
     what: `${elsewhere} of ${partitions} partitions are not led by their preferred replica`,
-    why: 'some brokers do more than their share',
-    do: 'elect those',
+    why: 'some brokers lead more than their share of partitions',
+    do: 'run a preferred leader election',
     command: 'moldau elect-leaders',
     link: '#/brokers',
   });

@@ -11,7 +11,7 @@ const replica = (id: number, logEndOffset: number) => ({
   caughtUpMsAgo: -1,
 });
 
-test('what new replicas have and lack is told by how far their logs reach', () => {
+test('estimates copied and remaining bytes from the log end offsets', () => {
   const state = { topic: 'web', partition: 0, logStartOffset: 100, highWatermark: 300, logEndOffset: 300, bytes: 1000 };
   expect(progressOf({ ...state, replicas: [replica(1, 300), replica(4, 150)] }, [4])).toEqual({
     copied: 250,
@@ -22,7 +22,7 @@ test('what new replicas have and lack is told by how far their logs reach', () =
   expect(progressOf({ ...state, logEndOffset: 100, bytes: 0, replicas: [] }, [4])).toEqual({ copied: 0, left: 0 });
 });
 
-test('partitions without a leader are not asked for, and of unknown size', async () => {
+test('skips partitions without a leader and reports no progress for them', async () => {
   const state = { logStartOffset: 0, highWatermark: 10, logEndOffset: 10, bytes: 500, replicas: [] };
   const partitions = [-1, 2].map((leader, partition) => ({ partition, leader }));
   const describeReplicas = vi.fn(async (places: object[]) => places.map((place) => ({ ...place, ...state })));

@@ -3,7 +3,7 @@ import { parseAssignments } from './parse-assignments.ts';
 
 const parse = (value: unknown) => parseAssignments('plan.json', JSON.stringify(value));
 
-test("files of Kafka's tool and plans printed here say the same", () => {
+test("reads both Kafka's reassignment files and Moldau's plans", () => {
   const wanted = [{ topic: 'web', partition: 0, replicas: [4, 2] }];
   expect(parse({ version: 1, partitions: [{ ...wanted[0], log_dirs: ['any', 'any'] }] })).toEqual(wanted);
   const planned = {
@@ -18,7 +18,7 @@ test("files of Kafka's tool and plans printed here say the same", () => {
   expect(parse({ reassignments: [planned] })).toEqual(wanted);
 });
 
-test("of all that Kafka's --generate prints the proposal counts", () => {
+test("uses the proposal from the output of Kafka's --generate", () => {
   const json = (replicas: number[]) =>
     JSON.stringify({ version: 1, partitions: [{ topic: 'web', partition: 0, replicas }] });
   const printed = (end: string) =>
@@ -42,8 +42,8 @@ test.each([
   [null, 'no list'],
   [{ partitions: [{ topic: 'web', partition: 0, replicas: '1,2' }] }, 'entry 1'],
   [{ partitions: [null] }, 'entry 1'],
-  [{ partitions: [0, 0].map((partition) => ({ topic: 'web', partition, replicas: [1] })) }, 'web-0 is there twice'],
-])('%j is refused: %s', (value, reason) => {
+  [{ partitions: [0, 0].map((partition) => ({ topic: 'web', partition, replicas: [1] })) }, 'web-0 is listed twice'],
+])('%j is rejected: %s', (value, reason) => {
   expect(() => parse(value)).toThrow(`plan.json: ${reason === 'no list' ? 'it has no list' : reason}`);
 });
 

@@ -6,19 +6,19 @@ const current = { leader: 1, replicas: [1, 2, 3], isr: [1, 2, 3], elr: [], addin
 const problem = (target: number[], state: Partial<typeof current> = {}) =>
   reassignmentProblem({ topic: 'web', target }, { ...current, ...state }, rules);
 
-test('what can be carried out is no fault', () => {
+test('accepts valid targets', () => {
   for (const target of [[4], [3, 2, 1], [4, 1, 2], [1, 2, 3, 4]]) expect(problem(target)).toBeUndefined();
 });
 
-test('says what the controller would refuse', () => {
+test('explains what the controller would reject', () => {
   expect(problem([1, 7])).toBe('there is no broker 7; the cluster has 1, 2, 3, 4');
   expect(problem([3, 2, 2])).toBe('broker 2 is named twice');
   expect(problem([])).toBe('it would have no replicas');
   expect(reassignmentProblem({ topic: 'web', target: [1] }, undefined, rules)).toBe('there is no such partition');
 });
 
-test('a move under way keeps the replicas that records need', () => {
+test('an ongoing reassignment must keep enough in-sync replicas', () => {
   const moving = { replicas: [4, 1, 2], adding: [4], isr: [1, 4] };
-  expect(problem([3, 1], moving)).toBe('the move under way still needs broker 4: the others are not in sync');
+  expect(problem([3, 1], moving)).toBe('the ongoing reassignment still needs broker 4: the other replicas are not in sync');
   expect(problem([3, 1], { ...moving, isr: [1, 2, 4] })).toBeUndefined();
 });

@@ -50,7 +50,7 @@ export async function validateReassignments(
 /** Throws an HttpError with the first problem, if there is one. Each problem names its partition. */
 export function rejectProblems([first, ...others]: readonly string[]): void {
   if (first === undefined) return;
-  const more = others.length > 0 ? `${others.length} more cannot be moved either; ` : '';
+  const more = others.length > 0 ? `${others.length} more cannot be reassigned either; ` : '';
   throw new HttpError(409, 'INVALID_REPLICA_ASSIGNMENT', first, `${more}nothing was moved`);
 }
 
@@ -64,7 +64,7 @@ export function reassignmentWarnings(
 ): string[] {
   const notes = brokers
     .filter(({ id, state }) => state !== 'active' && reassignments.some(({ adding }) => adding.includes(id)))
-    .map(({ id }) => `broker ${id} does not run: what moves to it waits for it`);
+    .map(({ id }) => `broker ${id} is not active: reassignments to it wait until it returns`);
   const [first, ...others] = reassignments.filter(({ target }) => sharesRack(target, brokers));
   if (first === undefined) return notes;
   const which = `${first.topic}-${first.partition}${others.length > 0 ? ` and ${others.length} more` : ''}`;
@@ -89,5 +89,5 @@ export function reassignmentProblem(
   const needed = current.leader < 0 ? members.length : Math.min(members.length, wanted);
   const leaving = members.filter((id) => !stay.includes(id));
   if (members.length - leaving.length >= needed) return undefined;
-  return `the move under way still needs broker ${leaving.join(', ')}: the others are not in sync`;
+  return `the ongoing reassignment still needs broker ${leaving.join(', ')}: the other replicas are not in sync`;
 }

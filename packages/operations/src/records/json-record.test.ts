@@ -11,7 +11,7 @@ function record(fields: Partial<ConsumerRecord>): ConsumerRecord {
   return { ...place, key: null, value: null, headers: [], ...fields };
 }
 
-test('text is written as text, other bytes as base64, null as null', () => {
+test('formats UTF-8 as text, other bytes as base64, and null as null', () => {
   const line = formatJsonRecord(record({ value: Buffer.from('é "x"\n'), headers: [['h', binary]] }));
   expect(JSON.parse(line)).toEqual({
     topic: 'web',
@@ -37,7 +37,7 @@ test('a line read back gives every byte', () => {
   }
 });
 
-test('says what is wrong with a line', () => {
+test('explains why a line is invalid', () => {
   const reason = (line: string) => expect(() => parseJsonRecord(line));
   reason('{').toThrow('not JSON');
   reason('[]').toThrow('not a JSON object');
@@ -46,7 +46,7 @@ test('says what is wrong with a line', () => {
   reason('{"value":"","headers":[{"a":"b"}]}').toThrow('headers: write them as');
   reason('{"value":"","timestamp":"now"}').toThrow('timestamp: not a whole number');
   reason('{"user":7}').toThrow('a record has no "user"; a record is');
-  reason('{"value":"\\ud83d"}').toThrow('value: half a character');
+  reason('{"value":"\\ud83d"}').toThrow('value: contains an unpaired surrogate');
   reason('{"key":"k"}').toThrow('no "value", which may be null');
 });
 

@@ -66,7 +66,7 @@ function toJson(bytes: Buffer | null): JsonBytes {
 
 export function fromJson(field: string, json: unknown): string | Buffer | null {
   if (typeof json === 'string' && !json.isWellFormed())
-    throw new Error(`${field}: half a character, which UTF-8 has not`);
+    throw new Error(`${field}: contains an unpaired surrogate, which UTF-8 cannot encode`);
   if (json === null || typeof json === 'string') return json;
   const { base64 } = json as { readonly base64?: unknown };
   if (typeof base64 === 'string') {

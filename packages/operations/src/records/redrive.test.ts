@@ -7,7 +7,7 @@ const dead = (headers: readonly (readonly [string, string | null])[]) => ({
   headers: headers.map(([name, value]) => [name, value === null ? null : Buffer.from(value)] as const),
 });
 
-test('a record goes back with all it has, and one more on its count', () => {
+test('a redriven record keeps its headers and increments its count', () => {
   const first = dead([
     ['a', '1'],
     ['x-original-topic', 'orders'],
@@ -29,7 +29,7 @@ test('a record goes back with all it has, and one more on its count', () => {
   expect(redrivenRecord(again, 'orders', 3).headers).toEqual([again.headers[1], ['moldau.redriven', '10']]);
 });
 
-test('it goes by its key where its partition is gone, and in another topic', () => {
+test('a redriven record is partitioned by key if its partition is gone or the topic differs', () => {
   const record = dead([
     ['x-original-topic', 'orders'],
     ['x-original-partition', '2'],
@@ -38,7 +38,7 @@ test('it goes by its key where its partition is gone, and in another topic', () 
   expect(redrivenRecord(record, 'repair', 3)).not.toHaveProperty('partition');
 });
 
-test('headers that others wrote are no places and no counts', () => {
+test('ignores invalid origin and count headers', () => {
   const strange = dead([
     ['x-original-topic', ''],
     ['moldau.redriven', 'often'],
