@@ -1,4 +1,5 @@
-// Every dialog that changes something, twice: by its button, and by the command that it shows. Of the long form only.
+// Runs every dialog that changes something twice: with its button, and with the command that it shows. Only in the full
+// suite.
 import { execFile } from 'node:child_process';
 import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -3,7 +3,7 @@ import { delimiter, join } from 'node:path';
 import { type BrowserServer, chromium } from 'playwright-core';
 import { debianPackage } from '../kit/installation.ts';
 
-/** Starts the browser that `CHROMIUM` names, else `chromium` of the path, which root gets from Debian. Visits go to it from then on. */
+/** Starts the browser that `CHROMIUM` names, or else `chromium` on the path. All later visits use it. */
 export async function startChromium(): Promise<BrowserServer> {
   await installChromium();
   const server = await chromium.launchServer({
@@ -22,7 +22,7 @@ export async function installChromium(): Promise<void> {
     await debianPackage('chromium fonts-dejavu-core', 'chromium', '--version');
 }
 
-/** For vitest: one browser for all files. */
+/** Vitest's global setup: one browser for all files. */
 export async function setup(): Promise<() => Promise<void>> {
   const server = await startChromium();
   return () => server.close();

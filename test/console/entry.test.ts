@@ -1,4 +1,4 @@
-// Who gets in, what a visitor with few rights sees, and what the page does when its node dies.
+// Tests authentication, what a user with few permissions sees, and what the page does when its node dies.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -57,7 +57,7 @@ describe('a node that wants a token', () => {
     expect(await fetched({ ...post, headers: { 'content-type': 'application/json' } })).toBe('refused');
     expect(await fetched({ ...post, mode: 'no-cors' })).toBe('');
     const [posted] = await Promise.all([
-      page.waitForResponse((answer) => answer.request().isNavigationRequest()),
+      page.waitForResponse((response) => response.request().isNavigationRequest()),
       page.evaluate('document.forms[0].submit()'),
     ]);
     expect(posted.status()).toBe(403);
@@ -154,8 +154,11 @@ test('with logins a reader of one topic sees that topic, no button that would fa
   await visit.open('#/');
   await button(page, 'Log out').click();
   await logIn('alice', 'alice-secret');
-  const refused: string[] = [];
-  page.on('response', (answer) => answer.status() >= 400 && refused.push(`${answer.status()} ${answer.url()}`));
+  const rejected: string[] = [];
+  page.on(
+    'response',
+    (response) => response.status() >= 400 && rejected.push(`${response.status()} ${response.url()}`),
+  );
 
   await shows(rows(page, 'Topics'), /^\d+ B$/);
   expect(await page.getByRole('link').allInnerTexts()).toEqual(['moldau', 'Topics', 'web']);
@@ -172,7 +175,7 @@ test('with logins a reader of one topic sees that topic, no button that would fa
   await button(page, /^Find/).click();
   await shows(dialog(page), 'web');
   await page.keyboard.press('Escape');
-  expect(refused).toEqual([]);
+  expect(rejected).toEqual([]);
 
   await visit.open('#/topics/payroll');
   await shows(page.getByRole('alert'), /Describe on topic payroll/i);

@@ -1,4 +1,4 @@
-// The glass under `moldau up`: three processes, their console port, and a browser.
+// Tests the Glass under `moldau up`, with three node processes, the console port and a browser.
 import { type ChildProcess, execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -17,10 +17,10 @@ let up: ChildProcess;
 let ready: { readonly console: string; readonly nodes: readonly { readonly http: string }[] };
 let visit: Visit;
 
-const lane = (id: number) => visit.page.getByRole('group', { name: `node ${id}` });
+const row = (id: number) => visit.page.getByRole('group', { name: `node ${id}` });
 const button = (name: string) => visit.page.getByRole('button', { name, exact: true });
 const fact = (name: string) => visit.page.locator('dt', { hasText: new RegExp(`^${name}`) }).locator('+ dd');
-const figure = async (name: string) => Number((await fact(name).textContent())!.replace(/\D/g, '') || Number.NaN);
+const numberOf = async (name: string) => Number((await fact(name).textContent())!.replace(/\D/g, '') || Number.NaN);
 const entry = (words: RegExp) => visit.page.getByRole('list', { name: 'What has happened' }).getByText(words).first();
 const until = (condition: () => Promise<boolean>) => vi.waitUntil(condition, { timeout: 20_000, interval: 100 });
 
@@ -29,14 +29,17 @@ async function call(path: string, body?: object, headers: Record<string, string>
     method: body ? 'POST' : 'GET',
     headers: { ...(body && { 'content-type': 'application/json' }), ...headers },
   };
-  const [answer] = await once(request(`${base}api/v1/${path}`, options).end(body && JSON.stringify(body)), 'response');
-  return { status: answer.statusCode, ...JSON.parse(await text(answer)) };
+  const [response] = await once(
+    request(`${base}api/v1/${path}`, options).end(body && JSON.stringify(body)),
+    'response',
+  );
+  return { status: response.statusCode, ...JSON.parse(await text(response)) };
 }
 
 async function goesOn(): Promise<void> {
-  const [acknowledged, watermark] = [await figure('acknowledged'), await highestWatermark()];
+  const [acknowledged, watermark] = [await numberOf('acknowledged'), await highestWatermark()];
   await until(
-    async () => (await figure('acknowledged')) > acknowledged + 2 && (await highestWatermark()) > watermark + 2,
+    async () => (await numberOf('acknowledged')) > acknowledged + 2 && (await highestWatermark()) > watermark + 2,
   );
 }
 
@@ -87,9 +90,9 @@ test('what happens when a leader dies: two clicks', async () => {
   await call('faults', { fault: 'write' });
   await visit.click(visit.page.getByRole('link', { name: 'Glass' }));
   await allInSync();
-  const leader = await figure('leader');
+  const leader = await numberOf('leader');
   await visit.click(button(`Kill node ${leader}`));
-  await lane(leader).getByText('gone').waitFor();
+  await row(leader).getByText('gone').waitFor();
   await entry(new RegExp(`^broker ${leader} fenced`)).waitFor();
   await entry(new RegExp(`^leader ${leader} → \\d, epoch 1`)).waitFor();
   await goesOn();
@@ -109,10 +112,10 @@ test('the same by keyboard, for the node that serves the page; then freeze and s
   await keyboard.type('gl');
   await visit.reach(button(`Kill node ${node}`));
   await keyboard.press('Enter');
-  await lane(node).getByText('gone').waitFor();
+  await row(node).getByText('gone').waitFor();
   await goesOn();
   await keyboard.press('Enter'); // it has become Start
-  await lane(node).getByText('follower').waitFor();
+  await row(node).getByText('follower').waitFor();
   await allInSync();
 
   await keyboard.press('p');
@@ -127,15 +130,15 @@ test('the same by keyboard, for the node that serves the page; then freeze and s
     .locator('..')
     .getByRole('button')
     .click();
-  await lane(node).getByText('gone').waitFor();
+  await row(node).getByText('gone').waitFor();
   await keyboard.press('p');
   await goesOn();
 });
 
 test('a leader that is cut off takes records that never count, and gives them up when it is healed', async () => {
-  const leader = await figure('leader');
+  const leader = await numberOf('leader');
   await button(`Cut off node ${leader}`).click();
-  await lane(leader).getByText('believes it leads').waitFor();
+  await row(leader).getByText('believes it leads').waitFor();
   await goesOn();
   await button(`Heal node ${leader}`).click();
   await entry(new RegExp(`^node ${leader} truncates offset`)).waitFor();
@@ -143,10 +146,10 @@ test('a leader that is cut off takes records that never count, and gives them up
 });
 
 test('a follower that cannot call the others falls out of sync', async () => {
-  const follower = ((await figure('leader')) % 3) + 1;
+  const follower = ((await numberOf('leader')) % 3) + 1;
   await visit.page.getByLabel('Cut off', { exact: false }).and(visit.page.locator('select')).selectOption('out');
   await button(`Cut off node ${follower}`).click();
-  await lane(follower).getByText('out of sync, cannot call').waitFor();
+  await row(follower).getByText('out of sync, cannot call').waitFor();
   expect((await call('faults')).cuts.map(({ from }: { from: number }) => from)).toEqual([follower, follower]);
   await button(`Heal node ${follower}`).click();
   await allInSync();
@@ -155,9 +158,9 @@ test('a follower that cannot call the others falls out of sync', async () => {
 test('the page goes on while the node that serves it is paused, and starts the cluster again after all have died', async () => {
   const { node } = await call('session');
   await button(`Pause 15 s node ${node}`).click();
-  await lane(node).getByText('silent').waitFor();
+  await row(node).getByText('silent').waitFor();
   for (const id of [1, 2, 3]) await button(`Kill node ${id}`).click();
-  for (const id of [1, 2, 3]) await lane(id).getByText('gone').waitFor();
+  for (const id of [1, 2, 3]) await row(id).getByText('gone').waitFor();
   for (const id of [1, 2, 3]) await button(`Start node ${id}`).click();
   await goesOn();
 });
@@ -176,10 +179,10 @@ test('Check finds all that was acknowledged', async () => {
 test('a seed plays as a film, chosen by keyboard or dropped; another file is refused', async () => {
   const file = join(directory, 'seed.json');
   const words = ['packages/simulator/src/main.ts', '--seed', '1', '--until', '12000', '--film', file];
-  await expect(promisify(execFile)(process.execPath, words)).rejects.toMatchObject({ code: 4 }); // cut short
+  await expect(promisify(execFile)(process.execPath, words)).rejects.toMatchObject({ code: 4 }); // stopped by --until
   await using dark = await visitConsole(`${ready.console}#/glass`, { theme: 'dark' });
   const { page } = dark;
-  page.on('filechooser', () => {}); // the browser is told a moment later that somebody listens, and a key may be sooner
+  page.on('filechooser', () => {}); // registering takes a moment, so do it before pressing a key
   const choose = async (path: string) => {
     await dark.reach(page.getByLabel(/Play a film/));
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('Space')]);
@@ -203,9 +206,9 @@ test('a seed plays as a film, chosen by keyboard or dropped; another file is ref
   expect(await dark.axe()).toEqual([]);
 
   const hostile = '"><img src=x onerror=alert(1)>';
-  const film = JSON.parse(readFileSync(file, 'utf8'));
-  const reel = { ...film.reels[0], topic: hostile, marks: [{ time: 0, source: 'fault', text: hostile }] };
-  const dropped = JSON.stringify({ ...film, title: hostile, reels: [{ ...reel, frames: reel.frames.slice(-2) }] });
+  const recording = JSON.parse(readFileSync(file, 'utf8'));
+  const reel = { ...recording.reels[0], topic: hostile, marks: [{ time: 0, source: 'fault', text: hostile }] };
+  const dropped = JSON.stringify({ ...recording, title: hostile, reels: [{ ...reel, frames: reel.frames.slice(-2) }] });
   const dataTransfer = await page.evaluateHandle(`{
     const dropped = new DataTransfer();
     dropped.items.add(new File([${JSON.stringify(dropped)}], 'seed.json'));

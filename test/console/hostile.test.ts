@@ -4,7 +4,7 @@ import { button, dialog, field, link, rows, shows } from './parts.ts';
 import { openEmptyShop, type Shop } from './shop.ts';
 import { isWhole, type Visit, visitConsole } from './visit.ts';
 
-/** Each with how it must be shown. */
+/** Each text, and how it must be shown. */
 const texts = [
   ['"><img src=x onerror=alert(1)>', '"><img src=x onerror=alert(1)>'],
   ['<script>alert(1)</script>', '<script>alert(1)</script>'],
@@ -24,8 +24,12 @@ let harmless: Record<string, number>;
 let topics = 0;
 
 beforeAll(async () => {
-  const rights = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
-  shop = await openEmptyShop(1, { ...rights, 'message.max.bytes': 11_000_000, 'offsets.topic.num.partitions': 1 });
+  const authorization = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
+  shop = await openEmptyShop(1, {
+    ...authorization,
+    'message.max.bytes': 11_000_000,
+    'offsets.topic.num.partitions': 1,
+  });
   visit = await visitConsole(shop.address);
   page = visit.page;
   harmless = await elementsWith('xyz', 'xyz');
@@ -56,7 +60,7 @@ test('10 MB in a line, bytes that are no text, and half of a pair of surrogates'
   expect(visit.complaints).toEqual([]);
 });
 
-/** Puts the text into the cluster in every way there is, and counts the elements of each place that shows it. */
+/** Puts the text into the cluster in every possible way, and counts the elements in each place that shows it. */
 async function elementsWith(text: string, shown: string): Promise<Record<string, number>> {
   const topic = `t${topics++}`;
   await using client = await shop.cluster.client({ clientId: text });
@@ -83,7 +87,7 @@ async function elementsWith(text: string, shown: string): Promise<Record<string,
   await rows(page, 'Headers').waitFor();
   await count('record', dialog(page));
   await visit.open(`#/groups?find=${encodeURIComponent(text.slice(0, 3))}`);
-  await count('groups', page.getByRole('cell').filter({ has: link(page, shown) })); // a former group has this text in its name
+  await count('groups', page.getByRole('cell').filter({ has: link(page, shown) })); // an earlier group also has this text in its name
   await link(page, shown).click();
   await count('group', page.getByRole('heading'));
   await count('members', rows(page, 'Members'));
@@ -94,19 +98,19 @@ async function elementsWith(text: string, shown: string): Promise<Record<string,
   await count('rules', rows(page, 'Rules'));
   await visit.open(`#/topics/${topic}/settings?open=cleanup.policy`);
   await field(dialog(page), 'value').fill(text.replace('\0', ''));
-  counted.setting = await refusal();
+  counted.setting = await errorOf();
   await visit.open(`#/topics/${typed}!`);
   await count('address', page.getByRole('heading'));
-  counted.missing = await refusal();
+  counted.missing = await errorOf();
   await visit.open('#/topics');
   await button(page, 'New topic').click();
   await field(dialog(page), 'name').fill(`${text.replace('\0', '')}!`);
-  counted['topic name'] = await refusal();
+  counted['topic name'] = await errorOf();
   await page.keyboard.press('Escape');
   return counted;
 }
 
-async function refusal(): Promise<number> {
+async function errorOf(): Promise<number> {
   await page.getByRole('alert').waitFor();
   return await page.getByRole('alert').locator('*').count();
 }

@@ -1,4 +1,5 @@
-// The jobs of docs/operations/console.md, with no more clicks than it says. That of the glass is in glass.test.ts.
+// Runs the common tasks of docs/operations/console.md with the documented number of clicks. The Glass task is in
+// glass.test.ts.
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { button, cells, dialog, field, link, ready, rows, shows, typeInDialog } from './parts.ts';
@@ -185,7 +186,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
       ]);
   });
 
-  // Last, for it changes where everything lies.
+  // This runs last, because it changes every replica assignment.
   test('7: broker 2 has to go', async () => {
     await goTo('Brokers');
     await use(link(rows(page, 'Brokers'), '2'));

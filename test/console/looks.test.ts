@@ -7,7 +7,7 @@ import { isWhole, type Visit, visitConsole } from './visit.ts';
 
 const FIRST_PAGE_BYTES_MAX = 60_000;
 
-/** The short form sees each view once: the first in the first look, the second in the second. */
+/** The short suite checks each view once, alternating between the first two appearances. */
 const looks = [
   { theme: 'light', width: 1280 },
   { theme: 'dark', width: 360 },
@@ -58,11 +58,11 @@ test('every colour has the contrast that WCAG asks for, on every background', ()
     Object.fromEntries([...block!.matchAll(/--([\w-]+): #(\w{6});/g)].map(([, name, hex]) => [name!, luminance(hex!)])),
   );
   expect(themes).toHaveLength(2);
-  for (const { bg, raised, tint, line: _line, ...colours } of themes) {
-    expect(Object.keys(colours)).toHaveLength(13);
-    for (const [name, colour] of Object.entries(colours))
+  for (const { bg, raised, tint, line: _line, ...colors } of themes) {
+    expect(Object.keys(colors)).toHaveLength(13);
+    for (const [name, color] of Object.entries(colors))
       for (const ground of name.startsWith('epoch') ? [bg!, raised!] : [bg!, raised!, tint!]) {
-        const contrast = (Math.max(colour, ground) + 0.05) / (Math.min(colour, ground) + 0.05);
+        const contrast = (Math.max(color, ground) + 0.05) / (Math.min(color, ground) + 0.05);
         expect(contrast, name).toBeGreaterThanOrEqual(name === 'frame' ? 3 : 4.5);
       }
   }

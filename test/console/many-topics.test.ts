@@ -4,7 +4,7 @@ import { link, rows, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
 import { isWhole, visitConsole } from './visit.ts';
 
-/** `npm run bench -- page` has the times. */
+/** `npm run bench -- page` measures the timings. */
 const TOPICS = isWhole ? 10_000 : 1000;
 const ROWS_MAX = 100;
 
@@ -15,9 +15,9 @@ test(`of ${TOPICS} topics fewer than 100 are in the document, and only those are
   await createManyTopics(shop.client, TOPICS);
   await using visit = await visitConsole(`${shop.address}#/moves`);
   const { page } = visit;
-  const askedAbout = new Set<string>();
+  const requested = new Set<string>();
   page.on('request', (request) => {
-    for (const name of new URL(request.url()).searchParams.get('names')?.split(',') ?? []) askedAbout.add(name);
+    for (const name of new URL(request.url()).searchParams.get('names')?.split(',') ?? []) requested.add(name);
   });
   const stream = Promise.withResolvers<void>();
   await page.route(/live\?views=.*topics/, (route) => stream.promise.then(() => route.continue()));
@@ -28,7 +28,7 @@ test(`of ${TOPICS} topics fewer than 100 are in the document, and only those are
   await page.locator(`table[aria-rowcount="${TOPICS + 1}"]`).waitFor();
   await shows(rows(page, 'Topics'), '0 B');
   expect(await page.locator('tr').count()).toBeLessThan(ROWS_MAX);
-  expect(askedAbout.size).toBeLessThan(ROWS_MAX);
+  expect(requested.size).toBeLessThan(ROWS_MAX);
 
   await page.keyboard.press('End');
   await link(page, topicName(TOPICS - 1)).waitFor();

@@ -1,4 +1,4 @@
-// The parts of a page, found as people find them: by their role and their words.
+// Finds the parts of a page as users do: by role and label.
 import type { Locator, Page } from 'playwright-core';
 
 type Within = Page | Locator;
@@ -8,17 +8,17 @@ export const button = (within: Within, name: string | RegExp) => within.getByRol
 export const field = (within: Within, name: string | RegExp) => within.getByRole('textbox', { name, exact: true });
 export const choice = (within: Within, name: string) => within.getByRole('combobox', { name, exact: true });
 
-/** The one on top. */
+/** The topmost dialog. */
 export const dialog = (page: Page) => page.getByRole('dialog').last();
 
 export const rows = (within: Within, table: string) =>
   within.getByRole('table', { name: table, exact: true }).locator('tbody tr[aria-rowindex]');
 
-/** The button that makes a change, once it would. */
+/** A submit button, once it is enabled. */
 export const ready = (within: Within, name: string) =>
   within.getByRole('button', { name, exact: true, disabled: false });
 
-/** Types into the dialog that has just opened, wherever its focus is. A tab is that key. */
+/** Types into the focused field of the dialog that just opened. A tab character presses Tab. */
 export async function typeInDialog(page: Page, text: string): Promise<void> {
   await dialog(page).waitFor();
   for (const part of text.split(/(\t)/)) await (part === '\t' ? page.keyboard.press('Tab') : page.keyboard.type(part));

@@ -1,5 +1,5 @@
-// `npm run console:picture` makes docs/operations/console.png anew. With `--all FOLDER` it makes a picture of every view instead, in both
-// themes and at 360 px, for whoever changes the page.
+// `npm run console:picture` regenerates docs/operations/console.png. With `--all FOLDER` it instead takes a screenshot
+// of every view, in both themes and at 360 px.
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { commandLine } from '../kit/command-line.ts';
@@ -8,7 +8,7 @@ import { openShop, type Shop } from './shop.ts';
 import { show, views } from './views.ts';
 import { type VisitOptions, visitConsole } from './visit.ts';
 
-/** So many readings make a curve. */
+/** The number of samples that the sparkline needs. */
 const READINGS = 8;
 
 const looks: Readonly<Record<string, VisitOptions>> = {

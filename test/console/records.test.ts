@@ -1,4 +1,4 @@
-// Reading, writing and saving records; and what the page says to input that cannot work.
+// Tests reading, producing and saving records, and the messages for invalid input.
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { button, cells, choice, dialog, field, link, ready, rows, shows } from './parts.ts';

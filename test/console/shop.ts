@@ -1,19 +1,19 @@
 import type { Cluster, ProducerRecord } from '@moldau/client';
 import { type GivenSettings, startCluster, type TestCluster } from '@moldau/testing';
 
-/** A cluster with something to look at: the topics, groups and rules of a small shop. */
+/** A cluster with sample data: the topics, groups and ACLs of a small shop. */
 export interface Shop extends AsyncDisposable {
   readonly cluster: TestCluster;
   readonly client: Cluster;
-  /** Of the console of node 1. */
+  /** The console URL of node 1. */
   readonly address: string;
 }
 
-/** The record at offset N of each partition of `web` is N minutes younger. */
+/** In each partition of `web`, the record at offset N has a timestamp N minutes after this. */
 export const OPENING = Date.UTC(2026, 2, 1, 8);
 export const MINUTES = 400;
 
-/** Two replicas, so that one of three brokers can be emptied. Visitors without a login may do everything. */
+/** Two replicas, so that one of three brokers can be drained. Anonymous users may do everything. */
 const SETTINGS = {
   'default.replication.factor': 2,
   'min.insync.replicas': 1,

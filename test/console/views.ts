@@ -6,9 +6,9 @@ import type { Visit } from './visit.ts';
 export interface View {
   readonly name: string;
   readonly fragment: string;
-  /** Brings up a dialog. */
+  /** Opens a dialog. */
   readonly act?: (page: Page) => Promise<unknown>;
-  /** It is there when all has loaded. */
+  /** An element that appears once the view has loaded. */
   readonly sign: (page: Page) => Locator;
 }
 
@@ -83,7 +83,7 @@ export const views: readonly View[] = [
   { name: 'keys', fragment: '#/moves', act: (page) => page.keyboard.press('?'), sign: text('go to Topics') },
 ];
 
-/** Closes whatever dialog is open, and brings up the view. */
+/** Closes any open dialog and shows the view. */
 export async function show(visit: Visit, { fragment, act, sign }: View): Promise<void> {
   const { page } = visit;
   if ((await page.getByRole('dialog').count()) > 0) await page.keyboard.press('Escape');

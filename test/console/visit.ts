@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 
-/** The long form, for `npm run verify`. */
+/** Whether to run the full suite, as `npm run verify` does. */
 export const isWhole = process.env.MOLDAU_CONSOLE === 'whole';
 
 export interface VisitOptions {
@@ -12,11 +12,11 @@ export interface VisitOptions {
   readonly zone?: string;
 }
 
-/** More stops than any page has. */
+/** More tab stops than any page has. */
 const TABS_MAX = 150;
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-/** A table learns that it scrolls when it is laid out, and nobody sees it before. */
+/** A table detects that it scrolls only after layout, so the check waits for the next frame. */
 const NEXT_FRAME = 'new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))';
 const AXE_RUN = `axe.run(document, { resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })
   .then(({ violations }) => violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ': ' + html.slice(0, 200))))`;
@@ -38,10 +38,10 @@ export async function visitConsole(address: string, options: VisitOptions = {}):
   return visit;
 }
 
-/** One visitor with one tab. */
+/** One browser context with one tab. */
 export class Visit implements AsyncDisposable {
   readonly page: Page;
-  /** What no page may ever do: throw, break its policy, open a browser's dialog, ask another host. */
+  /** Things that must never happen: uncaught errors, CSP violations, native dialogs and requests to other hosts. */
   readonly complaints: string[] = [];
   clicks = 0;
   readonly #origin: string;
@@ -62,7 +62,7 @@ export class Visit implements AsyncDisposable {
     });
   }
 
-  /** Goes to another view, as a link from outside does. */
+  /** Opens another view, like an external link. */
   async open(fragment: string): Promise<void> {
     await this.page.goto(`${this.#origin}/${fragment}`);
   }
@@ -82,7 +82,7 @@ export class Visit implements AsyncDisposable {
     }
   }
 
-  /** What axe-core finds on the page as it is now. */
+  /** Returns the axe-core violations of the current page. */
   async axe(): Promise<string[]> {
     if (await this.page.evaluate('globalThis.axe === undefined')) await this.page.evaluate(axeSource);
     await this.page.evaluate(NEXT_FRAME);

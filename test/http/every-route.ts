@@ -1,14 +1,14 @@
 import { routes } from '../../packages/console/src/api/routes.ts';
 
 export interface Call {
-  /** As in the table: `GET topics/:topic`. */
+  /** As in the route table, such as `GET topics/:topic`. */
   readonly route: string;
   readonly line: string;
   readonly body: unknown;
   readonly changes: boolean;
 }
 
-/** Every route of the table, about this topic and this group, with what it needs to get as far as its rights. */
+/** A request for every route, about this topic and group, that is complete enough to reach the authorization check. */
 export function everyRoute(topic: string, group: string): Call[] {
   const names: Readonly<Record<string, string>> = {
     topic,

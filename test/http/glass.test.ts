@@ -1,4 +1,4 @@
-// The glass and the events show a visitor what it may describe, and nothing else.
+// The Glass and the events show only what the user may describe.
 import { connect } from '@moldau/client';
 import type { ClusterEvents, GlassRow } from '@moldau/console';
 import type { LiveEvent } from '@moldau/operations/shapes';
@@ -6,7 +6,7 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { HttpClient } from './http-client.ts';
 
-const patiently = { timeout: 20_000, interval: 50 };
+const polling = { timeout: 20_000, interval: 50 };
 const users = ['admin', 'reader', 'watcher'];
 const settings = {
   'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
@@ -35,16 +35,16 @@ test('each visitor gets its own part of one glass, until it loses the right', as
   const [admin, reader, watcher] = users.map(
     (name) => new HttpClient(cluster.http[0]!, { authorization: `Basic ${btoa(`${name}:${name}-secret`)}` }),
   ) as [HttpClient, HttpClient, HttpClient];
-  await expect.poll(async () => (await reader.ask('GET topics/web')).status, patiently).toBe(200);
+  await expect.poll(async () => (await reader.send('GET topics/web')).status, polling).toBe(200);
 
-  const told = async (visitor: HttpClient) =>
-    ((await visitor.json('GET events')) as ClusterEvents).events.map(({ text }) => text);
-  expect(await told(admin)).toEqual(expect.arrayContaining(['topic payroll created', 'topic web created']));
-  expect(await told(watcher)).toEqual((await told(admin)).filter((text) => !text.includes('payroll')));
+  const eventsOf = async (client: HttpClient) =>
+    ((await client.json('GET events')) as ClusterEvents).events.map(({ text }) => text);
+  expect(await eventsOf(admin)).toEqual(expect.arrayContaining(['topic payroll created', 'topic web created']));
+  expect(await eventsOf(watcher)).toEqual((await eventsOf(admin)).filter((text) => !text.includes('payroll')));
   for (const line of ['GET events', 'GET live?views=glass:payroll-0', 'GET live?views=glass:absent-0'])
-    expect([line, (await reader.ask(line)).status]).toEqual([line, 403]);
+    expect([line, (await reader.send(line)).status]).toEqual([line, 403]);
   for (const line of ['GET events?limit=0', 'GET events?before=x', 'GET live?views=glass:web'])
-    expect([line, (await admin.ask(line)).status]).toEqual([line, 400]);
+    expect([line, (await admin.send(line)).status]).toEqual([line, 400]);
 
   using whole = await watcher.follow<LiveEvent<GlassRow>>('live?views=glass:web-0');
   using part = await reader.follow<LiveEvent<GlassRow>>('live?views=glass:web-0');
@@ -53,10 +53,10 @@ test('each visitor gets its own part of one glass, until it loses the right', as
   const story = (stream: typeof whole) => rows(stream).flatMap((row) => ('event' in row ? row.event.text : []));
   await client.producer().send({ topic: 'web', value: 'a' });
   const leader = { id: 2, state: 'heard', replica: { role: 'leader', highWatermark: 1 } };
-  await expect.poll(() => nodes(whole).at(-1), patiently).toMatchObject([{ id: 1, votes: true, member: {} }, leader]);
-  await expect.poll(() => nodes(part).at(-1), patiently).toMatchObject([leader]);
-  await expect.poll(() => story(whole), patiently).toContain('broker 2 active');
-  await expect.poll(() => story(part), patiently).toEqual(['created, leader 2']);
+  await expect.poll(() => nodes(whole).at(-1), polling).toMatchObject([{ id: 1, votes: true, member: {} }, leader]);
+  await expect.poll(() => nodes(part).at(-1), polling).toMatchObject([leader]);
+  await expect.poll(() => story(whole), polling).toContain('broker 2 active');
+  await expect.poll(() => story(part), polling).toEqual(['created, leader 2']);
   expect(
     nodes(part)
       .flat()
@@ -64,8 +64,8 @@ test('each visitor gets its own part of one glass, until it loses the right', as
   ).toEqual([]);
 
   await client.admin.removeAcls([reading]);
-  await expect.poll(() => part.lines.at(-1)!.error?.code, patiently).toBe('TOPIC_AUTHORIZATION_FAILED');
+  await expect.poll(() => part.lines.at(-1)!.error?.code, polling).toBe('TOPIC_AUTHORIZATION_FAILED');
   const [heard, last] = [whole.lines.length, part.lines.length];
-  await expect.poll(() => whole.lines.length, patiently).toBeGreaterThan(heard + 1);
+  await expect.poll(() => whole.lines.length, polling).toBeGreaterThan(heard + 1);
   expect(part.lines).toHaveLength(last);
 });

@@ -22,13 +22,13 @@ const topics = async () => (await here.json('GET topics')).topics.map(({ name }:
 test('a name that is not in console.hosts gets nothing but health and metrics', async () => {
   const rebound = here.with({ host: 'rebound.test:80' });
   for (const line of ['GET cluster', 'GET /', 'POST session']) {
-    const { status, json } = await rebound.ask(line);
+    const { status, json } = await rebound.send(line);
     expect([status, json.error.do]).toEqual([421, expect.stringContaining('console.hosts')]);
   }
-  for (const page of ['/livez', '/readyz', '/metrics']) expect((await rebound.ask(`GET ${page}`)).status).toBe(200);
+  for (const page of ['/livez', '/readyz', '/metrics']) expect((await rebound.send(`GET ${page}`)).status).toBe(200);
   for (const host of ['localhost:1', '127.0.0.1', '[::1]:1'])
-    expect((await here.with({ host }).ask('GET cluster')).status).toBe(200);
-  expect((await here.with({ host: 'River.test', authorization: `Bearer ${TOKEN}` }).ask('GET cluster')).status).toBe(
+    expect((await here.with({ host }).send('GET cluster')).status).toBe(200);
+  expect((await here.with({ host: 'River.test', authorization: `Bearer ${TOKEN}` }).send('GET cluster')).status).toBe(
     200,
   );
 });
@@ -41,13 +41,13 @@ test.each([
   [{ 'content-type': 'text/plain' }, 'NOT_JSON'],
   [{ 'content-type': 'application/x-www-form-urlencoded' }, 'NOT_JSON'],
 ])('a change with %j is refused', async (headers, code) => {
-  const { status, json } = await here.with(headers).ask('POST topics', { name: 'planted' });
+  const { status, json } = await here.with(headers).send('POST topics', { name: 'planted' });
   expect([status, json.error.code]).toEqual([403, code]);
   expect(await topics()).not.toContain('planted');
 });
 
 test('another site cannot even read, and the own page can change', async () => {
-  expect((await here.with({ 'sec-fetch-site': 'cross-site' }).ask('GET topics')).status).toBe(403);
+  expect((await here.with({ 'sec-fetch-site': 'cross-site' }).send('GET topics')).status).toBe(403);
   await here.with({ origin: own, 'sec-fetch-site': 'same-origin' }).json('POST topics', { name: 'own' });
   await expect.poll(topics).toContain('own');
 });
@@ -55,19 +55,19 @@ test('another site cannot even read, and the own page can change', async () => {
 test('a body of more than 1 MiB is refused, whether it says its length or not', async () => {
   const body = { name: 'large', configs: { x: 'x'.repeat(2 ** 20) } };
   for (const client of [here, here.with({ 'transfer-encoding': 'chunked' })])
-    expect(await client.ask('POST topics', body)).toMatchObject({
+    expect(await client.send('POST topics', body)).toMatchObject({
       status: 413,
       json: { error: { code: 'TOO_LARGE' } },
     });
 });
 
 test('answers and refusals have the headers that keep a page safe, and none of CORS', async () => {
-  const asking = here.with({ origin: 'http://127.0.0.1:1', 'access-control-request-method': 'POST' });
+  const preflight = here.with({ origin: 'http://127.0.0.1:1', 'access-control-request-method': 'POST' });
   for (const { headers } of [
-    await here.ask('GET topics'),
-    await here.ask('GET nothing'),
-    await here.ask('GET /nothing'),
-    await asking.ask('OPTIONS topics'),
+    await here.send('GET topics'),
+    await here.send('GET nothing'),
+    await here.send('GET /nothing'),
+    await preflight.send('OPTIONS topics'),
   ]) {
     expect(headers['content-security-policy']).toMatch(
       /^default-src 'none'; script-src 'self';.*frame-ancestors 'none'/,
@@ -79,30 +79,30 @@ test('answers and refusals have the headers that keep a page safe, and none of C
 
 test('only who is at this machine, and calls it so, enters without the token', async () => {
   for (const header of ['forwarded', 'x-forwarded-proto', 'x-real-ip', 'via'])
-    expect(await here.with({ [header]: 'x' }).ask('GET topics')).toMatchObject({
+    expect(await here.with({ [header]: 'x' }).send('GET topics')).toMatchObject({
       status: 401,
       json: { access: 'local' },
     });
   for (const host of ['river.test', '192.0.2.1'])
-    expect((await here.with({ host }).ask('GET topics')).status).toBe(401);
+    expect((await here.with({ host }).send('GET topics')).status).toBe(401);
   const request = { method: 'GET', url: '/', headers: { host: 'localhost' } };
   const addresses = ['127.0.0.1', '::1', '::ffff:127.0.0.1', '192.0.2.7', '::ffff:192.0.2.7', ''];
   expect(addresses.map((address) => isLocal(request, address))).toEqual([true, true, true, false, false, false]);
 });
 
 test('the token opens it, as a header or traded for a cookie', async () => {
-  expect((await proxied.with({ authorization: `Bearer ${TOKEN}` }).ask('GET topics')).status).toBe(200);
-  expect((await proxied.with({ authorization: `Bearer ${TOKEN}x` }).ask('GET topics')).status).toBe(401);
-  expect((await proxied.ask('POST session', { token: '' })).status).toBe(401);
-  const { headers, json } = await proxied.ask('POST session', { token: TOKEN });
+  expect((await proxied.with({ authorization: `Bearer ${TOKEN}` }).send('GET topics')).status).toBe(200);
+  expect((await proxied.with({ authorization: `Bearer ${TOKEN}x` }).send('GET topics')).status).toBe(401);
+  expect((await proxied.send('POST session', { token: '' })).status).toBe(401);
+  const { headers, json } = await proxied.send('POST session', { token: TOKEN });
   expect(json).toMatchObject({ principal: 'User:ANONYMOUS', access: 'local', node: 1, readOnly: false });
   const [cookie, ...attributes] = headers['set-cookie']![0]!.split('; ');
   expect([cookie!.split('=')[0], attributes]).toEqual([`moldau-${new URL(own).port}`, ['HttpOnly', 'SameSite=Strict']]);
   expect(cookie).not.toContain(TOKEN);
-  expect((await proxied.with({ cookie: `other=1; ${cookie}` }).ask('GET topics')).status).toBe(200);
-  expect((await proxied.with({ cookie: `${cookie}x` }).ask('GET topics')).status).toBe(401);
-  expect((await proxied.ask('DELETE session')).headers['set-cookie']![0]).toContain('Max-Age=0');
-  expect((await here.ask('GET configs/broker/1?all=true')).text).not.toContain(TOKEN);
+  expect((await proxied.with({ cookie: `other=1; ${cookie}` }).send('GET topics')).status).toBe(200);
+  expect((await proxied.with({ cookie: `${cookie}x` }).send('GET topics')).status).toBe(401);
+  expect((await proxied.send('DELETE session')).headers['set-cookie']![0]).toContain('Max-Age=0');
+  expect((await here.send('GET configs/broker/1?all=true')).text).not.toContain(TOKEN);
 });
 
 test.each([
@@ -112,7 +112,7 @@ test.each([
 ])('console.access=%s answers this machine %i and others %i', async (access, local, other) => {
   await using set = await startCluster({ brokers: 1, settings: { 'console.access': access } });
   const client = new HttpClient(set.http[0]!);
-  expect((await client.ask('GET topics')).status).toBe(local);
-  expect((await client.with({ via: 'x' }).ask('GET topics')).status).toBe(other);
-  expect((await client.ask('GET /readyz')).status).toBe(200);
+  expect((await client.send('GET topics')).status).toBe(local);
+  expect((await client.with({ via: 'x' }).send('GET topics')).status).toBe(other);
+  expect((await client.send('GET /readyz')).status).toBe(200);
 });

@@ -2,7 +2,7 @@ import { type IncomingHttpHeaders, type IncomingMessage, request } from 'node:ht
 import { createInterface } from 'node:readline';
 import type { Failure, LiveEvent, Progress, RecordLine } from '@moldau/operations/shapes';
 
-export interface Answer {
+export interface HttpResult {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly bytes: Buffer;
@@ -21,7 +21,7 @@ export interface Found {
 
 type Headers = Readonly<Record<string, string>>;
 
-/** A script that visits one node. `fetch` would not let it say who it is. */
+/** An HTTP client for one node. Unlike `fetch`, it can set any header, including Host. */
 export class HttpClient {
   readonly #address: string;
   readonly #headers: Headers;
@@ -35,8 +35,11 @@ export class HttpClient {
     return new HttpClient(this.#address, { ...this.#headers, ...headers });
   }
 
-  /** `line` is `GET topics`, or `GET /metrics` for what is no route. A body that is no text is sent as JSON. */
-  async ask(line: string, body?: unknown): Promise<Answer> {
+  /**
+   * `line` is an API route such as `GET topics`, or an absolute path such as `GET /metrics`. An object body is sent as
+   * JSON.
+   */
+  async send(line: string, body?: unknown): Promise<HttpResult> {
     const response = await this.#open(line, body);
     const bytes = Buffer.concat(await response.toArray());
     const isJson =
@@ -53,15 +56,15 @@ export class HttpClient {
     };
   }
 
-  /** Throws unless it answers 200. */
-  async json(line: string, body?: unknown): Promise<Answer['json']> {
-    const { status, json, text } = await this.ask(line, body);
+  /** Throws unless the status is 200. */
+  async json(line: string, body?: unknown): Promise<HttpResult['json']> {
+    const { status, json, text } = await this.send(line, body);
     if (status !== 200) throw new Error(`${line}: ${status} ${text}`);
     return json;
   }
 
   async search(topic: string, search: object = {}): Promise<Found> {
-    const { text } = await this.ask(`POST topics/${topic}/search`, search);
+    const { text } = await this.send(`POST topics/${topic}/search`, search);
     const lines = text
       .trimEnd()
       .split('\n')
@@ -71,7 +74,7 @@ export class HttpClient {
     return { records: lines.filter((line) => 'offset' in line), progress, next, ended, error };
   }
 
-  /** Gathers the JSON of a stream of events or of records. */
+  /** Collects the JSON lines of an event stream or a record stream. */
   async follow<Line = LiveEvent>(path: string) {
     const response = await this.#open(`GET ${path}`);
     const stream = {

@@ -24,7 +24,7 @@ test('the link of moldau console opens each node with its own token, a controlle
   expect(statSync(join(nodes[at]!.dir, 'console.token')).mode & 0o777).toBe(0o600);
 
   const showing = (link: string) => new HttpClient(nodes[at]!.http, { authorization: `Bearer ${link.split('=')[1]}` });
-  expect((await showing(links[1 - at]!).ask('GET topics')).status).toBe(401);
+  expect((await showing(links[1 - at]!).send('GET topics')).status).toBe(401);
   const api = showing(links[at]!);
   await api.json('POST topics', { name: 'web', partitions: 1 });
   expect((await api.json('POST topics/web/records', { value: 'tea' })).results).toEqual([{ partition: 0, offset: 0 }]);

@@ -93,7 +93,7 @@ test('integer keys are shown, filtered, and found in their partition', async () 
     ...plain,
     decodedKey: '42',
   });
-  expect((await api.ask('GET topics/numbered/records?keyAs=int32&key=42')).text).toContain('"decodedKey":"42"');
+  expect((await api.send('GET topics/numbered/records?keyAs=int32&key=42')).text).toContain('"decodedKey":"42"');
   const redrive = { topic: 'numbered', to: 'framed', keyAs: 'int64', key: '42', dryRun: true };
   expect((await api.json('POST redrive', redrive)).topics).toEqual([{ topic: 'framed', records: 1 }]);
 });
@@ -127,7 +127,7 @@ test.each([
   [{ keyAs: 'avro', keySchema: '{"type":"x"}' }, /the key schema cannot be used/],
   [{ keySchema: '"string"' }, /keySchema.*keyAs/],
 ])('the search %o is rejected with its cause', async (search, message) => {
-  const { status, text } = await api.ask('POST topics/framed/search', search);
+  const { status, text } = await api.send('POST topics/framed/search', search);
   expect([status, text]).toEqual([400, expect.stringMatching(message)]);
 });
 

@@ -21,7 +21,7 @@ const AVRO = JSON.stringify({
 const PROTO = `syntax = "proto3"; package shop; enum Kind { PLAIN = 0; GIFT = 1; }
   message Order { int64 id = 1; repeated sint32 sizes = 2; map<string, Item> items = 3; Kind kind = 4; string note = 5; }
   message Item { double price = 1; }`;
-/** By the specifications of the three formats: id is 2^63 - 1 in each. */
+/** Encoded by hand from each format's specification. The id is 2^63 - 1 in all three. */
 const avroOrder = Buffer.from('feffffffffffffffff01' + '02' + '046869', 'hex');
 const protoOrder = Buffer.from(
   '08ffffffffffffffff7f' + '12020104' + '1a0e0a0161120909000000000000f83f' + '2001',
@@ -96,7 +96,7 @@ describe('a search', () => {
     expect(numbers(forwards.records)).toEqual(from(0, 30, 100));
     expect(forwards.progress).toEqual({ read: 3000, of: 3000, matched: 30, failed: 3, failure: 'No such key: status' });
     expect(numbers((await api.search('web', { where, limit: 5 })).records)).toEqual(from(2900, 5, -100));
-    const { text } = await api.ask('GET topics/web/records?from=offset:5&partition=0&where=offset%3C7');
+    const { text } = await api.send('GET topics/web/records?from=offset:5&partition=0&where=offset%3C7');
     expect(text.match(/"offset":\d+/g)).toEqual(['"offset":5', '"offset":6']);
   });
 
@@ -128,7 +128,7 @@ describe('a search', () => {
     await expect(aborted).rejects.toThrow('no');
     await producer.transaction((transaction) => transaction.send({ topic: 'ledger', value: 'done' }));
     await expect.poll(async () => (await api.search('ledger')).records.map(({ value }) => value)).toEqual(['done']);
-    expect((await api.ask('GET topics/ledger/records/0/0')).json.error.code).toBe('NO_RECORD');
+    expect((await api.send('GET topics/ledger/records/0/0')).json.error.code).toBe('NO_RECORD');
   });
 
   test('follows what is written, shows 50 a second, and counts the rest', async () => {
@@ -201,7 +201,7 @@ describe('formats', () => {
       expect.stringMatching(/^the value does not fit the schema: /),
     ]);
     for (const as of ['avro', 'protobuf'])
-      expect(await api.ask('POST topics/coded/search', { as, schema: '{"type":"x"}' })).toMatchObject({
+      expect(await api.send('POST topics/coded/search', { as, schema: '{"type":"x"}' })).toMatchObject({
         status: 400,
         json: { error: { code: 'INVALID_SCHEMA' } },
       });
@@ -210,16 +210,16 @@ describe('formats', () => {
 
 describe('bad input', () => {
   test('a wrong date, filter or partition is refused before anything is read', async () => {
-    const refused = async (search: object) =>
+    const rejected = async (search: object) =>
       Object.values((await api.search('web', search)).error!)
         .slice(0, 3)
         .join('|');
-    expect(await refused({ from: 'time:2026-13-01' })).toMatch(/^INVALID_REQUEST\|from 2026-13-01: that is no time/);
-    expect(await refused({ where: 'value.status >=' })).toMatch(
+    expect(await rejected({ from: 'time:2026-13-01' })).toMatch(/^INVALID_REQUEST\|from 2026-13-01: that is no time/);
+    expect(await rejected({ where: 'value.status >=' })).toMatch(
       /^INVALID_FILTER\|the filter cannot be used\|.* at character 16$/,
     );
-    expect(await refused({ where: 'status > 1' })).toMatch(/^INVALID_FILTER\|.*Unknown variable: status/);
-    expect(await refused({ partition: 3 })).toMatch(/web has no partition 3, only 0 to 2/);
+    expect(await rejected({ where: 'status > 1' })).toMatch(/^INVALID_FILTER\|.*Unknown variable: status/);
+    expect(await rejected({ partition: 3 })).toMatch(/web has no partition 3, only 0 to 2/);
   });
 
   test('a filter that never ends is broken off, a third search waits, and the next one works', async () => {
@@ -248,14 +248,14 @@ describe('bad input', () => {
     const [listed] = (await api.search('huge')).records;
     expect([listed!.bytes, listed!.value]).toEqual([60e6, value.toString('utf8', 0, 4096)]);
     expect(Buffer.byteLength((await api.json('GET topics/huge/records/0/0')).value)).toBe(65_536);
-    expect((await api.ask('GET topics/huge/records/0/0/value')).bytes.equals(value)).toBe(true);
-    expect((await api.ask('GET topics/huge/records/0/0/key')).text).toBe('k');
-    const { status, json } = await api.ask('POST topics/huge/records', value);
+    expect((await api.send('GET topics/huge/records/0/0/value')).bytes.equals(value)).toBe(true);
+    expect((await api.send('GET topics/huge/records/0/0/key')).text).toBe('k');
+    const { status, json } = await api.send('POST topics/huge/records', value);
     expect([status, json.error.do]).toEqual([413, expect.stringContaining('message.max.bytes')]);
   });
 
   test('one wrong line keeps all from being sent', async () => {
-    const { status, json } = await api.ask('POST topics/long/records', '{"value":"good"}\n\n{"val":"bad"}');
+    const { status, json } = await api.send('POST topics/long/records', '{"value":"good"}\n\n{"val":"bad"}');
     expect([status, json.error.what]).toEqual([400, expect.stringMatching(/^line 3: a record has no "val"/)]);
     expect(await cluster.records('long')).toHaveLength(1);
   });
@@ -300,5 +300,5 @@ test('records are deleted up to an offset, on whichever broker leads', async () 
     { error: { code: 'OFFSET_OUT_OF_RANGE' } },
   ]);
   expect((await api.search('web', { from: 'offset:0', partition: 1, limit: 1 })).records[0]!.offset).toBe(5);
-  expect((await api.ask('GET topics/web/records/1/2')).status).toBe(404);
+  expect((await api.send('GET topics/web/records/1/2')).status).toBe(404);
 });

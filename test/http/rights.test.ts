@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { everyRoute } from './every-route.ts';
 import { HttpClient } from './http-client.ts';
 
-const patiently = { timeout: 20_000, interval: 50 };
+const polling = { timeout: 20_000, interval: 50 };
 const secured = {
   'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
   'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
@@ -16,7 +16,7 @@ const secured = {
 };
 let cluster: TestCluster;
 let client: Cluster;
-let nobody: HttpClient;
+let anonymous: HttpClient;
 let admin: HttpClient;
 let reader: HttpClient;
 
@@ -28,8 +28,8 @@ const allow = (user: string, operation: string, resourceType: string, resourceNa
 };
 
 async function logIn(username: string): Promise<HttpClient> {
-  const { headers } = await nobody.ask('POST session', { username, password: `${username}-secret` });
-  return nobody.with({ cookie: headers['set-cookie']![0]!.split(';')[0]! });
+  const { headers } = await anonymous.send('POST session', { username, password: `${username}-secret` });
+  return anonymous.with({ cookie: headers['set-cookie']![0]!.split(';')[0]! });
 }
 
 async function newUser(name: string, ...acls: ReturnType<typeof allow>[]): Promise<HttpClient> {
@@ -42,7 +42,7 @@ beforeAll(async () => {
   cluster = await startCluster({ brokers: 2, settings: secured });
   const login = { securityProtocol: 'SASL_PLAINTEXT', username: 'admin', password: 'admin-secret' } as const;
   client = await connect({ bootstrap: cluster.bootstrap, ...login });
-  nobody = new HttpClient(cluster.http[1]!); // not the controller: requests go the longest way
+  anonymous = new HttpClient(cluster.http[1]!); // not the controller, so that requests are forwarded
   admin = await logIn('admin');
   for (const name of ['web', 'payroll']) {
     await admin.json('POST topics', { name, partitions: 2 });
@@ -61,14 +61,14 @@ afterAll(async () => {
 
 test('without a login there is the page, and no route', async () => {
   for (const { line, body } of [...everyRoute('web', 'shop'), { line: 'GET session', body: undefined }])
-    expect([line, await nobody.ask(line, body)]).toMatchObject([line, { status: 401, json: { access: 'login' } }]);
-  expect((await nobody.ask('GET /')).status).toBe(200);
+    expect([line, await anonymous.send(line, body)]).toMatchObject([line, { status: 401, json: { access: 'login' } }]);
+  expect((await anonymous.send('GET /')).status).toBe(200);
   const [wrong, unknown] = await Promise.all(
-    ['admin', 'eve'].map((username) => nobody.ask('POST session', { username, password: 'guess' })),
+    ['admin', 'eve'].map((username) => anonymous.send('POST session', { username, password: 'guess' })),
   );
   expect([wrong!.status, wrong!.text, wrong!.headers['set-cookie']]).toEqual([401, unknown!.text, undefined]);
-  expect((await nobody.with(basic('reader')).json('GET session')).principal).toBe('User:reader');
-  expect((await nobody.with(basic('reader', 'guess')).ask('GET session')).headers['www-authenticate']).toMatch(
+  expect((await anonymous.with(basic('reader')).json('GET session')).principal).toBe('User:reader');
+  expect((await anonymous.with(basic('reader', 'guess')).send('GET session')).headers['www-authenticate']).toMatch(
     /^Basic/,
   );
 });
@@ -77,7 +77,7 @@ test('a user with Read on one topic gets 403 from every other route', async () =
   const served = async (topic: string) => {
     const routes: string[] = [];
     for (const { route, line, body } of everyRoute(topic, 'shop')) {
-      const { status, json } = await reader.ask(line, body);
+      const { status, json } = await reader.send(line, body);
       if (status === 403) expect(json.error.what).toMatch(/^User:reader needs [A-Z_]+ on /);
       else routes.push(`${status} ${route}`);
     }
@@ -96,7 +96,7 @@ test('a user with Read on one topic gets 403 from every other route', async () =
     '200 GET topics/:topic/records/:partition/:offset/key',
     '200 GET topics/:topic/records/:partition/:offset/value',
   ]);
-  // It cannot tell a topic that exists from one that does not.
+  // The user cannot learn whether a topic exists.
   for (const topic of ['payroll', 'none']) expect(await served(topic)).toEqual(['200 GET topics']);
   expect((await reader.search('web')).records.map(({ value }) => value).sort()).toEqual(['a', 'b']);
   expect(await reader.json('GET session')).toMatchObject({
@@ -114,13 +114,13 @@ test('what comes from memory names only what the visitor may describe', async ()
   ];
   const watcher = await newUser('watcher', ...acls);
   await admin.json('POST groups/bonus/offsets', { to: 'earliest', topics: ['web'] });
-  await expect.poll(async () => (await admin.json('GET groups')).groups, patiently).toHaveLength(2);
+  await expect.poll(async () => (await admin.json('GET groups')).groups, polling).toHaveLength(2);
   expect((await watcher.json('GET groups')).groups).toMatchObject([{ group: 'shop', topics: ['web'], lag: 2 }]);
   expect(await watcher.json('GET cluster')).toMatchObject({ topics: 1, partitions: 2 });
   for (const { route, line } of everyRoute('web', 'shop')) {
-    // These two tell of rights, and name what those are about.
+    // ACLs and audit lines name the resources that they are about.
     if (!route.startsWith('GET') || ['GET live', 'GET audit', 'GET acls'].includes(route)) continue;
-    expect(`${line} ${(await watcher.ask(line)).text}`).not.toMatch(/payroll|bonus/);
+    expect(`${line} ${(await watcher.send(line)).text}`).not.toMatch(/payroll|bonus/);
   }
 });
 
@@ -136,60 +136,60 @@ test('a stream follows the rights of its visitor, and ends with its credential',
   await admin.json('DELETE acls', {
     acls: [allow('passing', 'describe', 'topic', 'web'), allow('passing', 'describe', 'cluster')],
   });
-  await expect.poll(() => [topics.lines.at(-1)!.gone, brokers.isOver], patiently).toEqual([['web'], true]);
+  await expect.poll(() => [topics.lines.at(-1)!.gone, brokers.isOver], polling).toEqual([['web'], true]);
   await admin.json('PUT users/passing', { password: 'another' });
   await expect.poll(() => topics.isOver).toBe(true);
-  expect((await passing.ask('GET session')).status).toBe(401);
+  expect((await passing.send('GET session')).status).toBe(401);
 });
 
 test('who logs out is out', async () => {
   const leaving = await logIn('reader');
   await leaving.json('DELETE session');
-  expect([(await leaving.ask('GET topics')).status, (await reader.ask('GET topics')).status]).toEqual([401, 200]);
+  expect([(await leaving.send('GET topics')).status, (await reader.send('GET topics')).status]).toEqual([401, 200]);
 });
 
 test('metrics need Describe on the cluster, unless they are opened', async () => {
   for (const page of ['GET /metrics', 'GET /metrics/cluster']) {
-    const answers = await Promise.all(
-      [nobody, nobody.with(basic('reader')), nobody.with(basic('admin'))].map((who) => who.ask(page)),
+    const responses = await Promise.all(
+      [anonymous, anonymous.with(basic('reader')), anonymous.with(basic('admin'))].map((client) => client.send(page)),
     );
-    expect(answers.map(({ status }) => status)).toEqual([401, 403, 200]);
+    expect(responses.map(({ status }) => status)).toEqual([401, 403, 200]);
   }
-  expect((await nobody.ask('GET /readyz')).status).toBe(200);
+  expect((await anonymous.send('GET /readyz')).status).toBe(200);
   await using opened = await startCluster({ brokers: 1, settings: { ...secured, 'http.open.pages': '/metrics' } });
   const scraper = new HttpClient(opened.http[0]!);
-  expect([(await scraper.ask('GET /metrics')).status, (await scraper.ask('GET topics')).status]).toEqual([200, 401]);
+  expect([(await scraper.send('GET /metrics')).status, (await scraper.send('GET topics')).status]).toEqual([200, 401]);
 });
 
 test('roles, entries and quotas are managed, and the audit names the visitor', async () => {
   const clerk = await newUser('clerk');
   const acls = [{ ...allow('', 'create', 'topic', 'shop-'), principal: 'Role:ops', pattern: 'prefixed' }];
   await admin.json('POST acls', { acls });
-  const question = 'GET acls/explain?principal=User:clerk&operation=create&topic=shop-1';
-  expect(await admin.json(question)).toMatchObject({
+  const query = 'GET acls/explain?principal=User:clerk&operation=create&topic=shop-1';
+  expect(await admin.json(query)).toMatchObject({
     allowed: false,
     change: expect.stringMatching(/^moldau acls add --allow User:clerk/),
   });
   await admin.json('PUT roles/ops', { members: ['clerk'] });
-  expect(await admin.json(question)).toMatchObject({ allowed: true, entry: { principal: 'Role:ops' } });
+  expect(await admin.json(query)).toMatchObject({ allowed: true, entry: { principal: 'Role:ops' } });
   expect(await admin.json('GET roles')).toEqual({ roles: [{ role: 'ops', members: ['clerk'] }] });
   expect((await admin.json('GET users')).users).toContainEqual(
     expect.objectContaining({ name: 'clerk', roles: ['ops'] }),
   );
   expect((await admin.json('GET acls?topic=shop-1')).acls).toMatchObject(acls);
   await clerk.json('POST topics', { name: 'shop-1' });
-  expect((await clerk.ask('POST topics', { name: 'other' })).status).toBe(403);
+  expect((await clerk.send('POST topics', { name: 'other' })).status).toBe(403);
   await admin.json('PATCH quotas', { entity: { user: null }, set: { producer_byte_rate: 1e6 } });
   await admin.json('POST topics/web/records', '{"value":"c","partition":0}\n{"value":"d","partition":1}');
   expect((await admin.json('GET quotas')).quotas).toMatchObject([
     { entity: { user: null }, limits: { producer_byte_rate: 1e6 }, use: { producer_byte_rate: expect.any(Number) } },
   ]);
-  const { text } = await admin.ask('GET audit');
+  const { text } = await admin.send('GET audit');
   expect(text).toMatch(/Principal = User:clerk from host = 127.0.0.1 [^"]*shop-1/);
   expect(text).toMatch(
     /Principal = User:clerk is Denied operation = CREATE from host = 127.0.0.1 on resource = Topic:LITERAL:other/,
   );
   expect(text).not.toContain('-secret');
   await admin.json('DELETE users/clerk');
-  expect((await clerk.ask('GET session')).status).toBe(401);
+  expect((await clerk.send('GET session')).status).toBe(401);
 });

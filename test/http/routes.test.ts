@@ -10,7 +10,7 @@ import { everyRoute } from './every-route.ts';
 import { HttpClient } from './http-client.ts';
 
 const LONG_MAX = '9223372036854775807';
-const patiently = { timeout: 20_000, interval: 50 };
+const polling = { timeout: 20_000, interval: 50 };
 let cluster: TestCluster;
 let client: Cluster;
 let api: HttpClient;
@@ -29,15 +29,15 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-const refusal = async (line: string, body?: unknown) => {
-  const { status, json } = await api.ask(line, body);
+const errorOf = async (line: string, body?: unknown) => {
+  const { status, json } = await api.send(line, body);
   return `${status} ${[json.error.what, json.error.why, json.error.do].filter(Boolean).join('; ')}`;
 };
 const cli = (line: string) => moldau(line.split(' '), '', cluster.bootstrap);
 
 test('the command line and the API print the same bytes', async () => {
   const same = async (command: string, line: string, body?: unknown) => {
-    const [{ stdout }, { text }] = await Promise.all([cli(`${command} --json`), api.ask(line, body)]);
+    const [{ stdout }, { text }] = await Promise.all([cli(`${command} --json`), api.send(line, body)]);
     expect(text).toBe(stdout);
     expect(text.length).toBeGreaterThan(50);
   };
@@ -57,7 +57,7 @@ test('the command line and the API print the same bytes', async () => {
   await api.json('PUT users/alice', { password: 'secret' });
   await same('users list', 'GET users');
   const { stderr } = await cli('topics describe none');
-  expect(await refusal('GET topics/none')).toBe(`404 ${stderr.slice('moldau: '.length, -1)}`);
+  expect(await errorOf('GET topics/none')).toBe(`404 ${stderr.slice('moldau: '.length, -1)}`);
 });
 
 test('a group is behind by the age of the first record that it has not read, in the middle of a batch too', async () => {
@@ -90,26 +90,28 @@ test('the docs name every route', () => {
 describe('topics', () => {
   test('are made, grown and deleted, and a trial makes nothing', async () => {
     await api.json('POST topics', { name: 'figures', validateOnly: true });
-    expect(await refusal('GET topics/~figures')).toMatch(/^404 no topic 'figures'/);
+    expect(await errorOf('GET topics/~figures')).toMatch(/^404 no topic 'figures'/);
     expect(await api.json('POST topics', { name: 'figures', partitions: 2 })).toMatchObject({
       partitions: 2,
       replicationFactor: 3,
     });
-    expect(await api.ask('POST topics', { name: 'figures' })).toMatchObject({
+    expect(await api.send('POST topics', { name: 'figures' })).toMatchObject({
       status: 409,
       json: { error: { code: 'TOPIC_ALREADY_EXISTS', what: "topic 'figures' exists already", why: '' } },
     });
     expect(await api.json('PATCH topics/~figures', { partitions: 4 })).toMatchObject({ partitions: 4 });
-    expect(await api.ask('PATCH topics/~figures', { partitions: 1 })).toMatchObject({
+    expect(await api.send('PATCH topics/~figures', { partitions: 1 })).toMatchObject({
       status: 400,
       json: { error: { code: 'INVALID_PARTITIONS' } },
     });
     await api.json('DELETE topics/~figures');
-    expect(await refusal('DELETE topics/~figures')).toMatch(/^404/);
+    expect(await errorOf('DELETE topics/~figures')).toMatch(/^404/);
   });
 
   test('are listed from memory, compressed, and not again while nothing changes', async () => {
-    const { headers, bytes } = await api.with({ 'accept-encoding': 'gzip' }).ask('GET topics?after=__consumer_offsets');
+    const { headers, bytes } = await api
+      .with({ 'accept-encoding': 'gzip' })
+      .send('GET topics?after=__consumer_offsets');
     const even = { leaderless: 0, underReplicated: 0, skew: 0, leaderSkew: 0, spread: 100, preferred: 100 };
     const web = {
       name: 'web',
@@ -121,11 +123,11 @@ describe('topics', () => {
     };
     expect(JSON.parse(gunzipSync(bytes).toString()).topics.at(-1)).toEqual(web);
     const again = async () =>
-      (await api.with({ 'if-none-match': (await api.ask('GET topics')).headers.etag! }).ask('GET topics')).status;
+      (await api.with({ 'if-none-match': (await api.send('GET topics')).headers.etag! }).send('GET topics')).status;
     await expect.poll(again).toBe(304);
     await client.admin.createTopic({ name: 'newer' });
     await expect
-      .poll(async () => (await api.with({ 'if-none-match': headers.etag! }).ask('GET topics')).text)
+      .poll(async () => (await api.with({ 'if-none-match': headers.etag! }).send('GET topics')).text)
       .toContain('newer');
   });
 
@@ -156,18 +158,18 @@ describe('topics', () => {
       partition: 2,
       offset: 0,
     });
-    expect(await refusal('GET topics/web/offsets?at=2026-02-30')).toBe(
+    expect(await errorOf('GET topics/web/offsets?at=2026-02-30')).toBe(
       '400 at 2026-02-30: that is no time; 2026-02 has 28 days',
     );
   });
 
   test('keep every digit of a setting, and take all of a change or nothing', async () => {
     expect((await api.json('GET topics/web')).topics[0].configs).toEqual({ 'retention.ms': LONG_MAX });
-    expect(await refusal('PATCH configs/topic/web', `{"set":{"retention.bytes":${LONG_MAX}}}`)).toMatch(
+    expect(await errorOf('PATCH configs/topic/web', `{"set":{"retention.bytes":${LONG_MAX}}}`)).toMatch(
       /^400 retention.bytes is not a text/,
     );
     expect(
-      await refusal('PATCH configs/topic/web', { set: { 'retention.ms': '5', 'cleanup.policy': 'never' } }),
+      await errorOf('PATCH configs/topic/web', { set: { 'retention.ms': '5', 'cleanup.policy': 'never' } }),
     ).toMatch(/^400/);
     await api.json('PATCH configs/topic/web', { set: { 'retention.bytes': LONG_MAX } });
     const entries = async () => (await api.json('GET configs/topic/web?defaults=true')).entries;
@@ -177,23 +179,23 @@ describe('topics', () => {
     expect(await entries()).toContainEqual(expect.objectContaining({ name: 'retention.ms', value: LONG_MAX }));
     await api.json('PATCH configs/broker', { set: { 'max.connections': '5000' } });
     await expect
-      .poll(async () => (await api.ask('GET configs/broker/3')).text)
+      .poll(async () => (await api.send('GET configs/broker/3')).text)
       .toContain('"max.connections","value":"5000"');
   });
 
   test('a request that is wrong is told what is', async () => {
-    expect(await refusal('POST topics', '{"name":')).toBe('400 the body is not JSON in UTF-8');
-    expect(await refusal('POST topics', { name: 'a', validateonly: true })).toMatch(
+    expect(await errorOf('POST topics', '{"name":')).toBe('400 the body is not JSON in UTF-8');
+    expect(await errorOf('POST topics', { name: 'a', validateonly: true })).toMatch(
       /^400 the body has no "validateonly"; it takes name, /,
     );
-    expect(await refusal('POST topics', { name: 'a', partitions: 2 ** 40 })).toMatch(
+    expect(await errorOf('POST topics', { name: 'a', partitions: 2 ** 40 })).toMatch(
       /^400 partitions is not a whole number from 1 to/,
     );
-    expect(await refusal('POST topics', { name: '<script>' })).toBe(
+    expect(await errorOf('POST topics', { name: '<script>' })).toBe(
       "400 topic <script>: a topic name has only letters, digits, '.', '_' and '-'",
     );
-    expect(await refusal('GET topics/%ff')).toMatch(/^400 a name in the path/);
-    expect(await refusal('PUT topics')).toBe('405 this route has another method; use GET, POST');
+    expect(await errorOf('GET topics/%ff')).toMatch(/^400 a name in the path/);
+    expect(await errorOf('PUT topics')).toBe('405 this route has another method; use GET, POST');
   });
 });
 
@@ -203,7 +205,7 @@ describe('the cluster', () => {
     expect((await api.json('GET quorum')).voters).toHaveLength(3);
     const figures = async () => (await api.json('GET brokers/figures')).brokers;
     await expect
-      .poll(figures, patiently)
+      .poll(figures, polling)
       .toMatchObject([1, 2, 3].map((id) => ({ id, answers: true, bytesIn: expect.any(Number) })));
     const held = (await api.json('GET brokers/2/partitions')).partitions.filter(
       ({ topic }: ReassignmentRow) => topic === 'web',
@@ -229,7 +231,7 @@ describe('the cluster', () => {
 
   test('a stream begins with all rows, and goes on with what changes', async () => {
     using stream = await api.follow('live?views=cluster,brokers,figures,topics,groups,reassignments');
-    await expect.poll(() => stream.lines.filter(({ first, error }) => first && !error).length, patiently).toBe(6);
+    await expect.poll(() => stream.lines.filter(({ first, error }) => first && !error).length, polling).toBe(6);
     await api.json('POST topics', { name: 'fleeting' });
     const ofTopics = () => stream.lines.filter(({ view, first }) => view === 'topics' && !first);
     await expect
@@ -247,7 +249,7 @@ describe('the cluster', () => {
       Array.from({ length: 64 }, async () => all.use(await other.follow('live?views=brokers'))),
     );
     expect(streams.map(({ status }) => status)).toEqual(Array(64).fill(200));
-    expect(await other.ask('GET live?views=brokers')).toMatchObject({ status: 429, headers: { 'retry-after': '1' } });
+    expect(await other.send('GET live?views=brokers')).toMatchObject({ status: 429, headers: { 'retry-after': '1' } });
     streams[0]![Symbol.dispose]();
     await expect.poll(async () => all.use(await other.follow('live?views=brokers')).status).toBe(200);
   });
@@ -274,7 +276,7 @@ describe('groups', () => {
       [4, 4, 4],
     ]);
     const rows = async () => (await api.json('GET groups?topic=web')).groups;
-    await expect.poll(rows, patiently).toMatchObject([
+    await expect.poll(rows, polling).toMatchObject([
       { group: 'copy', lag: 18 },
       { group: 'shop', lag: 22, state: 'Empty', topics: ['web'] },
     ]);
@@ -284,7 +286,7 @@ describe('groups', () => {
       allowed: expect.arrayContaining(['read']),
     });
     await api.json('DELETE groups/copy');
-    expect(await refusal('GET groups/copy')).toBe("404 no group 'copy'; moldau groups list names all");
+    expect(await errorOf('GET groups/copy')).toBe("404 no group 'copy'; moldau groups list names all");
   });
 
   test('one that is in use is not reset, and its members are named', async () => {
@@ -295,11 +297,11 @@ describe('groups', () => {
       enableAutoCommit: false,
     });
     await consumer.poll();
-    expect(await refusal('POST groups/shop/offsets', { to: 'latest' })).toMatch(
+    expect(await errorOf('POST groups/shop/offsets', { to: 'latest' })).toMatch(
       /^409 group 'shop' has members; till-7 at .*; stop its consumers first$/,
     );
-    expect(await refusal('DELETE groups/shop')).toMatch(/^409 group 'shop' has members/);
-    expect(await refusal('POST groups/shop/offsets', { to: 'time:yesterday' })).toMatch(
+    expect(await errorOf('DELETE groups/shop')).toMatch(/^409 group 'shop' has members/);
+    expect(await errorOf('POST groups/shop/offsets', { to: 'time:yesterday' })).toMatch(
       /^400 to yesterday: that is no time; give a time as/,
     );
     expect(await offsets()).toEqual([0, 4, 4]);
@@ -345,9 +347,9 @@ describe('moves', () => {
     await expect.poll(() => replicas('heavy')).toEqual([[1]]);
     await api.json('POST reassignments', { ...plan, throttle: 1000 });
     await api.json('PUT reassignments/throttle', { throttle: 1e9 });
-    await expect.poll(() => replicas('heavy'), patiently).toEqual([[2]]);
-    await expect.poll(() => api.json('GET reassignments/throttle'), patiently).toEqual({ throttle: null });
-    await expect.poll(async () => (await api.ask('GET configs/topic/heavy')).text).not.toContain('throttled');
+    await expect.poll(() => replicas('heavy'), polling).toEqual([[2]]);
+    await expect.poll(() => api.json('GET reassignments/throttle'), polling).toEqual({ throttle: null });
+    await expect.poll(async () => (await api.send('GET configs/topic/heavy')).text).not.toContain('throttled');
   });
 
   test('half a plan is no plan', async () => {
@@ -355,10 +357,10 @@ describe('moves', () => {
       { topic: 'heavy', partition: 0, replicas: [3] },
       { topic: 'web', partition: 0, replicas: [9] },
     ];
-    expect(await refusal('POST reassignments', { reassignments })).toBe(
+    expect(await errorOf('POST reassignments', { reassignments })).toBe(
       '409 web-0: there is no broker 9; the cluster has 1, 2, 3; nothing was moved',
     );
-    expect(await refusal('POST reassignments/plan', { drain: [1] })).toMatch(/^409 .* needs 3 replicas and only 2 /);
+    expect(await errorOf('POST reassignments/plan', { drain: [1] })).toMatch(/^409 .* needs 3 replicas and only 2 /);
     expect([await api.json('GET reassignments'), await replicas('heavy')]).toEqual([{ reassignments: [] }, [[2]]]);
   });
 });
@@ -376,7 +378,7 @@ test('a change is done once when the controller vanishes in the middle of it, an
   await cluster.kill(gone);
   expect(await changes).toMatchObject([{ name: 'amid' }, { records: 300, failed: 0 }]);
   const findings = async () => (await other.json('GET cluster')).findings;
-  await expect.poll(findings, patiently).toContainEqual(
+  await expect.poll(findings, polling).toContainEqual(
     expect.objectContaining({
       finding: 'broker-gone',
       why: expect.stringMatching(/ since 20.* UTC$/),
@@ -385,19 +387,19 @@ test('a change is done once when the controller vanishes in the middle of it, an
   );
   const late = async () =>
     (await other.search('web', { from: 'offset:10', limit: 1000 })).records.map(({ value }) => value).sort();
-  await expect.poll(late, patiently).toEqual(lines.map((line) => JSON.parse(line).value).sort());
+  await expect.poll(late, polling).toEqual(lines.map((line) => JSON.parse(line).value).sort());
   await cluster.restart(gone);
   await expect
-    .poll(async () => (await cli('doctor')).stdout, patiently)
+    .poll(async () => (await cli('doctor')).stdout, polling)
     .toMatch(/^warning: .* not led by their preferred replica: moldau elect-leaders/m);
   const elected = async () => (await other.json('POST elections')).elected;
-  await expect.poll(elected, patiently).toBeGreaterThan(0);
+  await expect.poll(elected, polling).toBeGreaterThan(0);
 });
 
 test('a console that is read-only refuses every route that changes something, and offers none', async () => {
   await using lone = await startCluster({ brokers: 1, settings: { 'console.read.only': true } });
   const reader = new HttpClient(lone.http[0]!);
   for (const { line, body } of everyRoute('web', 'shop').filter(({ changes }) => changes))
-    expect([line, (await reader.ask(line, body)).json.error.code]).toEqual([line, 'READ_ONLY']);
+    expect([line, (await reader.send(line, body)).json.error.code]).toEqual([line, 'READ_ONLY']);
   expect(await reader.json('GET session')).toMatchObject({ readOnly: true, allowed: ['describe', 'describeConfigs'] });
 });

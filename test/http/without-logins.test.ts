@@ -1,4 +1,4 @@
-// W10 for nodes whose listeners have no SASL: their http port gives no more than their other ports.
+// W10 for nodes whose listeners have no SASL: the HTTP port grants no more than the other ports.
 import { connect } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { SecuredNodes } from '../tls/secured-nodes.ts';
@@ -9,9 +9,9 @@ function statuses(nodes: SecuredNodes, login?: string): Promise<number[]> {
   const headers = login === undefined ? {} : { authorization: `Basic ${btoa(login)}` };
   return Promise.all(
     PAGES.map(async (page) => {
-      const answer = await fetch(`http://127.0.0.1:${nodes.placeOf(1).http}${page}`, { headers });
-      await answer.text();
-      return answer.status;
+      const response = await fetch(`http://127.0.0.1:${nodes.placeOf(1).http}${page}`, { headers });
+      await response.text();
+      return response.status;
     }),
   );
 }

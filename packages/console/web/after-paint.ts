@@ -1,4 +1,4 @@
-/** Resolves when the browser has drawn its next frame. A hidden tab draws none. */
+/** Resolves after the browser's next paint. A hidden tab does not paint. */
 export function afterPaint(): Promise<void> {
   return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }

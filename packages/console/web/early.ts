@@ -1,18 +1,18 @@
-// A script of its own: the node works on the first questions while the browser still reads the page's code.
+// A separate script, so that the node handles the first requests while the browser is still loading the page's code.
 
 /** As in session.ts. */
-const PATIENCE_MS = 4000;
+const TIMEOUT_MS = 4000;
 
 const paths = ['session', ...(/^#\/topics(?:\?|$)/.test(location.hash) ? ['topics?limit=100'] : [])];
 
-// The page may have begun first, and has asked by itself then. A token has to be traded before anything is answered.
-if (!Reflect.has(globalThis, 'askedEarly') && !location.hash.startsWith('#token=')) {
-  const asked = paths.map((path) => {
-    const response = fetch(`api/v1/${path}`, { signal: AbortSignal.timeout(PATIENCE_MS) });
-    response.catch(() => {}); // whoever takes it hears
+// Skip this if the page loaded first and sent its own requests, or if a token must first be exchanged for a cookie.
+if (!Reflect.has(globalThis, 'earlyRequests') && !location.hash.startsWith('#token=')) {
+  const requests = paths.map((path) => {
+    const response = fetch(`api/v1/${path}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    response.catch(() => {}); // the code that uses it handles the error
     return [path, response] as const;
   });
-  Reflect.set(globalThis, 'askedEarly', new Map(asked));
+  Reflect.set(globalThis, 'earlyRequests', new Map(requests));
 }
 
 export {};

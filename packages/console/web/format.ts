@@ -1,4 +1,4 @@
-// How figures and foreign text are written. Unknown is a dash, never 0.
+// Formats numbers and untrusted text. An unknown value is shown as a dash, never as 0.
 
 type Known = number | null | undefined;
 
@@ -6,10 +6,10 @@ export const UNKNOWN = '–';
 
 const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 
-/** Characters that show nothing, or change how their neighbours are shown; and halves of a pair. */
+/** Characters that are invisible or change how adjacent text is shown, and unpaired surrogates. */
 const hidden = /[\p{Cc}\p{Cs}\p{Bidi_Control}\u200b\u2028\u2029\ufeff]/gu;
 
-/** Without `Intl`, whose first use takes a browser as long as the first table. */
+/** Avoids `Intl`, whose first use takes a browser as long as rendering the first table. */
 export function count(value: Known): string {
   if (value == null) return UNKNOWN;
   return (Math.sign(value) * Math.round(Math.abs(value))).toString().replace(/\B(?=(?:\d{3})+$)/g, ',');
@@ -28,18 +28,18 @@ export function bytes(value: Known): string {
   return `${scaled.toFixed(scaled < 99.95 ? 1 : 0)} ${BYTE_UNITS[unit]}`;
 }
 
-/** Bytes a second. */
+/** Formats bytes per second. */
 export function rate(value: Known): string {
   return value == null ? UNKNOWN : `${bytes(value)}/s`;
 }
 
-/** Things a second. */
+/** Formats a count per second. */
 export function perSecond(value: Known): string {
   if (value == null) return UNKNOWN;
   return `${value > 0 && value < 1 ? '<1' : count(value)}/s`;
 }
 
-/** A part of a whole, from 0 to 1. Only nothing is 0 %, and only all is 100 %. */
+/** Formats a ratio from 0 to 1. Only exactly 0 and 1 are shown as 0 % and 100 %. */
 export function share(part: Known): string {
   if (part == null || !Number.isFinite(part)) return UNKNOWN;
   if (part > 0 && part < 0.01) return '<1 %';
@@ -60,14 +60,14 @@ export function duration(ms: Known): string {
   return hours % 24 === 0 ? `${count(hours / 24)} d` : `${count(Math.floor(hours / 24))} d ${hours % 24} h`;
 }
 
-/** The time of day in the visitor's zone. */
+/** Formats the time of day in the browser's time zone. */
 export function clock(ms: number, withMillis = false): string {
   const date = new Date(ms);
   const time = [date.getHours(), date.getMinutes(), date.getSeconds()].map((part) => padded(part)).join(':');
   return withMillis ? `${time}.${padded(date.getMilliseconds(), 3)}` : time;
 }
 
-/** Day and time in the visitor's zone. A timestamp that is no date stays a number. */
+/** Formats date and time in the browser's time zone. A timestamp outside the range of dates stays a number. */
 export function moment(ms: Known, withMillis = false): string {
   if (ms == null || ms < 0) return UNKNOWN;
   const date = new Date(ms);
@@ -75,7 +75,7 @@ export function moment(ms: Known, withMillis = false): string {
   return `${date.getFullYear()}-${padded(date.getMonth() + 1)}-${padded(date.getDate())} ${clock(ms, withMillis)}`;
 }
 
-/** The time of day for today, and the day too for others. */
+/** Formats a time, with the date unless it is today. */
 export function recently(ms: number): string {
   return new Date(ms).toDateString() === new Date().toDateString() ? clock(ms) : moment(ms);
 }
@@ -88,7 +88,7 @@ export function zone(): string {
   return `UTC${minutes > 0 ? '+' : '−'}${padded(Math.floor(distance / 60))}:${padded(distance % 60)}`;
 }
 
-/** Foreign text, with every character to be seen: `␀`, `\u202e`. */
+/** Makes every character of untrusted text visible, as in `␀` or `\u202e`. */
 export function visible(text: string, keepsLines = false): string {
   return text.replace(hidden, (character) => {
     const code = character.charCodeAt(0);

@@ -2,28 +2,30 @@ import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { recall, remember } from './memory.ts';
 
-/** `false` leaves the key to the browser. */
+/** Returning `false` leaves the key to the browser. */
 type Action = (event: KeyboardEvent) => unknown;
 
 /** How long `g` waits for its second key. */
 const SECOND_KEY_MS = 1500;
 
-/** Those who dictate, or whose hands slip, can do without keys that are single characters. */
+/** Single-character shortcuts can be turned off, for users of speech input or with motor impairments. */
 export const usesLetters = signal(recall('letters') !== 'off');
 usesLetters.subscribe((isOn) => remember('letters', isOn ? undefined : 'off'));
 
-/** The last action of a key is in force. */
+/** The most recently bound action of a key applies. */
 const actions = new Map<string, Action[]>();
 let gPressedAt = Number.NEGATIVE_INFINITY;
 
-/** Gives a key (`r`, `ArrowLeft`, `g t`) an action while the component is shown. Text fields and dialogs keep theirs. */
+/**
+ * Binds a key (`r`, `ArrowLeft`, `g t`) while the component is mounted. It does not apply in text fields and dialogs.
+ */
 export function useKey(key: string, action: Action): void {
   const newest = useRef(action);
   newest.current = action;
   useLayoutEffect(() => bindKey(key, (event) => newest.current(event)), [key]);
 }
 
-/** Returns what takes the action away again. */
+/** Returns a function that removes the binding. */
 export function bindKey(key: string, action: Action): () => void {
   actions.set(key, [...(actions.get(key) ?? []), action]);
   return () => {

@@ -1,4 +1,4 @@
-// One file for all of them: what several files shared with the first page would be a request of its own for each.
+// One bundle for all lazy pages. With several, each chunk that they shared with the first page would cost a request.
 export { Glass } from './pages/glass/glass.tsx';
 export { Reassignments } from './pages/moves/moves.tsx';
 export { Security } from './pages/security/security.tsx';

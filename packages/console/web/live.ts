@@ -1,44 +1,46 @@
-// The one stream of a tab, with all views that somebody looks at; and whether the node still answers.
+// Keeps one event stream per tab for all subscribed views, and detects when the node stops responding.
 
 import type { LiveEvent } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type HttpError, send, toHttpError } from './api.ts';
 import { address } from './route.ts';
-import { lookAtSession, session } from './session.ts';
+import { refreshSession, session } from './session.ts';
 
 type Listener = (event: LiveEvent) => void;
 
-/** Before each new try; the last holds from then on. */
+/** The backoff before each retry. The last value repeats. */
 const PAUSES_MS = [250, 500, 1000, 2000];
-/** A node that is frozen, or behind a cut line, closes nothing. So it is asked after such a silence. */
+/** A frozen or partitioned node does not close its connections, so the page probes it after this much silence. */
 const SILENCE_MS = 3000;
 const HOLD_MS_MAX = 1000;
 
-/** The path of a stream of which an event went unheard. It is opened anew, even for the same views. */
+/**
+ * Replaces the stream's path after an event had no listener, so that the stream is reopened even for the same views.
+ */
 const OUTDATED = '?';
 
-/** What is live stands still, so that it can be read. */
+/** Whether live updates are paused, so that the user can read them. */
 export const paused = signal(false);
 
-/** The time of the last news, while the node does not answer. */
+/** While the node does not respond, the time of its last message. */
 export const lost = signal<number>();
 
-/** Why a node that answers gives no stream. */
-export const refusedStream = signal<HttpError>();
+/** Why the node rejected the stream. */
+export const streamError = signal<HttpError>();
 
 export const isHidden = signal(document.hidden);
 
 const listeners = new Map<string, Set<Listener>>();
 let stream: EventSource | undefined;
 let streamPath = '';
-let heardAt = Date.now();
+let lastMessageAt = Date.now();
 let failures = 0;
 let holds = 0;
-let nextLook: ReturnType<typeof setTimeout> | undefined;
+let nextProbe: ReturnType<typeof setTimeout> | undefined;
 let nextOpening: ReturnType<typeof setTimeout> | undefined;
 
-/** Hears every event of a view while the component is shown, also during a pause. */
+/** Receives every event of a view while the component is mounted, even when updates are paused. */
 export function useFrames<Row>(view: string | undefined, listener: (event: LiveEvent<Row>) => void): void {
   const newest = useRef(listener);
   newest.current = listener;
@@ -48,7 +50,7 @@ export function useFrames<Row>(view: string | undefined, listener: (event: LiveE
   );
 }
 
-/** Returns what ends it. */
+/** Returns a function that unsubscribes. */
 export function listen(view: string, listener: Listener): () => void {
   listeners.set(view, (listeners.get(view) ?? new Set()).add(listener));
   openSoon();
@@ -59,7 +61,7 @@ export function listen(view: string, listener: Listener): () => void {
   };
 }
 
-/** No stream is opened until then, for its first rows would take the processor from what is more urgent. */
+/** Delays opening the stream, because its first rows would take CPU time from more urgent work. */
 export function holdStream(until: Promise<unknown>): void {
   holds++;
   void Promise.race([until, new Promise((over) => setTimeout(over, HOLD_MS_MAX))]).then(() => {
@@ -68,19 +70,19 @@ export function holdStream(until: Promise<unknown>): void {
   });
 }
 
-/** Once for all that one change of the page brings. */
+/** Coalesces all subscription changes of one navigation. */
 function openSoon(): void {
   clearTimeout(nextOpening);
   nextOpening = setTimeout(open);
 }
 
-/** A browser opens six connections to a host and no more, so a hidden tab gives its own back. */
+/** A browser opens at most six connections per host, so a hidden tab closes its stream. */
 function open(): void {
   const isWanted = session.peek() !== undefined && !isHidden.peek();
   const views = isWanted ? [...listeners.keys()].sort().join() : '';
   const path = views && address(['live'], { views });
-  if (isWanted) lookIn(SILENCE_MS);
-  else clearTimeout(nextLook);
+  if (isWanted) probeIn(SILENCE_MS);
+  else clearTimeout(nextProbe);
   if (path === streamPath || (holds > 0 && path !== '')) return;
   close();
   if (path === '') return;
@@ -88,9 +90,9 @@ function open(): void {
   stream = new EventSource(`api/v1/${path}`);
   const isAlive = () => {
     failures = 0;
-    refusedStream.value = undefined;
-    hear();
-    lookIn(SILENCE_MS);
+    streamError.value = undefined;
+    markAlive();
+    probeIn(SILENCE_MS);
   };
   stream.addEventListener('alive', isAlive);
   stream.onmessage = ({ data }) => {
@@ -100,9 +102,9 @@ function open(): void {
     for (const listener of listeners.get(event.view) ?? []) listener(event);
   };
   stream.onerror = () => {
-    if (stream?.readyState === EventSource.CLOSED) void askWhyRefused(path);
+    if (stream?.readyState === EventSource.CLOSED) void fetchStreamError(path);
     close();
-    lookAgain();
+    probeAgain();
   };
 }
 
@@ -112,35 +114,35 @@ function close(): void {
   streamPath = '';
 }
 
-function hear(): void {
-  heardAt = Date.now();
+function markAlive(): void {
+  lastMessageAt = Date.now();
   lost.value = undefined;
 }
 
-function lookIn(ms: number): void {
-  clearTimeout(nextLook);
-  nextLook = setTimeout(async () => {
-    if (await lookAtSession()) {
-      hear();
+function probeIn(ms: number): void {
+  clearTimeout(nextProbe);
+  nextProbe = setTimeout(async () => {
+    if (await refreshSession()) {
+      markAlive();
       return open();
     }
-    lost.value = heardAt;
+    lost.value = lastMessageAt;
     close();
-    lookAgain();
+    probeAgain();
   }, ms);
 }
 
-function lookAgain(): void {
-  lookIn(PAUSES_MS[Math.min(failures++, PAUSES_MS.length - 1)]!);
+function probeAgain(): void {
+  probeIn(PAUSES_MS[Math.min(failures++, PAUSES_MS.length - 1)]!);
 }
 
-/** An EventSource does not tell what it was answered. */
-async function askWhyRefused(path: string): Promise<void> {
+/** Repeats the request with `fetch`, because an EventSource does not expose an error response. */
+async function fetchStreamError(path: string): Promise<void> {
   try {
     await (await send('GET', path)).body?.cancel();
   } catch (error) {
-    const refusal = toHttpError(error);
-    if (!refusal.isUnsure) refusedStream.value = refusal;
+    const httpError = toHttpError(error);
+    if (!httpError.isUnsure) streamError.value = httpError;
   }
 }
 

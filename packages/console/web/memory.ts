@@ -1,4 +1,4 @@
-// What the browser keeps from one visit to the next. One that keeps nothing throws at every look.
+// Stores preferences in localStorage. A browser with storage disabled throws on every access.
 
 export function recall(name: string): string | undefined {
   try {
@@ -13,6 +13,6 @@ export function remember(name: string, value: string | undefined): void {
     if (value === undefined) localStorage.removeItem(`moldau.${name}`);
     else localStorage.setItem(`moldau.${name}`, value);
   } catch {
-    // the choice holds for this visit
+    // the preference then lasts until the page is closed
   }
 }

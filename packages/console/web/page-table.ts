@@ -8,7 +8,7 @@ import type { PageProps } from './route.ts';
 
 export type Page = FunctionComponent<PageProps>;
 
-/** By the first part of the path. Pages that are seldom opened are loaded then. */
+/** Keyed by the first path segment. Rarely used pages are loaded on demand. */
 export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   '': () => Overview,
   topics: () => Topics,

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 
-/** The view, as it stands in the fragment: `#/topics/web/records?partition=2`. */
+/** The current view, parsed from a URL fragment such as `#/topics/web/records?partition=2`. */
 export interface Route {
   readonly path: readonly string[];
   readonly query: URLSearchParams;
@@ -10,7 +10,7 @@ export interface PageProps {
   readonly route: Route;
 }
 
-/** What is undefined, null or empty is left out. */
+/** Undefined, null and empty values are omitted. */
 export type Query = Readonly<Record<string, string | number | null | undefined>>;
 
 type Path = readonly (string | number)[];
@@ -25,7 +25,7 @@ export function href(path: Path, query: Query = {}): string {
   return `#/${address(path, query)}`;
 }
 
-/** A path with its query, of a view or of the API. Any text may be a part. */
+/** Encodes a path and query, for a view or for the API. A segment may be any text. */
 export function address(path: Path, query: Query = {}): string {
   const pairs = Object.entries(query).flatMap(([name, value]) =>
     (value ?? '') === '' ? [] : `${encoded(name)}=${encoded(value!)}`,
@@ -37,13 +37,13 @@ export function go(path: Path, query?: Query): void {
   location.hash = href(path, query);
 }
 
-/** This view with other values in its query. */
+/** Returns the link to the current view with changed query values. */
 export function hrefWith(changes: Query): string {
   const { path, query } = route.peek();
   return href(path, { ...Object.fromEntries(query), ...changes });
 }
 
-/** Changes the query of this view, without a step in the history. */
+/** Changes the current view's query without adding a history entry. */
 export function setQuery(changes: Query): void {
   replaceView(hrefWith(changes));
 }
@@ -66,6 +66,6 @@ function decoded(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    return part; // a percent sign that was typed as it is
+    return part; // a literal percent sign
   }
 }

@@ -1,22 +1,22 @@
 import type { NewSession, Operation, Session } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
-import { ask, type HttpError, loginsAsked, toHttpError } from './api.ts';
+import { callApi, type HttpError, toHttpError, unauthorizedCount } from './api.ts';
 
-/** A node that takes longer to say who the visitor is counts as lost. */
-const PATIENCE_MS = 4000;
+/** A node that takes longer to return the session is considered unresponsive. */
+const TIMEOUT_MS = 4000;
 
-/** Who the visitor is and what it may do. Undefined until it is let in. */
+/** The user's identity and permissions. Undefined until the user is authenticated. */
 export const session = signal<Session>();
 
-/** Why the visitor is not let in. */
-export const refusedEntry = signal<HttpError>();
+/** Why the user has no session. */
+export const sessionError = signal<HttpError>();
 
-/** Whether the visitor may do this with the cluster. */
+/** Whether the user may perform this operation on the cluster. */
 export function may(operation: Operation): boolean {
   return session.value?.allowed.includes(operation) ?? false;
 }
 
-/** Whether the visitor may do this with one topic at least. */
+/** Whether the user may perform this operation on at least one topic. */
 export function mayOnSomeTopic(operation: Operation): boolean {
   return session.value?.allowedOnSome.topic.includes(operation) ?? false;
 }
@@ -25,38 +25,38 @@ export function mayListGroups(): boolean {
   return may('describe') || (session.value?.allowedOnSome.group.includes('describe') ?? false);
 }
 
-/** Asks anew, for rights change and nodes end. Resolves to whether the node has answered. */
-export async function lookAtSession(): Promise<boolean> {
+/** Reloads the session, because permissions change and nodes fail. Resolves to whether the node responded. */
+export async function refreshSession(): Promise<boolean> {
   try {
-    admit(await ask('GET', 'session', undefined, AbortSignal.timeout(PATIENCE_MS)));
+    admit(await callApi('GET', 'session', undefined, AbortSignal.timeout(TIMEOUT_MS)));
     return true;
   } catch (error) {
-    const refusal = toHttpError(error);
-    if (refusal.status === 401) session.value = undefined;
-    if (session.peek() === undefined) refusedEntry.value = refusal;
-    return refusal.status === 401;
+    const httpError = toHttpError(error);
+    if (httpError.status === 401) session.value = undefined;
+    if (session.peek() === undefined) sessionError.value = httpError;
+    return httpError.status === 401;
   }
 }
 
 /** Throws an HttpError. */
 export async function logIn(proof: NewSession): Promise<void> {
-  const next = await ask<Session>('POST', 'session', proof);
-  if (formerPrincipal !== undefined && formerPrincipal !== next.principal) location.reload();
+  const next = await callApi<Session>('POST', 'session', proof);
+  if (previousPrincipal !== undefined && previousPrincipal !== next.principal) location.reload();
   else admit(next);
 }
 
-/** The page is loaded anew, so nothing that this visitor saw stays in it. */
+/** Reloads the page, so that none of the user's data stays in memory. */
 export async function logOut(): Promise<void> {
-  await ask('DELETE', 'session');
+  await callApi('DELETE', 'session');
   location.reload();
 }
 
-let formerPrincipal: string | undefined;
+let previousPrincipal: string | undefined;
 
 function admit(next: Session): void {
-  formerPrincipal = next.principal;
-  refusedEntry.value = undefined;
+  previousPrincipal = next.principal;
+  sessionError.value = undefined;
   if (JSON.stringify(next) !== JSON.stringify(session.peek())) session.value = next;
 }
 
-loginsAsked.subscribe((asked) => asked > 0 && void lookAtSession());
+unauthorizedCount.subscribe((count) => count > 0 && void refreshSession());

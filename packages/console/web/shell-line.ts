@@ -1,9 +1,9 @@
 import { shellWord } from '@moldau/operations/terminal';
 
-/** What is false or undefined is left out. */
+/** False and undefined are omitted. */
 export type Word = string | number | false | undefined | readonly Word[];
 
-/** A command for a POSIX shell, in which any text is one word and nothing more. */
+/** Builds a POSIX shell command in which each text is quoted as exactly one word. */
 export function shellLine(words: readonly Word[]): string {
   return words
     .flatMap((word) => {

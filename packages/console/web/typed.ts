@@ -1,4 +1,4 @@
-// What people type into fields. Each function throws an Error that says what would have been understood.
+// Parses form input. Each function throws an Error that describes the accepted format.
 
 const TIME =
   /^(?:(\d{4})-(\d\d)-(\d\d))?(?:(?:^|[T ])(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)? ?(Z|UTC|[+-]\d\d:\d\d)?$/i;
@@ -14,7 +14,7 @@ const SIZE_UNITS: Readonly<Record<string, number>> = {
 };
 const DURATION_UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1e3, m: 6e4, min: 6e4, h: 36e5, d: 864e5 };
 
-/** `14:03` is today's, and a time without a zone is the visitor's. Returns it in UTC, as ISO 8601. */
+/** Returns the time as ISO 8601 in UTC. `14:03` means today, and a time without a zone is in the browser's zone. */
 export function typedTime(text: string, now = new Date()): string {
   const [, year, month, day, hours, minutes = '0', seconds = '0', millis = '', zone] = TIME.exec(text.trim()) ?? [];
   const wrong = (why: string) => new Error(`"${text}" is no time: ${why}`);
@@ -31,28 +31,28 @@ export function typedTime(text: string, now = new Date()): string {
   return zoned.toISOString();
 }
 
-/** Digits, with the commas that the page itself writes. */
+/** Parses an integer. Thousands separators are accepted, because the page itself shows them. */
 export function typedNumber(text: string, what: string, least = 0): number {
   const value = /^[+-]?(?:\d+|\d{1,3}(?:,\d{3})+)$/.test(text.trim()) ? Number(text.replaceAll(',', '')) : Number.NaN;
   if (Number.isSafeInteger(value) && value >= least) return value;
   throw new Error(`"${text}" is no ${what}: write a whole number${least < 0 ? '' : ` from ${least} on`}`);
 }
 
-/** `20 MB`, `20MiB`, or bytes. */
+/** Parses `20 MB`, `20MiB` or a number of bytes. */
 export function typedSize(text: string): number {
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([kmg]i?)?b?(?:\/s)?$/.exec(text.trim().toLowerCase()) ?? [];
   if (amount === undefined) throw new Error(`"${text}" is no size: write 20 MB, 500 kB or a number of bytes`);
   return Math.round(Number(amount) * SIZE_UNITS[unit]!);
 }
 
-/** `7 d`, `90s`. Returns ms. */
+/** Parses a duration such as `7 d` or `90s` into milliseconds. */
 export function typedDuration(text: string): number {
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|s|min|m|h|d)$/.exec(text.trim()) ?? [];
   if (amount === undefined) throw new Error(`"${text}" is no duration: write 30 s, 15 min, 2 h or 7 d`);
   return Math.round(Number(amount) * DURATION_UNITS[unit]!);
 }
 
-/** One `name=value` a line. */
+/** Parses one `name=value` per line. */
 export function typedPairs(text: string, what: string): [name: string, value: string][] {
   return text
     .split('\n')
@@ -64,8 +64,8 @@ export function typedPairs(text: string, what: string): [name: string, value: st
     });
 }
 
-/** What a form means, or what is wrong with it. */
-export function understood<T>(read: () => T): { value?: T; fault?: { what: string } } {
+/** Runs a parser, and returns its value or its error. */
+export function tryParse<T>(read: () => T): { value?: T; fault?: { what: string } } {
   try {
     return { value: read() };
   } catch (error) {

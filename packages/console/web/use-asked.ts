@@ -1,68 +1,68 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { ask, type HttpError, type Method, toHttpError } from './api.ts';
+import { callApi, type HttpError, type Method, toHttpError } from './api.ts';
 import { isHidden, lost, paused } from './live.ts';
 
-export interface RequestContext<T> {
-  /** The last that came, even if a later try has failed. */
+export interface QueryResult<T> {
+  /** The latest value. It is kept if a later attempt fails with a retriable error. */
   readonly value: T | undefined;
   readonly error: HttpError | undefined;
   readonly retry?: () => void;
 }
 
-interface Manner {
-  /** Asks again so long after each answer, unless the page is paused or hidden. */
+interface LoadOptions {
+  /** Reloads this long after each response, unless the page is paused or hidden. */
   readonly everyMs?: number | undefined;
-  /** Waits so long for the question to change once more. */
+  /** Debounces changes of the key by this delay. */
   readonly delayMs?: number;
-  /** The answer to the former question stands until the new one is there. */
+  /** Keeps the previous key's value until the new one arrives. */
   readonly keeps?: boolean;
 }
 
-/** How often figures are asked for. */
-export const FIGURES_MS = 2000;
+/** The polling interval for stats. */
+export const POLL_MS = 2000;
 const TYPING_MS = 200;
 
-/** Counts the reasons to ask again. */
+/** Incremented to make all queries reload. */
 export const changes = signal(0);
 
-/** Lets every page ask again: something was changed, or the node is back. */
-export function askAllAgain(): void {
+/** Reloads all queries, after a change or when the node is back. */
+export function refreshAll(): void {
   changes.value++;
 }
 
 let wasLost = false;
 lost.subscribe((since) => {
-  if (wasLost && since === undefined) setTimeout(askAllAgain);
+  if (wasLost && since === undefined) setTimeout(refreshAll);
   wasLost = since !== undefined;
 });
 
-/** The answer of a route. Without a path nothing is asked. */
-export function useAsked<T>(path: string | undefined | false, everyMs?: number): RequestContext<T> {
-  return useAnswer(path || undefined, (signal) => ask<T>('GET', path as string, undefined, signal), { everyMs });
+/** Fetches a route with GET. Without a path, no request is sent. */
+export function useApi<T>(path: string | undefined | false, everyMs?: number): QueryResult<T> {
+  return useQuery(path || undefined, (signal) => callApi<T>('GET', path as string, undefined, signal), { everyMs });
 }
 
-/** What a change would do, asked while its form is typed. Without a body nothing is asked. */
-export function useTried<T>(
+/** Sends a dry run of a change while the user types. Without a body, no request is sent. */
+export function useDryRun<T>(
   method: Method,
   path: string,
   body: object | undefined | false,
   again?: unknown,
-): RequestContext<T> {
-  const question = body ? JSON.stringify([path, body, again]) : undefined;
-  return useAnswer(question, (signal) => ask<T>(method, path, body, signal), { delayMs: TYPING_MS });
+): QueryResult<T> {
+  const key = body ? JSON.stringify([path, body, again]) : undefined;
+  return useQuery(key, (signal) => callApi<T>(method, path, body, signal), { delayMs: TYPING_MS });
 }
 
-/** Loads anew whenever `question` changes, and drops the answers to former ones. */
-export function useAnswer<T>(
-  question: string | undefined,
+/** Reloads whenever `key` changes, and discards the responses for previous keys. */
+export function useQuery<T>(
+  key: string | undefined,
   load: (signal: AbortSignal) => Promise<T>,
-  { everyMs, delayMs = 0, keeps = false }: Manner = {},
-): RequestContext<T> {
-  const [got, setGot] = useState<{ question?: string; value?: T | undefined; error?: HttpError }>({});
+  { everyMs, delayMs = 0, keeps = false }: LoadOptions = {},
+): QueryResult<T> {
+  const [got, setGot] = useState<{ key?: string; value?: T | undefined; error?: HttpError }>({});
   const [tries, setTries] = useState(0);
   useEffect(() => {
-    if (question === undefined) return;
+    if (key === undefined) return;
     const ended = new AbortController();
     const again = () => (paused.peek() || isHidden.peek() ? wait(everyMs) : void run());
     const wait = (ms: number | undefined) => {
@@ -74,8 +74,8 @@ export function useAnswer<T>(
         (error) => ({ error: toHttpError(error) }),
       );
       if (ended.signal.aborted) return;
-      const stands = 'error' in outcome && outcome.error.mayPass;
-      setGot((old) => ({ question, value: stands && old.question === question ? old.value : undefined, ...outcome }));
+      const keepsValue = 'error' in outcome && outcome.error.mayPass;
+      setGot((old) => ({ key, value: keepsValue && old.key === key ? old.value : undefined, ...outcome }));
       wait(everyMs);
     };
     let timer = setTimeout(run, delayMs);
@@ -83,8 +83,8 @@ export function useAnswer<T>(
       ended.abort();
       clearTimeout(timer);
     };
-  }, [question, everyMs, tries, changes.value]);
-  const isCurrent = got.question === question;
+  }, [key, everyMs, tries, changes.value]);
+  const isCurrent = got.key === key;
   return {
     value: isCurrent || keeps ? got.value : undefined,
     error: isCurrent ? got.error : undefined,

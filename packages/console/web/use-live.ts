@@ -3,7 +3,7 @@ import { type Signal, signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { HttpError } from './api.ts';
 import { listen, paused } from './live.ts';
-import type { RequestContext } from './use-asked.ts';
+import type { QueryResult } from './use-asked.ts';
 
 const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
   cluster: () => 'cluster',
@@ -14,16 +14,16 @@ const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
   reassignments: ({ topic, partition }) => `${topic}-${partition}`,
 };
 
-/** The rows of one view. They outlast the page that showed them: old content stays until new is there. */
+/** The rows of one view. They outlive the page that showed them, so that old rows are shown until new ones arrive. */
 class LiveRows<Row> {
-  readonly shown: Signal<RequestContext<readonly Row[]>> = signal({ value: undefined, error: undefined });
+  readonly shown: Signal<QueryResult<readonly Row[]>> = signal({ value: undefined, error: undefined });
   readonly #rows = new Map<string, Row>();
   readonly #view: string;
   readonly #keyOf: (row: Row) => string;
   #error: HttpError | undefined;
   #hasRows = false;
   #isDue = false;
-  #lookers = 0;
+  #subscribers = 0;
   #ends: (() => void)[] = [];
 
   constructor(view: string, keyOf: (row: Row) => string) {
@@ -31,15 +31,15 @@ class LiveRows<Row> {
     this.#keyOf = keyOf;
   }
 
-  /** Returns what ends the look. */
-  look(): () => void {
-    if (this.#lookers++ === 0)
+  /** Returns a function that unsubscribes. */
+  subscribe(): () => void {
+    if (this.#subscribers++ === 0)
       this.#ends = [
         listen(this.#view, (event) => this.#take(event as LiveEvent<Row>)),
         paused.subscribe(() => this.#showSoon()),
       ];
     return () => {
-      if (--this.#lookers === 0) for (const end of this.#ends) end();
+      if (--this.#subscribers === 0) for (const end of this.#ends) end();
     };
   }
 
@@ -65,10 +65,10 @@ class LiveRows<Row> {
 
 const views = new Map<string, unknown>();
 
-/** The rows of a view as they change, while `isWanted`. */
-export function useLive<View extends keyof Views>(view: View, isWanted = true): RequestContext<readonly Views[View][]> {
+/** Subscribes to the rows of a view while `isWanted`. */
+export function useLive<View extends keyof Views>(view: View, isWanted = true): QueryResult<readonly Views[View][]> {
   const rows = rowsOf(view);
-  useLayoutEffect(() => (isWanted ? rows.look() : undefined), [view, isWanted]);
+  useLayoutEffect(() => (isWanted ? rows.subscribe() : undefined), [view, isWanted]);
   return isWanted ? rows.shown.value : { value: undefined, error: undefined };
 }
 

@@ -6,7 +6,7 @@ import { Loaded } from '../parts/problem.tsx';
 import { Silent } from '../parts/silent.tsx';
 import { type Column, Table, textColumn } from '../parts/table.tsx';
 import { address } from '../route.ts';
-import { FIGURES_MS, useAsked } from '../use-asked.ts';
+import { POLL_MS, useApi } from '../use-asked.ts';
 
 const columns: Column<ClientRow>[] = [
   textColumn('client', (row) => row.clientId),
@@ -31,14 +31,14 @@ export function Clients() {
   );
 }
 
-/** Of one broker, or of all. */
+/** Lists the connections of one broker, or of all brokers. */
 export function ClientTable({ broker }: { broker?: string }) {
-  const asked = useAsked<ClientList>(address(['clients'], { broker }), FIGURES_MS);
+  const result = useApi<ClientList>(address(['clients'], { broker }), POLL_MS);
   const { filter, field } = useFind<ClientRow>('find a connection', (row) =>
     [row.clientId, row.principal, row.address, row.software].join(' '),
   );
   return (
-    <Loaded asked={asked} what="the connections">
+    <Loaded result={result} what="the connections">
       {({ clients, silent }) => (
         <>
           <div class="toolbar">{field}</div>

@@ -10,35 +10,35 @@ import { Loaded, Problem, sentence } from '../parts/problem.tsx';
 import { State } from '../parts/state.tsx';
 import { Table } from '../parts/table.tsx';
 import { may } from '../session.ts';
-import { FIGURES_MS, useAsked } from '../use-asked.ts';
+import { POLL_MS, useApi } from '../use-asked.ts';
 import { useLive } from '../use-live.ts';
 import { brokerColumns, diskUsed, greatest, sum, useBrokers } from './brokers/broker-rows.tsx';
 import { Elect } from './brokers/elect.tsx';
 
 const CHANGES_SHOWN = 8;
-/** How far back the small charts reach. */
-const COURSE_MS = 120_000;
+/** The time span of the sparklines. */
+const SPARKLINE_MS = 120_000;
 
-/** What this tab has seen. */
-const courses = { bytesIn: [] as Point[], bytesOut: [] as Point[], recordsIn: [] as Point[] };
+/** The samples that this tab has collected. */
+const samples = { bytesIn: [] as Point[], bytesOut: [] as Point[], recordsIn: [] as Point[] };
 
 export function Overview() {
   const cluster = useLive('cluster');
-  const { brokers, figures } = useBrokers();
+  const { brokers, stats } = useBrokers();
   const { id, state, leaders, replicas, bytesIn, bytesOut, disk, loop } = brokerColumns;
   return (
     <>
       {cluster.value === undefined && <Heading title="Overview" />}
-      <Loaded asked={cluster} what="the state of the cluster">
-        {([summary]) => summary && <Verdict summary={summary} />}
+      <Loaded result={cluster} what="the state of the cluster">
+        {([summary]) => summary && <Summary summary={summary} />}
       </Loaded>
       {cluster.value !== undefined && (
         <>
-          <Traffic figures={figures} />
+          <Traffic stats={stats} />
           <div class="columns">
             <section>
               <h2>Brokers</h2>
-              <Loaded asked={brokers} what="the brokers">
+              <Loaded result={brokers} what="the brokers">
                 {(rows) => (
                   <Table
                     label="Brokers"
@@ -50,7 +50,7 @@ export function Overview() {
                 )}
               </Loaded>
             </section>
-            <LastChanges />
+            <RecentEvents />
           </div>
         </>
       )}
@@ -58,7 +58,7 @@ export function Overview() {
   );
 }
 
-function Verdict({ summary: { findings, brokers, topics, partitions } }: { summary: ClusterSummary }) {
+function Summary({ summary: { findings, brokers, topics, partitions } }: { summary: ClusterSummary }) {
   useTitle('Overview');
   const needs = findings.length === 1 ? '1 thing needs you.' : `${findings.length} things need you.`;
   return (
@@ -96,18 +96,19 @@ function FindingLine({ finding }: { finding: Finding }) {
   );
 }
 
-function Traffic({ figures }: { figures: readonly BrokerStats[] }) {
+function Traffic({ stats }: { stats: readonly BrokerStats[] }) {
   useMemo(() => {
     const now = Date.now();
     for (const name of ['bytesIn', 'bytesOut', 'recordsIn'] as const) {
-      const total = sum(figures.map((broker) => broker[name]));
-      if (total !== null) courses[name] = [...courses[name].filter(([time]) => time > now - COURSE_MS), [now, total]];
+      const total = sum(stats.map((broker) => broker[name]));
+      if (total !== null)
+        samples[name] = [...samples[name].filter(([time]) => time > now - SPARKLINE_MS), [now, total]];
     }
-  }, [figures]);
-  const flow = (name: keyof typeof courses, written: (value: number | null) => string) => (
+  }, [stats]);
+  const flow = (name: keyof typeof samples, written: (value: number | null) => string) => (
     <>
-      {written(sum(figures.map((broker) => broker[name])))}
-      <Sparkline points={courses[name]} />
+      {written(sum(stats.map((broker) => broker[name])))}
+      <Sparkline points={samples[name]} />
     </>
   );
   return (
@@ -117,15 +118,15 @@ function Traffic({ figures }: { figures: readonly BrokerStats[] }) {
         ['in', flow('bytesIn', rate)],
         ['out', flow('bytesOut', rate)],
         ['records a second', flow('recordsIn', count)],
-        ['produce p99', duration(greatest(figures.map(({ produceP99Ms }) => produceP99Ms)))],
-        ['fullest disk', share(greatest(figures.map(diskUsed)))],
+        ['produce p99', duration(greatest(stats.map(({ produceP99Ms }) => produceP99Ms)))],
+        ['fullest disk', share(greatest(stats.map(diskUsed)))],
       ]}
     />
   );
 }
 
-function LastChanges() {
-  const { value, error, retry } = useAsked<ClusterEvents>(`events?limit=${CHANGES_SHOWN}`, FIGURES_MS);
+function RecentEvents() {
+  const { value, error, retry } = useApi<ClusterEvents>(`events?limit=${CHANGES_SHOWN}`, POLL_MS);
   return (
     <section>
       <h2>Last changes</h2>

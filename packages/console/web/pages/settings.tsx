@@ -1,6 +1,6 @@
 import type { SettingRow, SettingsChange, Settings as SettingsShape } from '@moldau/operations/shapes';
 import { useMemo, useState } from 'preact/hooks';
-import { ask, named } from '../api.ts';
+import { callApi, named } from '../api.ts';
 import { bytes, duration, UNKNOWN, visible } from '../format.ts';
 import { ChangeDialog } from '../parts/change.tsx';
 import { Dialog } from '../parts/dialog.tsx';
@@ -10,7 +10,7 @@ import { useFind } from '../parts/find-field.tsx';
 import { Loaded, sentence } from '../parts/problem.tsx';
 import { CELL_CHARACTERS_MAX, type Column, Table, textColumn } from '../parts/table.tsx';
 import { hrefWith, route, setQuery } from '../route.ts';
-import { useAsked, useTried } from '../use-asked.ts';
+import { useApi, useDryRun } from '../use-asked.ts';
 
 interface Props {
   readonly kind: 'topic' | 'broker';
@@ -25,7 +25,7 @@ const sources: Readonly<Record<string, string>> = {
   static: "the node's file",
 };
 
-/** The nearest first. */
+/** Orders sources from the most specific to the default. */
 const nearness = (row: SettingRow) => ['topic', 'broker', 'cluster', 'static', 'default'].indexOf(row.source);
 
 const columns: Column<SettingRow>[] = [
@@ -39,18 +39,18 @@ const columns: Column<SettingRow>[] = [
   textColumn('default', (row) => row.default, 'mono quiet'),
 ];
 
-/** Values are text from end to end, so none is rounded. */
+/** Values stay strings throughout, so that no 64-bit number is rounded. */
 export function Settings(props: Props) {
-  const asked = useAsked<SettingsShape>(`${pathOf(props)}?all=true&defaults=true`);
+  const result = useApi<SettingsShape>(`${pathOf(props)}?all=true&defaults=true`);
   const { filter, field } = useFind<SettingRow>('find a setting', ({ name }) => name);
   const rows = useMemo(
-    () => asked.value?.entries.toSorted((a, b) => nearness(a) - nearness(b) || (a.name < b.name ? -1 : 1)) ?? [],
-    [asked.value],
+    () => result.value?.entries.toSorted((a, b) => nearness(a) - nearness(b) || (a.name < b.name ? -1 : 1)) ?? [],
+    [result.value],
   );
   const open = rows.find(({ name }) => name === route.value.query.get('open'));
   const close = () => setQuery({ open: undefined });
   return (
-    <Loaded asked={asked} what="the settings">
+    <Loaded result={result} what="the settings">
       {() => (
         <>
           <div class="toolbar">{field}</div>
@@ -116,9 +116,9 @@ function Edit({ row, onClose, ...subject }: Props & { row: SettingRow; onClose: 
   const path = isForAll ? 'configs/broker' : pathOf(subject);
   const isRemoved = removes && row.source === scope;
   const change: SettingsChange = isRemoved ? { remove: [row.name] } : { set: { [row.name]: value } };
-  const tried = useTried('PATCH', path, (isRemoved || value !== row.value) && { ...change, validateOnly: true });
+  const tried = useDryRun('PATCH', path, (isRemoved || value !== row.value) && { ...change, validateOnly: true });
   const isMade = async () => {
-    const now = (await ask<SettingsShape>('GET', path)).entries.find(
+    const now = (await callApi<SettingsShape>('GET', path)).entries.find(
       (each) => each.name === row.name && each.source === scope,
     );
     return isRemoved ? now === undefined : now?.value === value;
@@ -131,7 +131,7 @@ function Edit({ row, onClose, ...subject }: Props & { row: SettingRow; onClose: 
       action="Save"
       fault={tried.error}
       command={['configs', 'alter', subject.kind, !isForAll && subject.name, option]}
-      run={() => ask('PATCH', path, change).then(() => `${row.name} is ${isRemoved ? 'no longer set' : 'set'}.`)}
+      run={() => callApi('PATCH', path, change).then(() => `${row.name} is ${isRemoved ? 'no longer set' : 'set'}.`)}
       isMade={row.sensitive ? 'it can safely be set again' : isMade}
       onClose={onClose}
     >

@@ -1,34 +1,36 @@
 import type { Failure } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ask, HttpError, type Told, toHttpError } from '../api.ts';
+import { callApi, type ErrorText, HttpError, toHttpError } from '../api.ts';
 import { visible } from '../format.ts';
 import { lost } from '../live.ts';
 import type { Word } from '../shell-line.ts';
-import { askAllAgain } from '../use-asked.ts';
+import { refreshAll } from '../use-asked.ts';
 import { MoldauCommand } from './command.tsx';
 import { Dialog } from './dialog.tsx';
 import { Field } from './field.tsx';
-import { tell } from './notice.tsx';
+import { notify } from './notice.tsx';
 import { Problem } from './problem.tsx';
 
 const LOOK_EVERY_MS = 1000;
 
 export interface ChangeProps {
-  /** The word on the button. */
+  /** The label of the submit button. */
   readonly action: string;
-  /** Makes the change. Resolves to a sentence that says what was done; without one, the form stays for a next step. */
+  /** Applies the change. Resolves to a success message, or to undefined if the form stays open for another step. */
   readonly run: () => Promise<string | undefined>;
-  /** Looks whether a change whose answer was lost has been made; or says where the visitor can look. */
+  /**
+   * Checks whether a change was applied after its response was lost. A string explains how the user can check instead.
+   */
   readonly isMade: (() => Promise<boolean>) | string;
   readonly onDone?: (() => void) | undefined;
-  /** What is wrong with the form as it stands. */
-  readonly fault?: Told | undefined;
-  /** False while something is still to be filled in, or to be seen. */
+  /** The form's current validation error. */
+  readonly fault?: ErrorText | undefined;
+  /** False while input or a preview is still missing. */
   readonly isReady?: boolean;
-  /** What the visitor has to type, for a change that cannot be taken back. */
+  /** The text that the user must type to confirm an irreversible change. */
   readonly confirmation?: string;
-  /** The words of the `moldau` command that does the same, and what stands before it. */
+  /** The arguments of the equivalent `moldau` command. `pipe` is the shell text that precedes it. */
   readonly command?: readonly Word[] | undefined;
   readonly pipe?: string | undefined;
   readonly children?: ComponentChildren;
@@ -46,7 +48,7 @@ export function ChangeDialog({ title, onClose, ...change }: ChangeProps & { titl
   );
 }
 
-/** A form that changes the cluster. Its button works only while the change can succeed. */
+/** A form that changes the cluster. Its button is enabled only while the change can succeed. */
 export function Change(props: ChangeProps) {
   const { action, fault, isReady = true, confirmation, command, pipe, children } = props;
   const [typed, setTyped] = useState('');
@@ -74,9 +76,9 @@ export function Change(props: ChangeProps) {
   );
 }
 
-/** A change whose answer is lost may have been made. So the page looks before it lets the visitor try again. */
+/** A change whose response was lost may have been applied, so the page checks before it allows a retry. */
 function useChange({ run, isMade, onDone }: ChangeProps) {
-  const [{ isBusy, error }, setState] = useState<{ isBusy: boolean; error?: Told }>({ isBusy: false });
+  const [{ isBusy, error }, setState] = useState<{ isBusy: boolean; error?: ErrorText }>({ isBusy: false });
   const isShown = useRef(true);
   useEffect(
     () => () => {
@@ -87,12 +89,12 @@ function useChange({ run, isMade, onDone }: ChangeProps) {
   const finish = (outcome: string | undefined) => {
     setState({ isBusy: false });
     if (outcome === undefined) return;
-    tell(outcome);
+    notify(outcome);
     if (isShown.current) onDone?.();
-    askAllAgain();
-    setTimeout(askAllAgain, LOOK_EVERY_MS); // this node may hear of it a moment after the controller has answered
+    refreshAll();
+    setTimeout(refreshAll, LOOK_EVERY_MS); // this node's image can lag behind the controller's response
   };
-  const fail = (error: Told) => (isShown.current ? setState({ isBusy: false, error }) : tell(error.what));
+  const fail = (error: ErrorText) => (isShown.current ? setState({ isBusy: false, error }) : notify(error.what));
   const look = async (what: string, isMade: () => Promise<boolean>) => {
     const why = 'the change may have been made or not';
     setState({ isBusy: true, error: { what, why, do: 'this page looks as soon as the cluster answers' } });
@@ -108,19 +110,19 @@ function useChange({ run, isMade, onDone }: ChangeProps) {
     try {
       finish(await run());
     } catch (thrown) {
-      const refusal = toHttpError(thrown);
-      if (!refusal.isUnsure) fail(refusal);
-      else if (typeof isMade !== 'string') await look(refusal.what, isMade);
-      else fail({ what: refusal.what, why: 'it may have been done or not', do: isMade });
+      const httpError = toHttpError(thrown);
+      if (!httpError.isUnsure) fail(httpError);
+      else if (typeof isMade !== 'string') await look(httpError.what, isMade);
+      else fail({ what: httpError.what, why: 'it may have been done or not', do: isMade });
     }
   };
   return { isBusy, error, start, forget: () => isBusy || setState({ isBusy }) };
 }
 
-/** Whether a route names something that is there. */
+/** Whether the resource at an API path exists. */
 export async function exists(path: string): Promise<boolean> {
   try {
-    await ask('GET', path);
+    await callApi('GET', path);
     return true;
   } catch (error) {
     if (toHttpError(error).status === 404) return false;
@@ -128,12 +130,12 @@ export async function exists(path: string): Promise<boolean> {
   }
 }
 
-/** Throws the first failure among the rows of an answer, and says how many of them were carried out. */
+/** Throws the first error among the rows of a response, with the number of rows that failed. */
 export function throwFailed(rows: readonly { readonly error?: Failure }[], things: string): void {
   const failed = rows.filter(({ error }) => error !== undefined);
   const first = failed[0]?.error;
   if (first === undefined) return;
-  if (rows.length > 1) askAllAgain();
+  if (rows.length > 1) refreshAll();
   const share = rows.length > 1 ? `${failed.length} of ${rows.length} ${things} failed: ` : '';
   throw new HttpError(first.code === 'REQUEST_TIMED_OUT' ? 504 : 400, { ...first, what: share + first.what });
 }

@@ -3,7 +3,7 @@ import { Table } from './table.tsx';
 
 export type Point = readonly [time: number, value: number];
 
-/** The course of a figure that stands beside it in numbers. */
+/** A decorative trend line for a number that is shown beside it. */
 export function Sparkline({ points }: { points: readonly Point[] }) {
   return (
     <svg class="sparkline" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -12,7 +12,7 @@ export function Sparkline({ points }: { points: readonly Point[] }) {
   );
 }
 
-/** A figure over time, from 0 to its greatest value, with the same as a table below it. */
+/** A time series from 0 to its maximum, with the same data as a table below it. */
 export function Chart({ name, points }: { name: string; points: readonly Point[] }) {
   const [first, last] = [points[0]!, points.at(-1)!];
   const words = `${name}: ${count(first[1])} at ${clock(first[0])}, ${count(last[1])} at ${clock(last[0])}`;

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Browsers give a page the clipboard over https and from this machine only. */
+/** Browsers offer the clipboard only over HTTPS and on localhost. */
 export function Copy({ text, label = 'Copy' }: { text: string; label?: string }) {
   const [outcome, setOutcome] = useState<string>();
   useEffect(() => setOutcome(undefined), [text]);
@@ -17,7 +17,7 @@ export function Copy({ text, label = 'Copy' }: { text: string; label?: string })
   );
 }
 
-/** Hands the visitor a file. */
+/** Starts a download. */
 export function saveFile(name: string, content: BlobPart): void {
   const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
   Object.assign(document.createElement('a'), { href, download: name }).click();

@@ -5,12 +5,12 @@ import { visible } from '../format.ts';
 interface Props {
   readonly title: string;
   readonly onClose: () => void;
-  /** A panel at the side of the page, for a row that was opened. */
+  /** Shows the dialog as a side panel, for the details of a row. */
   readonly isPanel?: boolean;
   readonly children: ComponentChildren;
 }
 
-/** Open as long as it is drawn. The first field gets the focus, and whatever had it before gets it back. */
+/** A modal that is open while mounted. It focuses its first field, and restores the previous focus when it closes. */
 export function Dialog({ title, onClose, isPanel = false, children }: Props) {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
@@ -26,7 +26,7 @@ export function Dialog({ title, onClose, isPanel = false, children }: Props) {
     };
   }, []);
   const cancel = (event: Event) => {
-    if (event.target !== element.current) return; // the chooser of a file field was closed
+    if (event.target !== element.current) return; // a file chooser was canceled
     event.preventDefault();
     onClose();
   };

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 
 export type Fact = readonly [name: string, value: ComponentChildren];
 
-/** Figures in a line, each below its name. */
+/** A row of labeled values. */
 export function Facts({ facts, isLarge }: { facts: readonly (Fact | false)[]; isLarge?: boolean }) {
   return (
     <dl class={isLarge ? 'facts large' : 'facts'}>

@@ -5,7 +5,7 @@ interface Props {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  /** Takes the room that is left in its line. */
+  /** Fills the remaining width of its line. */
   readonly isWide?: boolean;
 }
 
@@ -16,11 +16,11 @@ interface FieldProps extends Props {
   readonly autocomplete?: InputHTMLAttributes['autocomplete'];
   readonly required?: boolean;
   readonly isMono?: boolean;
-  /** An area of so many lines. */
+  /** Makes it a text area with this many lines. */
   readonly lines?: number;
 }
 
-/** The texts of a form, and for each name what ties a field to it. */
+/** Holds a form's values. `bound(name)` returns the props that bind a field to one of them. */
 export function useForm<Form extends Record<string, string>>(first: Form) {
   const [form, setForm] = useState(first);
   const bound = (name: keyof Form) => ({
@@ -30,7 +30,7 @@ export function useForm<Form extends Record<string, string>>(first: Form) {
   return { form, setForm, bound };
 }
 
-/** Numbers are typed as text too: a browser's field for numbers rounds. */
+/** Numbers use text inputs too, because a browser's number input rounds large values. */
 export function Field({ label, value, onChange, isWide, isMono, lines, type, ...rest }: FieldProps) {
   const common = {
     value,
@@ -51,7 +51,7 @@ export function Field({ label, value, onChange, isWide, isMono, lines, type, ...
   );
 }
 
-/** An option is its value, or a value and the words for it. */
+/** An option is a value, or a value and its label. */
 export type Option = string | readonly [value: string, words: string];
 
 export function Choice({ label, value, onChange, options }: Props & { options: readonly Option[] }) {
@@ -75,7 +75,7 @@ export function Choice({ label, value, onChange, options }: Props & { options: r
 interface TickProps {
   readonly isOn: boolean;
   readonly onChange: (isOn: boolean) => void;
-  /** Makes it one of the radio buttons of that name. */
+  /** Makes it a radio button in the group of this name. */
   readonly group?: string;
   readonly children: ComponentChildren;
 }

@@ -2,12 +2,12 @@ import { useMemo, useState } from 'preact/hooks';
 import { route, setQuery } from '../route.ts';
 import { Field } from './field.tsx';
 
-/** Browsers refuse more than some changes of the address in a second. */
+/** Browsers limit how often a page may change its URL. */
 const SETTLE_MS = 150;
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** A field that narrows a table down while it is typed in, and keeps its text in the address. */
+/** A search field that filters a table while the user types, and keeps its text in the URL. */
 export function useFind<Row>(label: string, textOf: (row: Row) => string) {
   const inAddress = route.value.query.get('find') ?? '';
   const [typed, setTyped] = useState<{ text: string; over: string }>();

@@ -4,13 +4,13 @@ import { visible } from '../format.ts';
 
 interface Props {
   readonly title: string;
-  /** What stands beside the title: state, tabs. */
+  /** Shown beside the title, such as a state or tabs. */
   readonly children?: ComponentChildren;
   /** Buttons, at the right. */
   readonly actions?: ComponentChildren;
 }
 
-/** The head of a page, and the title of its tab. */
+/** The heading of a page. It also sets the title of the browser tab. */
 export function Heading({ title, children, actions }: Props) {
   useTitle(title);
   return (

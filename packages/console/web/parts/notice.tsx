@@ -6,8 +6,8 @@ const SHOWN_MS = 8000;
 const text = signal('');
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Says for a while what a change has done. */
-export function tell(outcome: string): void {
+/** Briefly shows the outcome of a change. */
+export function notify(outcome: string): void {
   text.value = visible(outcome);
   clearTimeout(timer);
   timer = setTimeout(() => {

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 interface Props {
   readonly label: string;
   readonly look?: 'primary' | 'plain';
-  /** The dialog, given what closes it. */
+  /** Renders the dialog, given the function that closes it. */
   readonly children: (close: () => void) => ComponentChildren;
 }
 

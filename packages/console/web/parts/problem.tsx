@@ -1,16 +1,16 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { HttpError, type Told } from '../api.ts';
+import { type ErrorText, HttpError } from '../api.ts';
 import { visible } from '../format.ts';
 import { session } from '../session.ts';
-import type { RequestContext } from '../use-asked.ts';
+import type { QueryResult } from '../use-asked.ts';
 import { State } from './state.tsx';
 
-/** An answer that comes sooner needs no word. */
-const PATIENCE_MS = 400;
+/** A faster response needs no loading message. */
+const DELAY_MS = 400;
 
-/** What happened, why, and what to do. Retry is offered where it can help. */
-export function Problem({ error, retry }: { error: Told | undefined; retry?: (() => void) | undefined }) {
+/** Shows what failed, why, and what to do. Retry is offered only if it can help. */
+export function Problem({ error, retry }: { error: ErrorText | undefined; retry?: (() => void) | undefined }) {
   if (error === undefined) return null;
   const mayPass = !(error instanceof HttpError) || error.mayPass;
   return (
@@ -25,11 +25,11 @@ export function Problem({ error, retry }: { error: Told | undefined; retry?: (()
   );
 }
 
-/** Says what is awaited, and of whom, once that takes a while. */
-export function Awaited({ what }: { what: string }) {
+/** Shows what is loading and from which node, after a short delay. */
+export function Loading({ what }: { what: string }) {
   const [isLate, setLate] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), PATIENCE_MS);
+    const timer = setTimeout(() => setLate(true), DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
   const node = session.value?.node;
@@ -41,23 +41,23 @@ export function Awaited({ what }: { what: string }) {
 }
 
 interface LoadedProps<T> {
-  readonly asked: RequestContext<T>;
+  readonly result: QueryResult<T>;
   readonly what: string;
   readonly children: (value: T) => ComponentChildren;
 }
 
-/** An answer in its place. An error stands above what did load; the band tells of a lost node. */
-export function Loaded<T>({ asked: { value, error, retry }, what, children }: LoadedProps<T>) {
-  const isTold = value !== undefined && error?.code === 'NO_ANSWER';
+/** Renders a query's result, with any error above it. An unresponsive node is left to the banner. */
+export function Loaded<T>({ result: { value, error, retry }, what, children }: LoadedProps<T>) {
+  const isInBanner = value !== undefined && error?.code === 'NO_RESPONSE';
   return (
     <>
-      {!isTold && <Problem error={error} retry={retry} />}
-      {value !== undefined ? children(value) : error === undefined && <Awaited what={what} />}
+      {!isInBanner && <Problem error={error} retry={retry} />}
+      {value !== undefined ? children(value) : error === undefined && <Loading what={what} />}
     </>
   );
 }
 
-/** A text of the command line as a sentence. Names and commands keep their small letters, and get no full stop. */
+/** Turns a CLI message into a sentence. Names and commands keep their case and get no period. */
 export function sentence(text: string | null | undefined): string {
   if (!text) return '';
   const begun = /^(?!moldau )[a-z]+[ ,:]/.test(text) ? text[0]!.toUpperCase() + text.slice(1) : text;

@@ -5,12 +5,12 @@ import { afterPaint } from '../after-paint.ts';
 /** As in style.css. */
 export const ROW_HEIGHT = 32;
 
-/** A table of no more rows is drawn whole, and its rows may be of any height. */
+/** A table with at most this many rows is rendered in full, and its rows may have any height. */
 const WHOLE_ROWS_MAX = 60;
-/** Drawn above and below the screen, for the keyboard and a quick wheel. The first frame does without them. */
+/** Rendered above and below the viewport, for keyboard navigation and fast scrolling. The first frame omits them. */
 const SPARE_ROWS = 8;
 
-/** The first row to draw, and the one behind the last. */
+/** Returns the range of rows to render. `to` is exclusive. */
 export function useRowsOnScreen(body: RefObject<HTMLElement | null>, rows: number): [from: number, to: number] {
   const [first, setFirst] = useState(0);
   const [fitting, setFitting] = useState(rowsFitting);

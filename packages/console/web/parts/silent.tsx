@@ -1,6 +1,6 @@
 import { State } from './state.tsx';
 
-/** Says that a list is not whole. */
+/** Warns that a list is incomplete because nodes did not respond. */
 export function Silent({ nodes, things }: { nodes: readonly number[] | undefined; things: string }) {
   if (!nodes?.length) return null;
   return (

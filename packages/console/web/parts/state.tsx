@@ -4,7 +4,7 @@ export type Tone = 'good' | 'warn' | 'bad';
 
 const shapes = { good: '●', warn: '▲', bad: '✕' };
 
-/** State is a word and a shape, never a colour alone. Without a tone it is the word. */
+/** Shows a state as text and a shape, never by color alone. Without a tone it is plain text. */
 export function State({ is, children }: { is: Tone | undefined; children?: ComponentChildren }) {
   if (is === undefined) return <>{children}</>;
   return (

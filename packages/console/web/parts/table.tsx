@@ -7,11 +7,11 @@ import { ROW_HEIGHT, useRowsOnScreen } from './rows-on-screen.ts';
 export interface Column<Row> {
   readonly name: string;
   readonly cell: (row: Row) => ComponentChildren;
-  /** Makes the head a button. Numbers sort the largest first, and what is unknown comes last. */
+  /** Makes the column sortable. Numbers sort descending first, and unknown values come last. */
   readonly sort?: (row: Row) => number | string | null | undefined;
-  /** Classes of the cells: `number`, `mono`, `rest` for the room that is left, `wraps` in a table of few rows. */
+  /** CSS classes of the cells: `number`, `mono`, `rest` to fill the remaining width, or `wraps` in short tables. */
   readonly is?: string;
-  /** What the name means. */
+  /** The tooltip of the column header. */
   readonly title?: string;
 }
 
@@ -20,24 +20,24 @@ interface Props<Row> {
   readonly rows: readonly Row[];
   readonly columns: readonly (Column<Row> | false)[];
   readonly keyOf: (row: Row) => string | number;
-  /** The name under which the order stands in the address. */
+  /** The URL parameter that stores the sort order. */
   readonly sortName?: string;
-  /** The order unless the address has one: the name of a column, with `-` before it for the largest first. */
+  /** The default sort order: a column name, prefixed with `-` for descending. */
   readonly order?: string;
-  /** Applied after sorting, so a typed letter sorts nothing. Keep it the same function while it means the same. */
+  /** Applied after sorting, so that typing does not sort again. Keep the function's identity stable. */
   readonly filter?: ((row: Row) => boolean) | undefined;
-  /** Stands in place of a table without rows. */
+  /** Shown instead of the table if it has no rows. */
   readonly empty?: ComponentChildren;
-  /** Hears which rows are drawn. */
+  /** Called with the rows that are rendered. */
   readonly onScreen?: (rows: readonly Row[]) => void;
 }
 
-/** More never fit. */
+/** More characters never fit in a cell. */
 export const CELL_CHARACTERS_MAX = 300;
 
 const calm = matchMedia('(prefers-reduced-motion: reduce)');
 
-/** Draws the rows on the screen and a few around them, however many there are. */
+/** A virtualized table: it renders only the visible rows and a few around them. */
 export function Table<Row>(props: Props<Row>) {
   const { label, rows, keyOf, filter, sortName = 'sort', onScreen } = props;
   const columns = props.columns.filter((column) => column !== false);
@@ -77,12 +77,12 @@ export function Table<Row>(props: Props<Row>) {
   );
 }
 
-/** A column of text that others have written. */
+/** A column of untrusted text. */
 export function textColumn<Row>(name: string, of: (row: Row) => string | null | undefined, is = ''): Column<Row> {
   return { name, cell: (row) => visible(of(row)?.slice(0, CELL_CHARACTERS_MAX) || UNKNOWN), sort: of, is };
 }
 
-/** Where the table is too wide, its first two columns stay and the keyboard can scroll the rest. */
+/** If the table is too wide, its first two columns stay fixed and the keyboard can scroll the rest. */
 function Scroller({ label, children }: { label: string; children: ComponentChildren }) {
   const element = useRef<HTMLDivElement>(null);
   const [scrolls, setScrolls] = useState(false);
@@ -90,7 +90,7 @@ function Scroller({ label, children }: { label: string; children: ComponentChild
     const frame = element.current!;
     const observer = new ResizeObserver(() => {
       const isWide = frame.scrollWidth > frame.clientWidth;
-      // Only where it is needed: it makes the browser work out the style of every cell again.
+      // Set it only when needed, because it makes the browser recompute the style of every cell.
       if (isWide)
         frame.style.setProperty('--first-column', `${frame.querySelector('th')?.getBoundingClientRect().width}px`);
       else frame.style.removeProperty('--first-column');
@@ -127,11 +127,11 @@ function Head<Row>({ column, order, onSort }: { column: Column<Row>; order: stri
   );
 }
 
-/** A cell whose text has changed is tinted for a moment. One observer for the table costs less than a hook in each cell. */
+/** Briefly highlights cells whose text changed. One observer per table is cheaper than a hook per cell. */
 function tintChanges(frame: HTMLElement): MutationObserver {
   const observer = new MutationObserver((changes) => {
     for (const { target, oldValue } of changes) {
-      const isNews = oldValue !== target.nodeValue && oldValue !== UNKNOWN; // Preact writes every number anew
+      const isNews = oldValue !== target.nodeValue && oldValue !== UNKNOWN; // Preact rewrites unchanged numbers
       if (isNews && target.parentElement?.localName === 'td' && !calm.matches)
         target.parentElement.animate([{ backgroundColor: 'var(--tint)', offset: 0 }], 600);
     }

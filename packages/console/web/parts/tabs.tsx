@@ -7,7 +7,7 @@ export interface Tab {
   readonly badge?: ComponentChildren;
 }
 
-/** The views of one thing. Each is a link, so it can be sent to somebody. */
+/** Each tab is a link, so that its URL can be shared. */
 export function Tabs({ label, tabs }: { label: string; tabs: readonly (Tab | false)[] }) {
   return (
     <nav class="tabs" aria-label={label}>

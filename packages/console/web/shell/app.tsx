@@ -1,32 +1,32 @@
 import { useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { HttpError } from '../api.ts';
 import { clock } from '../format.ts';
-import { lost, paused, refusedStream } from '../live.ts';
+import { lost, paused, streamError } from '../live.ts';
 import { type Page, pages } from '../page-table.ts';
 import { Heading } from '../parts/heading.tsx';
 import { Notice } from '../parts/notice.tsx';
-import { Awaited, Problem } from '../parts/problem.tsx';
+import { Loading, Problem } from '../parts/problem.tsx';
 import { State } from '../parts/state.tsx';
 import { route } from '../route.ts';
-import { lookAtSession, may, refusedEntry, session } from '../session.ts';
+import { may, refreshSession, session, sessionError } from '../session.ts';
 import { Entry } from './entry.tsx';
 import { Top } from './top.tsx';
 
 export function App() {
   if (session.value === undefined)
-    return <main>{refusedEntry.value ? <Entry refusal={refusedEntry.value} /> : <Awaited what="the node" />}</main>;
+    return <main>{sessionError.value ? <Entry httpError={sessionError.value} /> : <Loading what="the node" />}</main>;
   return (
     <>
       <Top />
-      <Band />
+      <Banner />
       <Content />
       <Notice />
     </>
   );
 }
 
-/** Tells why figures stand still. */
-function Band() {
+/** A banner that explains why the page is not updating. */
+function Banner() {
   if (lost.value !== undefined)
     return (
       <div class="band" role="alert">
@@ -34,10 +34,10 @@ function Band() {
         goes on when it is back; every other node serves it too.
       </div>
     );
-  if (refusedStream.value !== undefined)
+  if (streamError.value !== undefined)
     return (
       <div class="band">
-        <Problem error={refusedStream.value} />
+        <Problem error={streamError.value} />
       </div>
     );
   return paused.value ? (
@@ -50,7 +50,7 @@ function Band() {
   ) : null;
 }
 
-/** A new view begins at its top, with the focus, so the keyboard goes on from there. */
+/** A new view scrolls to the top and takes the focus, so that keyboard navigation starts there. */
 function Content() {
   const element = useRef<HTMLElement>(null);
   const { path } = route.value;
@@ -58,10 +58,10 @@ function Content() {
   const isFirst = useRef(true);
   useLayoutEffect(() => {
     paused.value = false;
-    if (!isFirst.current) scrollTo(0, 0); // it makes the browser lay out the page at once
+    if (!isFirst.current) scrollTo(0, 0); // it forces a synchronous layout
     const keepsFocus = isFirst.current || element.current!.contains(document.activeElement);
     if (!keepsFocus) element.current!.focus({ preventScroll: true });
-    if (!isFirst.current) void lookAtSession(); // its rights may have changed
+    if (!isFirst.current) void refreshSession(); // permissions may have changed
     isFirst.current = false;
   }, [JSON.stringify(path)]);
   return (
@@ -90,7 +90,7 @@ function Loader({ name }: { name: string }) {
       <Problem error={new HttpError(503, { what: 'This page cannot be shown', why })} retry={() => location.reload()} />
     );
   }
-  return Shown === undefined ? <Awaited what="the page" /> : <Shown route={route.value} />;
+  return Shown === undefined ? <Loading what="the page" /> : <Shown route={route.value} />;
 }
 
 function Nowhere() {

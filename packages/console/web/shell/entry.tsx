@@ -3,14 +3,14 @@ import { type HttpError, toHttpError } from '../api.ts';
 import { Field } from '../parts/field.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { Problem } from '../parts/problem.tsx';
-import { logIn, lookAtSession } from '../session.ts';
+import { logIn, refreshSession } from '../session.ts';
 
-/** For a visitor who is not let in. */
-export function Entry({ refusal }: { refusal: HttpError }) {
+/** The page for a user without a session. */
+export function Entry({ httpError }: { httpError: HttpError }) {
   return (
     <div class="entry">
-      <Heading title={refusal.access === 'login' ? 'Log in to Moldau' : 'Moldau'} />
-      {refusal.access === 'login' ? <Login /> : <Problem error={refusal} retry={lookAtSession} />}
+      <Heading title={httpError.access === 'login' ? 'Log in to Moldau' : 'Moldau'} />
+      {httpError.access === 'login' ? <Login /> : <Problem error={httpError} retry={refreshSession} />}
     </div>
   );
 }

@@ -3,24 +3,24 @@ import { useState } from 'preact/hooks';
 import { count, visible } from '../format.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { Field } from '../parts/field.tsx';
-import { Awaited, Problem } from '../parts/problem.tsx';
+import { Loading, Problem } from '../parts/problem.tsx';
 import { href } from '../route.ts';
 import { may, mayListGroups } from '../session.ts';
-import { useAsked } from '../use-asked.ts';
-import { openPlaces } from './places.ts';
+import { useApi } from '../use-asked.ts';
+import { openSections } from './places.ts';
 
 const SHOWN_MAX = 12;
 
 type Found = readonly [name: string, kind: string, ...path: string[]];
 
-/** Anything by its name. Enter opens the first, the arrows choose another. */
+/** Finds a topic, group, broker or page by name. Enter opens the first result, and the arrow keys select another. */
 export function Find({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState('');
-  const topics = useAsked<TopicList>('topics');
-  const groups = useAsked<GroupList>(mayListGroups() && 'groups');
-  const brokers = useAsked<BrokerList>(may('describe') && 'brokers');
+  const topics = useApi<TopicList>('topics');
+  const groups = useApi<GroupList>(mayListGroups() && 'groups');
+  const brokers = useApi<BrokerList>(may('describe') && 'brokers');
   const found = matching(text, [
-    ...openPlaces().map(({ name, path }): Found => [name, 'page', path]),
+    ...openSections().map(({ name, path }): Found => [name, 'page', path]),
     ...(topics.value?.topics ?? []).map(({ name }): Found => [name, 'topic', 'topics', name]),
     ...(groups.value?.groups ?? []).map(({ group }): Found => [group, 'group', 'groups', group]),
     ...(brokers.value?.brokers ?? []).map(({ id }): Found => [`broker ${id}`, 'broker', 'brokers', String(id)]),
@@ -44,14 +44,14 @@ export function Find({ onClose }: { onClose: () => void }) {
           ))}
         </ul>
         {found.length > SHOWN_MAX && <p class="quiet">{count(found.length - SHOWN_MAX)} more. Type on.</p>}
-        {found.length === 0 && (isWaiting ? <Awaited what="the names" /> : <p class="quiet">Nothing has this name.</p>)}
+        {found.length === 0 && (isWaiting ? <Loading what="the names" /> : <p class="quiet">Nothing has this name.</p>)}
         <Problem error={topics.error ?? groups.error} />
       </form>
     </Dialog>
   );
 }
 
-/** The very name first, then those that begin so. */
+/** Ranks exact matches first, then prefix matches, then the rest. */
 function matching(text: string, all: readonly Found[]): Found[] {
   const wanted = text.trim().toLowerCase();
   const ranks: Found[][] = [[], [], []];

@@ -5,9 +5,9 @@ import { Dialog } from '../parts/dialog.tsx';
 import { Tick } from '../parts/field.tsx';
 import { go, route } from '../route.ts';
 import { session } from '../session.ts';
-import { openPlaces } from './places.ts';
+import { openSections } from './places.ts';
 
-/** The keys that work on every page. A page may give one of them an action of its own. */
+/** Binds the shortcuts that work on every page. A page may override them. */
 export function useCommonKeys(): void {
   useKey('j', () => moveInTable(1));
   useKey('k', () => moveInTable(-1));
@@ -18,7 +18,7 @@ export function useCommonKeys(): void {
     paused.value = !paused.value;
   });
   useLayoutEffect(() => {
-    const ends = openPlaces().map(({ key, path }) => bindKey(`g ${key}`, () => go([path])));
+    const ends = openSections().map(({ key, path }) => bindKey(`g ${key}`, () => go([path])));
     return () => {
       for (const end of ends) end();
     };
@@ -28,7 +28,7 @@ export function useCommonKeys(): void {
 export function KeyList({ onClose }: { onClose: () => void }) {
   const keys = [
     ['/', 'find a topic, group or broker by name'],
-    ...openPlaces().map(({ key, name }) => [`g ${key}`, `go to ${name}`]),
+    ...openSections().map(({ key, name }) => [`g ${key}`, `go to ${name}`]),
     ['j k', 'the next row, the one before; in a table the arrows too'],
     ['Enter', 'open the row'],
     ['Esc', 'close, or go back up'],
@@ -59,7 +59,7 @@ function focusedRow(): Element | null {
   return document.activeElement?.closest('tbody tr') ?? null;
 }
 
-/** Gives the focus to what opens the next row; in a row that opens nothing, to its first cell. */
+/** Focuses the link or button of the next row, or its first cell if it has neither. */
 function moveInTable(step: 1 | -1): boolean {
   const row = focusedRow();
   const rows = [...(row?.parentElement ?? document).querySelectorAll('main tbody tr:not(.gap)')];

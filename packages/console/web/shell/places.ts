@@ -6,7 +6,7 @@ export interface Section {
   readonly name: string;
   /** Pressed after `g`. */
   readonly key: string;
-  /** Unless told, it is for those with Describe on the cluster. */
+  /** By default, a section needs Describe on the cluster. */
   readonly isOpen?: () => boolean;
 }
 
@@ -21,7 +21,7 @@ const places: readonly Section[] = [
   { path: 'security', name: 'Security', key: 's' },
 ];
 
-/** The pages that this visitor can open. */
-export function openPlaces(): Section[] {
+/** Returns the sections that the user may open. */
+export function openSections(): Section[] {
   return places.filter(({ path, isOpen }) => Object.hasOwn(pages, path) && (isOpen?.() ?? may('describe')));
 }

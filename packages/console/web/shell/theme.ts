@@ -7,7 +7,7 @@ const chosen = signal(recall('theme'));
 
 export const theme = computed(() => chosen.value ?? ofSystem.value);
 
-/** Whoever chooses what the system says follows the system again. */
+/** Switching to the system's current theme makes the page follow the system again. */
 export function switchTheme(): void {
   const other = theme.value === 'dark' ? 'light' : 'dark';
   chosen.value = other === ofSystem.value ? undefined : other;

@@ -4,7 +4,7 @@ import { toHttpError } from '../api.ts';
 import { counted, visible } from '../format.ts';
 import { useKey } from '../keyboard.ts';
 import { lost } from '../live.ts';
-import { tell } from '../parts/notice.tsx';
+import { notify } from '../parts/notice.tsx';
 import { State } from '../parts/state.tsx';
 import { Tabs } from '../parts/tabs.tsx';
 import { href, route } from '../route.ts';
@@ -12,11 +12,11 @@ import { logOut, may, session } from '../session.ts';
 import { useLive } from '../use-live.ts';
 import { Find } from './find.tsx';
 import { KeyList, useCommonKeys } from './keys.tsx';
-import { openPlaces } from './places.ts';
+import { openSections } from './places.ts';
 import { switchTheme, theme } from './theme.ts';
 
-/** Those who listen to the page hear of a new finding once in this time at most. */
-const TELLING_MS = 10_000;
+/** Screen readers announce a new finding at most once in this interval. */
+const ANNOUNCE_MS = 10_000;
 
 export function Top() {
   const [open, setOpen] = useState<'find' | 'keys'>();
@@ -24,8 +24,8 @@ export function Top() {
   useKey('?', () => setOpen('keys'));
   useCommonKeys();
   const { principal, access, readOnly } = session.value!;
-  const here = route.value.path[0] ?? openPlaces()[0]!.path;
-  const tabs = openPlaces().map(({ name, path }) => ({ name, href: href([path]), isOpen: path === here }));
+  const here = route.value.path[0] ?? openSections()[0]!.path;
+  const tabs = openSections().map(({ name, path }) => ({ name, href: href([path]), isOpen: path === here }));
   return (
     <header class="top">
       <div>
@@ -49,7 +49,7 @@ export function Top() {
             <button
               type="button"
               class="plain"
-              onClick={() => logOut().catch((error) => tell(toHttpError(error).what))}
+              onClick={() => logOut().catch((error) => notify(toHttpError(error).what))}
             >
               Log out
             </button>
@@ -64,7 +64,7 @@ export function Top() {
 
 function Health() {
   const findings = useLive('cluster').value?.[0]?.findings;
-  const told = useNewFinding(findings);
+  const announcement = useNewFinding(findings);
   return (
     <span class="health">
       {findings !== undefined && lost.value === undefined && (
@@ -73,26 +73,26 @@ function Health() {
         </State>
       )}
       <span class="unseen" aria-live="polite">
-        {told}
+        {announcement}
       </span>
     </span>
   );
 }
 
-/** The words of the finding that came last, of a kind that was not there before. */
+/** Returns the text of the latest finding of a kind that was not present before. */
 function useNewFinding(findings: readonly Finding[] | undefined): string {
-  const [told, setTold] = useState({ text: '', at: 0 });
+  const [announcement, setAnnouncement] = useState({ text: '', at: 0 });
   const known = useRef<readonly Finding[]>(undefined);
   useEffect(() => {
     if (findings === undefined) return;
     known.current ??= findings;
     const fresh = findings.find(({ finding }) => !known.current!.some((old) => old.finding === finding));
-    const tellIt = () => {
+    const announce = () => {
       known.current = findings;
-      if (fresh !== undefined) setTold({ text: fresh.what, at: Date.now() });
+      if (fresh !== undefined) setAnnouncement({ text: fresh.what, at: Date.now() });
     };
-    const timer = setTimeout(tellIt, fresh === undefined ? 0 : told.at + TELLING_MS - Date.now());
+    const timer = setTimeout(announce, fresh === undefined ? 0 : announcement.at + ANNOUNCE_MS - Date.now());
     return () => clearTimeout(timer);
   }, [findings]);
-  return visible(told.text);
+  return visible(announcement.text);
 }

@@ -9,7 +9,7 @@ import { type Column, Table } from '../../parts/table.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { href } from '../../route.ts';
 import { may } from '../../session.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 import { ClientTable } from '../clients.tsx';
 import { Settings } from '../settings.tsx';
 import { type Broker, BrokerState, diskUsed, useBrokers } from './broker-rows.tsx';
@@ -48,7 +48,7 @@ export function BrokerPage({ id, tab = '' }: { id: string; tab: string | undefin
           />
         )}
       </Heading>
-      <Loaded asked={brokers} what="the broker">
+      <Loaded result={brokers} what="the broker">
         {() =>
           broker === undefined ? (
             <Problem error={{ what: `There is no broker ${id}`, do: 'the page Brokers lists those that there are' }} />
@@ -73,7 +73,7 @@ export function quorumRole({ leaderId, voters, observers }: Quorum, id: number):
 }
 
 function BrokerFacts({ broker }: { broker: Broker }) {
-  const quorum = useAsked<Quorum>('quorum', FIGURES_MS).value;
+  const quorum = useApi<Quorum>('quorum', POLL_MS).value;
   const free = broker.diskUsableBytes == null ? '' : `, ${bytes(broker.diskUsableBytes)} free`;
   return (
     <Facts
@@ -114,9 +114,9 @@ const heldColumns: Column<HostedReplica>[] = [
 ];
 
 function Held({ id }: { id: string }) {
-  const asked = useAsked<BrokerPartitions>(`brokers/${named(id)}/partitions`, 5 * FIGURES_MS);
+  const result = useApi<BrokerPartitions>(`brokers/${named(id)}/partitions`, 5 * POLL_MS);
   return (
-    <Loaded asked={asked} what="its partitions">
+    <Loaded result={result} what="its partitions">
       {({ partitions }) => (
         <div class="narrow">
           <Table

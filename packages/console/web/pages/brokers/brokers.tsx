@@ -6,7 +6,7 @@ import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { href, type PageProps } from '../../route.ts';
 import { may } from '../../session.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 import { BrokerPage, quorumRole } from './broker.tsx';
 import { type Broker, brokerColumns, sum, useBrokers } from './broker-rows.tsx';
 import { Elect } from './elect.tsx';
@@ -17,7 +17,7 @@ export function Brokers({ route: { path } }: PageProps) {
 
 function BrokerList() {
   const { brokers } = useBrokers();
-  const quorum = useAsked<Quorum>('quorum', FIGURES_MS);
+  const quorum = useApi<Quorum>('quorum', POLL_MS);
   const actions = may('alter') && (
     <>
       <Elect />
@@ -29,13 +29,13 @@ function BrokerList() {
   return (
     <>
       <Heading title="Brokers" actions={actions} />
-      <Loaded asked={brokers} what="the brokers">
+      <Loaded result={brokers} what="the brokers">
         {(rows) => (
           <Table label="Brokers" rows={rows} keyOf={({ id }) => id} order="broker" columns={columnsFor(rows)} />
         )}
       </Loaded>
       <h2>Metadata quorum</h2>
-      <Loaded asked={quorum} what="the quorum">
+      <Loaded result={quorum} what="the quorum">
         {(value) => <QuorumTable quorum={value} />}
       </Loaded>
     </>

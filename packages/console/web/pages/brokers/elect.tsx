@@ -1,5 +1,5 @@
 import type { Elections } from '@moldau/operations/shapes';
-import { ask } from '../../api.ts';
+import { callApi } from '../../api.ts';
 import { counted } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Opener } from '../../parts/opener.tsx';
@@ -24,7 +24,7 @@ export function Elect() {
 }
 
 async function elect(): Promise<string> {
-  const { elected, results } = await ask<Elections>('POST', 'elections', {});
+  const { elected, results } = await callApi<Elections>('POST', 'elections', {});
   if (results.length === 0) return 'Every partition has its preferred leader already.';
   const failed = results.flatMap(({ error }) => error ?? []);
   const done = `${counted(elected, 'partition')} went back to the preferred leader.`;

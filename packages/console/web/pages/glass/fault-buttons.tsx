@@ -6,7 +6,7 @@ import type { Faults } from './use-faults.ts';
 
 export type Ways = Extract<Fault, { fault: 'cut' }>['ways'];
 
-/** How a node is cut from all others that any cut names; undefined where it is not. */
+/** Returns the directions in which a node is cut off from all other nodes that appear in the cuts, or undefined. */
 export function waysCut(id: number, cuts: readonly Cut[]): Ways | undefined {
   const others = [...new Set(cuts.flatMap(({ from, to }) => [from, to]))].filter((other) => other !== id);
   const isCut = (from: number, to: number) => cuts.some((cut) => cut.from === from && cut.to === to);
@@ -15,7 +15,7 @@ export function waysCut(id: number, cuts: readonly Cut[]): Ways | undefined {
   return isOut ? (isIn ? 'both' : 'out') : isIn ? 'in' : undefined;
 }
 
-/** Each turns into what undoes it, so the focus stays where it is. */
+/** Each button turns into its opposite, so that the keyboard focus stays in place. */
 export function NodeButtons({ id: node, faults, ways }: { id: number; faults: Faults; ways: Ways }) {
   const { state, cause } = faults;
   const process = state?.nodes.find(({ id }) => id === node)?.process;

@@ -17,24 +17,26 @@ const SPEEDS = [
 ] as const;
 
 interface Props {
-  readonly film: Recording;
+  readonly recording: Recording;
   readonly chooser: ComponentChildren;
   readonly problem: ComponentChildren;
   onClose(): void;
 }
 
-/** Plays a film from its beginning. */
-export function FilmGlass({ film, chooser, problem, onClose }: Props) {
+/** Plays a simulator recording from its start. */
+export function RecordedGlass({ recording, chooser, problem, onClose }: Props) {
   const [chosen, setChosen] = useState(0);
   const [speed, setSpeed] = useState('1');
-  const reel = film.reels[chosen] ?? film.reels[0]!;
-  const playing = usePlaying(film, reel, Number(speed));
+  const reel = recording.reels[chosen] ?? recording.reels[0]!;
+  const playing = usePlaying(recording, reel, Number(speed));
   const top = useRef<HTMLDivElement>(null);
   useEffect(() => {
     top.current?.closest('main')?.focus({ preventScroll: true });
     scrollTo(0, 0);
-  }, [film]);
-  const reels = film.reels.map(({ topic, partition }, at) => [String(at), visible(`${topic}-${partition}`)] as const);
+  }, [recording]);
+  const reels = recording.reels.map(
+    ({ topic, partition }, at) => [String(at), visible(`${topic}-${partition}`)] as const,
+  );
   const close = (
     <button type="button" onClick={onClose}>
       Back to the cluster
@@ -42,7 +44,7 @@ export function FilmGlass({ film, chooser, problem, onClose }: Props) {
   );
   return (
     <div ref={top}>
-      <Heading title={`Film: ${film.title}`} actions={close} />
+      <Heading title={`Film: ${recording.title}`} actions={close} />
       {problem}
       <Stage
         {...playing}
@@ -52,28 +54,28 @@ export function FilmGlass({ film, chooser, problem, onClose }: Props) {
       >
         <Choice
           label="Partition"
-          value={String(film.reels.indexOf(reel))}
+          value={String(recording.reels.indexOf(reel))}
           options={reels}
           onChange={(to) => setChosen(Number(to))}
         />
       </Stage>
-      <div class="toolbar glass-film">{chooser}</div>
+      <div class="toolbar glass-recording">{chooser}</div>
     </div>
   );
 }
 
-/** Another reel of the same film goes on at the same time. */
-function usePlaying(film: Recording, reel: PartitionRecording, speed: number): Playing {
+/** Switching to another partition of the same recording keeps the playback position. */
+function usePlaying(recording: Recording, reel: PartitionRecording, speed: number): Playing {
   const history = useMemo(() => historyOf(reel), [reel]);
   const [begin, end] = [history.moments[0]!.time, history.moments.at(-1)!.time];
-  const position = useMemo(() => ({ at: 0 }), [film]);
+  const position = useMemo(() => ({ at: 0 }), [recording]);
   const [stopped, setStopped] = useState<{ of: Recording }>();
-  const isPlaying = stopped?.of !== film;
+  const isPlaying = stopped?.of !== recording;
   const redraw = useRedraw();
   useEffect(() => {
     if (!isPlaying) return;
     const timer = setInterval(() => {
-      if (position.at >= end) return setStopped({ of: film });
+      if (position.at >= end) return setStopped({ of: recording });
       position.at = Math.max(begin, position.at) + TICK_MS * speed;
       redraw();
     }, TICK_MS);
@@ -87,11 +89,11 @@ function usePlaying(film: Recording, reel: PartitionRecording, speed: number): P
     toggleWord: isPlaying ? 'Freeze' : 'Play',
     onToggle: () => {
       if (!isPlaying && position.at >= end) position.at = begin;
-      setStopped(isPlaying ? { of: film } : undefined);
+      setStopped(isPlaying ? { of: recording } : undefined);
     },
     onSeek: (time) => {
       position.at = time;
-      setStopped({ of: film });
+      setStopped({ of: recording });
     },
   };
 }

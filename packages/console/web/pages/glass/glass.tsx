@@ -1,36 +1,36 @@
 import { useEffect, useState } from 'preact/hooks';
 import { RECORDING_BYTES_MAX, type Recording, readRecording } from '../../../src/shapes/recording.ts';
-import type { Told } from '../../api.ts';
+import type { ErrorText } from '../../api.ts';
 import { bytes } from '../../format.ts';
 import { FileField } from '../../parts/field.tsx';
 import { Problem } from '../../parts/problem.tsx';
 import type { PageProps } from '../../route.ts';
-import { FilmGlass } from './film-glass.tsx';
+import { RecordedGlass } from './film-glass.tsx';
 import { LiveGlass } from './live-glass.tsx';
 
-const HOW_FILMED = 'write one with: npm run sim -- --seed 7 --film seed-7.json';
+const HOW_TO_RECORD = 'write one with: npm run sim -- --seed 7 --film seed-7.json';
 
-/** `#/glass/TOPIC/N`: replication as it happens, or as a film has it. A film never leaves the browser. */
+/** `#/glass/TOPIC/N`: replication, live or from a recording. A recording is never uploaded. */
 export function Glass({ route }: PageProps) {
-  const [shown, setShown] = useState<{ film?: Recording | undefined; error?: Told }>({});
+  const [shown, setShown] = useState<{ recording?: Recording | undefined; error?: ErrorText }>({});
   const open = async (file: File | undefined) => {
     if (file === undefined) return;
-    const read = await filmIn(file);
-    if (!('why' in read)) return setShown({ film: read });
-    setShown(({ film }) => ({
-      film,
-      error: { what: `The file ${file.name} is no film`, why: read.why, do: HOW_FILMED },
+    const read = await readRecordingFile(file);
+    if (!('why' in read)) return setShown({ recording: read });
+    setShown(({ recording }) => ({
+      recording,
+      error: { what: `The file ${file.name} is no film`, why: read.why, do: HOW_TO_RECORD },
     }));
   };
   useDrops(open);
   useEffect(() => setShown({}), [route.path.join('/')]);
   const chooser = <FileField label="Play a film of the simulator, or drop it here" onChange={open} />;
   const problem = <Problem error={shown.error} />;
-  if (shown.film === undefined) return <LiveGlass path={route.path} chooser={chooser} problem={problem} />;
-  return <FilmGlass film={shown.film} chooser={chooser} problem={problem} onClose={() => setShown({})} />;
+  if (shown.recording === undefined) return <LiveGlass path={route.path} chooser={chooser} problem={problem} />;
+  return <RecordedGlass recording={shown.recording} chooser={chooser} problem={problem} onClose={() => setShown({})} />;
 }
 
-async function filmIn(file: File): Promise<ReturnType<typeof readRecording>> {
+async function readRecordingFile(file: File): Promise<ReturnType<typeof readRecording>> {
   if (file.size > RECORDING_BYTES_MAX)
     return { why: `it has ${bytes(file.size)}, and a film ${bytes(RECORDING_BYTES_MAX)} at most` };
   return await file.text().then(readRecording, () => ({ why: 'it cannot be read' }));

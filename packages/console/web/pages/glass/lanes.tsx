@@ -4,9 +4,9 @@ import type { Moment } from '../../../src/stats/history.ts';
 import { offsetsShown, piecesOf, type Range, roundNumbers } from '../../../src/stats/log-rows.ts';
 import { count } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
-import { epochColour, roleOf, standingOf } from './node-words.ts';
+import { epochColor, membershipOf, roleOf } from './node-words.ts';
 
-/** Of a lane, what lies to the right of the longest log. */
+/** The empty share of a row to the right of the longest log. */
 const HEADROOM = 0.04;
 
 interface Props {
@@ -14,14 +14,14 @@ interface Props {
   readonly buttons?: ((id: number) => ComponentChildren) | undefined;
 }
 
-/** One lane for each node. The pictures are for the eye; the table below says the same. */
-export function Lanes({ moment, buttons }: Props) {
+/** Draws one row per node. The Replicas table has the same data for screen readers. */
+export function ReplicaRows({ moment, buttons }: Props) {
   const shown = offsetsShown(moment);
   const range = { from: shown.from, to: shown.to + (shown.to - shown.from) * HEADROOM };
-  const lastTick = range.to - (range.to - range.from) / 10; // the edge would cut its number short
+  const lastTick = range.to - (range.to - range.from) / 10; // a later label would be clipped
   const ticks = moment.agreed ? roundNumbers(shown, 6).filter((offset) => offset <= lastTick) : [];
   return (
-    <div class={buttons ? 'glass-lanes with-buttons' : 'glass-lanes'}>
+    <div class={buttons ? 'glass-rows with-buttons' : 'glass-rows'}>
       <div class="glass-axis" aria-hidden="true">
         {ticks.map((offset) => (
           <span key={offset} style={{ left: percent(offset, range) }}>
@@ -33,10 +33,10 @@ export function Lanes({ moment, buttons }: Props) {
         const [role, tone] = roleOf(node, moment);
         return (
           // biome-ignore lint/a11y/useSemanticElements: a fieldset is no grid
-          <div key={node.id} class="glass-lane" role="group" aria-label={`node ${node.id}`}>
+          <div key={node.id} class="glass-row" role="group" aria-label={`node ${node.id}`}>
             <div class="glass-name">
               <strong>node {node.id}</strong> <State is={tone}>{role}</State>
-              <small>{standingOf(node, moment)}</small>
+              <small>{membershipOf(node, moment)}</small>
             </div>
             <Track node={node} moment={moment} range={range} />
             {buttons && <div class="glass-buttons">{buttons(node.id)}</div>}
@@ -78,7 +78,7 @@ function Log({ replica, range, isHeard }: { replica: ReplicaFrame; range: Range;
         <span
           key={`${piece.epoch} ${piece.stage}`}
           class={`glass-piece ${piece.stage}`}
-          style={{ ...stretch(piece, range), '--epoch': epochColour(piece.epoch) }}
+          style={{ ...stretch(piece, range), '--epoch': epochColor(piece.epoch) }}
         >
           {piece.stage === 'flushed' && piece.epoch >= 0 && <b data-epoch={piece.epoch} />}
         </span>

@@ -4,22 +4,22 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { type FaultState, GLASS_TOPIC } from '../../../src/shapes/faults.ts';
 import type { GlassFrame, GlassRow, NodeFrame } from '../../../src/shapes/glass.ts';
 import { History } from '../../../src/stats/history.ts';
-import type { Told } from '../../api.ts';
+import type { ErrorText } from '../../api.ts';
 import { clock, visible } from '../../format.ts';
 import { useFrames } from '../../live.ts';
 import { Choice } from '../../parts/field.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { Awaited, Problem } from '../../parts/problem.tsx';
+import { Loading, Problem } from '../../parts/problem.tsx';
 import { go } from '../../route.ts';
 import { session } from '../../session.ts';
-import { useAsked } from '../../use-asked.ts';
+import { useApi } from '../../use-asked.ts';
 import { NodeButtons, type Ways, WriteButtons, writerFacts } from './fault-buttons.tsx';
 import { Stage } from './stage.tsx';
 import { useFaults } from './use-faults.ts';
 import { useRedraw } from './use-redraw.ts';
 
 const KEPT_MS = 5 * 60_000;
-/** Others are reached from their own page. */
+/** Further topics and partitions can be opened from their own page. */
 const CHOICES_MAX = 500;
 const WAYS = [
   ['both', 'both ways'],
@@ -33,31 +33,31 @@ interface Props {
   readonly problem: ComponentChildren;
 }
 
-/** The cluster as it is now. Without a topic in the address it shows that of Write, else the first there is. */
+/** Shows the live cluster. Without a topic in the URL, it shows the Write button's topic, or else the first topic. */
 export function LiveGlass({ path: [, named, index = '0'], chooser, problem }: Props) {
-  const { value, error, retry } = useAsked<{ topics: TopicRow[] }>('topics');
+  const { value, error, retry } = useApi<{ topics: TopicRow[] }>('topics');
   const topics = value?.topics.filter(({ internal }) => !internal);
   const first = useRef<string | undefined>(undefined);
   first.current ??= topics && ((topics.find(({ name }) => name === GLASS_TOPIC) ?? topics[0])?.name ?? GLASS_TOPIC);
   const topic = named ?? first.current;
   const name = topic && `${topic}-${index}`;
-  const { history, faults, refusal } = useHistory(name);
+  const { history, faults, viewError } = useHistory(name);
   const [ways, setWays] = useState<Ways>('both');
   const [frozen, setFrozen] = useState<{ of: History; at: number; until: number }>();
   const still = frozen?.of === history ? frozen : undefined;
   const now = history.moments.at(-1)?.time;
   const onWrite = () => {
-    retry?.(); // it may have made its topic
+    retry?.(); // Write may have created its topic
     if (name !== `${GLASS_TOPIC}-0`) go(['glass', GLASS_TOPIC, 0]);
   };
   const seek = (at: number) => setFrozen({ of: history, at, until: Math.max(at, still?.until ?? now!) });
   return (
     <>
       <Heading title={name ? `Glass: ${name}` : 'Glass'} actions={<WriteButtons faults={faults} onWrite={onWrite} />} />
-      <Problem error={faults.error ?? refusal ?? (topic === undefined ? error : undefined)} />
+      <Problem error={faults.error ?? viewError ?? (topic === undefined ? error : undefined)} />
       {problem}
       {now === undefined ? (
-        (refusal ?? error) === undefined && <Awaited what="the replicas" />
+        (viewError ?? error) === undefined && <Loading what="the replicas" />
       ) : (
         <Stage
           history={history}
@@ -79,21 +79,21 @@ export function LiveGlass({ path: [, named, index = '0'], chooser, problem }: Pr
           <PartitionChoice topics={topics ?? []} topic={topic!} index={index} />
         </Stage>
       )}
-      <div class="toolbar glass-film">{chooser}</div>
+      <div class="toolbar glass-recording">{chooser}</div>
     </>
   );
 }
 
 function useHistory(name: string | undefined) {
   const history = useMemo(() => new History(KEPT_MS), [name]);
-  const [refusal, setRefusal] = useState<{ of: History; error: Told }>();
+  const [viewError, setViewError] = useState<{ of: History; error: ErrorText }>();
   const redraw = useRedraw();
   const known = useRef<FaultState | undefined>(undefined);
   const add = (frame: GlassFrame) => history.add(withProcesses(frame, known.current), known.current?.cuts);
   const faults = useFaults(session.value?.faults === true, (state) => {
     known.current = state;
     for (const mark of state.marks) history.mark(mark);
-    // No frames come while the page looks for another node, and none at all after the last has ended.
+    // No frames arrive while the page fails over to another node, or after the last node has stopped.
     const last = history.moments.at(-1);
     const isNews = last && withProcesses(last, state).nodes.some((node, index) => node !== last.nodes[index]);
     if (last && (isNews || !state.nodes.some(({ process }) => process === 'running')))
@@ -101,17 +101,19 @@ function useHistory(name: string | undefined) {
     redraw();
   });
   useFrames<GlassRow>(name && `glass:${name}`, ({ set, error }) => {
-    setRefusal(error && { of: history, error });
+    setViewError(error && { of: history, error });
     for (const row of set.toReversed()) {
       if ('frame' in row) add(row.frame);
       else history.mark({ time: row.event.time, source: 'decision', text: row.event.text });
     }
     redraw();
   });
-  return { history, faults, refusal: refusal?.of === history ? refusal.error : undefined };
+  return { history, faults, viewError: viewError?.of === history ? viewError.error : undefined };
 }
 
-/** `moldau up` knows first that a process has ended, and it alone knows of the last that is paused. */
+/**
+ * Applies the process states from `moldau up`, which sees an exit first and alone can report the last node as paused.
+ */
 function withProcesses(frame: GlassFrame, faults: FaultState | undefined): GlassFrame {
   const noneRuns = faults?.nodes.every(({ process }) => process !== 'running');
   const nodes = frame.nodes.map((node): NodeFrame => {

@@ -5,7 +5,7 @@ import { waysCut } from './fault-buttons.tsx';
 
 export type Words = readonly [text: string, tone?: Tone | undefined];
 
-const UNHEARD: Readonly<Record<Exclude<NodeFrame['state'], 'heard'>, Words>> = {
+const UNRESPONSIVE: Readonly<Record<Exclude<NodeFrame['state'], 'heard'>, Words>> = {
   awaited: ['asked…'],
   silent: ['silent', 'warn'],
   gone: ['gone', 'bad'],
@@ -13,25 +13,25 @@ const UNHEARD: Readonly<Record<Exclude<NodeFrame['state'], 'heard'>, Words>> = {
 };
 const CUT = { both: 'cut off', out: 'cannot call', in: 'cannot be called' } as const;
 
-/** What a node is to the partition, by its own word. */
+/** The node's role for the partition, as the node itself reports it. */
 export function roleOf({ id, state, replica }: NodeFrame, { agreed }: Moment): Words {
-  if (state !== 'heard') return UNHEARD[state];
+  if (state !== 'heard') return UNRESPONSIVE[state];
   if (replica === null) return [agreed?.replicas.includes(id) ? 'starting' : 'no replica'];
   if (replica.role === 'follower') return ['follower'];
   if (replica.role !== 'leader') return ['has no leader', 'warn'];
   return replica.leaderEpoch < (agreed?.leaderEpoch ?? 0) ? ['believes it leads', 'warn'] : ['♛ leader'];
 }
 
-/** What the cluster thinks of it, and what was done to it. */
-export function standingOf({ id }: NodeFrame, { agreed, cuts }: Moment): string {
+/** The node's ISR membership, and any network cut that affects it. */
+export function membershipOf({ id }: NodeFrame, { agreed, cuts }: Moment): string {
   const ways = waysCut(id, cuts);
-  const seat = agreed?.replicas.includes(id) ? (agreed.isr.includes(id) ? 'in sync' : 'out of sync') : [];
-  return [seat, ways ? CUT[ways] : []].flat().join(', ');
+  const membership = agreed?.replicas.includes(id) ? (agreed.isr.includes(id) ? 'in sync' : 'out of sync') : [];
+  return [membership, ways ? CUT[ways] : []].flat().join(', ');
 }
 
-/** What a voter is to the quorum. */
-export function seatOf({ id, state, member }: NodeFrame): Words {
-  if (state !== 'heard' || member === null) return UNHEARD[state === 'heard' ? 'awaited' : state];
+/** A voter's role in the metadata quorum. */
+export function quorumRoleOf({ id, state, member }: NodeFrame): Words {
+  if (state !== 'heard' || member === null) return UNRESPONSIVE[state === 'heard' ? 'awaited' : state];
   const { role, epoch, leader, votedFor } = member;
   const vote = votedFor < 0 || votedFor === id ? '' : `, voted for ${votedFor}`;
   if (role === 'leader') return [`♛ leads, epoch ${epoch}`];
@@ -43,6 +43,6 @@ export function seatOf({ id, state, member }: NodeFrame): Words {
   ];
 }
 
-export function epochColour(epoch: number): string {
+export function epochColor(epoch: number): string {
   return epoch < 0 ? 'var(--frame)' : `var(--epoch-${epoch % 6})`;
 }

@@ -5,22 +5,22 @@ import { count } from '../../format.ts';
 import { type Fact, Facts } from '../../parts/facts.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { Lanes, Legend } from './lanes.tsx';
-import { roleOf, seatOf, standingOf } from './node-words.ts';
+import { Legend, ReplicaRows } from './lanes.tsx';
+import { membershipOf, quorumRoleOf, roleOf } from './node-words.ts';
 import { Marks, type Playing, Timeline } from './timeline.tsx';
 
 interface Props extends Playing {
-  /** Beside those of the partition. */
+  /** Shown after the partition's own facts. */
   readonly facts: readonly Fact[];
   readonly buttons?: ((id: number) => ComponentChildren) | undefined;
-  /** What is said while there is no such partition. */
+  /** Shown while the partition does not exist. */
   readonly absent: ComponentChildren;
-  /** At the right of `children`, which choose the partition. */
+  /** Shown to the right of `children`, which select the partition. */
   readonly tools: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-/** One moment of a history, be it of the cluster or of a film. */
+/** Shows one moment of a live or recorded history. */
 export function Stage({ facts, buttons, absent, tools, children, ...playing }: Props) {
   const moment = playing.history.at(playing.at)!;
   const voters = moment.nodes.filter(({ votes }) => votes);
@@ -31,7 +31,7 @@ export function Stage({ facts, buttons, absent, tools, children, ...playing }: P
         {moment.agreed ? <Facts facts={[...agreedFacts(moment), ...facts]} /> : <p class="quiet">{absent}</p>}
         {tools}
       </div>
-      <Lanes moment={moment} buttons={buttons} />
+      <ReplicaRows moment={moment} buttons={buttons} />
       {moment.agreed && <Legend />}
       <Timeline {...playing} />
       <div class="glass-below">
@@ -72,28 +72,28 @@ function agreedFacts({ agreed }: Moment): Fact[] {
   ];
 }
 
-/** No plain text: the table would tint it ten times a second. */
-const figure = (value: number | undefined) => <>{count(value !== undefined && value < 0 ? null : value)}</>;
+/** Wrapped in a fragment, because the table would highlight changed plain text ten times per second. */
+const numberCell = (value: number | undefined) => <>{count(value !== undefined && value < 0 ? null : value)}</>;
 
 const quorumColumns: readonly Column<NodeFrame>[] = [
   { name: 'node', cell: ({ id }) => id },
-  { name: 'role', is: 'rest', cell: (node) => <State is={seatOf(node)[1]}>{seatOf(node)[0]}</State> },
-  { name: 'log end', is: 'number', cell: ({ member }) => figure(member?.logEndOffset) },
-  { name: 'committed', is: 'number', cell: ({ member }) => figure(member?.highWatermark) },
+  { name: 'role', is: 'rest', cell: (node) => <State is={quorumRoleOf(node)[1]}>{quorumRoleOf(node)[0]}</State> },
+  { name: 'log end', is: 'number', cell: ({ member }) => numberCell(member?.logEndOffset) },
+  { name: 'committed', is: 'number', cell: ({ member }) => numberCell(member?.highWatermark) },
 ];
 
 function replicaColumns(moment: Moment): Column<NodeFrame>[] {
   const number = (name: string, field: Exclude<keyof ReplicaFrame, 'role' | 'epochs'>): Column<NodeFrame> => ({
     name,
     is: 'number',
-    cell: ({ replica }) => figure(replica?.[field]),
+    cell: ({ replica }) => numberCell(replica?.[field]),
   });
   const epochs = ({ replica }: NodeFrame) =>
     (replica?.epochs ?? []).slice(-4).map(({ epoch, startOffset }) => `${epoch} from ${count(startOffset)}`);
   return [
     { name: 'node', cell: ({ id }) => id },
     { name: 'role', cell: (node) => <State is={roleOf(node, moment)[1]}>{roleOf(node, moment)[0]}</State> },
-    { name: 'standing', cell: (node) => standingOf(node, moment) },
+    { name: 'standing', cell: (node) => membershipOf(node, moment) },
     number('epoch', 'leaderEpoch'),
     number('log start', 'logStartOffset'),
     number('high watermark', 'highWatermark'),

@@ -4,28 +4,28 @@ import { type Range, roundNumbers } from '../../../src/stats/log-rows.ts';
 import { visible } from '../../format.ts';
 import { useKey } from '../../keyboard.ts';
 import { percent, stretch } from './lanes.tsx';
-import { epochColour } from './node-words.ts';
+import { epochColor } from './node-words.ts';
 
 const SPAN_MIN_MS = 30_000;
 const LISTED_MAX = 12;
-/** What follows from a fault or a decision is in the frames by then. */
+/** The frames show the effect of a fault or decision after this delay. */
 const EFFECT_MS = 150;
 const SOURCES = { fault: 'done', decision: 'decided', seen: 'seen' } as const;
 
 export interface Playing {
   readonly history: History;
-  /** The time that is shown, and the last that can be. */
+  /** `at` is the time shown, and `until` is the latest time available. */
   readonly at: number;
   readonly until: number;
   readonly timeText: (time: number) => string;
-  /** Of the button that stops and goes on. */
+  /** The label of the button that freezes and resumes playback. */
   readonly toggleWord: string;
   onToggle(): void;
-  /** Stops at a time. */
+  /** Freezes playback at a time. */
   onSeek(time: number): void;
 }
 
-/** Who led, followed or was gone, over time; and the way to any moment of it. */
+/** Shows each node's role over time, and lets the user seek to any moment. */
 export function Timeline({ history, at, until, timeText, toggleWord, onToggle, onSeek }: Playing) {
   const from = Math.min(history.moments[0]!.time, until);
   const range = { from, to: Math.max(until, from + SPAN_MIN_MS) };
@@ -103,7 +103,7 @@ function Phases({ history, range, until }: { history: History; range: Range; unt
         <div key={id} class="glass-phases" data-name={`node ${id}`}>
           {phases.map(({ time, part, epoch }, index) => {
             const to = Math.min(until, phases[index + 1]?.time ?? until);
-            const style = { ...stretch({ from: time, to }, range), '--epoch': epochColour(epoch ?? -1) };
+            const style = { ...stretch({ from: time, to }, range), '--epoch': epochColor(epoch ?? -1) };
             return (
               time < to && (
                 <span key={time} class={part} style={style}>
@@ -121,7 +121,7 @@ function Phases({ history, range, until }: { history: History; range: Range; unt
   );
 }
 
-/** The last entries up to the time that is shown, newest first. */
+/** Lists the latest events up to the time shown, newest first. */
 export function Marks({ history, at, until, timeText, onSeek }: Playing) {
   const listed = history.marks.filter(({ time }) => time <= at).slice(-LISTED_MAX);
   if (listed.length === 0) return <p class="quiet">Nothing has happened yet.</p>;

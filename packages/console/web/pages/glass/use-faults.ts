@@ -1,22 +1,24 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Fault, FaultState } from '../../../src/shapes/faults.ts';
-import { ask, type HttpError, toHttpError } from '../../api.ts';
+import { callApi, type HttpError, toHttpError } from '../../api.ts';
 import { isHidden } from '../../live.ts';
 
 const EVERY_MS = 250;
 
 export interface Faults {
-  /** Undefined where there are none, and until they are known. */
+  /** Undefined if this console has no faults, and until the first response. */
   readonly state: FaultState | undefined;
-  /** Why the last was refused. */
+  /** Why the last fault was rejected. */
   readonly error: HttpError | undefined;
-  /** Those that are not answered yet. */
+  /** The faults whose requests are in flight. */
   readonly underWay: readonly Fault['fault'][];
-  /** Resolves to whether it was done. */
+  /** Resolves to whether the fault was applied. */
   cause(fault: Fault): Promise<boolean>;
 }
 
-/** The faults of `moldau up`. It is asked also while no node answers, for then Start is needed most. */
+/**
+ * Polls and injects the faults of `moldau up`. Polling continues while no node responds, so that Start stays available.
+ */
 export function useFaults(areThere: boolean, onNews: (state: FaultState) => void): Faults {
   const held = useRef<{ state?: FaultState; caused: number; onNews?: typeof onNews }>({ caused: 0 }).current;
   held.onNews = onNews;
@@ -31,9 +33,9 @@ export function useFaults(areThere: boolean, onNews: (state: FaultState) => void
     const ended = new AbortController();
     const look = async () => {
       const { caused } = held;
-      const state = await ask<FaultState>('GET', 'faults', undefined, ended.signal).catch(() => undefined);
+      const state = await callApi<FaultState>('GET', 'faults', undefined, ended.signal).catch(() => undefined);
       if (ended.signal.aborted) return;
-      if (state !== undefined && caused === held.caused) hear(state); // else it may be older than the answer to a fault
+      if (state !== undefined && caused === held.caused) hear(state); // else it may predate a fault's response
       timer = setTimeout(look, EVERY_MS);
     };
     let timer = setTimeout(look);
@@ -47,7 +49,7 @@ export function useFaults(areThere: boolean, onNews: (state: FaultState) => void
     setError(undefined);
     setUnderWay((others) => [...others, fault]);
     try {
-      hear(await ask<FaultState>('POST', 'faults', fault));
+      hear(await callApi<FaultState>('POST', 'faults', fault));
       return true;
     } catch (error) {
       setError(toHttpError(error));

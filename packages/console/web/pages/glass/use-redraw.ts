@@ -3,7 +3,9 @@ import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 const calm = matchMedia('(prefers-reduced-motion: reduce)');
 const CALM_MS = 1000;
 
-/** What asks for the component to be drawn again: at once, or once a second for who wants less motion. */
+/**
+ * Returns a function that redraws the component: immediately, or once per second if the user prefers reduced motion.
+ */
 export function useRedraw(): () => void {
   const [, setDrawn] = useState({});
   const last = useRef<{ at: number; timer?: ReturnType<typeof setTimeout> }>({ at: -CALM_MS });

@@ -2,13 +2,13 @@ import type { DescribedGroup, GroupTrend } from '@moldau/operations/shapes';
 import { timeToFinish } from '../../../src/stats/rate.ts';
 import { count, duration, perSecond } from '../../format.ts';
 
-/** Null where no partition has a commit. */
+/** Returns the total lag, or null if no partition has a committed offset. */
 export function lagOf({ partitions }: DescribedGroup): number | null {
   const known = partitions.flatMap(({ lag }) => lag ?? []);
   return known.length === 0 ? null : known.reduce((sum, lag) => sum + lag);
 }
 
-/** Why a group is behind, and what to do, in a few sentences. */
+/** Explains in a few sentences why a group lags and what to do. */
 export function diagnosis(group: DescribedGroup, trend: GroupTrend | undefined): string {
   const lag = lagOf(group);
   if (lag === null) return 'It has committed nothing yet, so its lag is not known.';

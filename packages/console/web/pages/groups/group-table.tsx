@@ -5,7 +5,7 @@ import { State, type Tone } from '../../parts/state.tsx';
 import { CELL_CHARACTERS_MAX, type Column, Table, textColumn } from '../../parts/table.tsx';
 import { href } from '../../route.ts';
 
-/** The worst first. */
+/** Ordered from worst to best. */
 const tones: Readonly<Record<LagStatus, Tone>> = {
   stopped: 'bad',
   rewound: 'warn',
@@ -14,24 +14,24 @@ const tones: Readonly<Record<LagStatus, Tone>> = {
   ok: 'good',
 };
 
-interface Judged {
+interface GroupStatusProps {
   readonly verdict: LagStatus | null | undefined;
   readonly lag: number | null;
   readonly members: number;
 }
 
-/** Verdicts rest on commits, so a group that has only just lost its members still has a good one. */
-export function VerdictWord({ verdict, lag, members }: Judged) {
+/** The status is based on commits, so it is still `ok` for a group that has only just lost its members. */
+export function LagStatusLabel({ verdict, lag, members }: GroupStatusProps) {
   if (verdict === 'ok' && members === 0 && lag) return <State is="warn">unread</State>;
   return verdict ? <State is={tones[verdict]}>{verdict}</State> : UNKNOWN;
 }
 
-/** Smaller for a worse verdict, and among equal verdicts for a greater lag. */
+/** A sort key: lower for a worse status and, within a status, for a greater lag. */
 export function badness(verdict: LagStatus | null | undefined, lag: number | null): number {
   return Object.keys(tones).indexOf(verdict ?? 'ok') + 1 / (2 + Math.log1p(lag ?? 0));
 }
 
-/** `PreparingRebalance` as `preparing rebalance`. */
+/** Formats `PreparingRebalance` as `preparing rebalance`. */
 export function stateWords(state: string): string {
   return visible(state.replace(/(?<=[a-z])(?=[A-Z])|-/g, ' ').toLowerCase());
 }
@@ -44,7 +44,7 @@ const columns: Column<GroupRow>[] = [
   },
   {
     name: 'verdict',
-    cell: (row) => <VerdictWord {...row} />,
+    cell: (row) => <LagStatusLabel {...row} />,
     sort: ({ verdict, lag }) => badness(verdict, lag),
   },
   { name: 'lag', cell: ({ lag }) => count(lag), sort: ({ lag }) => lag, is: 'number' },

@@ -1,5 +1,5 @@
 import type { DescribedGroup, GroupTrend, LagRow, MemberRow } from '@moldau/operations/shapes';
-import { ask, named } from '../../api.ts';
+import { callApi, named } from '../../api.ts';
 import { count, duration, perSecond, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Chart } from '../../parts/chart.tsx';
@@ -10,9 +10,9 @@ import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { go, href } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 import { diagnosis, lagOf } from './diagnosis.ts';
-import { badness, stateWords, VerdictWord } from './group-table.tsx';
+import { badness, LagStatusLabel, stateWords } from './group-table.tsx';
 import { Reset } from './reset.tsx';
 
 const memberColumns: Column<MemberRow>[] = [
@@ -24,8 +24,8 @@ const memberColumns: Column<MemberRow>[] = [
 
 export function GroupPage({ name }: { name: string }) {
   const path = `groups/${named(name)}`;
-  const described = useAsked<DescribedGroup>(path, FIGURES_MS);
-  const trend = useAsked<GroupTrend>(`${path}/trend`, FIGURES_MS).value;
+  const described = useApi<DescribedGroup>(path, POLL_MS);
+  const trend = useApi<GroupTrend>(`${path}/trend`, POLL_MS).value;
   const group = described.value;
   const actions = group && trend && (
     <>
@@ -41,10 +41,10 @@ export function GroupPage({ name }: { name: string }) {
     <>
       <Heading title={name} actions={actions}>
         {group && trend?.verdict && (
-          <VerdictWord verdict={trend.verdict} lag={lagOf(group)} members={group.members.length} />
+          <LagStatusLabel verdict={trend.verdict} lag={lagOf(group)} members={group.members.length} />
         )}
       </Heading>
-      <Loaded asked={described} what="the group">
+      <Loaded result={described} what="the group">
         {(group) => (
           <>
             <p>{visible(diagnosis(group, trend))}</p>
@@ -112,7 +112,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
     },
     {
       name: 'verdict',
-      cell: (row) => <VerdictWord verdict={trendOf(row)?.verdict} lag={row.lag} members={group.members.length} />,
+      cell: (row) => <LagStatusLabel verdict={trendOf(row)?.verdict} lag={row.lag} members={group.members.length} />,
       sort: (row) => badness(trendOf(row)?.verdict, row.lag),
     },
     {
@@ -143,7 +143,7 @@ function Delete({ name, path, onClose }: { name: string; path: string; onClose: 
       action="Delete"
       confirmation={name}
       command={['groups', 'delete', name]}
-      run={() => ask('DELETE', path).then(() => `Deleted group ${name}.`)}
+      run={() => callApi('DELETE', path).then(() => `Deleted group ${name}.`)}
       isMade={async () => !(await exists(path))}
       onDone={() => go(['groups'])}
       onClose={onClose}

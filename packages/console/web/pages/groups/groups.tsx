@@ -24,7 +24,7 @@ function GroupList() {
     <>
       <Heading title="Groups">{groups.value && <span class="quiet">{count(groups.value.length)}</span>}</Heading>
       <div class="toolbar">{field}</div>
-      <Loaded asked={groups} what="the groups">
+      <Loaded result={groups} what="the groups">
         {(rows) => (
           <GroupTable groups={rows} filter={filter} empty={rows.length === 0 ? none : 'No group has this name.'} />
         )}

@@ -1,18 +1,18 @@
 import type { DescribedGroup, ResetResult, ResetRow } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask, named, type Told } from '../../api.ts';
+import { callApi, type ErrorText, named } from '../../api.ts';
 import { count, counted, visible, zone } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Choice, Field, type Option } from '../../parts/field.tsx';
-import { Awaited } from '../../parts/problem.tsx';
+import { Loading } from '../../parts/problem.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { shellLine } from '../../shell-line.ts';
-import { typedDuration, typedNumber, typedTime, understood } from '../../typed.ts';
-import { useTried } from '../../use-asked.ts';
+import { tryParse, typedDuration, typedNumber, typedTime } from '../../typed.ts';
+import { useDryRun } from '../../use-asked.ts';
 
 interface Way {
   readonly words: string;
-  /** Of `moldau groups reset-offsets`. */
+  /** The equivalent option of `moldau groups reset-offsets`. */
   readonly option: string;
   readonly field?: { readonly label: string; readonly example: string; read(text: string): string | number };
 }
@@ -60,21 +60,21 @@ const columns: Column<ResetRow>[] = [
   { name: 'records', cell: (row) => visible([effect(row), row.note].filter(Boolean).join('; ')), is: 'wraps' },
 ];
 
-/** Apply works once the table shows what it will do. */
+/** Apply is enabled once the table shows the result of a dry run. */
 export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () => void }) {
   const [name, setName] = useState('time');
   const [text, setText] = useState('');
   const [topic, setTopic] = useState('');
   const { field, option } = ways[name]!;
   const isFilled = field === undefined || text !== '';
-  const { value, fault } = understood(() => (isFilled ? field?.read(text) : undefined));
+  const { value, fault } = tryParse(() => (isFilled ? field?.read(text) : undefined));
   const path = `groups/${named(group.group)}/offsets`;
   const reset = { to: field ? `${name}:${value}` : name, ...(topic !== '' && { topics: [topic] }) };
-  const isAsked = isFilled && fault === undefined && group.members.length === 0;
-  const plan = useTried<ResetResult>('POST', path, isAsked && { ...reset, dryRun: true });
+  const isRequested = isFilled && fault === undefined && group.members.length === 0;
+  const plan = useDryRun<ResetResult>('POST', path, isRequested && { ...reset, dryRun: true });
   const rows = plan.value?.partitions ?? [];
   const apply = async () => {
-    const { partitions } = await ask<ResetResult>('POST', path, reset);
+    const { partitions } = await callApi<ResetResult>('POST', path, reset);
     throwFailed(partitions, 'partitions');
     return `Group ${group.group} goes on from there, in ${counted(partitions.length, 'partition')}.`;
   };
@@ -116,7 +116,7 @@ export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () =
           <Table label="What changes" rows={rows} keyOf={(row) => `${row.topic}-${row.partition}`} columns={columns} />
         </div>
       )}
-      {isAsked && plan.value === undefined && plan.error === undefined && <Awaited what="the offsets" />}
+      {isRequested && plan.value === undefined && plan.error === undefined && <Loading what="the offsets" />}
     </ChangeDialog>
   );
 }
@@ -126,7 +126,7 @@ function effect({ before, offset }: ResetRow): string {
   return before === offset ? 'stays' : `${count(Math.abs(before - offset))} ${offset < before ? 'again' : 'skipped'}`;
 }
 
-function inUse({ members }: DescribedGroup): Told | undefined {
+function inUse({ members }: DescribedGroup): ErrorText | undefined {
   if (members.length === 0) return undefined;
   const names = members.slice(0, MEMBERS_NAMED).map(({ id, clientId, host }) => `${clientId || id} (${host})`);
   const more = members.length > MEMBERS_NAMED ? ` and ${members.length - MEMBERS_NAMED} more` : '';

@@ -7,26 +7,26 @@ import type {
 } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/stats/rate.ts';
-import { ask, HttpError } from '../../api.ts';
+import { callApi, HttpError } from '../../api.ts';
 import { bytes, count, counted, duration, visible } from '../../format.ts';
 import { Change, throwFailed } from '../../parts/change.tsx';
 import { Choice, Field, FileField, Tick } from '../../parts/field.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { Awaited, Problem, sentence } from '../../parts/problem.tsx';
+import { Loading, Problem, sentence } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { go, route, setQuery } from '../../route.ts';
 import { may } from '../../session.ts';
 import type { Word } from '../../shell-line.ts';
-import { typedNumber, typedSize, understood } from '../../typed.ts';
-import { useTried } from '../../use-asked.ts';
+import { tryParse, typedNumber, typedSize } from '../../typed.ts';
+import { useDryRun } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 import { TooLow } from './too-low.tsx';
 import { busiest, bytesOfOne } from './traffic.ts';
 
 const whats = { drain: 'Empty a broker', balance: 'Balance all', topic: 'A topic', file: 'A file' };
 
-/** What the API takes in one request. */
+/** The API's limit for one request. */
 const FILE_BYTES_MAX = 1_000_000;
 
 type Upload = { readonly name: string; readonly text: string | undefined };
@@ -34,18 +34,18 @@ type Upload = { readonly name: string; readonly text: string | undefined };
 const given = (name: string) => route.value.query.get(name) ?? '';
 const bound = (name: string) => ({ value: given(name), onChange: (text: string) => setQuery({ [name]: text }) });
 
-/** The plan is that of `moldau reassign`. Nothing moves before Run. */
-export function NewMove() {
+/** Shows the same plan as `moldau reassign`. Nothing changes until the user presses Run. */
+export function NewReassignment() {
   const brokers = (useLive('brokers').value ?? []).toSorted((a, b) => a.id - b.id);
   const [file, setFile] = useState<Upload>();
   const limit = may('alterConfigs') ? given('limit') || '20 MB' : 'none';
   const [limitText, setLimitText] = useState(limit);
-  const { value: wish, fault } = understood(() => wishOf(file));
-  const { value: throttle, fault: wrongLimit } = understood(() =>
+  const { value: request, fault } = tryParse(() => requestOf(file));
+  const { value: throttle, fault: wrongLimit } = tryParse(() =>
     /^(?:none)?$/.test(limitText) ? undefined : typedSize(limitText),
   );
-  const plan = useTried<ReassignmentList>('POST', 'reassignments/plan', may('alter') && wish?.goal);
-  const moves = plan.value?.reassignments ?? [];
+  const plan = useDryRun<ReassignmentList>('POST', 'reassignments/plan', may('alter') && request?.goal);
+  const reassignments = plan.value?.reassignments ?? [];
   const setLimit = (text: string) => {
     setLimitText(text);
     setQuery({ limit: text || 'none' });
@@ -57,16 +57,22 @@ export function NewMove() {
       <Change
         action="Run"
         fault={fault ?? wrongLimit ?? plan.error}
-        isReady={moves.length > 0}
+        isReady={reassignments.length > 0}
         command={
-          wish && ['reassign', wish.words, throttle !== undefined && ['--throttle', throttle], '--execute', '--wait']
+          request && [
+            'reassign',
+            request.words,
+            throttle !== undefined && ['--throttle', throttle],
+            '--execute',
+            '--wait',
+          ]
         }
-        run={() => run(moves, throttle)}
+        run={() => run(reassignments, throttle)}
         isMade="look at Moves: the same plan can safely be run again"
         onDone={() => go(['moves'])}
       >
         <ol class="steps">
-          <What brokers={brokers} onFile={setFile} />
+          <GoalStep brokers={brokers} onFile={setFile} />
           <li>
             <h2>2 Limit</h2>
             <div class="toolbar">
@@ -80,11 +86,11 @@ export function NewMove() {
           <li>
             <h2>3 Look</h2>
             <div>
-              {wish === undefined && <p class="quiet">The plan appears here.</p>}
-              {wish !== undefined && plan.value === undefined && plan.error === undefined && (
-                <Awaited what="the plan" />
+              {request === undefined && <p class="quiet">The plan appears here.</p>}
+              {request !== undefined && plan.value === undefined && plan.error === undefined && (
+                <Loading what="the plan" />
               )}
-              {plan.value && <Look plan={plan.value} brokers={brokers} throttle={throttle} />}
+              {plan.value && <PlanPreview plan={plan.value} brokers={brokers} throttle={throttle} />}
             </div>
           </li>
         </ol>
@@ -93,20 +99,20 @@ export function NewMove() {
   );
 }
 
-async function run(moves: readonly ReassignmentRow[], throttle: number | undefined): Promise<string> {
-  const reassignments = moves.map(({ topic, partition, replicas, removing }) => ({
+async function run(planned: readonly ReassignmentRow[], throttle: number | undefined): Promise<string> {
+  const reassignments = planned.map(({ topic, partition, replicas, removing }) => ({
     topic,
     partition,
     replicas,
     removing,
   }));
-  const { results, error } = await ask<ReassignmentResults>('POST', 'reassignments', { reassignments, throttle });
+  const { results, error } = await callApi<ReassignmentResults>('POST', 'reassignments', { reassignments, throttle });
   if (error) throw new HttpError(400, error);
   throwFailed(results, 'partitions');
-  return `${counted(moves.length, 'partition')} began to move.`;
+  return `${counted(reassignments.length, 'partition')} began to move.`;
 }
 
-function What({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: (file: Upload | undefined) => void }) {
+function GoalStep({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: (file: Upload | undefined) => void }) {
   const what = given('what') || 'drain';
   const read = async (file: File | undefined) =>
     onFile(file && { name: file.name, text: file.size > FILE_BYTES_MAX ? undefined : await file.text() });
@@ -145,8 +151,8 @@ function What({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: (fil
   );
 }
 
-/** Undefined while the form says too little. Throws what is wrong with it. */
-function wishOf(file: Upload | undefined): { goal: ReassignmentGoal; words: Word[] } | undefined {
+/** Returns undefined while the form is incomplete. Throws an Error if it is invalid. */
+function requestOf(file: Upload | undefined): { goal: ReassignmentGoal; words: Word[] } | undefined {
   const what = given('what') || 'drain';
   const list = (name: string) => given(name).split(/[ ,]+/).filter(Boolean);
   if (what === 'balance') return { goal: { balance: true }, words: ['balance'] };
@@ -175,7 +181,7 @@ function wishOf(file: Upload | undefined): { goal: ReassignmentGoal; words: Word
   };
 }
 
-function Look({
+function PlanPreview({
   plan,
   brokers,
   throttle,
@@ -184,16 +190,17 @@ function Look({
   brokers: readonly BrokerRow[];
   throttle: number | undefined;
 }) {
-  const moves = plan.reassignments;
-  if (moves.length === 0) return <p>Nothing has to move.</p>;
-  const total = moves.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0);
+  const reassignments = plan.reassignments;
+  if (reassignments.length === 0) return <p>Nothing has to move.</p>;
+  const total = reassignments.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0);
   const takes =
     throttle === undefined
       ? ''
-      : `, about ${duration(Math.max(1000, timeToFinish(busiest(moves, bytesOfOne), throttle) ?? 0))}`;
+      : `, about ${duration(Math.max(1000, timeToFinish(busiest(reassignments, bytesOfOne), throttle) ?? 0))}`;
   const holds = ({ id, replicas }: BrokerRow) => {
-    const after = moves.reduce(
-      (sum, move) => sum + Number(move.adding.includes(id)) - Number(move.removing.includes(id)),
+    const after = reassignments.reduce(
+      (sum, reassignment) =>
+        sum + Number(reassignment.adding.includes(id)) - Number(reassignment.removing.includes(id)),
       replicas,
     );
     return `${id} holds ${after === 0 ? 'nothing' : count(after)}`;
@@ -201,13 +208,16 @@ function Look({
   const columns: Column<ReassignmentRow>[] = [
     { name: 'partition', cell: ({ topic, partition }) => visible(`${topic}-${partition}`) },
     { name: 'to copy', cell: ({ bytesLeft }) => bytes(bytesLeft), is: 'number' },
-    ...brokers.map(({ id }) => ({ name: `broker ${id}`, cell: (move: ReassignmentRow) => mark(move, id) })),
+    ...brokers.map(({ id }) => ({
+      name: `broker ${id}`,
+      cell: (reassignment: ReassignmentRow) => mark(reassignment, id),
+    })),
   ];
   return (
     <>
       <p>
         <strong>
-          {counted(moves.length, 'partition')}, {bytes(total)} to copy{takes}.
+          {counted(reassignments.length, 'partition')}, {bytes(total)} to copy{takes}.
         </strong>{' '}
         Then broker {brokers.map(holds).join(', ')}.
       </p>
@@ -216,9 +226,14 @@ function Look({
           <State is="warn">{sentence(note)}</State>
         </p>
       ))}
-      <TooLow moves={moves} limit={throttle} />
+      <TooLow reassignments={reassignments} limit={throttle} />
       <div class="bounded">
-        <Table label="Plan" rows={moves} keyOf={({ topic, partition }) => `${topic}-${partition}`} columns={columns} />
+        <Table
+          label="Plan"
+          rows={reassignments}
+          keyOf={({ topic, partition }) => `${topic}-${partition}`}
+          columns={columns}
+        />
       </div>
     </>
   );

@@ -3,8 +3,14 @@ import { rate } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import { useWritten } from './traffic.ts';
 
-export function TooLow({ moves, limit }: { moves: readonly ReassignmentRow[]; limit: number | null | undefined }) {
-  const written = useWritten(moves);
+export function TooLow({
+  reassignments,
+  limit,
+}: {
+  reassignments: readonly ReassignmentRow[];
+  limit: number | null | undefined;
+}) {
+  const written = useWritten(reassignments);
   if (limit == null || written < limit) return null;
   return (
     <p>

@@ -1,34 +1,41 @@
 import type { ReassignmentRow, TopicRow, TopicStats } from '@moldau/operations/shapes';
 import { address } from '../../route.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 
-/** One question for figures names no more. The first topics stand for the others. */
+/** The number of topics in one stats request. Further topics are ignored. */
 const TOPICS_MAX = 40;
 
-/** The most that one broker has to take, given what each move weighs for one new replica. */
-export function busiest(moves: readonly ReassignmentRow[], weightOf: (move: ReassignmentRow) => number): number {
+/** Returns the highest total weight that any one broker receives. `weightOf` is the weight of one new replica. */
+export function busiest(
+  reassignments: readonly ReassignmentRow[],
+  weightOf: (reassignment: ReassignmentRow) => number,
+): number {
   const taken = new Map<number, number>();
-  for (const move of moves) for (const id of move.adding) taken.set(id, (taken.get(id) ?? 0) + weightOf(move));
+  for (const reassignment of reassignments)
+    for (const id of reassignment.adding) taken.set(id, (taken.get(id) ?? 0) + weightOf(reassignment));
   return [...taken.values()].reduce((a, b) => Math.max(a, b), 0);
 }
 
-/** `bytesLeft` counts all new replicas of a partition. */
+/** Returns the bytes left per new replica. `bytesLeft` is the total of all new replicas. */
 export function bytesOfOne({ bytesLeft, adding }: ReassignmentRow): number {
   return (bytesLeft ?? 0) / adding.length;
 }
 
-/** Bytes a second that producers write to the partitions which the busiest broker gets. A lower limit never ends. */
-export function useWritten(moves: readonly ReassignmentRow[]): number {
-  const names = [...new Set(moves.map(({ topic }) => topic))].slice(0, TOPICS_MAX);
+/**
+ * Returns the produce rate of the partitions that the busiest broker must copy. With a lower throttle, the copy never
+ * finishes.
+ */
+export function useWritten(reassignments: readonly ReassignmentRow[]): number {
+  const names = [...new Set(reassignments.map(({ topic }) => topic))].slice(0, TOPICS_MAX);
   const path = names.length > 0 && address(['topics', 'figures'], { names: names.join() });
-  const figures = useAsked<TopicStats[]>(path, FIGURES_MS).value ?? [];
+  const stats = useApi<TopicStats[]>(path, POLL_MS).value ?? [];
   const topics: readonly TopicRow[] = useLive('topics', names.length > 0).value ?? [];
   const perPartition = new Map(
-    figures.map(({ name, bytesIn }) => [
+    stats.map(({ name, bytesIn }) => [
       name,
       (bytesIn ?? 0) / (topics.find((topic) => topic.name === name)?.partitionCount ?? Number.POSITIVE_INFINITY),
     ]),
   );
-  return busiest(moves, ({ topic }) => perPartition.get(topic) ?? 0);
+  return busiest(reassignments, ({ topic }) => perPartition.get(topic) ?? 0);
 }

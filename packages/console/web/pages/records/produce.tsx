@@ -6,18 +6,18 @@ import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Field, FileField, useForm } from '../../parts/field.tsx';
 import { address } from '../../route.ts';
 import { shellLine } from '../../shell-line.ts';
-import { typedNumber, typedPairs, understood } from '../../typed.ts';
-import { useAsked } from '../../use-asked.ts';
+import { tryParse, typedNumber, typedPairs } from '../../typed.ts';
+import { useApi } from '../../use-asked.ts';
 import { bytesOf, fromHex, hexOf } from './record-text.ts';
 
-/** A larger file is not read into the tab: the command streams it. */
+/** A larger file is not loaded into the tab. The CLI can stream it. */
 const FILE_BYTES_MAX = 16_000_000;
-/** A longer record makes no line that anybody pastes. */
+/** A longer record is too long to paste, so the command reads it from a file. */
 const PIPE_CHARACTERS_MAX = 400;
 
 interface Props {
   readonly topic: string;
-  /** A record to send again, to any topic. What is not edited keeps its bytes. */
+  /** A record to resend, to any topic. Fields that the user does not edit keep their exact bytes. */
   readonly like?: RecordLine;
   readonly onClose: () => void;
 }
@@ -27,12 +27,12 @@ type Form = Record<'topic' | 'key' | 'value' | 'headers' | 'partition', string>;
 export function Produce({ topic, like, onClose }: Props) {
   const { form, bound } = useForm<Form>({ ...textsOf(like), topic, partition: '' });
   const [file, setFile] = useState<File>();
-  const { value: line = '', fault } = understood(() =>
+  const { value: line = '', fault } = tryParse(() =>
     file ? checked(file, topic) : JSON.stringify(recordOf(form, like)),
   );
-  const target = useAsked<TopicStats[]>(form.topic !== '' && address(['topics', 'figures'], { names: form.topic }))
+  const target = useApi<TopicStats[]>(form.topic !== '' && address(['topics', 'figures'], { names: form.topic }))
     .value?.[0];
-  const refusal =
+  const httpError =
     target?.error ??
     (target?.allowed.includes('write') === false ? { what: `You need Write on topic ${form.topic}` } : undefined);
   const source = file
@@ -45,7 +45,7 @@ export function Produce({ topic, like, onClose }: Props) {
     <ChangeDialog
       title={like ? 'Send again' : `Produce to ${topic}`}
       action="Send"
-      fault={fault ?? refusal}
+      fault={fault ?? httpError}
       isReady={form.topic !== ''}
       pipe={`${shellLine(source)} | `}
       command={['produce', form.topic, (!file || isNdjson(file)) && ['--format', 'json']]}
@@ -106,7 +106,7 @@ function textsOf(like: RecordLine | undefined) {
   };
 }
 
-/** Throws what is wrong with the form. */
+/** Throws an Error if the form is invalid. */
 function recordOf(form: Form, like: RecordLine | undefined): NewRecord {
   const part = (name: 'key' | 'value'): JsonBytes => {
     if (like !== undefined && form[name] === textOf(like[name])) return like[name];
@@ -140,7 +140,7 @@ function checked(file: File, topic: string): string {
 
 async function linesOf(file: File): Promise<string> {
   const content = await file.arrayBuffer();
-  const { value: text } = understood(() => new TextDecoder('utf-8', { fatal: true }).decode(content));
+  const { value: text } = tryParse(() => new TextDecoder('utf-8', { fatal: true }).decode(content));
   if (text === undefined)
     throw new Error(`The file ${file.name} is not UTF-8, so nothing is sent. The command below sends any bytes`);
   if (isNdjson(file)) return text;

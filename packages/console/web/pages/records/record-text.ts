@@ -1,8 +1,8 @@
-// Bytes as people read them. A value is never parsed and printed again, so no number loses a digit.
+// Formats bytes for display. JSON is never parsed and serialized again, so no number loses a digit.
 import type { JsonBytes } from '@moldau/operations/shapes';
 
 const HEX_ROW_BYTES = 16;
-/** Deeper levels stand as far in as this one: the text must not grow with the square of a hostile depth. */
+/** Indentation stops at this depth, so that deeply nested input cannot make the text grow quadratically. */
 const INDENT_MAX = 32;
 
 const jsonTokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/gs;
@@ -17,7 +17,7 @@ export function hexOf(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
 }
 
-/** Throws where the text is none. */
+/** Throws an Error if the text is not valid hex. */
 export function fromHex(text: string): JsonBytes {
   const digits = text.replace(/\s/g, '');
   if (/[^0-9a-f]/i.test(digits) || digits.length % 2 === 1)
@@ -25,7 +25,7 @@ export function fromHex(text: string): JsonBytes {
   return { base64: btoa(digits.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)))) };
 }
 
-/** Position, bytes, and those among them that are letters. */
+/** Formats a hex dump: position, bytes and printable characters. */
 export function hexRows(bytes: Uint8Array): string {
   return Array.from({ length: Math.ceil(bytes.length / HEX_ROW_BYTES) }, (_, index) => {
     const row = bytes.subarray(index * HEX_ROW_BYTES, (index + 1) * HEX_ROW_BYTES);
@@ -34,7 +34,7 @@ export function hexRows(bytes: Uint8Array): string {
   }).join('\n');
 }
 
-/** Whether a text is an object or a list of JSON; of one that was cut, whether it begins as one. */
+/** Whether a text is a JSON object or array or, if it was truncated, starts like one. */
 export function isJson(text: string, isCut: boolean): boolean {
   if (isCut || !/^\s*[[{]/.test(text)) return isCut && /^\s*[[{]\s*["[{\d]/.test(text);
   try {
@@ -45,7 +45,7 @@ export function isJson(text: string, isCut: boolean): boolean {
   }
 }
 
-/** JSON with other white space, and nothing else changed. */
+/** Indents JSON by changing only its white space. */
 export function indented(json: string): string {
   let depth = 0;
   const newLine = () => `\n${'  '.repeat(Math.max(0, Math.min(depth, INDENT_MAX)))}`;

@@ -1,6 +1,6 @@
 import type { JsonBytes, RecordLine, Search } from '@moldau/operations/shapes';
 import { useMemo, useState } from 'preact/hooks';
-import { ask, named } from '../../api.ts';
+import { callApi, named } from '../../api.ts';
 import { bytes, count, moment, visible, zone } from '../../format.ts';
 import { Copy } from '../../parts/copy.tsx';
 import { Dialog } from '../../parts/dialog.tsx';
@@ -11,11 +11,11 @@ import { State } from '../../parts/state.tsx';
 import { Table } from '../../parts/table.tsx';
 import { href, setQuery } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
-import { useAnswer } from '../../use-asked.ts';
+import { useQuery } from '../../use-asked.ts';
 import { Produce } from './produce.tsx';
 import { bytesOf, hexOf, hexRows, indented, isJson } from './record-text.ts';
 
-/** Hex takes five characters a byte. */
+/** A hex dump takes five characters per byte. */
 const HEX_BYTES_MAX = 64 * 1024;
 
 interface Props {
@@ -28,8 +28,8 @@ interface Props {
 export function RecordPanel({ topic, place, search: { as, schema, message, keyAs, keySchema, logicalTypes } }: Props) {
   const [partition, offset] = place.split(':');
   const path = `topics/${named(topic)}/records/${partition}/${offset}`;
-  const asked = useAnswer(path, (signal) =>
-    ask<RecordLine>('POST', path, { as, schema, message, keyAs, keySchema, logicalTypes }, signal),
+  const result = useQuery(path, (signal) =>
+    callApi<RecordLine>('POST', path, { as, schema, message, keyAs, keySchema, logicalTypes }, signal),
   );
   const view = href(['topics', topic, 'records'], {
     from: `offset:${offset}`,
@@ -45,7 +45,7 @@ export function RecordPanel({ topic, place, search: { as, schema, message, keyAs
       isPanel
       onClose={() => setQuery({ open: undefined })}
     >
-      <Loaded asked={asked} what="the record">
+      <Loaded result={result} what="the record">
         {(record) => (
           <>
             <Facts
@@ -76,7 +76,7 @@ interface PartProps {
   readonly value: JsonBytes;
   readonly path: string;
   readonly asHex: boolean;
-  /** A value may be cut. Both may be decoded. */
+  /** Only a value can be truncated. Both key and value can be decoded. */
   readonly record: Pick<RecordLine, 'bytes' | 'decoded' | 'undecoded'>;
 }
 

@@ -4,9 +4,9 @@ import { toHttpError } from '../../api.ts';
 import { bytes, count, counted, moment, perSecond, visible, zone } from '../../format.ts';
 import { paused } from '../../live.ts';
 import { saveFile } from '../../parts/copy.tsx';
-import { tell } from '../../parts/notice.tsx';
+import { notify } from '../../parts/notice.tsx';
 import { Opener } from '../../parts/opener.tsx';
-import { Awaited, Problem } from '../../parts/problem.tsx';
+import { Loading, Problem } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { CELL_CHARACTERS_MAX, type Column, Table } from '../../parts/table.tsx';
 import { hrefWith, route, setQuery } from '../../route.ts';
@@ -14,10 +14,10 @@ import { mayOnSomeTopic } from '../../session.ts';
 import { RecordPanel } from './record.tsx';
 import { bytesOf, hexOf } from './record-text.ts';
 import { SearchForm, searchOf } from './search-form.tsx';
-import { SendBack } from './send-back.tsx';
+import { RedriveDialog } from './send-back.tsx';
 import { type Found, searchLines, useSearch } from './use-search.ts';
 
-/** Whoever has scrolled so far from the newest record is reading. */
+/** Scrolling this far from the newest record pauses a live tail. */
 const READING_PIXELS = 160;
 
 const LIMITS = {
@@ -65,7 +65,7 @@ export function Records({ topic }: { topic: DescribedTopic }) {
           )}
           {records.length > 0 && mayOnSomeTopic('write') && (
             <Opener label="Send back">
-              {(close) => <SendBack topic={topic.name} search={search} onClose={close} />}
+              {(close) => <RedriveDialog topic={topic.name} search={search} onClose={close} />}
             </Opener>
           )}
         </div>
@@ -109,7 +109,7 @@ function columnsFor({ as, keyAs }: Search): Column<RecordLine>[] {
   ];
 }
 
-/** A narrow screen has no room for the day. */
+/** The date is hidden on narrow screens. */
 function Time({ ms }: { ms: number }) {
   const [first, time] = moment(ms, true).split(' ');
   return time === undefined ? (
@@ -141,7 +141,7 @@ function Status({ found: { progress, ended }, search }: { found: Found; search: 
   );
 }
 
-/** How many records come in a second, and how many of them are drawn. */
+/** Shows how many records arrive per second, and how many of them are displayed. */
 function Pace({ progress }: { progress: Progress | undefined }) {
   const newest = useRef(progress);
   newest.current = progress;
@@ -176,14 +176,14 @@ function Undecoded({ part, reasons }: { part: 'key' | 'value'; reasons: readonly
 
 function None({ found, search }: { found: Found; search: Search }) {
   if (search.follow) return <>New records appear here as they are written.</>;
-  if (found.isRunning || found.ended === undefined) return <Awaited what="records" />;
+  if (found.isRunning || found.ended === undefined) return <Loading what="records" />;
   if (search.key && search.keyAs !== 'avro' && search.partition === undefined)
     return <>No record has this key in the partition of the key. Try all partitions.</>;
   if (search.key || search.where) return <>No record matches so far.</>;
   return <>{search.from === 'newest' ? 'No records yet. Produce one, or turn Live on.' : 'No record from there on.'}</>;
 }
 
-/** A live tail stands still while it is paused, scrolled, or has a record open. */
+/** Freezes a live tail while it is paused or scrolled, or while a record is open. */
 function useStill(records: readonly RecordLine[], isLive: boolean): readonly RecordLine[] {
   const shown = useRef(records);
   useEffect(() => {
@@ -199,7 +199,7 @@ function useStill(records: readonly RecordLine[], isLive: boolean): readonly Rec
   return shown.current;
 }
 
-/** As `moldau produce --format json` reads it. What the list has cut is fetched whole. */
+/** Downloads the records in the format of `moldau produce --format json`. Truncated records are fetched in full. */
 async function save(topic: string, records: readonly RecordLine[]): Promise<void> {
   const lines: string[] = [];
   try {
@@ -210,7 +210,7 @@ async function save(topic: string, records: readonly RecordLine[]): Promise<void
     }
     saveFile(`${topic}.ndjson`, new Blob(lines));
   } catch (error) {
-    tell(`Nothing is saved: ${toHttpError(error).what}`);
+    notify(`Nothing is saved: ${toHttpError(error).what}`);
   }
 }
 

@@ -6,7 +6,7 @@ import { Choice, Field, type Option, useForm } from '../../parts/field.tsx';
 import { Problem } from '../../parts/problem.tsx';
 import { route, setQuery } from '../../route.ts';
 import { session } from '../../session.ts';
-import { typedNumber, typedTime, understood } from '../../typed.ts';
+import { tryParse, typedNumber, typedTime } from '../../typed.ts';
 
 const starts: readonly Option[] = ['newest', 'beginning', 'end', 'offset', 'time'];
 const formats: readonly Option[] = [
@@ -23,7 +23,7 @@ const keyFormats: readonly Option[] = ['text', 'int32', 'int64', 'hex', ['avro',
 
 type Form = ReturnType<typeof formOf>;
 
-/** The search that the address names. A schema is too long for a link: this browser keeps it for the topic. */
+/** Reads the search from the URL. A schema is too long for a URL, so the browser stores it per topic. */
 export function searchOf(topic: string): Search {
   const { start, partition, key, keyAs, keySchema, where, as, schema, message } = formOf(topic);
   const follow = route.value.query.has('live');
@@ -49,7 +49,7 @@ export function SearchForm({ topic, onSearch }: { topic: DescribedTopic; onSearc
   useLayoutEffect(() => setForm(inAddress), [JSON.stringify(inAddress)]);
   const apply = (next: Form) => {
     const before = JSON.stringify(searchOf(topic.name));
-    const { fault } = understood(() => putInAddress(topic.name, next));
+    const { fault } = tryParse(() => putInAddress(topic.name, next));
     setFault(fault);
     if (fault === undefined) onSearch(before === JSON.stringify(searchOf(topic.name)));
   };
@@ -106,7 +106,7 @@ function lacksSchema({ as, schema, keyAs, keySchema }: Form): boolean {
   return !session.value?.schemaRegistry && ((needsSchema(as) && !schema) || (keyAs === 'avro' && !keySchema));
 }
 
-/** What is typed says which kind of place it is. */
+/** Infers from the typed text whether it is an offset or a time. */
 function startFor(at: string): string {
   return at === '' ? 'newest' : /^[\d,]+$/.test(at) ? 'offset' : 'time';
 }
@@ -137,7 +137,7 @@ function formOf(topic: string) {
   };
 }
 
-/** Those of this visit, for a browser that keeps nothing. */
+/** A fallback for browsers with storage disabled. */
 const schemas = new Map<string, string>();
 
 function keepSchema(name: string, schema: string): void {
@@ -145,7 +145,7 @@ function keepSchema(name: string, schema: string): void {
   remember(`schema ${name}`, schema || undefined);
 }
 
-/** Throws what is wrong with the form. */
+/** Throws an Error if the form is invalid. */
 function putInAddress(topic: string, form: Form): void {
   const { start, at, partition, key, keyAs, keySchema, where, as, message, schema } = form;
   const place = start === 'offset' ? `:${typedNumber(at, 'offset')}` : start === 'time' ? `:${typedTime(at)}` : '';

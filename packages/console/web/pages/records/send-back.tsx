@@ -1,13 +1,13 @@
 import type { Redrive, Redriven, Search } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask, HttpError } from '../../api.ts';
+import { callApi, HttpError } from '../../api.ts';
 import { count, counted, visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Field } from '../../parts/field.tsx';
-import { Awaited } from '../../parts/problem.tsx';
+import { Loading } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { useTried } from '../../use-asked.ts';
+import { useDryRun } from '../../use-asked.ts';
 
 type Target = Redriven['topics'][number];
 
@@ -21,20 +21,20 @@ const columns: Column<Target>[] = [
   },
 ];
 
-/** Copies of all that the search matches go to the topics that their headers name. The table comes first. */
-export function SendBack({ topic, search, onClose }: { topic: string; search: Search; onClose: () => void }) {
+/** Copies all matching records to the topics in their headers, after showing a dry run. */
+export function RedriveDialog({ topic, search, onClose }: { topic: string; search: Search; onClose: () => void }) {
   const { follow: _live, from: given = 'newest', ...filter } = search;
   const [from, setFrom] = useState(['newest', 'end'].includes(given) ? 'beginning' : given);
   const [to, setTo] = useState('');
   const [sent, setSent] = useState(0);
   const redrive: Redrive = { ...filter, topic, from, ...(to !== '' && { to }) };
-  const plan = useTried<Redriven>('POST', 'redrive', { ...redrive, dryRun: true });
+  const plan = useDryRun<Redriven>('POST', 'redrive', { ...redrive, dryRun: true });
   const going = (targets: readonly Target[] = []) =>
     targets.reduce((sum, each) => sum + (each.topic === null ? 0 : each.records), 0);
   const send = async () => {
-    const { topics, failed, failure, next } = await ask<Redriven>('POST', 'redrive', redrive);
-    const refused = topics.find(({ error }) => error)?.error;
-    if (refused) throw new HttpError(400, refused);
+    const { topics, failed, failure, next } = await callApi<Redriven>('POST', 'redrive', redrive);
+    const rejection = topics.find(({ error }) => error)?.error;
+    if (rejection) throw new HttpError(400, rejection);
     const done = sent + going(topics) - failed;
     if (failure)
       throw new HttpError(400, {
@@ -66,7 +66,7 @@ export function SendBack({ topic, search, onClose }: { topic: string; search: Se
       </p>
       {sent > 0 && <p role="status">{count(sent)} are sent. These come next.</p>}
       {plan.value === undefined ? (
-        plan.error === undefined && <Awaited what="the count" />
+        plan.error === undefined && <Loading what="the count" />
       ) : (
         <Table
           label="Where they go"

@@ -4,12 +4,12 @@ import { HttpError, named, readLines, send, toHttpError } from '../../api.ts';
 import { isHidden, lost } from '../../live.ts';
 import { changes } from '../../use-asked.ts';
 
-/** Of a live tail, the newest. */
+/** A live tail keeps this many of the newest records. */
 const LIVE_ROWS_MAX = 1000;
 
 export interface Found {
   readonly records: readonly RecordLine[];
-  /** Of all rounds together. */
+  /** The total across all continuations of the search. */
   readonly progress: Progress | undefined;
   readonly isRunning: boolean;
   readonly ended?: SearchEnd | 'stopped';
@@ -25,15 +25,15 @@ const BROKE_OFF = new HttpError(503, {
   do: 'search again',
 });
 
-/** Runs a search whenever it changes. A live tail rests while the tab is hidden, and comes back with its node. */
+/** Runs a search whenever it changes. A live tail stops while the tab is hidden or the node is down. */
 export function useSearch(topic: string, search: Search) {
   const [found, setFound] = useState(NOTHING);
   const running = useRef<AbortController>(undefined);
-  const start = (from: Found, asked: Search) => {
+  const start = (from: Found, query: Search) => {
     running.current?.abort();
     running.current = new AbortController();
     setFound((old) => ({ records: old.records, progress: from.progress, isRunning: true }));
-    void run(topic, asked, from, setFound, running.current.signal);
+    void run(topic, query, from, setFound, running.current.signal);
   };
   const rests = search.follow === true && (isHidden.value || lost.value !== undefined);
   useEffect(() => {
@@ -51,7 +51,7 @@ export function useSearch(topic: string, search: Search) {
   };
 }
 
-/** All lines of one search, as they come. */
+/** Passes on the lines of one search as they arrive. */
 export async function searchLines(
   topic: string,
   search: Search,

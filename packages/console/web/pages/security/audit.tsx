@@ -5,11 +5,11 @@ import { useFind } from '../../parts/find-field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { Silent } from '../../parts/silent.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 
 type Line = AuditTrail['lines'][number];
 
-/** Lines wrap, and a table of more rows wants them all of one height. */
+/** These rows wrap, and a longer table needs rows of equal height. */
 const SHOWN_MAX = 60;
 
 const columns: Column<Line>[] = [
@@ -19,13 +19,13 @@ const columns: Column<Line>[] = [
 ];
 
 export function Audit() {
-  const asked = useAsked<AuditTrail>('audit', FIGURES_MS);
+  const result = useApi<AuditTrail>('audit', POLL_MS);
   const { filter, field } = useFind<Line>('find a principal, topic or host', ({ line }) => line);
-  const lines = useMemo(() => asked.value?.lines.filter(filter ?? (() => true)) ?? [], [asked.value, filter]);
+  const lines = useMemo(() => result.value?.lines.filter(filter ?? (() => true)) ?? [], [result.value, filter]);
   return (
     <>
       <div class="toolbar">{field}</div>
-      <Loaded asked={asked} what="the audit trail">
+      <Loaded result={result} what="the audit trail">
         {({ silent }) => (
           <>
             <Silent nodes={silent} things="lines" />

@@ -1,12 +1,12 @@
 import type { Explanation } from '@moldau/operations/shapes';
-import { ask } from '../../api.ts';
+import { callApi } from '../../api.ts';
 import { visible } from '../../format.ts';
 import { AimedCommand } from '../../parts/command.tsx';
 import { Choice, Field } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { address, route, setQuery } from '../../route.ts';
-import { useAnswer } from '../../use-asked.ts';
+import { useQuery } from '../../use-asked.ts';
 import { RuleTable, ruleWords } from './rule-table.tsx';
 import { type Kind, operations, principalOf } from './rules.tsx';
 
@@ -16,13 +16,13 @@ const reasons: Readonly<Record<string, string>> = {
   DefaultDeny: 'no rule allows it',
 };
 
-/** What has decided. */
+/** Describes the ACL or default that determined a decision. */
 export function reasonWords({ rule, entry }: Explanation): string {
   return entry === null ? (reasons[rule] ?? visible(rule)) : ruleWords(entry);
 }
 
-/** May this principal do that? The authoriser itself answers. */
-export function Question() {
+/** Checks whether a principal may perform an operation. The decision comes from the authorizer itself. */
+export function AccessCheck() {
   const given = (name: string) => route.value.query.get(name) ?? '';
   const bound = (name: string) => ({ value: given(name), onChange: (text: string) => setQuery({ [name]: text }) });
   const kind = (Object.hasOwn(operations, given('on')) ? given('on') : 'topic') as Kind;
@@ -38,9 +38,13 @@ export function Question() {
     ...resource,
     host: given('host'),
   });
-  const asked = useAnswer(isWhole ? path : undefined, (signal) => ask<Explanation>('GET', path, undefined, signal), {
-    delayMs: 200,
-  });
+  const result = useQuery(
+    isWhole ? path : undefined,
+    (signal) => callApi<Explanation>('GET', path, undefined, signal),
+    {
+      delayMs: 200,
+    },
+  );
   return (
     <>
       <div class="toolbar">
@@ -56,7 +60,7 @@ export function Question() {
         <Field label="from host" size={14} placeholder="any" {...bound('host')} />
       </div>
       {isWhole ? (
-        <Loaded asked={asked} what="the verdict">
+        <Loaded result={result} what="the verdict">
           {(explanation) => (
             <>
               <p role="status">

@@ -1,6 +1,6 @@
 import type { QuotaChange, QuotaEntity, QuotaList, Warnings } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask } from '../../api.ts';
+import { callApi } from '../../api.ts';
 import { rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Choice, Field, useForm } from '../../parts/field.tsx';
@@ -8,8 +8,8 @@ import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { may } from '../../session.ts';
-import { typedSize, understood } from '../../typed.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { tryParse, typedSize } from '../../typed.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 import { withWarnings } from './rules.tsx';
 
 interface Limit {
@@ -32,7 +32,7 @@ const DEFAULT = '<default>';
 
 type Part = keyof typeof parts;
 
-const figures: Column<Limit>[] = [
+const quotaColumns: Column<Limit>[] = [
   textColumn('of', ({ entity }) => entityWords(entity)),
   textColumn('quota', ({ key }) => key),
   { name: 'limit', cell: ({ key, limit }) => amount(key, limit), is: 'number' },
@@ -53,13 +53,13 @@ const figures: Column<Limit>[] = [
 ];
 
 export function Quotas() {
-  const asked = useAsked<QuotaList>('quotas', FIGURES_MS);
+  const result = useApi<QuotaList>('quotas', POLL_MS);
   const [open, setOpen] = useState<Limit>();
-  const rows = asked.value?.quotas.flatMap(({ entity, limits, use }) =>
+  const rows = result.value?.quotas.flatMap(({ entity, limits, use }) =>
     Object.entries(limits).map(([key, limit]): Limit => ({ entity, key, limit, use: use?.[key] })),
   );
   const columns: (Column<Limit> | false)[] = [
-    ...figures,
+    ...quotaColumns,
     may('alterConfigs') && {
       name: 'change',
       is: 'number',
@@ -82,7 +82,7 @@ export function Quotas() {
           )}
         </div>
       </div>
-      <Loaded asked={asked} what="the quotas">
+      <Loaded result={result} what="the quotas">
         {() => (
           <Table
             label="Quotas"
@@ -109,14 +109,14 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
     limit: String(known.limit ?? ''),
   });
   const { key } = form;
-  const asked: Part[] = key === 'connection_creation_rate' ? ['ip'] : ['user', 'clientId'];
-  const typed = asked
+  const fields: Part[] = key === 'connection_creation_rate' ? ['ip'] : ['user', 'clientId'];
+  const typed = fields
     .filter((part) => form[part] !== '')
     .map((part) => [part, form[part] === DEFAULT ? null : form[part]]);
   const entity: QuotaEntity = isNew ? Object.fromEntries(typed) : known.entity;
-  const { value: limit, fault } = understood(() => (form.limit === '' ? undefined : typedLimit(key, form.limit)));
+  const { value: limit, fault } = tryParse(() => (form.limit === '' ? undefined : typedLimit(key, form.limit)));
   const change: QuotaChange = limit === undefined ? { entity, remove: [key] } : { entity, set: { [key]: limit } };
-  const who = partsOf(entity).map(([part, name]) =>
+  const entityOptions = partsOf(entity).map(([part, name]) =>
     name === null ? `--default-${parts[part]}` : [`--for-${parts[part]}`, name],
   );
   return (
@@ -125,9 +125,13 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
       action={isNew || form.limit !== '' ? 'Save' : 'Remove'}
       fault={fault}
       isReady={!isNew || (typed.length > 0 && limit !== undefined)}
-      command={['quotas', limit === undefined && !isNew ? ['remove', key] : ['set', `${key}=${limit ?? 'N'}`], who]}
+      command={[
+        'quotas',
+        limit === undefined && !isNew ? ['remove', key] : ['set', `${key}=${limit ?? 'N'}`],
+        entityOptions,
+      ]}
       run={() =>
-        ask<Warnings>('PATCH', 'quotas', change).then((response) =>
+        callApi<Warnings>('PATCH', 'quotas', change).then((response) =>
           withWarnings(
             `${key} of ${entityWords(entity)} is ${limit === undefined ? 'removed' : amount(key, limit)}.`,
             response,
@@ -139,7 +143,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
     >
       {isNew && (
         <div class="toolbar">
-          {asked.map((part) => (
+          {fields.map((part) => (
             <Field key={part} label={`${parts[part]}, or ${DEFAULT}`} isWide {...bound(part)} />
           ))}
         </div>

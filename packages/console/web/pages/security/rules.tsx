@@ -1,6 +1,6 @@
 import type { AclList, AclRow, ResourceKind, Warnings } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask } from '../../api.ts';
+import { callApi } from '../../api.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Choice, Field, useForm } from '../../parts/field.tsx';
 import { useFind } from '../../parts/find-field.tsx';
@@ -8,10 +8,10 @@ import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { may } from '../../session.ts';
 import type { Word } from '../../shell-line.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 import { RuleTable, ruleWords } from './rule-table.tsx';
 
-/** What can be done with each kind of resource. */
+/** The operations of each resource type. */
 export const operations = {
   topic: ['read', 'write', 'describe', 'create', 'delete', 'alter', 'describe-configs', 'alter-configs'],
   group: ['read', 'describe', 'delete', 'describe-configs', 'alter-configs'],
@@ -22,7 +22,7 @@ export const operations = {
 export type Kind = keyof typeof operations;
 
 export function Rules() {
-  const asked = useAsked<AclList>('acls', 5 * FIGURES_MS);
+  const result = useApi<AclList>('acls', 5 * POLL_MS);
   const { filter, field } = useFind<AclRow>('find a principal or resource', ruleWords);
   const [leaving, setLeaving] = useState<AclRow>();
   return (
@@ -37,7 +37,7 @@ export function Rules() {
           )}
         </div>
       </div>
-      <Loaded asked={asked} what="the rules">
+      <Loaded result={result} what="the rules">
         {({ acls }) => (
           <RuleTable
             rules={acls}
@@ -52,7 +52,7 @@ export function Rules() {
           title="Remove a rule"
           action="Remove"
           command={['acls', 'remove', optionsOf(leaving)]}
-          run={() => ask('DELETE', 'acls', { acls: [leaving] }).then(() => 'The rule is removed.')}
+          run={() => callApi('DELETE', 'acls', { acls: [leaving] }).then(() => 'The rule is removed.')}
           isMade={async () => !(await holds(leaving))}
           onClose={() => setLeaving(undefined)}
         >
@@ -91,7 +91,7 @@ function NewRule({ onClose }: { onClose: () => void }) {
       isReady={form.principal !== '' && rule.resourceName !== ''}
       command={['acls', 'add', optionsOf(rule)]}
       run={() =>
-        ask<Warnings>('POST', 'acls', { acls: [rule] }).then((response) =>
+        callApi<Warnings>('POST', 'acls', { acls: [rule] }).then((response) =>
           withWarnings(`Added: ${ruleWords(rule)}.`, response),
         )
       }
@@ -116,7 +116,7 @@ export function withWarnings(outcome: string, { warnings = [] }: Warnings): stri
   return [outcome, ...warnings.map((warning) => `Warning: ${warning}.`)].join(' ');
 }
 
-/** A bare name is a user's. */
+/** A name without a type is a user. */
 export function principalOf(text: string): string {
   return text.includes(':') ? text : `User:${text}`;
 }
@@ -131,5 +131,5 @@ function optionsOf({ permission, principal, operation, resourceType, resourceNam
 }
 
 async function holds(rule: AclRow): Promise<boolean> {
-  return (await ask<AclList>('GET', 'acls')).acls.some((each) => ruleWords(each) === ruleWords(rule));
+  return (await callApi<AclList>('GET', 'acls')).acls.some((each) => ruleWords(each) === ruleWords(rule));
 }

@@ -5,7 +5,7 @@ import { Tabs } from '../../parts/tabs.tsx';
 import { href, type PageProps } from '../../route.ts';
 import { may, session } from '../../session.ts';
 import { Audit } from './audit.tsx';
-import { Question } from './question.tsx';
+import { AccessCheck } from './question.tsx';
 import { Quotas } from './quotas.tsx';
 import { Rules } from './rules.tsx';
 import { TopicAccess } from './topic-access.tsx';
@@ -16,7 +16,7 @@ export function Security({ route: { path } }: PageProps) {
   const views = [
     { name: 'Topics', path: '', View: TopicAccess, isThere: true },
     { name: 'Rules', path: 'rules', View: Rules, isThere: authorizer },
-    { name: 'Ask', path: 'ask', View: Question, isThere: authorizer },
+    { name: 'Ask', path: 'ask', View: AccessCheck, isThere: authorizer },
     { name: 'Users', path: 'users', View: Users, isThere: true },
     { name: 'Roles', path: 'roles', View: Roles, isThere: authorizer && may('describeConfigs') },
     { name: 'Quotas', path: 'quotas', View: Quotas, isThere: may('describeConfigs') },

@@ -1,5 +1,5 @@
 import type { AclList, AclRow, Explanation, RoleList, TopicRow } from '@moldau/operations/shapes';
-import { ask } from '../../api.ts';
+import { callApi } from '../../api.ts';
 import { count, visible } from '../../format.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { useFind } from '../../parts/find-field.tsx';
@@ -8,17 +8,17 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { address, hrefWith, route, setQuery } from '../../route.ts';
 import { may, session } from '../../session.ts';
-import { useAnswer, useAsked } from '../../use-asked.ts';
+import { useApi, useQuery } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 import { reasonWords } from './question.tsx';
 import { RuleTable } from './rule-table.tsx';
 
-/** Each costs two questions. */
+/** Each principal costs two requests. */
 const PRINCIPALS_MAX = 50;
-/** Asked about, it stands for whom no rule names. */
-const ANYBODY = 'User:*';
+/** In a query, the wildcard represents every principal that no ACL names. */
+const WILDCARD = 'User:*';
 
-interface Verdicts {
+interface Decisions {
   readonly principal: string;
   readonly read: Explanation;
   readonly write: Explanation;
@@ -27,7 +27,7 @@ interface Verdicts {
 export function TopicAccess() {
   const topics = useLive('topics');
   const { authorizer } = session.value!;
-  const rules = useAsked<AclList>(authorizer && 'acls').value?.acls;
+  const rules = useApi<AclList>(authorizer && 'acls').value?.acls;
   const { filter, field } = useFind<TopicRow>('who may use the topic', ({ name }) => name);
   const open = route.value.query.get('open');
   const named = ({ name }: TopicRow) => {
@@ -47,7 +47,7 @@ export function TopicAccess() {
   return (
     <>
       <div class="toolbar">{field}</div>
-      <Loaded asked={topics} what="the topics">
+      <Loaded result={topics} what="the topics">
         {(rows) => (
           <Table
             label="Topics"
@@ -62,7 +62,7 @@ export function TopicAccess() {
       </Loaded>
       {open !== null && (
         <Dialog title={`Who may use ${open}`} isPanel onClose={() => setQuery({ open: undefined })}>
-          {authorizer ? <WhoMay topic={open} /> : <p>Everybody who reaches the cluster may read and write it.</p>}
+          {authorizer ? <Permissions topic={open} /> : <p>Everybody who reaches the cluster may read and write it.</p>}
         </Dialog>
       )}
     </>
@@ -74,10 +74,10 @@ function covers({ resourceType, resourceName, pattern }: AclRow, topic: string):
   return pattern === 'prefixed' ? topic.startsWith(resourceName) : resourceName === topic || resourceName === '*';
 }
 
-/** The authoriser gives each verdict: denials, roles and defaults are not worked out here a second time. */
-function WhoMay({ topic }: { topic: string }) {
-  const asked = useAnswer(topic, async (signal) => {
-    const get = <T,>(path: string) => ask<T>('GET', path, undefined, signal);
+/** Every decision comes from the authorizer, so that deny ACLs, roles and defaults are not reimplemented here. */
+function Permissions({ topic }: { topic: string }) {
+  const result = useQuery(topic, async (signal) => {
+    const get = <T,>(path: string) => callApi<T>('GET', path, undefined, signal);
     const [{ acls }, { roles }] = await Promise.all([
       get<AclList>(address(['acls'], { topic })),
       may('describeConfigs') ? get<RoleList>('roles') : { roles: [] },
@@ -87,31 +87,31 @@ function WhoMay({ topic }: { topic: string }) {
       principal,
       ...membersOf(principal).map((name) => (name.startsWith('User:') ? name : `User:${name}`)),
     ]);
-    const principals = [...new Set(all)].filter((each) => each !== ANYBODY).sort();
-    const verdicts = [...principals.slice(0, PRINCIPALS_MAX), ANYBODY].map(async (principal): Promise<Verdicts> => {
+    const principals = [...new Set(all)].filter((each) => each !== WILDCARD).sort();
+    const decisions = [...principals.slice(0, PRINCIPALS_MAX), WILDCARD].map(async (principal): Promise<Decisions> => {
       const explain = (operation: string) =>
         get<Explanation>(address(['acls', 'explain'], { principal, operation, topic }));
       return { principal, read: await explain('read'), write: await explain('write') };
     });
-    return { acls, verdicts: await Promise.all(verdicts), more: principals.length - PRINCIPALS_MAX };
+    return { acls, decisions: await Promise.all(decisions), more: principals.length - PRINCIPALS_MAX };
   });
-  const verdict = (name: 'read' | 'write'): Column<Verdicts> => ({
+  const decisionColumn = (name: 'read' | 'write'): Column<Decisions> => ({
     name: `may ${name}`,
     cell: (row) => (
       <span title={reasonWords(row[name])}>{row[name].allowed ? <State is="good">yes</State> : 'no'}</span>
     ),
   });
-  const columns: Column<Verdicts>[] = [
-    { name: 'principal', cell: ({ principal }) => (principal === ANYBODY ? 'anybody else' : visible(principal)) },
-    verdict('read'),
-    verdict('write'),
+  const columns: Column<Decisions>[] = [
+    { name: 'principal', cell: ({ principal }) => (principal === WILDCARD ? 'anybody else' : visible(principal)) },
+    decisionColumn('read'),
+    decisionColumn('write'),
     { name: 'what decides on reading', cell: ({ read }) => reasonWords(read), is: 'wraps quiet' },
   ];
   return (
-    <Loaded asked={asked} what="the verdicts">
-      {({ acls, verdicts, more }) => (
+    <Loaded result={result} what="the verdicts">
+      {({ acls, decisions, more }) => (
         <>
-          <Table label="Who may" rows={verdicts} keyOf={({ principal }) => principal} columns={columns} />
+          <Table label="Who may" rows={decisions} keyOf={({ principal }) => principal} columns={columns} />
           <p class="quiet">
             {more > 0 && `${count(more)} more principals are in the rules below. `}
             {acls.some(({ host }) => host !== '*') && 'Some rules hold for one host only: Ask tells for each host. '}

@@ -1,6 +1,6 @@
 import type { RoleList, UserList, UserRow } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask, named } from '../../api.ts';
+import { callApi, named } from '../../api.ts';
 import { visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Field } from '../../parts/field.tsx';
@@ -8,12 +8,12 @@ import { useFind } from '../../parts/find-field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { may } from '../../session.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 
 type Role = RoleList['roles'][number];
 
 export function Users() {
-  const asked = useAsked<UserList>('users', 5 * FIGURES_MS);
+  const result = useApi<UserList>('users', 5 * POLL_MS);
   const { filter, field } = useFind<UserRow>('find a user', ({ name }) => name);
   const [open, setOpen] = useState<{ name: string; removes?: true }>();
   const close = () => setOpen(undefined);
@@ -48,7 +48,7 @@ export function Users() {
           )}
         </div>
       </div>
-      <Loaded asked={asked} what="the users">
+      <Loaded result={result} what="the users">
         {({ users }) => (
           <>
             <Table
@@ -89,7 +89,7 @@ function Password({ known, users, onClose }: { known: string; users: readonly Us
       isReady={name !== '' && password !== ''}
       command={['users', 'add', name || 'NAME']}
       run={() =>
-        ask('PUT', `users/${named(name)}`, { password }).then(() => `User ${name} logs in with this password.`)
+        callApi('PUT', `users/${named(name)}`, { password }).then(() => `User ${name} logs in with this password.`)
       }
       isMade="the same password can safely be saved again"
       onClose={onClose}
@@ -107,8 +107,8 @@ function RemoveUser({ name, onClose }: { name: string; onClose: () => void }) {
       action="Remove"
       confirmation={name}
       command={['users', 'remove', name]}
-      run={() => ask('DELETE', `users/${named(name)}`).then(() => `User ${name} is removed.`)}
-      isMade={async () => (await ask<UserList>('GET', 'users')).users.every((user) => user.name !== name)}
+      run={() => callApi('DELETE', `users/${named(name)}`).then(() => `User ${name} is removed.`)}
+      isMade={async () => (await callApi<UserList>('GET', 'users')).users.every((user) => user.name !== name)}
       onClose={onClose}
     >
       <p>Its connections end at once. Rules that name it stay.</p>
@@ -117,7 +117,7 @@ function RemoveUser({ name, onClose }: { name: string; onClose: () => void }) {
 }
 
 export function Roles() {
-  const asked = useAsked<RoleList>('roles', 5 * FIGURES_MS);
+  const result = useApi<RoleList>('roles', 5 * POLL_MS);
   const [open, setOpen] = useState<Role>();
   const columns: (Column<Role> | false)[] = [
     textColumn('role', ({ role }) => `Role:${role}`),
@@ -144,7 +144,7 @@ export function Roles() {
           )}
         </div>
       </div>
-      <Loaded asked={asked} what="the roles">
+      <Loaded result={result} what="the roles">
         {({ roles }) => (
           <>
             <Table
@@ -178,7 +178,7 @@ function Members({ known, roles, onClose }: { known: Role; roles: readonly Role[
       isReady={role !== '' && (known.role !== '' || members.length > 0)}
       command={['configs', 'alter', 'broker', '--set', `role.members=${setting}`]}
       run={() =>
-        ask('PUT', `roles/${named(role)}`, { members }).then(
+        callApi('PUT', `roles/${named(role)}`, { members }).then(
           () => `Role ${visible(role)} ${members.length === 0 ? 'is gone' : 'has these members'}.`,
         )
       }

@@ -1,24 +1,24 @@
 import type { TopicList } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
 import { afterPaint } from '../../after-paint.ts';
-import { ask } from '../../api.ts';
+import { callApi } from '../../api.ts';
 import { holdStream } from '../../live.ts';
 
-/** More than a screen holds. early.ts asks for as many. */
+/** More than fit on a screen. early.ts requests the same number. */
 const ROWS = 100;
 
-/** The head of the list, which stands in until the stream has brought all of it: 10,000 topics are 2 MB. */
+/** The first topics, shown until the stream delivers the whole list, which is 2 MB for 10,000 topics. */
 export const firstTopics = signal<TopicList>();
 
-let isAsked = false;
+let isRequested = false;
 
-/** Once. What goes wrong here, the stream tells. */
-export function askFirstTopics(): void {
-  if (isAsked) return;
-  isAsked = true;
-  const asked = ask<TopicList>('GET', `topics?limit=${ROWS}`).then(
+/** Loads the first topics once. Errors are ignored, because the stream reports them. */
+export function loadFirstTopics(): void {
+  if (isRequested) return;
+  isRequested = true;
+  const loading = callApi<TopicList>('GET', `topics?limit=${ROWS}`).then(
     (list) => (firstTopics.value = list),
-    () => (isAsked = false),
+    () => (isRequested = false),
   );
-  holdStream(asked.then(afterPaint));
+  holdStream(loading.then(afterPaint));
 }

@@ -1,21 +1,25 @@
 import type { ChangedTopic, NewTopic as NewTopicShape } from '@moldau/operations/shapes';
-import { ask, named } from '../../api.ts';
+import { callApi, named } from '../../api.ts';
 import { counted } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Field, useForm } from '../../parts/field.tsx';
 import { go } from '../../route.ts';
-import { typedDuration, typedNumber, typedPairs, understood } from '../../typed.ts';
-import { useTried } from '../../use-asked.ts';
+import { tryParse, typedDuration, typedNumber, typedPairs } from '../../typed.ts';
+import { useDryRun } from '../../use-asked.ts';
 
 const BLANK = { name: '', partitions: '', replicas: '', retention: '', settings: '' };
 
 const TAKEN = { what: 'A topic has this name already', do: 'choose another' };
 
-/** The controller checks it while it is typed. */
+/** The controller validates the topic while the user types. */
 export function NewTopic({ onClose }: { onClose: () => void }) {
   const { form, bound } = useForm(BLANK);
-  const { value: topic, fault } = understood(() => topicOf(form));
-  const tried = useTried<ChangedTopic>('POST', 'topics', form.name !== '' && topic && { ...topic, validateOnly: true });
+  const { value: topic, fault } = tryParse(() => topicOf(form));
+  const tried = useDryRun<ChangedTopic>(
+    'POST',
+    'topics',
+    form.name !== '' && topic && { ...topic, validateOnly: true },
+  );
   const command = topic && [
     ...['topics', 'create', topic.name || 'NAME'],
     topic.partitions !== undefined && ['--partitions', topic.partitions],
@@ -23,7 +27,7 @@ export function NewTopic({ onClose }: { onClose: () => void }) {
     Object.entries(topic.configs ?? {}).map(([name, value]) => ['--config', `${name}=${value}`]),
   ];
   const create = async () => {
-    const made = await ask<ChangedTopic>('POST', 'topics', topic);
+    const made = await callApi<ChangedTopic>('POST', 'topics', topic);
     return `Topic ${made.name} is created, with ${counted(made.partitions, 'partition')}.`;
   };
   return (

@@ -8,7 +8,7 @@ import type {
 } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import type { GlassRow, ReplicaFrame } from '../../../src/shapes/glass.ts';
-import { ask, named } from '../../api.ts';
+import { callApi, named } from '../../api.ts';
 import { bytes, count, counted, duration, UNKNOWN } from '../../format.ts';
 import { useFrames } from '../../live.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
@@ -21,8 +21,8 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { href, hrefWith, route, setQuery } from '../../route.ts';
 import { may } from '../../session.ts';
-import { typedNumber, understood } from '../../typed.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { tryParse, typedNumber } from '../../typed.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 
 interface Props {
   readonly topic: DescribedTopic;
@@ -34,7 +34,7 @@ const offset = (value: number | undefined) => count(value === undefined || value
 
 export function Partitions(props: Props) {
   const { topic } = props;
-  const replicas = useAsked<TopicReplicas>(`topics/${named(topic.name)}/replicas`, FIGURES_MS);
+  const replicas = useApi<TopicReplicas>(`topics/${named(topic.name)}/replicas`, POLL_MS);
   const known = new Map(replicas.value?.partitions.map((each) => [each.partition, each]));
   const sizeOf = ({ partition }: PartitionRow) => (known.get(partition)?.error ? null : known.get(partition)?.bytes);
   const open = topic.partitions.find(({ partition }) => String(partition) === route.value.query.get('open'));
@@ -168,13 +168,13 @@ function Partition({
   );
 }
 
-/** As its leader has them, the newest first. */
+/** Lists the leader's epochs, newest first. */
 function Epochs({ view }: { view: string }) {
   const [epochs, setEpochs] = useState<ReplicaFrame['epochs']>([]);
   useFrames<GlassRow>(view, ({ set }) => {
     const frame = set.findLast((row) => 'frame' in row)?.frame;
-    const told = frame?.nodes.find(({ id }) => id === frame.agreed?.leader)?.replica?.epochs;
-    if (told !== undefined && JSON.stringify(told) !== JSON.stringify(epochs)) setEpochs(told);
+    const reported = frame?.nodes.find(({ id }) => id === frame.agreed?.leader)?.replica?.epochs;
+    if (reported !== undefined && JSON.stringify(reported) !== JSON.stringify(epochs)) setEpochs(reported);
   });
   const columns: Column<ReplicaFrame['epochs'][number]>[] = [
     { name: 'leader epoch', cell: ({ epoch }) => epoch },
@@ -191,10 +191,13 @@ function Epochs({ view }: { view: string }) {
 
 function DeleteRecords({ topic, row, onClose }: { topic: string; row: PartitionRow; onClose: () => void }) {
   const [text, setText] = useState(String(row.highWatermark));
-  const { value: before, fault } = understood(() => typedNumber(text, 'offset'));
+  const { value: before, fault } = tryParse(() => typedNumber(text, 'offset'));
   const remove = async () => {
     const partitions = [{ partition: row.partition, before }];
-    throwFailed((await ask<DeletedRecords>('DELETE', `topics/${named(topic)}/records`, { partitions })).partitions, '');
+    throwFailed(
+      (await callApi<DeletedRecords>('DELETE', `topics/${named(topic)}/records`, { partitions })).partitions,
+      '',
+    );
     return `${topic}-${row.partition} begins at offset ${count(before)} now.`;
   };
   return (

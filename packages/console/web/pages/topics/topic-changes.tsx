@@ -1,11 +1,11 @@
 import type { DescribedTopic, DescribedTopics } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask, HttpError, named, toHttpError } from '../../api.ts';
+import { callApi, HttpError, named, toHttpError } from '../../api.ts';
 import { counted, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Field } from '../../parts/field.tsx';
-import { typedNumber, typedPairs, understood } from '../../typed.ts';
-import { useAnswer } from '../../use-asked.ts';
+import { tryParse, typedNumber, typedPairs } from '../../typed.ts';
+import { useQuery } from '../../use-asked.ts';
 
 interface Props {
   readonly names: readonly string[];
@@ -17,7 +17,7 @@ export function DeleteTopics({ names, onClose, onDone }: Props) {
   const remove = async () => {
     const isGone = (error: unknown) => names.length > 1 && toHttpError(error).status === 404;
     await inTurn(names, (name) =>
-      ask('DELETE', `topics/${named(name)}`).catch((error) => isGone(error) || Promise.reject(error)),
+      callApi('DELETE', `topics/${named(name)}`).catch((error) => isGone(error) || Promise.reject(error)),
     );
     return `Deleted ${wordsFor(names)}.`;
   };
@@ -37,17 +37,17 @@ export function DeleteTopics({ names, onClose, onDone }: Props) {
   );
 }
 
-/** All topics are checked before one is changed. */
+/** Validates the change for all topics before applying it to any. */
 export function ChangeSettings({ names, onClose, onDone }: Props) {
   const [text, setText] = useState('');
-  const { value: pairs = [], fault } = understood(() => typedPairs(text, 'setting'));
+  const { value: pairs = [], fault } = tryParse(() => typedPairs(text, 'setting'));
   const change = (name: string, validateOnly: boolean) =>
-    ask('PATCH', `configs/topic/${named(name)}`, { set: Object.fromEntries(pairs), validateOnly });
+    callApi('PATCH', `configs/topic/${named(name)}`, { set: Object.fromEntries(pairs), validateOnly });
   const check = async () => {
     for (const name of names) await change(name, true);
     return true;
   };
-  const checked = useAnswer(pairs.length > 0 ? text : undefined, check, { delayMs: 200 });
+  const checked = useQuery(pairs.length > 0 ? text : undefined, check, { delayMs: 200 });
   return (
     <ChangeDialog
       title={`Settings of ${wordsFor(names)}`}
@@ -76,7 +76,7 @@ export function ChangeSettings({ names, onClose, onDone }: Props) {
 export function AddPartitions({ topic, onClose }: { topic: DescribedTopic; onClose: () => void }) {
   const [before] = useState(topic.partitionCount);
   const [text, setText] = useState(String(before + 1));
-  const { value: partitions, fault } = understood(() => typedNumber(text, 'greater number of partitions', before + 1));
+  const { value: partitions, fault } = tryParse(() => typedNumber(text, 'greater number of partitions', before + 1));
   const path = `topics/${named(topic.name)}`;
   return (
     <ChangeDialog
@@ -84,8 +84,8 @@ export function AddPartitions({ topic, onClose }: { topic: DescribedTopic; onClo
       action="Add"
       fault={fault}
       command={['topics', 'alter', topic.name, '--partitions', partitions ?? 'N']}
-      run={() => ask('PATCH', path, { partitions }).then(() => `Topic ${topic.name} has ${partitions} partitions.`)}
-      isMade={async () => (await ask<DescribedTopics>('GET', path)).topics[0]?.partitionCount === partitions}
+      run={() => callApi('PATCH', path, { partitions }).then(() => `Topic ${topic.name} has ${partitions} partitions.`)}
+      isMade={async () => (await callApi<DescribedTopics>('GET', path)).topics[0]?.partitionCount === partitions}
       onClose={onClose}
     >
       <p>
@@ -101,16 +101,16 @@ function wordsFor(names: readonly string[]): string {
   return names.length === 1 ? `topic ${names[0]}` : `${names.length} topics`;
 }
 
-/** Stops at the first refusal, which then says how far it got. */
+/** Changes the topics one by one. It stops at the first error, and reports which topics were already changed. */
 async function inTurn(names: readonly string[], change: (name: string) => Promise<unknown>): Promise<void> {
   for (const [index, name] of names.entries()) {
     try {
       await change(name);
     } catch (error) {
-      const refusal = toHttpError(error);
-      if (index === 0) throw refusal;
-      const what = `Done for ${names.slice(0, index).join(', ')}, but not for ${name}: ${refusal.what}`;
-      throw new HttpError(refusal.status, { ...refusal, what });
+      const httpError = toHttpError(error);
+      if (index === 0) throw httpError;
+      const what = `Done for ${names.slice(0, index).join(', ')}, but not for ${name}: ${httpError.what}`;
+      throw new HttpError(httpError.status, { ...httpError, what });
     }
   }
 }

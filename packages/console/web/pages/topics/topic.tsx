@@ -11,21 +11,21 @@ import { Silent } from '../../parts/silent.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { address, go, href } from '../../route.ts';
 import { may, mayListGroups } from '../../session.ts';
-import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-asked.ts';
 import { GroupTable } from '../groups/group-table.tsx';
 import { Produce } from '../records/produce.tsx';
 import { Records } from '../records/records.tsx';
 import { Settings } from '../settings.tsx';
-import { BalanceFigure, balanceWords, useActiveBrokers } from './balance.tsx';
+import { BalanceValue, balanceWords, useActiveBrokers } from './balance.tsx';
 import { Partitions } from './partitions.tsx';
 import { AddPartitions, DeleteTopics } from './topic-changes.tsx';
 
 export function TopicPage({ name, tab: given = '' }: { name: string; tab: string | undefined }) {
   const tab = ['records', 'groups', 'settings'].includes(given) ? given : '';
-  const described = useAsked<DescribedTopics>(`topics/${named(name)}`, FIGURES_MS);
+  const described = useApi<DescribedTopics>(`topics/${named(name)}`, POLL_MS);
   const topic = described.value?.topics[0];
-  const figures = useAsked<TopicStats[]>(address(['topics', 'figures'], { names: name }), FIGURES_MS).value?.[0];
-  const allows = (operation: Operation) => figures?.allowed.includes(operation) ?? false;
+  const stats = useApi<TopicStats[]>(address(['topics', 'figures'], { names: name }), POLL_MS).value?.[0];
+  const allows = (operation: Operation) => stats?.allowed.includes(operation) ?? false;
   useKey('r', () => allows('read') && go(['topics', name, 'records']));
   const tabOf = (title: string, path: string, badge?: number) => ({
     name: title,
@@ -41,14 +41,14 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
   ];
   return (
     <>
-      <Heading title={name} actions={topic && figures && <Actions topic={topic} allows={allows} />}>
-        {tabs && figures && <Tabs label="Of this topic" tabs={tabs} />}
+      <Heading title={name} actions={topic && stats && <Actions topic={topic} allows={allows} />}>
+        {tabs && stats && <Tabs label="Of this topic" tabs={tabs} />}
       </Heading>
-      <Loaded asked={described} what="the topic">
+      <Loaded result={described} what="the topic">
         {({ topics: [topic] }) =>
           topic && (
             <>
-              {tab === '' && <TopicFacts topic={topic} figures={figures} />}
+              {tab === '' && <TopicFacts topic={topic} stats={stats} />}
               {tab === '' && <Partitions topic={topic} mayDelete={allows('delete')} mayRead={allows('read')} />}
               {tab === 'records' && <Records topic={topic} />}
               {tab === 'groups' && <Readers name={name} />}
@@ -83,23 +83,23 @@ function Actions({ topic, allows }: { topic: DescribedTopic; allows: (operation:
   );
 }
 
-function TopicFacts({ topic, figures }: { topic: DescribedTopic; figures: TopicStats | undefined }) {
+function TopicFacts({ topic, stats }: { topic: DescribedTopic; stats: TopicStats | undefined }) {
   const brokers = useActiveBrokers();
-  const judged = { ...topic, ...topicBalance(topic.partitions, brokers) };
+  const withBalance = { ...topic, ...topicBalance(topic.partitions, brokers) };
   const balance = (name: keyof typeof balanceWords): Fact => [
     balanceWords[name][0],
-    <BalanceFigure key={name} topic={judged} name={name} brokers={brokers} />,
+    <BalanceValue key={name} topic={withBalance} name={name} brokers={brokers} />,
   ];
   const ends = topic.partitions.map(({ highWatermark }) => highWatermark);
   return (
     <Facts
       facts={[
         ['partitions × replicas', `${count(topic.partitionCount)} × ${topic.replicationFactor}`],
-        ['records', count(figures?.records)],
+        ['records', count(stats?.records)],
         ['sum of offsets', count(ends.includes(-1) ? null : ends.reduce((sum, end) => sum + end, 0))],
-        ['size', bytes(figures?.bytes)],
-        ['bytes in', rate(figures?.bytesIn)],
-        ['records in', perSecond(figures?.recordsIn)],
+        ['size', bytes(stats?.bytes)],
+        ['bytes in', rate(stats?.bytesIn)],
+        ['records in', perSecond(stats?.recordsIn)],
         brokers > 0 && balance('spread'),
         ...(['skew', 'leaderSkew', 'preferred', 'underReplicated'] as const).map(balance),
       ]}
@@ -108,9 +108,9 @@ function TopicFacts({ topic, figures }: { topic: DescribedTopic; figures: TopicS
 }
 
 function Readers({ name }: { name: string }) {
-  const asked = useAsked<GroupList>(address(['groups'], { topic: name }), FIGURES_MS);
+  const result = useApi<GroupList>(address(['groups'], { topic: name }), POLL_MS);
   return (
-    <Loaded asked={asked} what="the groups">
+    <Loaded result={result} what="the groups">
       {({ groups, silent }) => (
         <>
           <Silent nodes={silent} things="groups" />

@@ -1,6 +1,6 @@
 import type { Operation, TopicRow, TopicStats } from '@moldau/operations/shapes';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { ask } from '../../api.ts';
+import { callApi } from '../../api.ts';
 import { bytes, count, counted, rate, visible } from '../../format.ts';
 import { Tick } from '../../parts/field.tsx';
 import { useFind } from '../../parts/find-field.tsx';
@@ -11,17 +11,17 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { address, href, type PageProps, route, setQuery } from '../../route.ts';
 import { may, mayOnSomeTopic } from '../../session.ts';
-import { FIGURES_MS, type RequestContext, useAnswer } from '../../use-asked.ts';
+import { POLL_MS, type QueryResult, useQuery } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
-import { BalanceFigure, balanceWords, useActiveBrokers } from './balance.tsx';
-import { askFirstTopics, firstTopics } from './first-topics.ts';
+import { BalanceValue, balanceWords, useActiveBrokers } from './balance.tsx';
+import { firstTopics, loadFirstTopics } from './first-topics.ts';
 import { NewTopic } from './new-topic.tsx';
 import { TopicPage } from './topic.tsx';
 import { ChangeSettings, DeleteTopics } from './topic-changes.tsx';
 
-/** What one question for figures may name, and how long its address may get. */
+/** The number of topics per stats request, which also limits the length of its URL. */
 const NAMES_MAX = 40;
-/** Rows that only fly by are not asked about. */
+/** Rows that only scroll past cause no request. */
 const SETTLE_MS = 100;
 
 type Ticked = ReadonlyMap<string, readonly Operation[]>;
@@ -41,7 +41,7 @@ function TopicList() {
   );
   const [drawn, setDrawn] = useState<readonly TopicRow[]>([]);
   const [ticked, setTicked] = useState<Ticked>(new Map());
-  const columns = useColumns(useFigures(drawn), ticked, setTicked);
+  const columns = useColumns(useStats(drawn), ticked, setTicked);
   const mayCreate = may('create') || mayOnSomeTopic('create');
   const create = mayCreate && (
     <Opener label="New topic" look="primary">
@@ -69,7 +69,7 @@ function TopicList() {
         </Tick>
         {ticked.size > 0 && <TickedActions ticked={ticked} onDone={() => setTicked(new Map())} />}
       </div>
-      <Loaded asked={topics} what="the topics">
+      <Loaded result={topics} what="the topics">
         {() => (
           <Table
             label="Topics"
@@ -95,33 +95,32 @@ function NoneYet() {
   );
 }
 
-/** `isByName`: the list begins as that of the API does, so its first rows can be shown before the others are there. */
-function useTopics(isByName: boolean): RequestContext<readonly TopicRow[]> & { readonly isPart?: boolean } {
+/** `isByName` means that the list has the API's order, so its first page can be shown before the rest arrives. */
+function useTopics(isByName: boolean): QueryResult<readonly TopicRow[]> & { readonly isPart?: boolean } {
   const live = useLive('topics');
-  useLayoutEffect(() => void (live.value ?? askFirstTopics()), []);
+  useLayoutEffect(() => void (live.value ?? loadFirstTopics()), []);
   const first = live.value === undefined && isByName ? firstTopics.value : undefined;
   return first === undefined ? live : { ...live, value: first.topics, isPart: first.next !== undefined };
 }
 
-/** Costly facts are asked for the rows on the screen only. */
-function useFigures(drawn: readonly TopicRow[]): ReadonlyMap<string, TopicStats> {
+/** Fetches stats only for the visible rows, because they are expensive. */
+function useStats(drawn: readonly TopicRow[]): ReadonlyMap<string, TopicStats> {
   const names = drawn.map(({ name }) => name);
   const load = async (signal: AbortSignal) => {
-    const figures: TopicStats[] = [];
+    const stats: TopicStats[] = [];
     for (let at = 0; at < names.length; at += NAMES_MAX) {
       const path = address(['topics', 'figures'], { names: names.slice(at, at + NAMES_MAX).join() });
-      for (const each of await ask<TopicStats[]>('GET', path, undefined, signal)) figures.push(each);
+      for (const each of await callApi<TopicStats[]>('GET', path, undefined, signal)) stats.push(each);
     }
-    return new Map(figures.map((each) => [each.name, each]));
+    return new Map(stats.map((each) => [each.name, each]));
   };
   return (
-    useAnswer(names.join() || undefined, load, { everyMs: FIGURES_MS, delayMs: SETTLE_MS, keeps: true }).value ??
-    new Map()
+    useQuery(names.join() || undefined, load, { everyMs: POLL_MS, delayMs: SETTLE_MS, keeps: true }).value ?? new Map()
   );
 }
 
 function useColumns(
-  figures: ReadonlyMap<string, TopicStats>,
+  stats: ReadonlyMap<string, TopicStats>,
   ticked: Ticked,
   setTicked: (ticked: Ticked) => void,
 ): (Column<TopicRow> | false)[] {
@@ -130,13 +129,13 @@ function useColumns(
   const mayTick = may('alter') || mayOnSomeTopic('delete') || mayOnSomeTopic('alterConfigs');
   const tick = (name: string) => {
     const next = new Map(ticked);
-    if (!next.delete(name)) next.set(name, figures.get(name)?.allowed ?? []);
+    if (!next.delete(name)) next.set(name, stats.get(name)?.allowed ?? []);
     setTicked(next);
   };
   const balance = (name: 'skew' | 'leaderSkew' | 'spread' | 'preferred'): Column<TopicRow> => ({
     name: balanceWords[name][0],
     title: balanceWords[name][1],
-    cell: (topic) => <BalanceFigure topic={topic} name={name} brokers={brokers} />,
+    cell: (topic) => <BalanceValue topic={topic} name={name} brokers={brokers} />,
     sort: (topic) => topic[name],
     is: 'number',
   });
@@ -147,7 +146,7 @@ function useColumns(
           type="checkbox"
           aria-label={`tick ${name}`}
           checked={ticked.has(name)}
-          disabled={!figures.has(name)}
+          disabled={!stats.has(name)}
           onChange={() => tick(name)}
         />
       )}
@@ -173,9 +172,9 @@ function useColumns(
       sort: (topic) => topic.replicationFactor,
       is: 'number',
     },
-    { name: 'records', cell: ({ name }) => count(figures.get(name)?.records), is: 'number' },
-    { name: 'size', cell: ({ name }) => bytes(figures.get(name)?.bytes), is: 'number' },
-    { name: 'in', cell: ({ name }) => rate(figures.get(name)?.bytesIn), is: 'number' },
+    { name: 'records', cell: ({ name }) => count(stats.get(name)?.records), is: 'number' },
+    { name: 'size', cell: ({ name }) => bytes(stats.get(name)?.bytes), is: 'number' },
+    { name: 'in', cell: ({ name }) => rate(stats.get(name)?.bytesIn), is: 'number' },
     balance('skew'),
     balance('leaderSkew'),
     showsAll && balance('spread'),
