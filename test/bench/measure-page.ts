@@ -50,7 +50,7 @@ export async function measurePage(topics: number): Promise<string> {
       coldAll.push(await page.evaluate<number>(drawn('0', topics)));
       await visit.open('#/moves');
       await page.reload();
-      await page.getByText('No partition is moving').waitFor();
+      await page.getByText('No reassignment is running').waitFor();
       const click = `(location.hash = '#/topics', globalThis.clickedAt = performance.now())`;
       first.push(await page.evaluate<number>(drawn(click)));
       all.push(await page.evaluate<number>(drawn('clickedAt', topics)));

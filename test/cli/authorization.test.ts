@@ -148,8 +148,8 @@ describe('a user with Read on one topic can do that and nothing else', () => {
 
   test('by http', async () => {
     const http = new HttpClient(cluster.http[1]!, { authorization: `Basic ${btoa(`reader:${PASSWORD}`)}` });
-    expect((await http.ask('GET topics/web/records/0/0/value')).text).toBe('hello');
-    expect((await http.ask('GET topics')).text).not.toContain('pay');
+    expect((await http.send('GET topics/web/records/0/0/value')).text).toBe('hello');
+    expect((await http.send('GET topics')).text).not.toContain('pay');
     const lines = [
       'GET topics/pay/records/0/0',
       'GET topics/absent',
@@ -157,7 +157,7 @@ describe('a user with Read on one topic can do that and nothing else', () => {
       'GET cluster',
       'GET /metrics',
     ];
-    const answers = await Promise.all(lines.map((line) => http.ask(line)));
+    const answers = await Promise.all(lines.map((line) => http.send(line)));
     expect(answers.map(({ status }) => status)).toEqual(lines.map(() => 403));
   });
 

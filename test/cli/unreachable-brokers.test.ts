@@ -17,5 +17,5 @@ test('an advertised address that leads nowhere is named, with the setting', asyn
   expect(await run('produce river', 'drop\n')).toEqual(lost);
   expect(await run('consume river')).toEqual(lost);
   const { code, stdout } = await run('doctor');
-  expect([code, stdout]).toEqual([1, expect.stringContaining('broker 1 tells clients to connect to 127.0.0.1:1, ')]);
+  expect([code, stdout]).toEqual([1, expect.stringContaining('broker 1 advertises 127.0.0.1:1, ')]);
 });

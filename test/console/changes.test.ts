@@ -62,7 +62,7 @@ describe.runIf(isWhole)('a change', () => {
       await expect.poll(() => page.getByRole('dialog').count(), SOON).toBeLessThan(count);
     }
 
-    test('of a topic: made, grown, set, written to, deleted', async () => {
+    test('of a topic: create, add partitions, configure, produce, delete', async () => {
       await begin('#/topics', 'New topic', `${way}\t2`);
       await finish('Create');
       await begin(`#/topics/${way}`, 'Add partitions');
@@ -83,7 +83,7 @@ describe.runIf(isWhole)('a change', () => {
       await expect.poll(topicNames, SOON).not.toContain(way);
     });
 
-    test('of a group: reset to where another is, shifted, deleted', async () => {
+    test("of a group: copy another group's offsets, shift them, delete", async () => {
       const { admin } = shop.client;
       const offsets = async () => (await admin.groupOffsets(way)).map(({ offset }) => offset);
       await admin.alterGroupOffsets(
@@ -105,10 +105,10 @@ describe.runIf(isWhole)('a change', () => {
       expect(await offsets()).toEqual([]);
     });
 
-    test('of rules, roles and quotas', async () => {
+    test('of ACLs, roles and quotas', async () => {
       const { admin } = shop.client;
       const rules = () => admin.listAcls({ principal: `User:${way}` });
-      await begin('#/security/rules', 'New rule', way);
+      await begin('#/security/rules', 'New ACL', way);
       await field(page, /^name/).fill('ord*');
       await finish('Add');
       await expect.poll(rules, SOON).toMatchObject([{ resourceName: 'ord', pattern: 'prefixed', operation: 'read' }]);
@@ -131,7 +131,7 @@ describe.runIf(isWhole)('a change', () => {
       await expect.poll(() => admin.listQuotas(), SOON).toEqual([]);
     });
 
-    test('of a move under way: limited, and cancelled', async () => {
+    test('of an ongoing reassignment: throttle and cancel', async () => {
       const { admin } = shop.client;
       const topic = `slow-${way}`;
       await admin.createTopic({ name: topic, assignment: [[1]] });
@@ -139,28 +139,28 @@ describe.runIf(isWhole)('a change', () => {
       for (let left = 8; left > 0; left--) await producer.send({ topic, value: Buffer.alloc(900_000, 'a') });
       await visit.open(`#/moves/new?what=topic&topic=${topic}&to=2&limit=1+kB`);
       await ready(page, 'Run').click();
-      await shows(rows(page, 'Moves'), `${topic}-0`);
+      await shows(rows(page, 'Reassignments'), `${topic}-0`);
       expect(await visit.axe()).toEqual([]);
-      await begin('#/moves', 'Limit');
-      await field(dialog(page), /^a second/).fill('2 kB');
+      await begin('#/moves', 'Throttle');
+      await field(dialog(page), /^per second/).fill('2 kB');
       await finish('Save');
       await visit.open('#/moves');
       await shows(page.getByRole('definition'), '2.0 kB/s');
       await begin('#/moves', 'Cancel');
-      await finish('Cancel the moves');
+      await finish('Cancel reassignments');
       await expect.poll(() => admin.listPartitionReassignments(), SOON).toEqual([]);
       expect((await admin.metadata({ topics: [topic] })).topics[0]?.partitions[0]?.replicas).toEqual([1]);
     });
   });
 
-  test('of ticked topics: one setting for all, then all deleted', async () => {
+  test('of selected topics: configure all, then delete all', async () => {
     await shop.client.admin.createTopics([{ name: 'old-1' }, { name: 'old-2' }]);
     await visit.open('#/topics?find=old');
     for (const [opener, typed, action] of [
       ['Settings', 'retention.ms=1000', 'Save'],
       ['Delete', '2 topics', 'Delete'],
     ] as const) {
-      for (const name of ['old-1', 'old-2']) await page.getByLabel(`tick ${name}`).check();
+      for (const name of ['old-1', 'old-2']) await page.getByLabel(`select ${name}`).check();
       await begin('#/topics?find=old', opener, typed);
       await ready(dialog(page), action).click();
       await dialog(page).waitFor({ state: 'detached' });
@@ -184,6 +184,6 @@ describe.runIf(isWhole)('a change', () => {
     expect(await setting('broker', '2', 'log.retention.bytes')).toBe('5000000000');
     await begin('#/brokers', 'Elect preferred leaders');
     await ready(page, 'Elect').click();
-    await shows(page, /preferred leader( already)?\./);
+    await shows(page, /preferred leader\./);
   });
 });

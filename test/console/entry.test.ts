@@ -15,7 +15,7 @@ const offered = async (page: Page) =>
   (await page.locator('main :is(button, a.button):not(th *)').allInnerTexts()).sort();
 const topicsOf = async ({ client }: Shop) => (await client.admin.metadata()).topics.map(({ name }) => name);
 
-describe('a node that wants a token', () => {
+describe('a node that requires a token', () => {
   let shop: Shop;
   beforeAll(async () => {
     shop = await openEmptyShop(1, { 'console.access': 'token', 'console.token': TOKEN });
@@ -28,7 +28,7 @@ describe('a node that wants a token', () => {
     const { page } = visit;
     await shows(page.getByRole('alert'), 'moldau console');
     await visit.open(`#token=${TOKEN}`);
-    await shows(page, 'Last changes');
+    await shows(page, 'Recent events');
     expect([page.url(), await page.evaluate('document.cookie')]).toEqual([`${shop.address}#/`, '']);
     await button(page, 'Log out').click();
     await shows(page.getByRole('alert'), 'moldau console');
@@ -45,16 +45,16 @@ describe('a node that wants a token', () => {
     await once(other.listen(0, '127.0.0.1'), 'listening');
     await using visit = await visitConsole(`${shop.address}#token=${TOKEN}`);
     const { page } = visit;
-    await shows(page, 'Last changes');
+    await shows(page, 'Recent events');
     await page.goto(`http://127.0.0.1:${(other.address() as AddressInfo).port}/`);
     expect(visit.complaints).toContainEqual(expect.stringContaining("frame-ancestors 'none'"));
     const fetched = (options: object) =>
       page.evaluate(
-        `fetch('${api}', ${JSON.stringify({ credentials: 'include', ...options })}).then((answer) => answer.text(), () => 'refused')`,
+        `fetch('${api}', ${JSON.stringify({ credentials: 'include', ...options })}).then((response) => response.text(), () => 'blocked')`,
       );
     const post = { method: 'POST', body: '{"name":"fetched"}' };
-    expect(await fetched({})).toBe('refused');
-    expect(await fetched({ ...post, headers: { 'content-type': 'application/json' } })).toBe('refused');
+    expect(await fetched({})).toBe('blocked');
+    expect(await fetched({ ...post, headers: { 'content-type': 'application/json' } })).toBe('blocked');
     expect(await fetched({ ...post, mode: 'no-cors' })).toBe('');
     const [posted] = await Promise.all([
       page.waitForResponse((response) => response.request().isNavigationRequest()),
@@ -65,10 +65,10 @@ describe('a node that wants a token', () => {
   });
 
   test.each([
-    ['before', 'lost', 'The answer was lost, and the change is not there. Try again.'],
-    ['after', 'made', 'The answer was lost, but the change has been made.'],
+    ['before', 'lost', 'The response was lost, and the change was not applied. Try again.'],
+    ['after', 'made', 'The response was lost, but the change was applied.'],
   ])(
-    'when it dies %s a change, the band appears, and the page looks before it offers another try',
+    'when it dies %s a change, the banner appears, and the page checks before it allows a retry',
     async (when, name, outcome) => {
       await using visit = await visitConsole(`${shop.address}#token=${TOKEN}`);
       const { page } = visit;
@@ -82,13 +82,13 @@ describe('a node that wants a token', () => {
         await route.continue();
       });
       await ready(page, 'Create').click();
-      await shows(dialog(page), /does not answer\. The change may have been made or not\./);
-      await shows(page, /Node 1 does not answer; last news \d\d:\d\d:\d\d/);
+      await shows(dialog(page), /does not respond\. The change may or may not have been applied\./);
+      await shows(page, /Node 1 does not respond; last update \d\d:\d\d:\d\d/);
       expect(await ready(page, 'Create').count()).toBe(0);
       expect(await page.locator('main.stale tbody').textContent()).toContain('web');
       await shop.cluster.restart(1);
       await shows(page, outcome);
-      await page.getByText('last news').waitFor({ state: 'detached' });
+      await page.getByText('last update').waitFor({ state: 'detached' });
       expect((await topicsOf(shop)).includes(name)).toBe(when === 'after');
       expect(visit.complaints).toEqual([]);
     },
@@ -114,7 +114,7 @@ test('a console that is read-only offers no change', async () => {
   }
 });
 
-test('with logins a reader of one topic sees that topic, no button that would fail, and no request of the page is refused', async () => {
+test('a reader of one topic sees only that topic and its allowed buttons, and no request of the page is denied', async () => {
   await using cluster = await startCluster({
     brokers: 1,
     settings: {
@@ -145,12 +145,12 @@ test('with logins a reader of one topic sees that topic, no button that would fa
   await button(page, 'New user').click();
   await typeInDialog(page, 'alice\talice-secret\n');
   await shows(rows(page, 'Users'), 'alice');
-  await link(page, 'Rules').click();
-  await button(page, 'New rule').click();
+  await link(page, 'ACLs').click();
+  await button(page, 'New ACL').click();
   await field(page, 'principal').fill('alice');
   await field(page, /^name/).fill('web');
   await ready(page, 'Add').click();
-  await shows(rows(page, 'Rules'), 'User:alice');
+  await shows(rows(page, 'ACLs'), 'User:alice');
   await visit.open('#/');
   await button(page, 'Log out').click();
   await logIn('alice', 'alice-secret');
@@ -170,7 +170,7 @@ test('with logins a reader of one topic sees that topic, no button that would fa
   expect(await link(page, /^(?:Settings|Groups)/).count()).toBe(0);
   await rows(page, 'Records').getByRole('link').click();
   await shows(dialog(page), 'tea');
-  expect(await button(page, 'Send again').count()).toBe(0);
+  expect(await button(page, 'Resend').count()).toBe(0);
   await visit.open('#/');
   await button(page, /^Find/).click();
   await shows(dialog(page), 'web');

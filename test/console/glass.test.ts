@@ -21,7 +21,7 @@ const row = (id: number) => visit.page.getByRole('group', { name: `node ${id}` }
 const button = (name: string) => visit.page.getByRole('button', { name, exact: true });
 const fact = (name: string) => visit.page.locator('dt', { hasText: new RegExp(`^${name}`) }).locator('+ dd');
 const numberOf = async (name: string) => Number((await fact(name).textContent())!.replace(/\D/g, '') || Number.NaN);
-const entry = (words: RegExp) => visit.page.getByRole('list', { name: 'What has happened' }).getByText(words).first();
+const entry = (words: RegExp) => visit.page.getByRole('list', { name: 'Events' }).getByText(words).first();
 const until = (condition: () => Promise<boolean>) => vi.waitUntil(condition, { timeout: 20_000, interval: 100 });
 
 async function call(path: string, body?: object, headers: Record<string, string> = {}, base = ready.console) {
@@ -44,7 +44,7 @@ async function goesOn(): Promise<void> {
 }
 
 async function highestWatermark(): Promise<number> {
-  const texts = await visit.page.locator('.glass-lane .glass-watermark').allTextContents();
+  const texts = await visit.page.locator('.glass-row .glass-watermark').allTextContents();
   return Math.max(...texts.map((each) => Number(each.replace(',', ''))));
 }
 
@@ -64,7 +64,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 }, 60_000);
 
-test('faults exist on the port of moldau up only, and its guard is that of a node', async () => {
+test('only the port of moldau up has faults, and it checks requests like a node', async () => {
   const kill = { fault: 'kill', node: 1 };
   const ofNode = `http://${ready.nodes[0]!.http}/`;
   expect(await call('session')).toMatchObject({ faults: true });
@@ -88,7 +88,7 @@ test('faults exist on the port of moldau up only, and its guard is that of a nod
 
 test('what happens when a leader dies: two clicks', async () => {
   await call('faults', { fault: 'write' });
-  await visit.click(visit.page.getByRole('link', { name: 'Glass' }));
+  await visit.click(visit.page.getByRole('link', { name: 'Glass (replication)' }));
   await allInSync();
   const leader = await numberOf('leader');
   await visit.click(button(`Kill node ${leader}`));
@@ -135,7 +135,7 @@ test('the same by keyboard, for the node that serves the page; then freeze and s
   await goesOn();
 });
 
-test('a leader that is cut off takes records that never count, and gives them up when it is healed', async () => {
+test('a leader that is cut off appends records that are never committed, and truncates them after healing', async () => {
   const leader = await numberOf('leader');
   await button(`Cut off node ${leader}`).click();
   await row(leader).getByText('believes it leads').waitFor();
@@ -155,7 +155,7 @@ test('a follower that cannot call the others falls out of sync', async () => {
   await allInSync();
 });
 
-test('the page goes on while the node that serves it is paused, and starts the cluster again after all have died', async () => {
+test('the page keeps working while its node is paused, and can restart a cluster whose nodes are all dead', async () => {
   const { node } = await call('session');
   await button(`Pause 15 s node ${node}`).click();
   await row(node).getByText('silent').waitFor();
@@ -176,7 +176,7 @@ test('Check finds all that was acknowledged', async () => {
   expect(visit.complaints).toEqual([]);
 });
 
-test('a seed plays as a film, chosen by keyboard or dropped; another file is refused', async () => {
+test('plays a recording that is chosen by keyboard or dropped, and rejects other files', async () => {
   const file = join(directory, 'seed.json');
   const words = ['packages/simulator/src/main.ts', '--seed', '1', '--until', '12000', '--film', file];
   await expect(promisify(execFile)(process.execPath, words)).rejects.toMatchObject({ code: 4 }); // stopped by --until
@@ -184,17 +184,17 @@ test('a seed plays as a film, chosen by keyboard or dropped; another file is ref
   const { page } = dark;
   page.on('filechooser', () => {}); // registering takes a moment, so do it before pressing a key
   const choose = async (path: string) => {
-    await dark.reach(page.getByLabel(/Play a film/));
+    await dark.reach(page.getByLabel(/Play a simulator recording/));
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('Space')]);
     await chooser.setFiles(path);
   };
   await page.getByRole('button', { name: 'Kill node 1' }).waitFor();
   await choose(join(directory, 'cluster.json'));
-  await page.getByText('The file cluster.json is no film. It is JSON of another kind.').waitFor();
+  await page.getByText('The file cluster.json is not a recording. It is a different kind of JSON file.').waitFor();
   expect(await dark.axe()).toEqual([]);
 
   await choose(file);
-  await page.getByRole('heading', { name: 'Film: seed 1' }).waitFor();
+  await page.getByRole('heading', { name: 'Recording: seed 1' }).waitFor();
   await page
     .getByText(/leads the quorum/)
     .first()
@@ -215,13 +215,13 @@ test('a seed plays as a film, chosen by keyboard or dropped; another file is ref
     dropped;
   }`);
   await page.dispatchEvent('main', 'drop', { dataTransfer });
-  await page.getByRole('heading', { name: `Film: ${hostile}` }).waitFor();
+  await page.getByRole('heading', { name: `Recording: ${hostile}` }).waitFor();
   expect(await page.locator('main img').count()).toBe(0);
   expect(dark.complaints).toEqual([]);
 });
 
 test.runIf(isWhole)(
-  'after moldau secure a fault takes a login and Alter, and the login outlives the node that took it',
+  'after moldau secure a fault needs authentication and Alter, and the session outlives its node',
   async () => {
     const done = async (line: string, input = '') =>
       expect(await moldau([...line.split(' '), '--dir', directory], input)).toMatchObject({ code: 0 });
@@ -243,7 +243,9 @@ test.runIf(isWhole)(
     await button('Write').click();
     await allInSync();
     await goesOn();
-    const { node } = await page.evaluate<{ node: number }>(`fetch('api/v1/session').then((answer) => answer.json())`);
+    const { node } = await page.evaluate<{ node: number }>(
+      `fetch('api/v1/session').then((response) => response.json())`,
+    );
     await button(`Kill node ${node}`).click();
     await entry(new RegExp(`^node ${node} killed`)).waitFor();
     await goesOn();

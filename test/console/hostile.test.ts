@@ -40,7 +40,7 @@ afterAll(async () => {
   await shop?.[Symbol.asyncDispose]();
 });
 
-test.each(tried)('%j stays text wherever it stands', async (text, shown) => {
+test.each(tried)('%j is rendered as text everywhere', async (text, shown) => {
   expect(await elementsWith(text, shown)).toEqual(harmless);
   expect(visit.complaints).toEqual([]);
 });
@@ -94,8 +94,8 @@ async function elementsWith(text: string, shown: string): Promise<Record<string,
   await visit.open('#/clients');
   await count('connections', rows(page, 'Connections'));
   await visit.open(`#/security?open=${topic}`);
-  await count('who may', rows(page, 'Who may').getByRole('cell'));
-  await count('rules', rows(page, 'Rules'));
+  await count('who may', rows(page, 'Permissions').getByRole('cell'));
+  await count('rules', rows(page, 'ACLs'));
   await visit.open(`#/topics/${topic}/settings?open=cleanup.policy`);
   await field(dialog(page), 'value').fill(text.replace('\0', ''));
   counted.setting = await errorOf();

@@ -49,7 +49,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
 
   beforeEach(async () => {
     await visit.open('#/');
-    await page.getByRole('heading', { name: 'Last changes' }).waitFor();
+    await page.getByRole('heading', { name: 'Recent events' }).waitFor();
     visit.clicks = 0;
   });
 
@@ -63,10 +63,10 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await shop?.[Symbol.asyncDispose]();
   });
 
-  test('1: is the cluster well, and if not, what do I do', async () => {
+  test('1: check the health of the cluster', async () => {
     await shows(page, /^3 brokers, \d topics, \d+ partitions\.$/);
     await shop.cluster.kill(3);
-    await page.getByRole('heading', { name: /things? needs? you\./ }).waitFor();
+    await page.getByRole('heading', { name: /problems? needs? attention/ }).waitFor();
     const finding = page
       .getByRole('list', { name: 'Findings' })
       .getByRole('listitem')
@@ -98,7 +98,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await shows(rows(page, 'Records'), '{"item":"tea","id":9223372036854775807}');
   });
 
-  test('3: why is my consumer behind', async () => {
+  test('3: find out why a group lags', async () => {
     await goTo('Groups');
     await expect
       .poll(async () => (await cells(rows(page, 'Groups'))).map(([name, , lag]) => [name, lag]), SOON)
@@ -108,10 +108,10 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
       ]);
     await use(link(page, 'billing'));
     took(2);
-    await shows(page, 'It has no members, so nobody reads. Start a consumer. 300 of its lag are in web-2.');
+    await shows(page, 'The group has no members. Start a consumer. web-2 accounts for 300 records of the lag.');
   });
 
-  test('4: my consumer must read again from 09:30', async () => {
+  test('4: reset a group to 09:30', async () => {
     await goTo('Groups');
     await use(link(page, 'analytics'));
     await use(button(page, 'Reset offsets'));
@@ -119,11 +119,11 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await shows(dialog(page), '370 again');
     await use(ready(page, 'Apply'));
     took(4);
-    await shows(page, 'Group analytics goes on from there');
+    await shows(page, 'Reset the offsets of group analytics');
     expect((await shop.client.admin.groupOffsets('analytics')).map(({ offset }) => offset)).toEqual([30, 30, 30]);
   });
 
-  test('5: make a topic, and change its retention', async () => {
+  test('5: create a topic and change its retention', async () => {
     const retention = async () => {
       const [described] = await shop.client.admin.describeConfigs([{ type: 'topic', name: 'returns' }]);
       return described?.entries.find(({ name }) => name === 'retention.ms')?.value;
@@ -152,20 +152,20 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     expect((await worst())?.slice(-2)).toEqual(['33 %', '33 %']);
   });
 
-  test('8: dead letters must go back to their topic', async () => {
+  test('8: redrive dead letters', async () => {
     await goTo('Topics');
     await use(link(page, 'orders.dead'));
     await use(link(page, 'Records'));
-    await use(button(page, 'Send back'));
+    await use(button(page, 'Redrive'));
     await expect
-      .poll(() => cells(rows(page, 'Where they go')), SOON)
+      .poll(() => cells(rows(page, 'Destinations')), SOON)
       .toEqual([
         ['14', 'orders'],
-        ['2', expect.stringContaining('nowhere')],
+        ['2', expect.stringContaining('no header names')],
       ]);
     await use(ready(page, 'Send'));
     took(5);
-    await shows(page, '14 records sent back');
+    await shows(page, 'Redrove 14 records');
     const copies = (await shop.cluster.records('orders')).filter(({ headers }) =>
       headers.some(([name]) => name === 'moldau.redriven'),
     );
@@ -173,33 +173,33 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     expect(await shop.cluster.records('orders.dead')).toHaveLength(16);
   });
 
-  test('9: who may read this topic', async () => {
+  test('9: see which principals may read a topic', async () => {
     await goTo('Security');
     await use(link(page, 'web'));
     took(2);
     await expect
-      .poll(async () => (await cells(rows(page, 'Who may'))).map((row) => row.slice(0, 3)), SOON)
+      .poll(async () => (await cells(rows(page, 'Permissions'))).map((row) => row.slice(0, 3)), SOON)
       .toEqual([
         ['User:alice', 'yes', 'no'],
         ['User:bob', 'no', 'no'],
-        ['anybody else', 'no', 'no'],
+        ['everyone else', 'no', 'no'],
       ]);
   });
 
   // This runs last, because it changes every replica assignment.
-  test('7: broker 2 has to go', async () => {
+  test('7: drain broker 2', async () => {
     await goTo('Brokers');
     await use(link(rows(page, 'Brokers'), '2'));
-    await use(link(page, 'Empty it'));
-    await shows(page, '2 holds nothing');
+    await use(link(page, 'Drain'));
+    await shows(page, '2 hosts nothing');
     await use(ready(page, 'Run'));
     took(4);
-    await shows(page, /partitions began to move/);
+    await shows(page, /Started to reassign \d+ partitions/);
     const held = async () =>
       (await shop.client.admin.metadata({ internal: true })).topics.flatMap(({ partitions }) =>
         partitions.flatMap(({ replicas }) => replicas),
       );
     await expect.poll(held, { timeout: 30_000 }).not.toContain(2);
-    await shows(page, 'No partition is moving');
+    await shows(page, 'No reassignment is running');
   });
 });

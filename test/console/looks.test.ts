@@ -40,7 +40,7 @@ describe.each(looks.slice(0, isWhole ? 4 : 2))('$theme, $width px', (look) => {
 
 test('the first page is at most 60 KB, all its files together', async () => {
   await using visit = await visitConsole(shop.address);
-  await shows(visit.page, 'Last changes');
+  await shows(visit.page, 'Recent events');
   const files = await visit.page.evaluate<[name: string, bytes: number][]>(
     `performance.getEntries().filter(({ name, encodedBodySize }) => encodedBodySize && !name.includes('/api/')).map((each) => [each.name, each.encodedBodySize])`,
   );
@@ -52,7 +52,7 @@ test('the first page is at most 60 KB, all its files together', async () => {
   expect(bytes).toBeLessThanOrEqual(FIRST_PAGE_BYTES_MAX);
 });
 
-test('every colour has the contrast that WCAG asks for, on every background', () => {
+test('every color has the contrast that WCAG requires, on every background', () => {
   const css = readFileSync(new URL('../../packages/console/web/style.css', import.meta.url), 'utf8');
   const themes = [...css.matchAll(/^:root[^{]*\{([^}]*--bg:[^}]*)\}/gm)].map(([, block]) =>
     Object.fromEntries([...block!.matchAll(/--([\w-]+): #(\w{6});/g)].map(([, name, hex]) => [name!, luminance(hex!)])),

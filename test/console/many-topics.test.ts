@@ -8,7 +8,7 @@ import { isWhole, visitConsole } from './visit.ts';
 const TOPICS = isWhole ? 10_000 : 1000;
 const ROWS_MAX = 100;
 
-test(`of ${TOPICS} topics fewer than 100 are in the document, and only those are asked about`, {
+test(`with ${TOPICS} topics, fewer than 100 are rendered, and stats are fetched only for those`, {
   timeout: 300_000,
 }, async () => {
   await using shop = await openEmptyShop(1);

@@ -52,12 +52,12 @@ test('a number keeps every digit: produced, shown, indented, saved and sent agai
   await button(page, 'Produce').click();
   await field(dialog(page), 'value').fill(EXACT);
   await ready(page, 'Send').click();
-  await shows(page, 'It is in exact-0 at offset 0.');
+  await shows(page, 'Produced to exact-0 at offset 0.');
   await shows(rows(page, 'Records'), EXACT);
   expect(JSON.parse(`${await downloaded(() => button(page, 'Save 1').click())}`)).toMatchObject({ value: EXACT });
   await rows(page, 'Records').getByRole('link').click();
   expect(await dialog(page).locator('pre').textContent()).toBe('{\n  "id": 9223372036854775807,\n  "price": 1.10\n}');
-  await button(page, 'Send again').click();
+  await button(page, 'Resend').click();
   await ready(page, 'Send').click();
   await shows(page, 'at offset 1.');
   expect((await shop.cluster.records('exact')).map(({ value }) => `${value}`)).toEqual([EXACT, EXACT]);
@@ -73,20 +73,20 @@ test('what is sent again keeps bytes that a text area would change; a long value
   for (const offset of [0, 1]) {
     await visit.open(`#/topics/bytes/records?open=0:${offset}`);
     await shows(dialog(page), `offset ${offset}`);
-    await button(page, 'Send again').click();
+    await button(page, 'Resend').click();
     await ready(page, 'Send').click();
     await shows(page, `at offset ${offset + 2}.`);
   }
   expect((await shop.cluster.records('bytes')).map(({ value }) => value)).toEqual([...values, ...values]);
 });
 
-test('a search ends after 50 matches and goes on; a live tail shows what comes, and stands still in a pause', async () => {
+test('a search stops after 50 matches and can continue; a live tail shows new records and can be paused', async () => {
   await openTopic('many', ...Array.from({ length: 160 }, (_, n) => (n === 0 ? '{}' : `{"n":${n}}`)));
   const rowCount = () => page.getByRole('table').getAttribute('aria-rowcount');
   await choice(page, 'from').selectOption('beginning');
   await search('where', 'value.n >= 90');
   await shows(page, /50 match\. The filter failed on 1: No such key/);
-  await button(page, 'Go on').click();
+  await button(page, 'Continue').click();
   await shows(page, /Read 160 of 160 records, 70 match/);
   expect(await rowCount()).toBe('71');
   await button(page, 'Live').click();
@@ -108,8 +108,8 @@ describe('bad input: the page says what happened and what to do', () => {
     const value = Buffer.alloc(HUGE_BYTES, 'moldau ');
     await openTopic('huge', value);
     await rows(page, 'Records').getByRole('link').click();
-    await shows(dialog(page), 'This is the first 65.5 kB of 60.0 MB. Save gives you all of it.');
-    expect(await button(page, 'Send again').count()).toBe(0);
+    await shows(dialog(page), 'This is the first 65.5 kB of 60.0 MB. Save downloads all of it.');
+    expect(await button(page, 'Resend').count()).toBe(0);
     expect((await downloaded(() => link(page, 'Save').click())).equals(value)).toBe(true);
   });
 
@@ -120,13 +120,13 @@ describe('bad input: the page says what happened and what to do', () => {
       page.getByLabel('or a file').setInputFiles({ name, mimeType: 'text/plain', buffer });
     await choose('large.txt', Buffer.alloc(2_000_000, 'a'));
     await ready(page, 'Send').click();
-    await shows(dialog(page), /larger than .* Nothing of it was done\. Send less at once/);
+    await shows(dialog(page), /larger than .* Nothing was changed\. Send less at once/);
     await choose('wrong.ndjson', Buffer.from('{"value":"a"}\n{"value":\n'));
     await ready(page, 'Send').click();
     await shows(dialog(page), /Line 2: .*Nothing was sent/);
     await choose('lines.txt', Buffer.from('tea\n'));
     await ready(page, 'Send').click();
-    await shows(page, 'It is in files-0 at offset 0.');
+    await shows(page, 'Produced to files-0 at offset 0.');
   });
 
   test('a filter that never ends is stopped, and the next one works', async () => {
@@ -142,18 +142,18 @@ describe('bad input: the page says what happened and what to do', () => {
   test('a wrong date', async () => {
     await openTopic('dated', 'a');
     await search(/^offset, or time/, '2026-02-30 14:03');
-    await shows(page, '"2026-02-30 14:03" is no time: the calendar has no such day; write year-month-day.');
+    await shows(page, '"2026-02-30 14:03" is not a valid time: the calendar has no such day; write year-month-day.');
     await visit.open('#/topics/dated/records?from=time:2026-02-30T14:03Z');
     await shows(page.getByRole('alert').last(), '2026-02-30T14:03Z');
   });
 
-  test('a schema that is none, one that does not fit, and one that does', async () => {
+  test('an invalid schema, a mismatched one, and a matching one', async () => {
     await openTopic('avro', Buffer.from('06746561', 'hex'));
     await choice(page, 'as').selectOption('Avro');
     await search('schema', '{"type":"tea"}');
     await shows(page.getByRole('alert'), /schema/i);
     await search('schema', '"double"');
-    await shows(page, /1 of 1 value cannot be read that way: .*Choose another format or schema/);
+    await shows(page, /1 of 1 value cannot be decoded in this format: .*Choose another format or schema/);
     await search('schema', '{"type":"record","name":"order","fields":[{"name":"item","type":"string"}]}');
     await shows(page, '{"item":"tea"}');
   });
@@ -173,7 +173,7 @@ describe('bad input: the page says what happened and what to do', () => {
     const keys = ['000000000000002a', '06746561'].map((digits) => Buffer.from(digits, 'hex'));
     await shop.client.producer().sendMany(keys.map((key, index) => ({ topic: 'keyed', key, value: `order ${index}` })));
     await choice(page, 'key format').selectOption('int64');
-    await shows(page, /1 of 2 keys cannot be read that way: an int64 has 8 bytes/);
+    await shows(page, /1 of 2 keys cannot be decoded in this format: an int64 has 8 bytes/);
     await search('key', '42');
     await shows(page, '1 matches');
     await rows(page, 'Records').first().getByRole('link').click();
@@ -184,7 +184,7 @@ describe('bad input: the page says what happened and what to do', () => {
     await shows(rows(page, 'Records').first(), '"tea"');
   });
 
-  test('a group in use is not reset: its members are named, and it goes on when they have left', async () => {
+  test('a group with members is not reset: the dialog names them, and enables Apply once they leave', async () => {
     await openTopic('used', 'a', 'b');
     await shop.client.admin.alterGroupOffsets('busy', [{ topic: 'used', partition: 0, offset: 1 }]);
     const consumer = shop.client.consumer({ group: 'busy', topics: ['used'] });
@@ -196,7 +196,7 @@ describe('bad input: the page says what happened and what to do', () => {
     expect([await ready(page, 'Apply').count(), await button(page, 'Delete').count()]).toEqual([0, 0]);
     await consumer.close();
     await ready(page, 'Apply').click();
-    await shows(page, 'Group busy goes on from there');
+    await shows(page, 'Reset the offsets of group busy');
     expect(await shop.client.admin.groupOffsets('busy')).toMatchObject([{ offset: 0 }]);
   });
 });

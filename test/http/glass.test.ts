@@ -21,7 +21,7 @@ function allow(user: string, operation: 'read' | 'describe', resourceType: 'topi
   return { ...always, principal: `User:${user}`, operation, resourceType, resourceName };
 }
 
-test('each visitor gets its own part of one glass, until it loses the right', async () => {
+test('each user sees only the permitted part of a shared Glass, until the permission is revoked', async () => {
   await using cluster = await startCluster({ brokers: 2, settings });
   const login = { securityProtocol: 'SASL_PLAINTEXT', username: 'admin', password: 'admin-secret' } as const;
   await using client = await connect({ bootstrap: cluster.bootstrap, ...login });

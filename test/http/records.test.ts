@@ -193,7 +193,7 @@ describe('formats', () => {
     expect((await api.search('coded-keys', { keyAs: 'avro', key })).records).toMatchObject([{ decodedKey: key }]);
   });
 
-  test('a schema that does not fit says so at each record, and one that is none at once', async () => {
+  test('a mismatched schema is reported per record, and an invalid one immediately', async () => {
     expect(await decoded(2, { as: 'avro', schema: AVRO })).toEqual([
       expect.stringMatching(/^the value does not fit the schema: /),
     ]);
@@ -209,12 +209,12 @@ describe('formats', () => {
 });
 
 describe('bad input', () => {
-  test('a wrong date, filter or partition is refused before anything is read', async () => {
+  test('an invalid date, filter or partition is rejected before anything is read', async () => {
     const rejected = async (search: object) =>
       Object.values((await api.search('web', search)).error!)
         .slice(0, 3)
         .join('|');
-    expect(await rejected({ from: 'time:2026-13-01' })).toMatch(/^INVALID_REQUEST\|from 2026-13-01: that is no time/);
+    expect(await rejected({ from: 'time:2026-13-01' })).toMatch(/^INVALID_REQUEST\|from 2026-13-01: invalid time/);
     expect(await rejected({ where: 'value.status >=' })).toMatch(
       /^INVALID_FILTER\|the filter cannot be used\|.* at character 16$/,
     );
@@ -222,7 +222,7 @@ describe('bad input', () => {
     expect(await rejected({ partition: 3 })).toMatch(/web has no partition 3, only 0 to 2/);
   });
 
-  test('a filter that never ends is broken off, a third search waits, and the next one works', async () => {
+  test('an endless filter is aborted, a third search is rejected, and the next one works', async () => {
     await fill('long', 1, [{ value: `${'a'.repeat(100)}!` }]);
     const searches = [{ where: 'value.matches("^(a+)+$")' }, {}, {}].map((search) => () => api.search('long', search));
     const endless = searches[0]!();
@@ -232,7 +232,7 @@ describe('bad input', () => {
     expect((await endless).error).toMatchObject({ code: 'TOO_SLOW', do: expect.stringContaining('make it simpler') });
   });
 
-  test('a filter that wants all memory costs the worker its life, and the node nothing', async () => {
+  test('a filter that exhausts memory kills the worker and not the node', async () => {
     const doubled = from(0, 22).reduce(
       (inner, depth) =>
         `cel.bind(s${21 - depth}, ${depth === 21 ? 'value + value' : `s${20 - depth} + s${20 - depth}`}, ${inner})`,
@@ -242,7 +242,7 @@ describe('bad input', () => {
     expect((await api.search('long')).records).toHaveLength(1);
   });
 
-  test('a value of 60 MB is cut in a list and alone, and whole as a download', async () => {
+  test('a value of 60 MB is truncated in a list and alone, and complete as a download', async () => {
     const value = Buffer.alloc(60e6, 'äbc');
     await fill('huge', 1, [{ value, key: 'k' }]);
     const [listed] = (await api.search('huge')).records;

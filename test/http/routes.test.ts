@@ -88,7 +88,7 @@ test('the docs name every route', () => {
 });
 
 describe('topics', () => {
-  test('are made, grown and deleted, and a trial makes nothing', async () => {
+  test('are created, grown and deleted, and validateOnly creates nothing', async () => {
     await api.json('POST topics', { name: 'figures', validateOnly: true });
     expect(await errorOf('GET topics/~figures')).toMatch(/^404 no topic 'figures'/);
     expect(await api.json('POST topics', { name: 'figures', partitions: 2 })).toMatchObject({
@@ -140,7 +140,7 @@ describe('topics', () => {
     expect(await api.json('GET topics?limit=1')).toEqual({ topics: [listed[0]], next: listed[0]!.name });
   });
 
-  test('tell their figures, replicas and offsets, whichever broker leads', async () => {
+  test('report their stats, replicas and offsets, whichever broker leads', async () => {
     const [web, none] = await api.json('GET topics/figures?names=web,none');
     expect(web).toMatchObject({
       name: 'web',
@@ -159,14 +159,14 @@ describe('topics', () => {
       offset: 0,
     });
     expect(await errorOf('GET topics/web/offsets?at=2026-02-30')).toBe(
-      '400 at 2026-02-30: that is no time; 2026-02 has 28 days',
+      '400 at 2026-02-30: invalid time; 2026-02 has 28 days',
     );
   });
 
   test('keep every digit of a setting, and take all of a change or nothing', async () => {
     expect((await api.json('GET topics/web')).topics[0].configs).toEqual({ 'retention.ms': LONG_MAX });
     expect(await errorOf('PATCH configs/topic/web', `{"set":{"retention.bytes":${LONG_MAX}}}`)).toMatch(
-      /^400 retention.bytes is not a text/,
+      /^400 retention.bytes is not a string/,
     );
     expect(
       await errorOf('PATCH configs/topic/web', { set: { 'retention.ms': '5', 'cleanup.policy': 'never' } }),
@@ -183,7 +183,7 @@ describe('topics', () => {
       .toContain('"max.connections","value":"5000"');
   });
 
-  test('a request that is wrong is told what is', async () => {
+  test('an invalid request gets an error that names the mistake', async () => {
     expect(await errorOf('POST topics', '{"name":')).toBe('400 the body is not JSON in UTF-8');
     expect(await errorOf('POST topics', { name: 'a', validateonly: true })).toMatch(
       /^400 the body has no "validateonly"; it takes name, /,
@@ -195,12 +195,12 @@ describe('topics', () => {
       "400 topic <script>: a topic name has only letters, digits, '.', '_' and '-'",
     );
     expect(await errorOf('GET topics/%ff')).toMatch(/^400 a name in the path/);
-    expect(await errorOf('PUT topics')).toBe('405 this route has another method; use GET, POST');
+    expect(await errorOf('PUT topics')).toBe('405 this route does not support the method; use GET, POST');
   });
 });
 
 describe('the cluster', () => {
-  test('tells of its brokers, its quorum and its clients', async () => {
+  test('reports its brokers, its quorum and its clients', async () => {
     expect(await api.json('GET cluster')).toMatchObject({ brokers: 3, findings: [] });
     expect((await api.json('GET quorum')).voters).toHaveLength(3);
     const figures = async () => (await api.json('GET brokers/figures')).brokers;
@@ -242,7 +242,7 @@ describe('the cluster', () => {
     expect(JSON.stringify(ofTopics())).not.toContain('"web"');
   });
 
-  test('a node has 64 streams, and room again when one ends', async () => {
+  test('a node serves 64 streams, and frees a slot when one ends', async () => {
     const other = new HttpClient(cluster.http[1]!);
     using all = new DisposableStack();
     const streams = await Promise.all(
@@ -286,7 +286,7 @@ describe('groups', () => {
       allowed: expect.arrayContaining(['read']),
     });
     await api.json('DELETE groups/copy');
-    expect(await errorOf('GET groups/copy')).toBe("404 no group 'copy'; moldau groups list names all");
+    expect(await errorOf('GET groups/copy')).toBe("404 no group 'copy'; moldau groups list shows all groups");
   });
 
   test('one that is in use is not reset, and its members are named', async () => {
@@ -302,17 +302,17 @@ describe('groups', () => {
     );
     expect(await errorOf('DELETE groups/shop')).toMatch(/^409 group 'shop' has members/);
     expect(await errorOf('POST groups/shop/offsets', { to: 'time:yesterday' })).toMatch(
-      /^400 to yesterday: that is no time; give a time as/,
+      /^400 to yesterday: invalid time; give a time as/,
     );
     expect(await offsets()).toEqual([0, 4, 4]);
   });
 });
 
-describe('moves', () => {
+describe('reassignments', () => {
   const replicas = async (topic: string) =>
     (await api.json(`GET topics/${topic}`)).topics[0].partitions.map((row: ReassignmentRow) => row.replicas);
 
-  test('a throttle that nobody has lifted is a finding, of the doctor too, and its command lifts it', async () => {
+  test('a leftover throttle is a finding, also in doctor, and its command removes it', async () => {
     await client.admin.alterConfigs(
       { type: 'broker', name: '' },
       { set: { 'leader.replication.throttled.rate': '1000' } },
@@ -321,7 +321,7 @@ describe('moves', () => {
       { type: 'topic', name: 'web' },
       { set: { 'leader.replication.throttled.replicas': '0:1' } },
     );
-    const what = 'nothing is being moved, and a throttle is left on web';
+    const what = 'no reassignment is running, but a throttle remains on web';
     const left = async () =>
       (await api.json('GET cluster')).findings.find(({ finding }: Finding) => finding === 'throttle-left');
     await expect.poll(left).toMatchObject({ what, command: 'moldau reassign wait' });
@@ -330,7 +330,7 @@ describe('moves', () => {
     await expect.poll(left).toBeUndefined();
   });
 
-  test('are limited, called off and carried out, and the throttle goes with the last', async () => {
+  test('can be throttled, canceled and completed, and the throttle is removed after the last', async () => {
     await client.admin.createTopic({ name: 'heavy', assignment: [[1]], configs: { 'min.insync.replicas': '1' } });
     const producer = client.producer();
     for (let count = 0; count < 8; count++) await producer.send({ topic: 'heavy', value: Buffer.alloc(900_000) });
@@ -352,7 +352,7 @@ describe('moves', () => {
     await expect.poll(async () => (await api.send('GET configs/topic/heavy')).text).not.toContain('throttled');
   });
 
-  test('half a plan is no plan', async () => {
+  test('a plan with one invalid row starts nothing', async () => {
     const reassignments = [
       { topic: 'heavy', partition: 0, replicas: [3] },
       { topic: 'web', partition: 0, replicas: [9] },
@@ -365,7 +365,7 @@ describe('moves', () => {
   });
 });
 
-test('a change is done once when the controller vanishes in the middle of it, and the overview says who is gone', async () => {
+test('a change is applied once if the controller dies during it, and the overview names the dead broker', async () => {
   const { controllerId: gone } = await api.json('GET cluster');
   const other = new HttpClient(cluster.http[gone % 3]!);
   const lines = Array.from({ length: 300 }, (_, index) =>
@@ -396,7 +396,7 @@ test('a change is done once when the controller vanishes in the middle of it, an
   await expect.poll(elected, polling).toBeGreaterThan(0);
 });
 
-test('a console that is read-only refuses every route that changes something, and offers none', async () => {
+test('a read-only console rejects every change and offers none', async () => {
   await using lone = await startCluster({ brokers: 1, settings: { 'console.read.only': true } });
   const reader = new HttpClient(lone.http[0]!);
   for (const { line, body } of everyRoute('web', 'shop').filter(({ changes }) => changes))

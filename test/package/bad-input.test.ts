@@ -128,7 +128,7 @@ test('an address that leads nowhere is named by doctor', async () => {
     cwd: project,
     encoding: 'utf8',
   });
-  expect(stdout).toContain(`broker 1 tells clients to connect to ${nowhere}, which fails from here`);
+  expect(stdout).toContain(`broker 1 advertises ${nowhere}, which is unreachable from here`);
   node.kill();
   await once(node, 'exit');
 });

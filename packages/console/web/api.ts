@@ -98,9 +98,9 @@ export async function send(
   const errorBody = await response.json().catch(() => undefined);
   if (errorBody?.error?.what) throw new HttpError(response.status, errorBody.error, errorBody.access);
   throw new HttpError(response.status, {
-    what: `The answer has status ${response.status}`,
-    why: 'it does not come from the API of a node',
-    do: 'look at the proxy before the console',
+    what: `Unexpected response with status ${response.status}`,
+    why: "it did not come from a node's API",
+    do: 'check the proxy in front of the console',
   });
 }
 
@@ -125,8 +125,8 @@ function throwNoResponse(error: unknown, signal: AbortSignal | undefined): never
   if (signal?.aborted && signal.reason?.name !== 'TimeoutError') throw error;
   throw new HttpError(NO_RESPONSE, {
     code: 'NO_RESPONSE',
-    what: 'The node that serves this page does not answer',
-    why: 'it has ended, or the way to it is cut',
+    what: 'The node that serves this page does not respond',
+    why: 'it is down or unreachable',
     do: 'start it, or open the console of another node',
   });
 }

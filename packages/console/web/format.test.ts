@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { bytes, count, duration, perSecond, share, visible } from './format.ts';
 
 describe('figures', () => {
-  test('only nothing is 0 %, and only all is 100 %', () => {
+  test('only exactly 0 is 0 %, and only exactly 1 is 100 %', () => {
     expect([0, 0.0001, 0.01, 0.5, 0.99, 0.9999, 1].map(share)).toEqual([
       '0 %',
       '<1 %',
@@ -27,7 +27,7 @@ describe('figures', () => {
     expect(share(0 / 0)).toBe('–');
   });
 
-  test('a unit changes before a figure has four digits', () => {
+  test('the unit changes before a number has four digits', () => {
     expect([0, 999, 999.6, 1200, 214_000, 999_600, 12_400_000].map(bytes)).toEqual([
       '0 B',
       '999 B',
@@ -48,7 +48,7 @@ describe('figures', () => {
   });
 });
 
-test('foreign text hides no character, and turns none around', () => {
+test('invisible and bidirectional characters are shown as escapes', () => {
   expect(visible('a\0b\u202ec\ud800d\x7f\n🙂')).toBe('a␀b\\u202ec\\ud800d\\u007f␊🙂');
   expect(visible('a\tb\r\n', true)).toBe('a\tb␍\n');
 });

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { shellLine } from './shell-line.ts';
 
-test('a name in a command that people copy is one word for their shell, whatever it holds', () => {
+test('any name in a copied command is a single shell word', () => {
   const names = [
     'web',
     'a b',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { typedDuration, typedNumber, typedPairs, typedSize, typedTime } from './typed.ts';
 
 describe('a typed time', () => {
-  test('is in the zone that it names, else in that of the visitor', () => {
+  test("is in the zone that it names, or else in the browser's", () => {
     expect(typedTime('2026-03-01T14:03Z')).toBe('2026-03-01T14:03:00.000Z');
     expect(typedTime('2026-03-01 14:03:07.12 +01:00')).toBe('2026-03-01T13:03:07.120Z');
     expect(typedTime('2026-03-01')).toBe(new Date(2026, 2, 1).toISOString());
@@ -17,7 +17,7 @@ describe('a typed time', () => {
     ['2026-03-01 10:00+25:00', 'write its zone'],
     ['yesterday', 'write 14:03 for today'],
     ['', 'write 14:03 for today'],
-  ])('%s is refused', (text, why) => {
+  ])('%s is rejected', (text, why) => {
     expect(() => typedTime(text)).toThrow(why);
   });
 });
@@ -25,7 +25,7 @@ describe('a typed time', () => {
 test('a number is never rounded or guessed', () => {
   expect(typedNumber('81,204', 'offset')).toBe(81204);
   for (const text of ['9223372036854775807', '1e3', '1,5', '-1', ''])
-    expect(() => typedNumber(text, 'offset')).toThrow('is no offset');
+    expect(() => typedNumber(text, 'offset')).toThrow('is not a valid offset');
 });
 
 test('sizes and durations have their units', () => {
@@ -34,10 +34,10 @@ test('sizes and durations have their units', () => {
   expect(() => typedDuration('7')).toThrow('write 30 s');
 });
 
-test('a value may hold the sign that parts it from its name', () => {
+test('a value may contain an equals sign', () => {
   expect(typedPairs('a=b=c\n\nd=', 'header')).toEqual([
     ['a', 'b=c'],
     ['d', ''],
   ]);
-  expect(() => typedPairs('a', 'header')).toThrow('write name=value');
+  expect(() => typedPairs('a', 'header')).toThrow('write one name=value');
 });

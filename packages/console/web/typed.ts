@@ -17,7 +17,7 @@ const DURATION_UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1e3, m: 6e4
 /** Returns the time as ISO 8601 in UTC. `14:03` means today, and a time without a zone is in the browser's zone. */
 export function typedTime(text: string, now = new Date()): string {
   const [, year, month, day, hours, minutes = '0', seconds = '0', millis = '', zone] = TIME.exec(text.trim()) ?? [];
-  const wrong = (why: string) => new Error(`"${text}" is no time: ${why}`);
+  const wrong = (why: string) => new Error(`"${text}" is not a valid time: ${why}`);
   if (year === undefined && hours === undefined) throw wrong('write 14:03 for today, or 2026-03-01 14:03');
   const [y, m, d] = year ? [+year, +month! - 1, +day!] : [now.getFullYear(), now.getMonth(), now.getDate()];
   const time = [+(hours ?? 0), +minutes, +seconds, +millis.padEnd(3, '0')] as const;
@@ -35,20 +35,20 @@ export function typedTime(text: string, now = new Date()): string {
 export function typedNumber(text: string, what: string, least = 0): number {
   const value = /^[+-]?(?:\d+|\d{1,3}(?:,\d{3})+)$/.test(text.trim()) ? Number(text.replaceAll(',', '')) : Number.NaN;
   if (Number.isSafeInteger(value) && value >= least) return value;
-  throw new Error(`"${text}" is no ${what}: write a whole number${least < 0 ? '' : ` from ${least} on`}`);
+  throw new Error(`"${text}" is not a valid ${what}: write a whole number${least < 0 ? '' : ` of at least ${least}`}`);
 }
 
 /** Parses `20 MB`, `20MiB` or a number of bytes. */
 export function typedSize(text: string): number {
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([kmg]i?)?b?(?:\/s)?$/.exec(text.trim().toLowerCase()) ?? [];
-  if (amount === undefined) throw new Error(`"${text}" is no size: write 20 MB, 500 kB or a number of bytes`);
+  if (amount === undefined) throw new Error(`"${text}" is not a valid size: write 20 MB, 500 kB or a number of bytes`);
   return Math.round(Number(amount) * SIZE_UNITS[unit]!);
 }
 
 /** Parses a duration such as `7 d` or `90s` into milliseconds. */
 export function typedDuration(text: string): number {
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|s|min|m|h|d)$/.exec(text.trim()) ?? [];
-  if (amount === undefined) throw new Error(`"${text}" is no duration: write 30 s, 15 min, 2 h or 7 d`);
+  if (amount === undefined) throw new Error(`"${text}" is not a valid duration: write 30 s, 15 min, 2 h or 7 d`);
   return Math.round(Number(amount) * DURATION_UNITS[unit]!);
 }
 
@@ -59,7 +59,7 @@ export function typedPairs(text: string, what: string): [name: string, value: st
     .filter((line) => line.trim() !== '')
     .map((line) => {
       const sign = line.indexOf('=');
-      if (sign < 1) throw new Error(`"${line}" is no ${what}: write name=value, one a line`);
+      if (sign < 1) throw new Error(`"${line}" is not a valid ${what}: write one name=value per line`);
       return [line.slice(0, sign).trim(), line.slice(sign + 1)];
     });
 }

@@ -3,7 +3,7 @@ import { type Signal, signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { HttpError } from './api.ts';
 import { listen, paused } from './live.ts';
-import type { QueryResult } from './use-asked.ts';
+import type { QueryResult } from './use-query.ts';
 
 const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
   cluster: () => 'cluster',

@@ -6,7 +6,7 @@ import { Loaded } from '../parts/problem.tsx';
 import { Silent } from '../parts/silent.tsx';
 import { type Column, Table, textColumn } from '../parts/table.tsx';
 import { address } from '../route.ts';
-import { POLL_MS, useApi } from '../use-asked.ts';
+import { POLL_MS, useApi } from '../use-query.ts';
 
 const columns: Column<ClientRow>[] = [
   textColumn('client', (row) => row.clientId),
@@ -50,7 +50,7 @@ export function ClientTable({ broker }: { broker?: string }) {
             order="client"
             filter={filter}
             columns={columns}
-            empty={clients.length === 0 ? 'No client is connected.' : 'No connection has this text.'}
+            empty={clients.length === 0 ? 'No client is connected.' : 'No connection matches.'}
           />
         </>
       )}

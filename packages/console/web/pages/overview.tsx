@@ -10,8 +10,8 @@ import { Loaded, Problem, sentence } from '../parts/problem.tsx';
 import { State } from '../parts/state.tsx';
 import { Table } from '../parts/table.tsx';
 import { may } from '../session.ts';
-import { POLL_MS, useApi } from '../use-asked.ts';
 import { useLive } from '../use-live.ts';
+import { POLL_MS, useApi } from '../use-query.ts';
 import { brokerColumns, diskUsed, greatest, sum, useBrokers } from './brokers/broker-rows.tsx';
 import { Elect } from './brokers/elect.tsx';
 
@@ -60,11 +60,11 @@ export function Overview() {
 
 function Summary({ summary: { findings, brokers, topics, partitions } }: { summary: ClusterSummary }) {
   useTitle('Overview');
-  const needs = findings.length === 1 ? '1 thing needs you.' : `${findings.length} things need you.`;
+  const needs = findings.length === 1 ? '1 problem needs attention' : `${findings.length} problems need attention`;
   return (
     <>
       <div class="heading">
-        <h1>{findings.length === 0 ? 'All is well.' : needs}</h1>
+        <h1>{findings.length === 0 ? 'Healthy' : needs}</h1>
       </div>
       <p class="summary">
         {counted(brokers, 'broker')}, {counted(topics, 'topic')}, {counted(partitions, 'partition')}.
@@ -86,7 +86,7 @@ function FindingLine({ finding }: { finding: Finding }) {
     <li>
       <div>
         <State is={finding.severity}>{sentence(finding.what)}</State> {sentence(finding.why)}{' '}
-        {finding.link?.startsWith('#/') && <a href={finding.link}>See it</a>}
+        {finding.link?.startsWith('#/') && <a href={finding.link}>Details</a>}
       </div>
       <div>
         {sentence(finding.do)} {mayElect && <Elect />}
@@ -117,7 +117,7 @@ function Traffic({ stats }: { stats: readonly BrokerStats[] }) {
       facts={[
         ['in', flow('bytesIn', rate)],
         ['out', flow('bytesOut', rate)],
-        ['records a second', flow('recordsIn', count)],
+        ['records per second', flow('recordsIn', count)],
         ['produce p99', duration(greatest(stats.map(({ produceP99Ms }) => produceP99Ms)))],
         ['fullest disk', share(greatest(stats.map(diskUsed)))],
       ]}
@@ -129,7 +129,7 @@ function RecentEvents() {
   const { value, error, retry } = useApi<ClusterEvents>(`events?limit=${CHANGES_SHOWN}`, POLL_MS);
   return (
     <section>
-      <h2>Last changes</h2>
+      <h2>Recent events</h2>
       {value === undefined && <Problem error={error} retry={retry} />}
       <ul class="changes">
         {value?.events.map(({ offset, time, text }) => (

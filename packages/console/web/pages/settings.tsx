@@ -10,7 +10,7 @@ import { useFind } from '../parts/find-field.tsx';
 import { Loaded, sentence } from '../parts/problem.tsx';
 import { CELL_CHARACTERS_MAX, type Column, Table, textColumn } from '../parts/table.tsx';
 import { hrefWith, route, setQuery } from '../route.ts';
-import { useApi, useDryRun } from '../use-asked.ts';
+import { useApi, useDryRun } from '../use-query.ts';
 
 interface Props {
   readonly kind: 'topic' | 'broker';
@@ -69,7 +69,7 @@ export function Settings(props: Props) {
               <Dialog title={open.name} onClose={close}>
                 <About row={open} />
                 <pre>{open.sensitive ? '(hidden)' : visible(open.value, true) || UNKNOWN}</pre>
-                {open.readOnly && <p>It is set in the node's file, and holds from its next start on.</p>}
+                {open.readOnly && <p>This setting is read from the node's configuration file at startup.</p>}
               </Dialog>
             ))}
         </>
@@ -132,7 +132,7 @@ function Edit({ row, onClose, ...subject }: Props & { row: SettingRow; onClose: 
       fault={tried.error}
       command={['configs', 'alter', subject.kind, !isForAll && subject.name, option]}
       run={() => callApi('PATCH', path, change).then(() => `${row.name} is ${isRemoved ? 'no longer set' : 'set'}.`)}
-      isMade={row.sensitive ? 'it can safely be set again' : isMade}
+      isMade={row.sensitive ? 'it is safe to set it again' : isMade}
       onClose={onClose}
     >
       <About row={row} />
@@ -153,7 +153,7 @@ function Edit({ row, onClose, ...subject }: Props & { row: SettingRow; onClose: 
         )}
         {row.source === scope && (
           <Tick isOn={removes} onChange={setRemoves}>
-            Take it away, so that the default holds
+            Remove the override and use the default
           </Tick>
         )}
       </div>

@@ -5,7 +5,7 @@ import { callApi, type ErrorText, HttpError, toHttpError } from '../api.ts';
 import { visible } from '../format.ts';
 import { lost } from '../live.ts';
 import type { Word } from '../shell-line.ts';
-import { refreshAll } from '../use-asked.ts';
+import { refreshAll } from '../use-query.ts';
 import { MoldauCommand } from './command.tsx';
 import { Dialog } from './dialog.tsx';
 import { Field } from './field.tsx';
@@ -96,13 +96,14 @@ function useChange({ run, isMade, onDone }: ChangeProps) {
   };
   const fail = (error: ErrorText) => (isShown.current ? setState({ isBusy: false, error }) : notify(error.what));
   const look = async (what: string, isMade: () => Promise<boolean>) => {
-    const why = 'the change may have been made or not';
-    setState({ isBusy: true, error: { what, why, do: 'this page looks as soon as the cluster answers' } });
+    const why = 'the change may or may not have been applied';
+    setState({ isBusy: true, error: { what, why, do: 'this page will check as soon as the cluster responds' } });
     while (isShown.current) {
       await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
       const made = await isMade().catch(() => undefined);
-      if (made) return finish('The answer was lost, but the change has been made.');
-      if (made === false) return fail({ what: 'The answer was lost, and the change is not there', do: 'try again' });
+      if (made) return finish('The response was lost, but the change was applied.');
+      if (made === false)
+        return fail({ what: 'The response was lost, and the change was not applied', do: 'try again' });
     }
   };
   const start = async () => {
@@ -113,7 +114,7 @@ function useChange({ run, isMade, onDone }: ChangeProps) {
       const httpError = toHttpError(thrown);
       if (!httpError.isUnsure) fail(httpError);
       else if (typeof isMade !== 'string') await look(httpError.what, isMade);
-      else fail({ what: httpError.what, why: 'it may have been done or not', do: isMade });
+      else fail({ what: httpError.what, why: 'the change may or may not have been applied', do: isMade });
     }
   };
   return { isBusy, error, start, forget: () => isBusy || setState({ isBusy }) };

@@ -2,7 +2,7 @@ import type { BrokerList } from '@moldau/operations/shapes';
 import { visible } from '../format.ts';
 import { may } from '../session.ts';
 import { shellLine, type Word } from '../shell-line.ts';
-import { useApi } from '../use-asked.ts';
+import { useApi } from '../use-query.ts';
 import { Copy } from './copy.tsx';
 
 /** The CLI's default bootstrap address. */

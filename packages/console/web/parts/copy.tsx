@@ -8,7 +8,7 @@ export function Copy({ text, label = 'Copy' }: { text: string; label?: string })
   const copy = () =>
     navigator.clipboard.writeText(text).then(
       () => setOutcome('Copied'),
-      () => setOutcome('The browser forbids it'),
+      () => setOutcome('Blocked by the browser'),
     );
   return (
     <button type="button" class="plain" onClick={copy} onBlur={() => setOutcome(undefined)}>

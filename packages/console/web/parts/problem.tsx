@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { type ErrorText, HttpError } from '../api.ts';
 import { visible } from '../format.ts';
 import { session } from '../session.ts';
-import type { QueryResult } from '../use-asked.ts';
+import type { QueryResult } from '../use-query.ts';
 import { State } from './state.tsx';
 
 /** A faster response needs no loading message. */

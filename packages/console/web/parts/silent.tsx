@@ -5,7 +5,8 @@ export function Silent({ nodes, things }: { nodes: readonly number[] | undefined
   if (!nodes?.length) return null;
   return (
     <p>
-      <State is="warn">No answer from node {nodes.join(', ')}.</State> The {things} there are missing here.
+      <State is="warn">No response from node {nodes.join(', ')}.</State> The {things} of these nodes are missing from
+      this list.
     </p>
   );
 }

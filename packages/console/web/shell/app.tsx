@@ -30,8 +30,8 @@ function Banner() {
   if (lost.value !== undefined)
     return (
       <div class="band" role="alert">
-        <State is="bad">Node {session.value?.node} does not answer;</State> last news {clock(lost.value)}. This page
-        goes on when it is back; every other node serves it too.
+        <State is="bad">Node {session.value?.node} does not respond;</State> last update {clock(lost.value)}. This page
+        resumes when the node is back. Every other node also serves the console.
       </div>
     );
   if (streamError.value !== undefined)
@@ -44,7 +44,7 @@ function Banner() {
     <div class="band" role="status">
       <State is="warn">Paused.</State>{' '}
       <button type="button" class="plain" onClick={() => (paused.value = false)}>
-        Go on
+        Resume
       </button>
     </div>
   ) : null;
@@ -85,7 +85,7 @@ function Loader({ name }: { name: string }) {
   }, []);
   const Shown = atHand ?? loaded.page;
   if (fault !== undefined || loaded.hasFailed) {
-    const why = fault ? String(fault) : 'the node does not answer, or runs another version by now';
+    const why = fault ? String(fault) : 'the node does not respond, or it now runs another version';
     return (
       <Problem error={new HttpError(503, { what: 'This page cannot be shown', why })} retry={() => location.reload()} />
     );
@@ -98,7 +98,7 @@ function Nowhere() {
     <>
       <Heading title="No such page" />
       <p>
-        The address names no page of the console. Begin at the <a href="#/">first one</a>.
+        This URL is not a page of the console. Go to the <a href="#/">start page</a>.
       </p>
     </>
   );

@@ -6,8 +6,8 @@ import { Field } from '../parts/field.tsx';
 import { Loading, Problem } from '../parts/problem.tsx';
 import { href } from '../route.ts';
 import { may, mayListGroups } from '../session.ts';
-import { useApi } from '../use-asked.ts';
-import { openSections } from './places.ts';
+import { useApi } from '../use-query.ts';
+import { openSections } from './sections.ts';
 
 const SHOWN_MAX = 12;
 
@@ -43,8 +43,10 @@ export function Find({ onClose }: { onClose: () => void }) {
             </li>
           ))}
         </ul>
-        {found.length > SHOWN_MAX && <p class="quiet">{count(found.length - SHOWN_MAX)} more. Type on.</p>}
-        {found.length === 0 && (isWaiting ? <Loading what="the names" /> : <p class="quiet">Nothing has this name.</p>)}
+        {found.length > SHOWN_MAX && (
+          <p class="quiet">{count(found.length - SHOWN_MAX)} more. Keep typing to narrow them down.</p>
+        )}
+        {found.length === 0 && (isWaiting ? <Loading what="the names" /> : <p class="quiet">No matches.</p>)}
         <Problem error={topics.error ?? groups.error} />
       </form>
     </Dialog>

@@ -5,7 +5,7 @@ import { Dialog } from '../parts/dialog.tsx';
 import { Tick } from '../parts/field.tsx';
 import { go, route } from '../route.ts';
 import { session } from '../session.ts';
-import { openSections } from './places.ts';
+import { openSections } from './sections.ts';
 
 /** Binds the shortcuts that work on every page. A page may override them. */
 export function useCommonKeys(): void {
@@ -29,15 +29,15 @@ export function KeyList({ onClose }: { onClose: () => void }) {
   const keys = [
     ['/', 'find a topic, group or broker by name'],
     ...openSections().map(({ key, name }) => [`g ${key}`, `go to ${name}`]),
-    ['j k', 'the next row, the one before; in a table the arrows too'],
+    ['j k', 'next or previous row; the arrow keys also work in a table'],
     ['Enter', 'open the row'],
-    ['Esc', 'close, or go back up'],
-    ['r', 'the records of this topic'],
-    ['p', 'pause what is live, or go on'],
-    ['?', 'this list'],
+    ['Esc', 'close, or go up one level'],
+    ['r', 'show the records of this topic'],
+    ['p', 'pause or resume live updates'],
+    ['?', 'show this list'],
   ];
   return (
-    <Dialog title="Keys" onClose={onClose}>
+    <Dialog title="Shortcuts" onClose={onClose}>
       <dl class="keys">
         {keys.map(([key, meaning]) => (
           <div key={key}>
@@ -49,7 +49,7 @@ export function KeyList({ onClose }: { onClose: () => void }) {
         ))}
       </dl>
       <Tick isOn={usesLetters.value} onChange={(isOn) => (usesLetters.value = isOn)}>
-        Keys that are one character work
+        Enable single-character shortcuts
       </Tick>
     </Dialog>
   );

@@ -12,7 +12,7 @@ import { logOut, may, session } from '../session.ts';
 import { useLive } from '../use-live.ts';
 import { Find } from './find.tsx';
 import { KeyList, useCommonKeys } from './keys.tsx';
-import { openSections } from './places.ts';
+import { openSections } from './sections.ts';
 import { switchTheme, theme } from './theme.ts';
 
 /** Screen readers announce a new finding at most once in this interval. */
@@ -39,7 +39,7 @@ export function Top() {
             Find <kbd class="roomy">/</kbd>
           </button>
           <button type="button" class="plain roomy" onClick={() => setOpen('keys')}>
-            Keys
+            Shortcuts
           </button>
           <button type="button" class="plain" onClick={switchTheme}>
             <span aria-hidden="true">◐</span> {theme.value === 'dark' ? 'Light' : 'Dark'}
@@ -69,7 +69,7 @@ function Health() {
     <span class="health">
       {findings !== undefined && lost.value === undefined && (
         <State is={findings[0]?.severity ?? 'good'}>
-          {findings.length === 0 ? 'well' : counted(findings.length, 'finding')}
+          {findings.length === 0 ? 'Healthy' : counted(findings.length, 'finding')}
         </State>
       )}
       <span class="unseen" aria-live="polite">

@@ -29,30 +29,30 @@ test('a healthy cluster has no findings', () => {
 
 test('reports a broker whose advertised address is unreachable', () => {
   const [finding] = findingsOf({ ...healthy, lost: [{ id: 1, address: 'kafka:9092', reason: 'ENOTFOUND' }] });
-  expect(finding).toMatch(
-    /^broker 1 tells clients to connect to kafka:9092, .* \(ENOTFOUND\): set its advertised.listeners/,
-  );
+  expect(finding).toMatch(/^broker 1 advertises kafka:9092, .* \(ENOTFOUND\): set its advertised.listeners/);
 });
 
 test('reports a full disk although its reserve is still free', () => {
   const [finding] = findingsOf({ ...healthy, disks: [{ ...disk, usableBytes: 3_800_000 }] });
-  expect(finding).toMatch(/^the disk of broker 1 is full, 3.8 MB of 67.1 MB left for \/data: make room there/);
+  expect(finding).toMatch(/^the disk of broker 1 is full, 3.8 MB of 67.1 MB left for \/data: free disk space/);
   expect(findingsOf({ ...healthy, disks: [{ ...disk, totalBytes: -1, usableBytes: -1 }] })).toEqual([]);
   expect(findingsOf({ ...healthy, disks: [{ ...disk, totalBytes: 5e12, usableBytes: 1e11 }] })).toEqual([]);
 });
 
 test('names a few affected partitions and counts the rest', () => {
   const [leaderless] = findingsOf({ ...healthy, topics: [topic(3340, { leader: -1 })] });
-  expect(leaderless).toMatch(/^without a leader: web-0, web-1, web-2, web-3, web-4 and 3335 more: start the brokers/);
+  expect(leaderless).toMatch(
+    /^partitions without a leader: web-0, web-1, web-2, web-3, web-4 and 3335 more: start the brokers/,
+  );
   const [underReplicated] = findingsOf({ ...healthy, topics: [topic(2, { isr: [1] })] });
-  expect(underReplicated).toMatch(/^not all replicas in sync: web-0, web-1: /);
+  expect(underReplicated).toMatch(/^under-replicated partitions: web-0, web-1: /);
 });
 
 test('reports two replicas in one rack while an active broker is in an unused rack', () => {
   const racks = (...names: string[]) => names.map((rack, index) => ({ ...broker, id: index + 1, rack }));
   const of = (brokers: ClusterHealth['brokers'], state = {}) =>
     findingsOf({ ...healthy, brokers, topics: [topic(1, state)] });
-  expect(of(racks('a', 'a', 'b'))).toEqual([expect.stringMatching(/^two replicas in one rack .*: web-0: moldau/)]);
+  expect(of(racks('a', 'a', 'b'))).toEqual([expect.stringMatching(/^two replicas in one rack .*: web-0: run moldau/)]);
   expect(of(racks('a', 'a', ''))).toHaveLength(1);
   for (const apart of [racks('a', 'b', 'a'), racks('a', 'a', 'a'), racks('', '', 'a')]) expect(of(apart)).toEqual([]);
   expect(of([...racks('a', 'a'), { ...broker, id: 3, rack: 'b', state: 'fenced' }])).toEqual([
@@ -64,7 +64,7 @@ test('reports two replicas in one rack while an active broker is in an unused ra
 test('reports partitions below min.insync.replicas before any warning', () => {
   expect(findingsOf({ ...healthy, topics: [topic(1, { isr: [1] })], minInSync: 2 })).toEqual([
     'writes with acks=all are rejected in web-0: bring back broker 2',
-    expect.stringMatching(/^not all replicas in sync: web-0/),
+    expect.stringMatching(/^under-replicated partitions: web-0/),
   ]);
 });
 
@@ -80,9 +80,9 @@ test('reports the problems that were observed over time', () => {
     leadersElsewhere: true,
   };
   expect(findingsOf({ ...healthy, watched, topics: [topic(2, { leader: 2 })] })).toEqual([
-    expect.stringMatching(/^the disk of broker 1 is full in 2h/),
+    expect.stringMatching(/^the disk of broker 1 will be full in 2h/),
     expect.stringMatching(/^broker 2 is slow/),
-    expect.stringMatching(/^group shop stands/),
+    expect.stringMatching(/^group shop is not making progress/),
     expect.stringMatching(/^2 of 2 partitions are not led by their preferred replica/),
   ]);
 });

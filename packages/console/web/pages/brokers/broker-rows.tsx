@@ -4,8 +4,8 @@ import { bytes, count, duration, rate, share } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import type { Column } from '../../parts/table.tsx';
 import { href } from '../../route.ts';
-import type { QueryResult } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
+import type { QueryResult } from '../../use-query.ts';
 
 /** A broker's registration, combined with the stats that it reports. */
 export type Broker = BrokerRow & Partial<Omit<BrokerStats, 'id'>>;
@@ -27,7 +27,7 @@ export function useBrokers(): { brokers: QueryResult<readonly Broker[]>; stats: 
 export function BrokerState({ broker: { state, answers: responds } }: { broker: Broker }) {
   if (responds === false) return <State is="bad">{state === 'active' ? 'silent' : 'gone'}</State>;
   if (state === 'active') return <State is="good">active</State>;
-  return state === 'fenced' ? <State is="bad">fenced</State> : <State is="warn">leaving</State>;
+  return state === 'fenced' ? <State is="bad">fenced</State> : <State is="warn">shutting down</State>;
 }
 
 export function diskUsed({ diskUsableBytes, diskTotalBytes }: Partial<BrokerStats>): number | null {
@@ -61,10 +61,10 @@ export const brokerColumns = {
   replicas: numberColumn('replicas', (row) => row.replicas, count),
   bytesIn: numberColumn('in', (row) => row.bytesIn, rate),
   bytesOut: numberColumn('out', (row) => row.bytesOut, rate),
-  disk: numberColumn('disk', diskUsed, share, 'How full its disk is'),
-  cpu: numberColumn('CPU', (row) => row.cpu, share, 'Of one core'),
+  disk: numberColumn('disk', diskUsed, share, 'Disk usage'),
+  cpu: numberColumn('CPU', (row) => row.cpu, share, 'In percent of one core'),
   memory: numberColumn('memory', (row) => row.memoryBytes, bytes),
-  loop: numberColumn('loop p99', (row) => row.loopDelayP99Ms, duration, 'How long work waits for its event loop'),
+  loop: numberColumn('loop p99', (row) => row.loopDelayP99Ms, duration, 'Event-loop delay, 99th percentile'),
   flush: numberColumn('flush p99', (row) => row.flushP99Ms, duration),
   uptime: numberColumn('up', (row) => row.uptimeMs, duration),
 } as const satisfies Record<string, Column<Broker>>;

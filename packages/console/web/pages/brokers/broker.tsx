@@ -9,7 +9,7 @@ import { type Column, Table } from '../../parts/table.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { href } from '../../route.ts';
 import { may } from '../../session.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 import { ClientTable } from '../clients.tsx';
 import { Settings } from '../settings.tsx';
 import { type Broker, BrokerState, diskUsed, useBrokers } from './broker-rows.tsx';
@@ -28,7 +28,7 @@ export function BrokerPage({ id, tab = '' }: { id: string; tab: string | undefin
       <Elect />
       {broker.replicas > 0 && (
         <a class="button" href={href(['moves', 'new'], { what: 'drain', broker: id })}>
-          Empty it
+          Drain
         </a>
       )}
     </>
@@ -39,7 +39,7 @@ export function BrokerPage({ id, tab = '' }: { id: string; tab: string | undefin
         {broker && <BrokerState broker={broker} />}
         {broker && (
           <Tabs
-            label="Of this broker"
+            label="Broker sections"
             tabs={[
               tabOf('Partitions', ''),
               may('describeConfigs') && tabOf('Settings', 'settings'),
@@ -51,7 +51,7 @@ export function BrokerPage({ id, tab = '' }: { id: string; tab: string | undefin
       <Loaded result={brokers} what="the broker">
         {() =>
           broker === undefined ? (
-            <Problem error={{ what: `There is no broker ${id}`, do: 'the page Brokers lists those that there are' }} />
+            <Problem error={{ what: `There is no broker ${id}`, do: 'the Brokers page lists all brokers' }} />
           ) : (
             <>
               <BrokerFacts broker={broker} />
@@ -125,7 +125,7 @@ function Held({ id }: { id: string }) {
             keyOf={({ topic, partition }) => `${topic}-${partition}`}
             order="-size"
             columns={heldColumns}
-            empty="It holds no partition."
+            empty="This broker hosts no partitions."
           />
         </div>
       )}

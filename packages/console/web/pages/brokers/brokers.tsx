@@ -6,7 +6,7 @@ import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { href, type PageProps } from '../../route.ts';
 import { may } from '../../session.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 import { BrokerPage, quorumRole } from './broker.tsx';
 import { type Broker, brokerColumns, sum, useBrokers } from './broker-rows.tsx';
 import { Elect } from './elect.tsx';
@@ -51,7 +51,7 @@ function columnsFor(all: readonly Broker[]): (Column<Broker> | false)[] {
   );
   const held = (column: Column<Broker>, name: 'leaders' | 'replicas'): Column<Broker> => ({
     ...column,
-    title: 'And how far that is from the mean of all brokers',
+    title: 'With the deviation from the mean of all brokers',
     cell: (row) =>
       beside(
         count(row[name]),
@@ -65,7 +65,7 @@ function columnsFor(all: readonly Broker[]): (Column<Broker> | false)[] {
   });
   const carried = (column: Column<Broker>, name: 'bytesIn' | 'bytesOut'): Column<Broker> => ({
     ...column,
-    title: 'And its share of all brokers',
+    title: "With its share of the cluster's total",
     cell: (row) =>
       beside(rate(row[name]), share((row[name] ?? Number.NaN) / (sum(all.map((each) => each[name])) ?? 0))),
   });
@@ -104,7 +104,7 @@ function QuorumTable({ quorum }: { quorum: Quorum }) {
   return (
     <div class="narrow">
       <p class="quiet">
-        Epoch {quorum.leaderEpoch}, committed up to {count(quorum.highWatermark)}. The cluster has the id{' '}
+        Epoch {quorum.leaderEpoch}, committed up to {count(quorum.highWatermark)}. The cluster id is{' '}
         <code>{visible(quorum.clusterId)}</code>.
       </p>
       <Table label="Quorum" rows={[...quorum.voters, ...quorum.observers]} keyOf={({ id }) => id} columns={columns} />

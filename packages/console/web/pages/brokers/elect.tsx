@@ -13,10 +13,10 @@ export function Elect() {
           action="Elect"
           command={['elect-leaders']}
           run={elect}
-          isMade="an election can safely be asked for again"
+          isMade="it is safe to run the election again"
           onClose={close}
         >
-          <p>Each partition goes back to its first replica, if that is in sync. Clients follow by themselves.</p>
+          <p>Each partition's first replica becomes its leader if it is in sync. Clients switch automatically.</p>
         </ChangeDialog>
       )}
     </Opener>
@@ -25,8 +25,8 @@ export function Elect() {
 
 async function elect(): Promise<string> {
   const { elected, results } = await callApi<Elections>('POST', 'elections', {});
-  if (results.length === 0) return 'Every partition has its preferred leader already.';
+  if (results.length === 0) return 'Every partition already has its preferred leader.';
   const failed = results.flatMap(({ error }) => error ?? []);
-  const done = `${counted(elected, 'partition')} went back to the preferred leader.`;
-  return failed.length === 0 ? done : `${done} ${failed.length} cannot yet: ${failed[0]!.what}`;
+  const done = `${counted(elected, 'partition')} returned to the preferred leader.`;
+  return failed.length === 0 ? done : `${done} ${failed.length} failed: ${failed[0]!.what}`;
 }

@@ -73,7 +73,7 @@ export function writerFacts({ acknowledged, waiting, check }: FaultState): Fact[
     <State is={missing + check.disordered > 0 ? 'bad' : 'good'}>
       {count(check.acknowledged)} acknowledged, {count(check.found)} found
       {missing > 0 && `, ${count(missing)} missing`}
-      {check.disordered > 0 && `, ${count(check.disordered)} twice or out of order`}
+      {check.disordered > 0 && `, ${count(check.disordered)} duplicated or out of order`}
     </State>
   );
   return [

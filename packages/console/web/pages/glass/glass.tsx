@@ -5,10 +5,10 @@ import { bytes } from '../../format.ts';
 import { FileField } from '../../parts/field.tsx';
 import { Problem } from '../../parts/problem.tsx';
 import type { PageProps } from '../../route.ts';
-import { RecordedGlass } from './film-glass.tsx';
 import { LiveGlass } from './live-glass.tsx';
+import { RecordedGlass } from './recorded-glass.tsx';
 
-const HOW_TO_RECORD = 'write one with: npm run sim -- --seed 7 --film seed-7.json';
+const HOW_TO_RECORD = 'create one with: npm run sim -- --seed 7 --film seed-7.json';
 
 /** `#/glass/TOPIC/N`: replication, live or from a recording. A recording is never uploaded. */
 export function Glass({ route }: PageProps) {
@@ -19,12 +19,12 @@ export function Glass({ route }: PageProps) {
     if (!('why' in read)) return setShown({ recording: read });
     setShown(({ recording }) => ({
       recording,
-      error: { what: `The file ${file.name} is no film`, why: read.why, do: HOW_TO_RECORD },
+      error: { what: `The file ${file.name} is not a recording`, why: read.why, do: HOW_TO_RECORD },
     }));
   };
   useDrops(open);
   useEffect(() => setShown({}), [route.path.join('/')]);
-  const chooser = <FileField label="Play a film of the simulator, or drop it here" onChange={open} />;
+  const chooser = <FileField label="Play a simulator recording, or drop it here" onChange={open} />;
   const problem = <Problem error={shown.error} />;
   if (shown.recording === undefined) return <LiveGlass path={route.path} chooser={chooser} problem={problem} />;
   return <RecordedGlass recording={shown.recording} chooser={chooser} problem={problem} onClose={() => setShown({})} />;
@@ -32,7 +32,7 @@ export function Glass({ route }: PageProps) {
 
 async function readRecordingFile(file: File): Promise<ReturnType<typeof readRecording>> {
   if (file.size > RECORDING_BYTES_MAX)
-    return { why: `it has ${bytes(file.size)}, and a film ${bytes(RECORDING_BYTES_MAX)} at most` };
+    return { why: `its size is ${bytes(file.size)}, and the limit is ${bytes(RECORDING_BYTES_MAX)}` };
   return await file.text().then(readRecording, () => ({ why: 'it cannot be read' }));
 }
 

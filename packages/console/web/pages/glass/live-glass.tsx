@@ -12,7 +12,7 @@ import { Heading } from '../../parts/heading.tsx';
 import { Loading, Problem } from '../../parts/problem.tsx';
 import { go } from '../../route.ts';
 import { session } from '../../session.ts';
-import { useApi } from '../../use-asked.ts';
+import { useApi } from '../../use-query.ts';
 import { NodeButtons, type Ways, WriteButtons, writerFacts } from './fault-buttons.tsx';
 import { Stage } from './stage.tsx';
 import { useFaults } from './use-faults.ts';
@@ -22,9 +22,9 @@ const KEPT_MS = 5 * 60_000;
 /** Further topics and partitions can be opened from their own page. */
 const CHOICES_MAX = 500;
 const WAYS = [
-  ['both', 'both ways'],
-  ['out', 'its own calls'],
-  ['in', 'calls to it'],
+  ['both', 'both directions'],
+  ['out', 'outgoing calls'],
+  ['in', 'incoming calls'],
 ] as const;
 
 interface Props {
@@ -53,7 +53,10 @@ export function LiveGlass({ path: [, named, index = '0'], chooser, problem }: Pr
   const seek = (at: number) => setFrozen({ of: history, at, until: Math.max(at, still?.until ?? now!) });
   return (
     <>
-      <Heading title={name ? `Glass: ${name}` : 'Glass'} actions={<WriteButtons faults={faults} onWrite={onWrite} />} />
+      <Heading
+        title={name ? `Glass (replication): ${name}` : 'Glass (replication)'}
+        actions={<WriteButtons faults={faults} onWrite={onWrite} />}
+      />
       <Problem error={faults.error ?? viewError ?? (topic === undefined ? error : undefined)} />
       {problem}
       {now === undefined ? (
@@ -138,7 +141,7 @@ function PartitionChoice({ topics, topic, index }: { topics: readonly TopicRow[]
 }
 
 function Absent({ name, canWrite }: { name: string; canWrite: boolean }) {
-  if (canWrite) return <>No records yet. Write makes a topic of its own and sends ten a second, with acks=all.</>;
+  if (canWrite) return <>No records yet. Write creates a topic and produces ten records per second with acks=all.</>;
   return (
     <>
       There is no partition {visible(name)}. Choose another, or create a topic: <code>moldau topics create web</code>

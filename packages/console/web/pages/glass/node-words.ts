@@ -6,7 +6,7 @@ import { waysCut } from './fault-buttons.tsx';
 export type Words = readonly [text: string, tone?: Tone | undefined];
 
 const UNRESPONSIVE: Readonly<Record<Exclude<NodeFrame['state'], 'heard'>, Words>> = {
-  awaited: ['asked…'],
+  awaited: ['connecting…'],
   silent: ['silent', 'warn'],
   gone: ['gone', 'bad'],
   older: ['older version'],
@@ -36,7 +36,7 @@ export function quorumRoleOf({ id, state, member }: NodeFrame): Words {
   const vote = votedFor < 0 || votedFor === id ? '' : `, voted for ${votedFor}`;
   if (role === 'leader') return [`♛ leads, epoch ${epoch}`];
   if (role === 'follower') return [`follows ${leader}, epoch ${epoch}${vote}`];
-  const doing = { prospective: 'asks whether it could win', candidate: 'asks for votes', resigned: 'has resigned' };
+  const doing = { prospective: 'requests pre-votes', candidate: 'requests votes', resigned: 'has resigned' };
   return [
     `${Object.hasOwn(doing, role) ? doing[role as keyof typeof doing] : 'knows no leader'}, epoch ${epoch}${vote}`,
     'warn',

@@ -5,8 +5,8 @@ import { count } from '../../format.ts';
 import { type Fact, Facts } from '../../parts/facts.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { Legend, ReplicaRows } from './lanes.tsx';
 import { membershipOf, quorumRoleOf, roleOf } from './node-words.ts';
+import { Legend, ReplicaRows } from './replica-rows.tsx';
 import { Marks, type Playing, Timeline } from './timeline.tsx';
 
 interface Props extends Playing {
@@ -36,12 +36,12 @@ export function Stage({ facts, buttons, absent, tools, children, ...playing }: P
       <Timeline {...playing} />
       <div class="glass-below">
         <div>
-          <h3>What has happened</h3>
+          <h3>Events</h3>
           <Marks {...playing} />
         </div>
         {voters.length > 0 && (
           <div>
-            <h3>Quorum of the controllers</h3>
+            <h3>Metadata quorum</h3>
             <Table label="Quorum" rows={voters} keyOf={({ id }) => id} columns={quorumColumns} />
           </div>
         )}
@@ -93,7 +93,7 @@ function replicaColumns(moment: Moment): Column<NodeFrame>[] {
   return [
     { name: 'node', cell: ({ id }) => id },
     { name: 'role', cell: (node) => <State is={roleOf(node, moment)[1]}>{roleOf(node, moment)[0]}</State> },
-    { name: 'standing', cell: (node) => membershipOf(node, moment) },
+    { name: 'membership', cell: (node) => membershipOf(node, moment) },
     number('epoch', 'leaderEpoch'),
     number('log start', 'logStartOffset'),
     number('high watermark', 'highWatermark'),

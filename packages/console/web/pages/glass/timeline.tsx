@@ -3,14 +3,14 @@ import type { History } from '../../../src/stats/history.ts';
 import { type Range, roundNumbers } from '../../../src/stats/log-rows.ts';
 import { visible } from '../../format.ts';
 import { useKey } from '../../keyboard.ts';
-import { percent, stretch } from './lanes.tsx';
 import { epochColor } from './node-words.ts';
+import { percent, stretch } from './replica-rows.tsx';
 
 const SPAN_MIN_MS = 30_000;
 const LISTED_MAX = 12;
 /** The frames show the effect of a fault or decision after this delay. */
 const EFFECT_MS = 150;
-const SOURCES = { fault: 'done', decision: 'decided', seen: 'seen' } as const;
+const SOURCES = { fault: 'fault', decision: 'metadata', seen: 'observed' } as const;
 
 export interface Playing {
   readonly history: History;
@@ -56,7 +56,7 @@ export function Timeline({ history, at, until, timeText, toggleWord, onToggle, o
             {toggleWord}
           </button>
           <button type="button" onClick={() => step(1)}>
-            Step on
+            Step forward
           </button>
         </div>
       </div>
@@ -124,7 +124,7 @@ function Phases({ history, range, until }: { history: History; range: Range; unt
 /** Lists the latest events up to the time shown, newest first. */
 export function Marks({ history, at, until, timeText, onSeek }: Playing) {
   const listed = history.marks.filter(({ time }) => time <= at).slice(-LISTED_MAX);
-  if (listed.length === 0) return <p class="quiet">Nothing has happened yet.</p>;
+  if (listed.length === 0) return <p class="quiet">No events yet.</p>;
   const first = history.moments[0]!.time;
   const entry = ({ time, source, text }: Mark) => (
     <li key={`${time}${text}`} class={source}>
@@ -144,7 +144,7 @@ export function Marks({ history, at, until, timeText, onSeek }: Playing) {
     </li>
   );
   return (
-    <ol class="glass-entries" aria-label="What has happened">
+    <ol class="glass-entries" aria-label="Events">
       {listed.reverse().map(entry)}
     </ol>
   );

@@ -10,7 +10,7 @@ import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { go, href } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 import { diagnosis, lagOf } from './diagnosis.ts';
 import { badness, LagStatusLabel, stateWords } from './group-table.tsx';
 import { Reset } from './reset.tsx';
@@ -97,7 +97,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
   const columns: Column<LagRow>[] = [
     {
       name: 'partition',
-      title: 'Opens the records that it reads next',
+      title: 'Opens the records that the group will consume next',
       cell: (row) =>
         mayOnSomeTopic('read') ? <a href={nextRecords(row)}>{visible(keyOf(row))}</a> : visible(keyOf(row)),
       sort: (row) => row.topic,
@@ -105,7 +105,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
     { name: 'lag', cell: (row) => count(row.lag), sort: (row) => row.lag, is: 'number' },
     {
       name: 'behind',
-      title: 'The age of the first record not read',
+      title: 'The age of the first unconsumed record',
       cell: (row) => duration(row.lagMs),
       sort: (row) => row.lagMs,
       is: 'number',
@@ -131,7 +131,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
       keyOf={keyOf}
       order="verdict"
       columns={columns}
-      empty="It has no partition and no offset."
+      empty="The group has no assigned partitions and no committed offsets."
     />
   );
 }
@@ -148,7 +148,7 @@ function Delete({ name, path, onClose }: { name: string; path: string; onClose: 
       onDone={() => go(['groups'])}
       onClose={onClose}
     >
-      <p>Its offsets go with it. A consumer that uses the name again begins where its own settings say.</p>
+      <p>This deletes its committed offsets. A consumer that uses the name again starts at its auto.offset.reset.</p>
     </ChangeDialog>
   );
 }

@@ -17,7 +17,7 @@ function GroupList() {
   const { filter, field } = useFind<GroupRow>('find a group', ({ group }) => group);
   const none = (
     <>
-      No groups yet. One begins with its first consumer: <code>moldau consume web --group shop</code>
+      No groups yet. The first consumer creates one: <code>moldau consume web --group shop</code>
     </>
   );
   return (

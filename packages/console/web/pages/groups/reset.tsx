@@ -8,7 +8,7 @@ import { Loading } from '../../parts/problem.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { shellLine } from '../../shell-line.ts';
 import { tryParse, typedDuration, typedNumber, typedTime } from '../../typed.ts';
-import { useDryRun } from '../../use-asked.ts';
+import { useDryRun } from '../../use-query.ts';
 
 interface Way {
   readonly words: string;
@@ -23,10 +23,10 @@ const ways: Readonly<Record<string, Way>> = {
     option: '--to-datetime',
     field: { label: `time in ${zone()}`, example: '09:00', read: (text) => typedTime(text) },
   },
-  earliest: { words: 'the earliest', option: '--to-earliest' },
-  latest: { words: 'the latest', option: '--to-latest' },
+  earliest: { words: 'the earliest offset', option: '--to-earliest' },
+  latest: { words: 'the latest offset', option: '--to-latest' },
   duration: {
-    words: 'so long ago',
+    words: 'a duration ago',
     option: '--by-duration',
     field: { label: 'duration', example: '2 h', read: (text) => `${typedDuration(text)}ms` },
   },
@@ -36,16 +36,16 @@ const ways: Readonly<Record<string, Way>> = {
     field: { label: 'offset', example: '81204', read: (text) => typedNumber(text, 'offset') },
   },
   shift: {
-    words: 'so many records on',
+    words: 'a relative offset',
     option: '--shift-by',
     field: {
-      label: 'records; below 0 goes back',
+      label: 'records; negative goes back',
       example: '-100',
       read: (text) => typedNumber(text, 'number of records', Number.MIN_SAFE_INTEGER),
     },
   },
   group: {
-    words: 'where another group is',
+    words: "another group's offsets",
     option: '--from-file',
     field: { label: 'group', example: 'billing', read: (text) => text },
   },
@@ -53,8 +53,10 @@ const ways: Readonly<Record<string, Way>> = {
 
 const MEMBERS_NAMED = 5;
 
+const partitionName = ({ topic, partition }: ResetRow) => `${topic}-${partition}`;
+
 const columns: Column<ResetRow>[] = [
-  { name: 'partition', cell: ({ topic, partition }) => visible(`${topic}-${partition}`) },
+  { name: 'partition', cell: (row) => visible(partitionName(row)) },
   { name: 'now', cell: ({ before }) => count(before), is: 'number mono' },
   { name: 'then', cell: ({ offset }) => count(offset), is: 'number mono' },
   { name: 'records', cell: (row) => visible([effect(row), row.note].filter(Boolean).join('; ')), is: 'wraps' },
@@ -76,7 +78,7 @@ export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () =
   const apply = async () => {
     const { partitions } = await callApi<ResetResult>('POST', path, reset);
     throwFailed(partitions, 'partitions');
-    return `Group ${group.group} goes on from there, in ${counted(partitions.length, 'partition')}.`;
+    return `Reset the offsets of group ${group.group} in ${counted(partitions.length, 'partition')}.`;
   };
   const topics: Option[] = [['', 'all topics'], ...new Set(group.partitions.map((row) => row.topic))];
   const target =
@@ -96,7 +98,7 @@ export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () =
       }
       command={['groups', 'reset-offsets', group.group, target, '--execute']}
       run={apply}
-      isMade="close this and look at the committed offsets before you apply it once more"
+      isMade="close this dialog and check the committed offsets before you apply it again"
       onClose={onClose}
     >
       <div class="toolbar">
@@ -113,7 +115,7 @@ export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () =
       </div>
       {rows.length > 0 && (
         <div class="bounded">
-          <Table label="What changes" rows={rows} keyOf={(row) => `${row.topic}-${row.partition}`} columns={columns} />
+          <Table label="Planned offsets" rows={rows} keyOf={partitionName} columns={columns} />
         </div>
       )}
       {isRequested && plan.value === undefined && plan.error === undefined && <Loading what="the offsets" />}
@@ -122,7 +124,7 @@ export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () =
 }
 
 function effect({ before, offset }: ResetRow): string {
-  if (before === null) return 'begins there';
+  if (before === null) return 'first offset';
   return before === offset ? 'stays' : `${count(Math.abs(before - offset))} ${offset < before ? 'again' : 'skipped'}`;
 }
 
@@ -132,7 +134,7 @@ function inUse({ members }: DescribedGroup): ErrorText | undefined {
   const more = members.length > MEMBERS_NAMED ? ` and ${members.length - MEMBERS_NAMED} more` : '';
   return {
     what: 'The group is in use',
-    why: 'its members would go on where they are',
-    do: `stop ${names.join(', ')}${more}. This goes on by itself when they have left`,
+    why: 'its members would overwrite the new offsets',
+    do: `stop ${names.join(', ')}${more}. This dialog updates when they have left`,
   };
 }

@@ -7,7 +7,7 @@ import { Field, FileField, useForm } from '../../parts/field.tsx';
 import { address } from '../../route.ts';
 import { shellLine } from '../../shell-line.ts';
 import { tryParse, typedNumber, typedPairs } from '../../typed.ts';
-import { useApi } from '../../use-asked.ts';
+import { useApi } from '../../use-query.ts';
 import { bytesOf, fromHex, hexOf } from './record-text.ts';
 
 /** A larger file is not loaded into the tab. The CLI can stream it. */
@@ -43,14 +43,14 @@ export function Produce({ topic, like, onClose }: Props) {
   const label = (name: 'key' | 'value') => (isBinary(like?.[name]) ? `${name}, in hex` : name);
   return (
     <ChangeDialog
-      title={like ? 'Send again' : `Produce to ${topic}`}
+      title={like ? 'Resend' : `Produce to ${topic}`}
       action="Send"
       fault={fault ?? httpError}
       isReady={form.topic !== ''}
       pipe={`${shellLine(source)} | `}
       command={['produce', form.topic, (!file || isNdjson(file)) && ['--format', 'json']]}
       run={async () => send(form.topic, file ? await linesOf(file) : `${line}\n`)}
-      isMade="look at the newest records of the topic before you send it once more"
+      isMade="check the newest records of the topic before you send it again"
       onClose={onClose}
     >
       {like && <Field label="to topic" {...bound('topic')} />}
@@ -59,14 +59,14 @@ export function Produce({ topic, like, onClose }: Props) {
           <Field label={label('value')} lines={6} isMono {...bound('value')} />
           <div class="toolbar">
             <Field label={label('key')} placeholder="none" isWide isMono {...bound('key')} />
-            <Field label="partition" size={10} placeholder="by the key" {...bound('partition')} />
+            <Field label="partition" size={10} placeholder="by key" {...bound('partition')} />
           </div>
-          <Field label="headers, one name=value a line" lines={2} isMono {...bound('headers')} />
+          <Field label="headers, one name=value per line" lines={2} isMono {...bound('headers')} />
         </>
       )}
       {!like && (
         <FileField
-          label="or a file: a value a line, or records in a file that ends in .ndjson or .jsonl"
+          label="or a file: one value per line, or one record per line in a .ndjson or .jsonl file"
           onChange={setFile}
         />
       )}
@@ -82,8 +82,8 @@ async function send(topic: string, lines: string): Promise<string> {
   );
   const [first] = results;
   if (results.length !== 1 || first === undefined || 'error' in first)
-    return `${counted(results.length, 'record')} are in ${topic}.`;
-  return `It is in ${topic}-${first.partition} at offset ${count(first.offset)}.`;
+    return `Produced ${counted(results.length, 'record')} to ${topic}.`;
+  return `Produced to ${topic}-${first.partition} at offset ${count(first.offset)}.`;
 }
 
 function isBinary(value: JsonBytes | undefined): value is { readonly base64: string } {
@@ -133,7 +133,7 @@ function checked(file: File, topic: string): string {
   if (file.size === 0) throw new Error(`The file ${file.name} is empty`);
   if (file.size <= FILE_BYTES_MAX) return '';
   throw new Error(
-    `The file has ${bytes(file.size)}, and this page sends ${bytes(FILE_BYTES_MAX)} at most. Nothing is sent. ` +
+    `The file is ${bytes(file.size)}, and this page sends at most ${bytes(FILE_BYTES_MAX)}. ` +
       `The command below takes any size, if no single record is larger than max.message.bytes of ${topic}`,
   );
 }

@@ -11,7 +11,7 @@ import { State } from '../../parts/state.tsx';
 import { Table } from '../../parts/table.tsx';
 import { href, setQuery } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
-import { useQuery } from '../../use-asked.ts';
+import { useQuery } from '../../use-query.ts';
 import { Produce } from './produce.tsx';
 import { bytesOf, hexOf, hexRows, indented, isJson } from './record-text.ts';
 
@@ -56,7 +56,7 @@ export function RecordPanel({ topic, place, search: { as, schema, message, keyAs
             />
             <div class="toolbar even">
               {mayOnSomeTopic('write') && !record.bytes && !record.cut && (
-                <Opener label="Send again">{(close) => <Produce topic={topic} like={record} onClose={close} />}</Opener>
+                <Opener label="Resend">{(close) => <Produce topic={topic} like={record} onClose={close} />}</Opener>
               )}
               <a href={view}>Link to this record</a>
               <Copy text={new URL(view, location.href).href} label="Copy the link" />
@@ -123,12 +123,12 @@ function Part({ name, value, path, asHex, record }: PartProps) {
           <State is="warn">
             This is the first {bytes(shown)} of {bytes(size)}.
           </State>{' '}
-          Save gives you all of it.
+          Save downloads all of it.
         </p>
       )}
       {record.undecoded && (
         <p>
-          <State is="warn">It cannot be read that way:</State> {visible(record.undecoded)}
+          <State is="warn">It cannot be decoded in this format:</State> {visible(record.undecoded)}
         </p>
       )}
       {size > 0 && <pre>{text}</pre>}
@@ -150,8 +150,8 @@ function Headers({ record: { headers, cut } }: { record: RecordLine }) {
       <h3>headers</h3>
       {cut && (
         <p>
-          <State is="warn">The key or the headers are too long to be shown whole.</State> Save in the list gives you
-          all.
+          <State is="warn">The key or the headers are truncated.</State> Save, in the record list, downloads them in
+          full.
         </p>
       )}
       <Table
@@ -162,7 +162,7 @@ function Headers({ record: { headers, cut } }: { record: RecordLine }) {
           { name: 'name', cell: ([, [name]]) => visible(name), is: 'mono' },
           { name: 'value', cell: ([, [, value]]) => written(value), is: 'mono wraps' },
         ]}
-        empty="It has none."
+        empty="The record has no headers."
       />
     </>
   );

@@ -13,17 +13,17 @@ import { hrefWith, route, setQuery } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
 import { RecordPanel } from './record.tsx';
 import { bytesOf, hexOf } from './record-text.ts';
+import { RedriveDialog } from './redrive-dialog.tsx';
 import { SearchForm, searchOf } from './search-form.tsx';
-import { RedriveDialog } from './send-back.tsx';
 import { type Found, searchLines, useSearch } from './use-search.ts';
 
 /** Scrolling this far from the newest record pauses a live tail. */
 const READING_PIXELS = 160;
 
 const LIMITS = {
-  time: 'It stopped after 30 s.',
-  bytes: 'It stopped after 1 GiB.',
-  stopped: 'You stopped it.',
+  time: 'The search stopped after 30 s.',
+  bytes: 'The search stopped after 1 GiB.',
+  stopped: 'You stopped the search.',
   limit: '',
   end: '',
 };
@@ -52,7 +52,7 @@ export function Records({ topic }: { topic: DescribedTopic }) {
           )}
           {mayGoOn && (
             <button type="button" onClick={goOn}>
-              Go on
+              Continue
             </button>
           )}
           <button type="button" aria-pressed={isLive} onClick={() => setQuery({ live: isLive ? undefined : 'yes' })}>
@@ -64,7 +64,7 @@ export function Records({ topic }: { topic: DescribedTopic }) {
             </button>
           )}
           {records.length > 0 && mayOnSomeTopic('write') && (
-            <Opener label="Send back">
+            <Opener label="Redrive">
               {(close) => <RedriveDialog topic={topic.name} search={search} onClose={close} />}
             </Opener>
           )}
@@ -167,9 +167,9 @@ function Undecoded({ part, reasons }: { part: 'key' | 'value'; reasons: readonly
   return (
     <p role="status">
       <State is="warn">
-        {count(failed.length)} of {counted(reasons.length, part)} cannot be read that way:
+        {count(failed.length)} of {counted(reasons.length, part)} cannot be decoded in this format:
       </State>{' '}
-      {visible(failed[0]!)}. They are shown as they are. Choose another format or schema.
+      {visible(failed[0]!)}. They are shown undecoded. Choose another format or schema.
     </p>
   );
 }
@@ -178,9 +178,13 @@ function None({ found, search }: { found: Found; search: Search }) {
   if (search.follow) return <>New records appear here as they are written.</>;
   if (found.isRunning || found.ended === undefined) return <Loading what="records" />;
   if (search.key && search.keyAs !== 'avro' && search.partition === undefined)
-    return <>No record has this key in the partition of the key. Try all partitions.</>;
+    return <>No record has this key in the partition that the key hashes to. Try all partitions.</>;
   if (search.key || search.where) return <>No record matches so far.</>;
-  return <>{search.from === 'newest' ? 'No records yet. Produce one, or turn Live on.' : 'No record from there on.'}</>;
+  return (
+    <>
+      {search.from === 'newest' ? 'No records yet. Produce one, or turn Live on.' : 'No records from this position on.'}
+    </>
+  );
 }
 
 /** Freezes a live tail while it is paused or scrolled, or while a record is open. */
@@ -210,7 +214,7 @@ async function save(topic: string, records: readonly RecordLine[]): Promise<void
     }
     saveFile(`${topic}.ndjson`, new Blob(lines));
   } catch (error) {
-    notify(`Nothing is saved: ${toHttpError(error).what}`);
+    notify(`Nothing was saved: ${toHttpError(error).what}`);
   }
 }
 

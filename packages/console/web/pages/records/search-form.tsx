@@ -115,7 +115,7 @@ function partitionsOf({ partitions }: DescribedTopic, { key, keyAs, partition }:
   const numbers = partitions.map((row) => String(row.partition));
   const hasOnePartition = key !== '' && keyAs !== 'avro';
   const all: Option[] = hasOnePartition || partition === 'all' ? [['all', 'all partitions']] : [];
-  return [['', hasOnePartition ? 'of the key' : 'all'], ...all, ...numbers];
+  return [['', hasOnePartition ? 'by key' : 'all'], ...all, ...numbers];
 }
 
 function formOf(topic: string) {

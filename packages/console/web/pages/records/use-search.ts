@@ -2,7 +2,7 @@ import type { Progress, RecordLine, Search, SearchEnd, SearchLine } from '@molda
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { HttpError, named, readLines, send, toHttpError } from '../../api.ts';
 import { isHidden, lost } from '../../live.ts';
-import { changes } from '../../use-asked.ts';
+import { changes } from '../../use-query.ts';
 
 /** A live tail keeps this many of the newest records. */
 const LIVE_ROWS_MAX = 1000;
@@ -20,8 +20,8 @@ export interface Found {
 const NOTHING: Found = { records: [], progress: undefined, isRunning: false };
 
 const BROKE_OFF = new HttpError(503, {
-  what: 'The search broke off',
-  why: 'the node ended its answer before the last line',
+  what: 'The search was interrupted',
+  why: 'the response ended before its last line',
   do: 'search again',
 });
 

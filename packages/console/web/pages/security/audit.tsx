@@ -5,7 +5,7 @@ import { useFind } from '../../parts/find-field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { Silent } from '../../parts/silent.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 
 type Line = AuditTrail['lines'][number];
 
@@ -25,7 +25,7 @@ export function Audit() {
   return (
     <>
       <div class="toolbar">{field}</div>
-      <Loaded result={result} what="the audit trail">
+      <Loaded result={result} what="the audit log">
         {({ silent }) => (
           <>
             <Silent nodes={silent} things="lines" />
@@ -34,10 +34,12 @@ export function Audit() {
               rows={lines.slice(0, SHOWN_MAX)}
               keyOf={(line) => JSON.stringify(line)}
               columns={columns}
-              empty="No such line. Refusals and changes appear here; the nodes' logs keep them all."
+              empty="No matching lines. Denied requests and changes appear here; the nodes' logs have the full history."
             />
             {lines.length > SHOWN_MAX && (
-              <p class="quiet">{count(lines.length - SHOWN_MAX)} older lines are not shown. Find narrows them down.</p>
+              <p class="quiet">
+                {count(lines.length - SHOWN_MAX)} older lines are not shown. Use the search field to narrow them down.
+              </p>
             )}
           </>
         )}

@@ -9,7 +9,7 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { may } from '../../session.ts';
 import { tryParse, typedSize } from '../../typed.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 import { withWarnings } from './rules.tsx';
 
 interface Limit {
@@ -37,8 +37,8 @@ const quotaColumns: Column<Limit>[] = [
   textColumn('quota', ({ key }) => key),
   { name: 'limit', cell: ({ key, limit }) => amount(key, limit), is: 'number' },
   {
-    name: 'used now',
-    title: 'By one account on one broker, at most',
+    name: 'current use',
+    title: 'The highest use by one entity on one broker',
     cell: ({ key, use }) => amount(key, use),
     is: 'number',
   },
@@ -73,7 +73,7 @@ export function Quotas() {
   return (
     <>
       <div class="toolbar even">
-        <span class="quiet">Each broker counts for itself. A client above its limit waits.</span>
+        <span class="quiet">Quotas apply per broker. A client above its limit is throttled.</span>
         <div class="actions">
           {may('alterConfigs') && (
             <button type="button" class="primary" onClick={() => setOpen({ entity: {}, key: keys[0]! })}>
@@ -116,6 +116,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
   const entity: QuotaEntity = isNew ? Object.fromEntries(typed) : known.entity;
   const { value: limit, fault } = tryParse(() => (form.limit === '' ? undefined : typedLimit(key, form.limit)));
   const change: QuotaChange = limit === undefined ? { entity, remove: [key] } : { entity, set: { [key]: limit } };
+  const subcommand = limit === undefined && !isNew ? ['remove', key] : ['set', `${key}=${limit ?? 'N'}`];
   const entityOptions = partsOf(entity).map(([part, name]) =>
     name === null ? `--default-${parts[part]}` : [`--for-${parts[part]}`, name],
   );
@@ -125,11 +126,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
       action={isNew || form.limit !== '' ? 'Save' : 'Remove'}
       fault={fault}
       isReady={!isNew || (typed.length > 0 && limit !== undefined)}
-      command={[
-        'quotas',
-        limit === undefined && !isNew ? ['remove', key] : ['set', `${key}=${limit ?? 'N'}`],
-        entityOptions,
-      ]}
+      command={['quotas', subcommand, entityOptions]}
       run={() =>
         callApi<Warnings>('PATCH', 'quotas', change).then((response) =>
           withWarnings(
@@ -138,7 +135,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
           ),
         )
       }
-      isMade="the same can safely be saved again"
+      isMade="it is safe to save again"
       onClose={onClose}
     >
       {isNew && (
@@ -151,7 +148,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
       <div class="toolbar">
         {isNew && <Choice label="quota" options={keys} {...bound('key')} />}
         <Field
-          label={isNew ? 'limit' : 'limit; none removes the quota'}
+          label={isNew ? 'limit' : 'limit; empty removes the quota'}
           placeholder={key.endsWith('byte_rate') ? '10 MB' : '50'}
           isWide
           {...bound('limit')}
@@ -164,7 +161,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
 function typedLimit(key: string, text: string): number {
   const limit = key.endsWith('byte_rate') ? typedSize(text) : Number(text);
   if (limit > 0 && Number.isFinite(limit)) return limit;
-  throw new Error(`"${text}" is no limit: write a number above 0`);
+  throw new Error(`"${text}" is not a valid limit: write a number above 0`);
 }
 
 function amount(key: string, value: number | undefined): string {

@@ -44,7 +44,7 @@ export function RuleTable({ rules, empty, filter, onRemove }: Props) {
   ];
   return (
     <Table
-      label="Rules"
+      label="ACLs"
       rows={rules}
       keyOf={(rule) => JSON.stringify(rule)}
       sortName="rules"

@@ -8,7 +8,7 @@ import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { may } from '../../session.ts';
 import type { Word } from '../../shell-line.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 import { RuleTable, ruleWords } from './rule-table.tsx';
 
 /** The operations of each resource type. */
@@ -31,32 +31,32 @@ export function Rules() {
         {field}
         <div class="actions">
           {may('alter') && (
-            <Opener label="New rule" look="primary">
+            <Opener label="New ACL" look="primary">
               {(close) => <NewRule onClose={close} />}
             </Opener>
           )}
         </div>
       </div>
-      <Loaded result={result} what="the rules">
+      <Loaded result={result} what="the ACLs">
         {({ acls }) => (
           <RuleTable
             rules={acls}
             filter={filter}
             onRemove={may('alter') ? setLeaving : undefined}
-            empty={acls.length === 0 ? 'No rules yet.' : 'No rule has this text.'}
+            empty={acls.length === 0 ? 'No ACLs yet.' : 'No ACL matches.'}
           />
         )}
       </Loaded>
       {leaving && (
         <ChangeDialog
-          title="Remove a rule"
+          title="Remove an ACL"
           action="Remove"
           command={['acls', 'remove', optionsOf(leaving)]}
-          run={() => callApi('DELETE', 'acls', { acls: [leaving] }).then(() => 'The rule is removed.')}
+          run={() => callApi('DELETE', 'acls', { acls: [leaving] }).then(() => 'The ACL was removed.')}
           isMade={async () => !(await holds(leaving))}
           onClose={() => setLeaving(undefined)}
         >
-          <p>From the next request on, this holds no more: {ruleWords(leaving)}.</p>
+          <p>From the next request on, this ACL no longer applies: {ruleWords(leaving)}.</p>
         </ChangeDialog>
       )}
     </>
@@ -86,7 +86,7 @@ function NewRule({ onClose }: { onClose: () => void }) {
   const setKind = (kind: string) => setForm({ ...form, kind, operation: operations[kind as Kind][0] });
   return (
     <ChangeDialog
-      title="New rule"
+      title="New ACL"
       action="Add"
       isReady={form.principal !== '' && rule.resourceName !== ''}
       command={['acls', 'add', optionsOf(rule)]}

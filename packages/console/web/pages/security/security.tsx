@@ -4,8 +4,8 @@ import { State } from '../../parts/state.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { href, type PageProps } from '../../route.ts';
 import { may, session } from '../../session.ts';
+import { AccessCheck } from './access-check.tsx';
 import { Audit } from './audit.tsx';
-import { AccessCheck } from './question.tsx';
 import { Quotas } from './quotas.tsx';
 import { Rules } from './rules.tsx';
 import { TopicAccess } from './topic-access.tsx';
@@ -15,8 +15,8 @@ export function Security({ route: { path } }: PageProps) {
   const { authorizer } = session.value!;
   const views = [
     { name: 'Topics', path: '', View: TopicAccess, isThere: true },
-    { name: 'Rules', path: 'rules', View: Rules, isThere: authorizer },
-    { name: 'Ask', path: 'ask', View: AccessCheck, isThere: authorizer },
+    { name: 'ACLs', path: 'rules', View: Rules, isThere: authorizer },
+    { name: 'Check access', path: 'ask', View: AccessCheck, isThere: authorizer },
     { name: 'Users', path: 'users', View: Users, isThere: true },
     { name: 'Roles', path: 'roles', View: Roles, isThere: authorizer && may('describeConfigs') },
     { name: 'Quotas', path: 'quotas', View: Quotas, isThere: may('describeConfigs') },
@@ -31,13 +31,13 @@ export function Security({ route: { path } }: PageProps) {
   return (
     <>
       <Heading title="Security">
-        <Tabs label="Of security" tabs={tabs} />
+        <Tabs label="Security sections" tabs={tabs} />
       </Heading>
       {!authorizer && open.path === '' && (
         <div class="narrow">
           <p>
-            <State is="warn">This cluster has no authoriser.</State> Whoever reaches it may do everything. One command
-            gives a cluster of <code>moldau up</code> TLS, logins and rules:
+            <State is="warn">This cluster has no authorizer.</State> Every client may perform every operation. For a
+            cluster of <code>moldau up</code> this command sets up TLS, authentication and ACLs:
           </p>
           <Command text="moldau secure --dir data" />
         </div>

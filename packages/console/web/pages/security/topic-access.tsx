@@ -8,9 +8,9 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { address, hrefWith, route, setQuery } from '../../route.ts';
 import { may, session } from '../../session.ts';
-import { useApi, useQuery } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
-import { reasonWords } from './question.tsx';
+import { useApi, useQuery } from '../../use-query.ts';
+import { reasonWords } from './access-check.tsx';
 import { RuleTable } from './rule-table.tsx';
 
 /** Each principal costs two requests. */
@@ -28,13 +28,13 @@ export function TopicAccess() {
   const topics = useLive('topics');
   const { authorizer } = session.value!;
   const rules = useApi<AclList>(authorizer && 'acls').value?.acls;
-  const { filter, field } = useFind<TopicRow>('who may use the topic', ({ name }) => name);
+  const { filter, field } = useFind<TopicRow>('find a topic', ({ name }) => name);
   const open = route.value.query.get('open');
   const named = ({ name }: TopicRow) => {
     const principals = new Set(rules?.filter((rule) => covers(rule, name)).map(({ principal }) => principal));
     return !authorizer
-      ? 'everybody'
-      : rules && (visible([...principals].sort().join(', ')) || <span class="quiet">nobody</span>);
+      ? 'everyone'
+      : rules && (visible([...principals].sort().join(', ')) || <span class="quiet">none</span>);
   };
   const columns: Column<TopicRow>[] = [
     {
@@ -42,7 +42,7 @@ export function TopicAccess() {
       cell: ({ name }) => <a href={hrefWith({ open: name })}>{visible(name)}</a>,
       sort: ({ name }) => name,
     },
-    { name: authorizer ? 'its rules name' : 'open to', cell: (row) => <span>{named(row)}</span>, is: 'rest' },
+    { name: authorizer ? 'principals in its ACLs' : 'open to', cell: (row) => <span>{named(row)}</span>, is: 'rest' },
   ];
   return (
     <>
@@ -61,8 +61,8 @@ export function TopicAccess() {
         )}
       </Loaded>
       {open !== null && (
-        <Dialog title={`Who may use ${open}`} isPanel onClose={() => setQuery({ open: undefined })}>
-          {authorizer ? <Permissions topic={open} /> : <p>Everybody who reaches the cluster may read and write it.</p>}
+        <Dialog title={`Permissions on ${open}`} isPanel onClose={() => setQuery({ open: undefined })}>
+          {authorizer ? <Permissions topic={open} /> : <p>Every client may read and write this topic.</p>}
         </Dialog>
       )}
     </>
@@ -102,23 +102,24 @@ function Permissions({ topic }: { topic: string }) {
     ),
   });
   const columns: Column<Decisions>[] = [
-    { name: 'principal', cell: ({ principal }) => (principal === WILDCARD ? 'anybody else' : visible(principal)) },
+    { name: 'principal', cell: ({ principal }) => (principal === WILDCARD ? 'everyone else' : visible(principal)) },
     decisionColumn('read'),
     decisionColumn('write'),
-    { name: 'what decides on reading', cell: ({ read }) => reasonWords(read), is: 'wraps quiet' },
+    { name: 'reason for read', cell: ({ read }) => reasonWords(read), is: 'wraps quiet' },
   ];
   return (
-    <Loaded result={result} what="the verdicts">
+    <Loaded result={result} what="the permissions">
       {({ acls, decisions, more }) => (
         <>
-          <Table label="Who may" rows={decisions} keyOf={({ principal }) => principal} columns={columns} />
+          <Table label="Permissions" rows={decisions} keyOf={({ principal }) => principal} columns={columns} />
           <p class="quiet">
-            {more > 0 && `${count(more)} more principals are in the rules below. `}
-            {acls.some(({ host }) => host !== '*') && 'Some rules hold for one host only: Ask tells for each host. '}
+            {more > 0 && `${count(more)} more principals are in the ACLs below. `}
+            {acls.some(({ host }) => host !== '*') &&
+              'Some ACLs apply to one host only: use Check access for a specific host. '}
             Super users may do everything.
           </p>
-          <h3>Rules that cover it</h3>
-          <RuleTable rules={acls} empty="There is none." />
+          <h3>ACLs that cover the topic</h3>
+          <RuleTable rules={acls} empty="No ACLs." />
         </>
       )}
     </Loaded>

@@ -8,7 +8,7 @@ import { useFind } from '../../parts/find-field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { may } from '../../session.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 
 type Role = RoleList['roles'][number];
 
@@ -20,7 +20,7 @@ export function Users() {
   const columns: (Column<UserRow> | false)[] = [
     textColumn('user', ({ name }) => name),
     may('describeConfigs') && textColumn('roles', ({ roles }) => roles?.join(', ') || 'none'),
-    textColumn('logs in by', ({ credentials }) => credentials.map(({ mechanism }) => mechanism).join(', ')),
+    textColumn('mechanisms', ({ credentials }) => credentials.map(({ mechanism }) => mechanism).join(', ')),
     may('alter') && {
       name: 'change',
       is: 'number',
@@ -79,7 +79,7 @@ function Password({ known, users, onClose }: { known: string; users: readonly Us
   const isTaken = known === '' && users.some((user) => user.name === name);
   return (
     <ChangeDialog
-      title={known === '' ? 'New user' : `New password of ${known}`}
+      title={known === '' ? 'New user' : `New password for ${known}`}
       action="Save"
       fault={
         isTaken
@@ -88,13 +88,15 @@ function Password({ known, users, onClose }: { known: string; users: readonly Us
       }
       isReady={name !== '' && password !== ''}
       command={['users', 'add', name || 'NAME']}
-      run={() =>
-        callApi('PUT', `users/${named(name)}`, { password }).then(() => `User ${name} logs in with this password.`)
-      }
-      isMade="the same password can safely be saved again"
+      run={() => callApi('PUT', `users/${named(name)}`, { password }).then(() => `Saved the password of user ${name}.`)}
+      isMade="it is safe to save the same password again"
       onClose={onClose}
     >
-      {known === '' ? <Field label="name" value={name} onChange={setName} /> : <p>Its connections end at once.</p>}
+      {known === '' ? (
+        <Field label="name" value={name} onChange={setName} />
+      ) : (
+        <p>The user's connections are closed immediately.</p>
+      )}
       <Field label="password" type="password" autocomplete="new-password" value={password} onChange={setPassword} />
     </ChangeDialog>
   );
@@ -107,11 +109,11 @@ function RemoveUser({ name, onClose }: { name: string; onClose: () => void }) {
       action="Remove"
       confirmation={name}
       command={['users', 'remove', name]}
-      run={() => callApi('DELETE', `users/${named(name)}`).then(() => `User ${name} is removed.`)}
+      run={() => callApi('DELETE', `users/${named(name)}`).then(() => `Removed user ${name}.`)}
       isMade={async () => (await callApi<UserList>('GET', 'users')).users.every((user) => user.name !== name)}
       onClose={onClose}
     >
-      <p>Its connections end at once. Rules that name it stay.</p>
+      <p>The user's connections are closed immediately. ACLs that name the user are kept.</p>
     </ChangeDialog>
   );
 }
@@ -135,7 +137,7 @@ export function Roles() {
   return (
     <>
       <div class="toolbar even">
-        <span class="quiet">A rule that names a role holds for all its members.</span>
+        <span class="quiet">An ACL for a role applies to all its members.</span>
         <div class="actions">
           {may('alter') && (
             <button type="button" class="primary" onClick={() => setOpen({ role: '', members: [] })}>
@@ -179,14 +181,14 @@ function Members({ known, roles, onClose }: { known: Role; roles: readonly Role[
       command={['configs', 'alter', 'broker', '--set', `role.members=${setting}`]}
       run={() =>
         callApi('PUT', `roles/${named(role)}`, { members }).then(
-          () => `Role ${visible(role)} ${members.length === 0 ? 'is gone' : 'has these members'}.`,
+          () => `Role ${visible(role)} ${members.length === 0 ? 'was deleted' : 'was saved'}.`,
         )
       }
-      isMade="the same members can safely be saved again"
+      isMade="it is safe to save the same members again"
       onClose={onClose}
     >
       {known.role === '' && <Field label="name" value={role} onChange={setRole} />}
-      <Field label="users, one a line" lines={5} value={text} onChange={setText} />
+      <Field label="users, one per line" lines={5} value={text} onChange={setText} />
     </ChangeDialog>
   );
 }

@@ -7,11 +7,11 @@ type TopicWithBalance = Parameters<typeof balanceSeverity>[0];
 
 /** The label and description of each balance measure. */
 export const balanceWords: Readonly<Record<keyof TopicBalance, readonly [name: string, meaning: string]>> = {
-  spread: ['spread', 'Of the active brokers, those that hold an in-sync replica'],
-  skew: ['skew', 'Of its brokers, those that hold more than their share of replicas'],
-  leaderSkew: ['leader skew', 'Of its brokers, those that lead more than their share'],
-  preferred: ['preferred', 'Partitions that their first replica leads'],
-  underReplicated: ['under-replicated', 'Partitions with a replica that is not in sync'],
+  spread: ['spread', 'Share of active brokers that host an in-sync replica'],
+  skew: ['skew', "Share of the topic's brokers that host more than their fair number of replicas"],
+  leaderSkew: ['leader skew', "Share of the topic's brokers that lead more than their fair number of partitions"],
+  preferred: ['preferred', 'Share of partitions that are led by their preferred replica'],
+  underReplicated: ['under-replicated', 'Share of partitions with a replica that is not in sync'],
 };
 
 /** Returns 0 for a user who may not describe the cluster. */

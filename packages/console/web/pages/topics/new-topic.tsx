@@ -5,11 +5,11 @@ import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Field, useForm } from '../../parts/field.tsx';
 import { go } from '../../route.ts';
 import { tryParse, typedDuration, typedNumber, typedPairs } from '../../typed.ts';
-import { useDryRun } from '../../use-asked.ts';
+import { useDryRun } from '../../use-query.ts';
 
 const BLANK = { name: '', partitions: '', replicas: '', retention: '', settings: '' };
 
-const TAKEN = { what: 'A topic has this name already', do: 'choose another' };
+const TAKEN = { what: 'A topic with this name already exists', do: 'choose another name' };
 
 /** The controller validates the topic while the user types. */
 export function NewTopic({ onClose }: { onClose: () => void }) {
@@ -28,7 +28,7 @@ export function NewTopic({ onClose }: { onClose: () => void }) {
   ];
   const create = async () => {
     const made = await callApi<ChangedTopic>('POST', 'topics', topic);
-    return `Topic ${made.name} is created, with ${counted(made.partitions, 'partition')}.`;
+    return `Created topic ${made.name} with ${counted(made.partitions, 'partition')}.`;
   };
   return (
     <ChangeDialog
@@ -56,10 +56,10 @@ export function NewTopic({ onClose }: { onClose: () => void }) {
           placeholder={String(tried.value?.replicationFactor ?? 'default')}
           {...bound('replicas')}
         />
-        <Field label="retention, as 12 h or 7 d" placeholder="default" isWide {...bound('retention')} />
+        <Field label="retention, such as 12 h or 7 d" placeholder="default" isWide {...bound('retention')} />
       </div>
       <Field
-        label="more settings, one name=value a line"
+        label="more settings, one name=value per line"
         lines={2}
         placeholder="cleanup.policy=compact"
         isMono

@@ -22,7 +22,7 @@ import { type Column, Table } from '../../parts/table.tsx';
 import { href, hrefWith, route, setQuery } from '../../route.ts';
 import { may } from '../../session.ts';
 import { tryParse, typedNumber } from '../../typed.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 
 interface Props {
   readonly topic: DescribedTopic;
@@ -89,7 +89,7 @@ function Behind({ row, known }: { row: PartitionRow; known: PartitionReplicas | 
   const missing = row.replicas.filter((id) => !row.isr.includes(id));
   const distance = (id: number) => {
     const end = known?.replicas.find((replica) => replica.id === id)?.logEndOffset ?? -1;
-    if (end < 0) return `${id}: not heard of`;
+    if (end < 0) return `${id}: position unknown`;
     return `${id}: ${end < known!.logEndOffset ? counted(known!.logEndOffset - end, 'record') : 'out of sync'}`;
   };
   return missing.length === 0 ? (
@@ -134,7 +134,7 @@ function Partition({
           row.elr.length > 0 && ['eligible leaders', row.elr.join(' ')],
           row.compaction !== undefined && [
             'compacted',
-            `${bytes(row.compaction.cleanBytes)}, ${bytes(row.compaction.dirtyBytes)} not yet`,
+            `${bytes(row.compaction.cleanBytes)} clean, ${bytes(row.compaction.dirtyBytes)} dirty`,
           ],
         ]}
       />
@@ -144,18 +144,18 @@ function Partition({
         rows={known?.replicas ?? []}
         keyOf={({ id }) => id}
         columns={columns}
-        empty="No leader tells of its replicas."
+        empty="No leader reports the state of the replicas."
       />
       {may('describe') && <Epochs key={row.partition} view={`glass:${topic.name}-${row.partition}`} />}
       <div class="toolbar even">
         {mayRead && (
           <a class="button" href={href(['topics', topic.name, 'records'], { partition: row.partition })}>
-            Its records
+            Show records
           </a>
         )}
         {may('describe') && (
           <a class="button" href={href(['glass', topic.name, row.partition])}>
-            Watch it in the glass
+            Open in Glass (replication)
           </a>
         )}
         {mayDelete && row.highWatermark > row.logStartOffset && (
@@ -178,7 +178,7 @@ function Epochs({ view }: { view: string }) {
   });
   const columns: Column<ReplicaFrame['epochs'][number]>[] = [
     { name: 'leader epoch', cell: ({ epoch }) => epoch },
-    { name: 'begins at offset', cell: ({ startOffset }) => offset(startOffset), is: 'number mono' },
+    { name: 'start offset', cell: ({ startOffset }) => offset(startOffset), is: 'number mono' },
   ];
   if (epochs.length === 0) return null;
   return (
@@ -207,10 +207,10 @@ function DeleteRecords({ topic, row, onClose }: { topic: string; row: PartitionR
       confirmation={topic}
       fault={fault}
       run={remove}
-      isMade="the same offset can safely be given again"
+      isMade="it is safe to repeat the deletion with the same offset"
       onClose={onClose}
     >
-      <p>This cannot be taken back.</p>
+      <p>This cannot be undone.</p>
       <Field label="all before offset" value={text} onChange={setText} isMono />
     </ChangeDialog>
   );

@@ -5,7 +5,7 @@ import { counted, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Field } from '../../parts/field.tsx';
 import { tryParse, typedNumber, typedPairs } from '../../typed.ts';
-import { useQuery } from '../../use-asked.ts';
+import { useQuery } from '../../use-query.ts';
 
 interface Props {
   readonly names: readonly string[];
@@ -32,7 +32,7 @@ export function DeleteTopics({ names, onClose, onDone }: Props) {
       onDone={onDone}
       onClose={onClose}
     >
-      <p>All records of {visible(names.join(', '))} go, on every broker. This cannot be taken back.</p>
+      <p>All records of {visible(names.join(', '))} will be deleted from every broker. This cannot be undone.</p>
     </ChangeDialog>
   );
 }
@@ -56,12 +56,12 @@ export function ChangeSettings({ names, onClose, onDone }: Props) {
       isReady={checked.value === true}
       command={['configs', 'alter', 'topic', names[0], pairs.map((pair) => ['--set', pair.join('=')])]}
       run={() => inTurn(names, (name) => change(name, false)).then(() => `Changed the settings of ${wordsFor(names)}.`)}
-      isMade="the same can safely be saved again"
+      isMade="it is safe to save again"
       onDone={onDone}
       onClose={onClose}
     >
       <Field
-        label="one name=value a line"
+        label="one name=value per line"
         lines={4}
         placeholder="retention.ms=86400000"
         value={text}
@@ -89,10 +89,10 @@ export function AddPartitions({ topic, onClose }: { topic: DescribedTopic; onClo
       onClose={onClose}
     >
       <p>
-        It has {counted(before, 'partition')}. Partitions cannot be taken away again, and a key may get another
-        partition from now on.
+        It has {counted(before, 'partition')}. Partitions cannot be removed later, and existing keys may map to
+        different partitions.
       </p>
-      <Field label="partitions in all" value={text} onChange={setText} />
+      <Field label="total partitions" value={text} onChange={setText} />
     </ChangeDialog>
   );
 }

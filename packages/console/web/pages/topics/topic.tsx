@@ -11,7 +11,7 @@ import { Silent } from '../../parts/silent.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { address, go, href } from '../../route.ts';
 import { may, mayListGroups } from '../../session.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 import { GroupTable } from '../groups/group-table.tsx';
 import { Produce } from '../records/produce.tsx';
 import { Records } from '../records/records.tsx';
@@ -42,7 +42,7 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
   return (
     <>
       <Heading title={name} actions={topic && stats && <Actions topic={topic} allows={allows} />}>
-        {tabs && stats && <Tabs label="Of this topic" tabs={tabs} />}
+        {tabs && stats && <Tabs label="Topic sections" tabs={tabs} />}
       </Heading>
       <Loaded result={described} what="the topic">
         {({ topics: [topic] }) =>
@@ -71,7 +71,7 @@ function Actions({ topic, allows }: { topic: DescribedTopic; allows: (operation:
       )}
       {may('alter') && (
         <a class="button" href={href(['moves', 'new'], { what: 'topic', topic: name })}>
-          Move
+          Reassign
         </a>
       )}
       {allows('delete') && (

@@ -11,8 +11,8 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { address, href, type PageProps, route, setQuery } from '../../route.ts';
 import { may, mayOnSomeTopic } from '../../session.ts';
-import { POLL_MS, type QueryResult, useQuery } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
+import { POLL_MS, type QueryResult, useQuery } from '../../use-query.ts';
 import { BalanceValue, balanceWords, useActiveBrokers } from './balance.tsx';
 import { firstTopics, loadFirstTopics } from './first-topics.ts';
 import { NewTopic } from './new-topic.tsx';
@@ -65,7 +65,7 @@ function TopicList() {
           Internal topics
         </Tick>
         <Tick isOn={query.has('columns')} onChange={(isOn) => setQuery({ columns: isOn ? 'all' : undefined })}>
-          All figures
+          All columns
         </Tick>
         {ticked.size > 0 && <TickedActions ticked={ticked} onDone={() => setTicked(new Map())} />}
       </div>
@@ -144,7 +144,7 @@ function useColumns(
       {mayTick && (
         <input
           type="checkbox"
-          aria-label={`tick ${name}`}
+          aria-label={`select ${name}`}
           checked={ticked.has(name)}
           disabled={!stats.has(name)}
           onChange={() => tick(name)}
@@ -193,13 +193,13 @@ function TickedActions({ ticked, onDone }: { ticked: Ticked; onDone: () => void 
   const mayOnAll = (operation: Operation) => ticked.values().every((allowed) => allowed.includes(operation));
   return (
     <div class="actions">
-      <span class="quiet">{counted(names.length, 'topic')} ticked</span>
+      <span class="quiet">{counted(names.length, 'topic')} selected</span>
       {mayOnAll('alterConfigs') && (
         <Opener label="Settings">{(close) => <ChangeSettings names={names} onClose={close} onDone={onDone} />}</Opener>
       )}
       {may('alter') && (
         <a class="button" href={href(['moves', 'new'], { what: 'topic', topic: names.join() })}>
-          Move
+          Reassign
         </a>
       )}
       {mayOnAll('delete') && (

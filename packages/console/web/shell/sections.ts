@@ -15,8 +15,8 @@ const places: readonly Section[] = [
   { path: 'topics', name: 'Topics', key: 't', isOpen: () => true },
   { path: 'groups', name: 'Groups', key: 'g', isOpen: mayListGroups },
   { path: 'brokers', name: 'Brokers', key: 'b' },
-  { path: 'moves', name: 'Moves', key: 'm' },
-  { path: 'glass', name: 'Glass', key: 'l' },
+  { path: 'moves', name: 'Reassignments', key: 'm' },
+  { path: 'glass', name: 'Glass (replication)', key: 'l' },
   { path: 'clients', name: 'Connections', key: 'c' },
   { path: 'security', name: 'Security', key: 's' },
 ];

@@ -11,9 +11,9 @@ import { useRedraw } from './use-redraw.ts';
 
 const TICK_MS = 50;
 const SPEEDS = [
-  ['0.25', 'a quarter'],
-  ['1', 'as it ran'],
-  ['4', 'fourfold'],
+  ['0.25', '0.25×'],
+  ['1', '1×'],
+  ['4', '4×'],
 ] as const;
 
 interface Props {
@@ -44,12 +44,12 @@ export function RecordedGlass({ recording, chooser, problem, onClose }: Props) {
   );
   return (
     <div ref={top}>
-      <Heading title={`Film: ${recording.title}`} actions={close} />
+      <Heading title={`Recording: ${recording.title}`} actions={close} />
       {problem}
       <Stage
         {...playing}
         facts={[]}
-        absent="The topic is not there yet."
+        absent="The topic does not exist yet."
         tools={<Choice label="Speed" value={speed} options={SPEEDS} onChange={setSpeed} />}
       >
         <Choice

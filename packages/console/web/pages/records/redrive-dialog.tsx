@@ -7,16 +7,16 @@ import { Field } from '../../parts/field.tsx';
 import { Loading } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { useDryRun } from '../../use-asked.ts';
+import { useDryRun } from '../../use-query.ts';
 
 type Target = Redriven['topics'][number];
 
 const columns: Column<Target>[] = [
   { name: 'records', cell: ({ records }) => count(records), is: 'number' },
   {
-    name: 'go to',
+    name: 'destination',
     cell: ({ topic, error }) =>
-      topic === null ? 'nowhere: no header names another topic' : <State is={error && 'bad'}>{visible(topic)}</State>,
+      topic === null ? 'none: no header names another topic' : <State is={error && 'bad'}>{visible(topic)}</State>,
     is: 'rest',
   },
 ];
@@ -39,9 +39,9 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
     if (failure)
       throw new HttpError(400, {
         ...failure,
-        what: `${count(done)} are sent back, ${count(failed)} are refused: ${failure.what}`,
+        what: `${count(done)} were redriven and ${count(failed)} were rejected: ${failure.what}`,
       });
-    if (next === undefined) return `${counted(done, 'record')} sent back. They stay in ${topic} too.`;
+    if (next === undefined) return `Redrove ${counted(done, 'record')}. The originals stay in ${topic}.`;
     setFrom(next);
     setSent(done);
     return undefined;
@@ -49,7 +49,7 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
   const isFiltered = filter.key !== undefined || filter.where !== undefined || filter.partition !== undefined;
   return (
     <ChangeDialog
-      title={`Send back from ${topic}`}
+      title={`Redrive from ${topic}`}
       action="Send"
       fault={plan.error ?? plan.value?.topics.find(({ error }) => error)?.error}
       isReady={going(plan.value?.topics) > 0 || plan.value?.next !== undefined}
@@ -57,27 +57,27 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
         isFiltered || from !== 'beginning' ? undefined : ['redrive', topic, to !== '' && ['--to', to], '--execute']
       }
       run={send}
-      isMade="look for the header moldau.redriven among the newest records of their topics before you send them once more"
+      isMade="check the newest records of the destinations for the header moldau.redriven before you send them again"
       onClose={onClose}
     >
       <p>
         All records {isFiltered && 'that match the search'} from {from === 'beginning' ? 'the beginning' : 'there'} on
         are copied, each time you send. The copies get the header <code>moldau.redriven</code>.
       </p>
-      {sent > 0 && <p role="status">{count(sent)} are sent. These come next.</p>}
+      {sent > 0 && <p role="status">{count(sent)} were sent. These are next.</p>}
       {plan.value === undefined ? (
         plan.error === undefined && <Loading what="the count" />
       ) : (
         <Table
-          label="Where they go"
+          label="Destinations"
           rows={plan.value.topics}
           keyOf={(row) => row.topic ?? ''}
           columns={columns}
           empty="No record matches."
         />
       )}
-      {plan.value?.next !== undefined && <p>More records follow these. They are shown when these are sent.</p>}
-      <Field label="all to this topic instead" value={to} onChange={setTo} placeholder="as their headers say" />
+      {plan.value?.next !== undefined && <p>More records follow. They are shown after these are sent.</p>}
+      <Field label="send all to this topic instead" value={to} onChange={setTo} placeholder="from their headers" />
     </ChangeDialog>
   );
 }

@@ -19,9 +19,9 @@ import { type Column, Table } from '../../parts/table.tsx';
 import { href, type PageProps } from '../../route.ts';
 import { may } from '../../session.ts';
 import { tryParse, typedSize } from '../../typed.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
-import { NewReassignment } from './new-move.tsx';
+import { POLL_MS, useApi } from '../../use-query.ts';
+import { NewReassignment } from './new-reassignment.tsx';
 import { TooLow } from './too-low.tsx';
 
 const STALLED_MS = 60_000;
@@ -45,7 +45,7 @@ const columns: Column<ReassignmentRow>[] = [
   },
   {
     name: 'progress',
-    title: 'Since this page first saw the move',
+    title: 'Since this page first saw the reassignment',
     cell: (reassignment) => <Progress reassignment={reassignment} />,
   },
   { name: 'from', cell: ({ replicas, adding }) => replicas.filter((id) => !adding.includes(id)).join(' ') },
@@ -84,7 +84,7 @@ function Ongoing() {
   const actions = may('alter') && (
     <>
       {reassignments.length > 0 && may('alterConfigs') && (
-        <Opener label="Limit">
+        <Opener label="Throttle">
           {(close) => <Limit limit={limit} reassignments={reassignments} onClose={close} />}
         </Opener>
       )}
@@ -92,13 +92,13 @@ function Ongoing() {
         <Opener label="Cancel">{(close) => <Cancel reassignments={reassignments} onClose={close} />}</Opener>
       )}
       <a class="button primary" href={href(['moves', 'new'])}>
-        New move
+        New reassignment
       </a>
     </>
   );
   return (
     <>
-      <Heading title="Moves" actions={actions} />
+      <Heading title="Reassignments" actions={actions} />
       {reassignments.length > 0 && (
         <Facts
           facts={[
@@ -106,20 +106,20 @@ function Ongoing() {
             ['left', bytes(left)],
             ['rate', rate(speed)],
             ['time left', duration(timeToFinish(left, speed))],
-            ['limit a broker', limit === null ? 'none' : rate(limit)],
+            ['throttle per broker', limit === null ? 'none' : rate(limit)],
           ]}
         />
       )}
       <TooLow reassignments={reassignments} limit={limit} />
-      <Loaded result={result} what="the moves">
+      <Loaded result={result} what="the reassignments">
         {() => (
           <Table
-            label="Moves"
+            label="Reassignments"
             rows={reassignments}
             keyOf={keyOf}
             order="partition"
             columns={columns}
-            empty="No partition is moving. A move empties a broker, balances all, or gives a topic other brokers."
+            empty="No reassignment is running. Start one to drain a broker, balance the cluster or change a topic's replicas."
           />
         )}
       </Loaded>
@@ -146,7 +146,7 @@ function Progress({ reassignment }: { reassignment: ReassignmentRow }) {
   const known = seen.get(keyOf(reassignment));
   if (reassignment.bytesLeft === null) return <State is="bad">no leader</State>;
   if (known === undefined) return UNKNOWN;
-  if (Date.now() - known.at > STALLED_MS) return <State is="warn">stands still</State>;
+  if (Date.now() - known.at > STALLED_MS) return <State is="warn">stalled</State>;
   const done = known.most === 0 ? 1 : 1 - reassignment.bytesLeft / known.most;
   return (
     <>
@@ -170,20 +170,20 @@ function Limit({
   const path = 'reassignments/throttle';
   return (
     <ChangeDialog
-      title="Limit"
+      title="Throttle"
       action="Save"
       fault={fault}
       pipe="moldau reassign list --json | "
       command={throttle == null ? undefined : ['reassign', 'apply', '-', '--throttle', throttle, '--execute']}
       run={() =>
         callApi('PUT', path, { throttle }).then(() =>
-          throttle ? `The limit is ${rate(throttle)}.` : 'The limit is lifted.',
+          throttle ? `The throttle is ${rate(throttle)}.` : 'The throttle was removed.',
         )
       }
       isMade={async () => (await callApi<Throttle>('GET', path)).throttle === throttle}
       onClose={onClose}
     >
-      <Field label="a second and broker" placeholder="no limit" value={text} onChange={setText} />
+      <Field label="per second and broker" placeholder="no throttle" value={text} onChange={setText} />
       <TooLow reassignments={reassignments} limit={throttle} />
     </ChangeDialog>
   );
@@ -194,18 +194,18 @@ function Cancel({ reassignments, onClose }: { reassignments: readonly Reassignme
     const { results, error } = await callApi<ReassignmentResults>('DELETE', 'reassignments', {});
     if (error) throw new HttpError(400, error);
     throwFailed(results, 'partitions');
-    return `Cancelled ${counted(results.length, 'move')}.`;
+    return `Canceled ${counted(results.length, 'reassignment')}.`;
   };
   return (
     <ChangeDialog
-      title={`Cancel ${counted(reassignments.length, 'move')}`}
-      action="Cancel the moves"
+      title={`Cancel ${counted(reassignments.length, 'reassignment')}`}
+      action="Cancel reassignments"
       command={['reassign', 'cancel']}
       run={cancel}
       isMade={async () => (await callApi<MovesShape>('GET', 'reassignments')).reassignments.length === 0}
       onClose={onClose}
     >
-      <p>These partitions stay where they were, and what has been copied of them is dropped. Complete moves stay.</p>
+      <p>These partitions keep their old replicas, and the partial copies are deleted. Completed reassignments stay.</p>
     </ChangeDialog>
   );
 }

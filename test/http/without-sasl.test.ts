@@ -16,7 +16,7 @@ function statuses(nodes: SecuredNodes, login?: string): Promise<number[]> {
   );
 }
 
-test('with an authoriser alone a visitor has the rights of ANONYMOUS, and the node warns of its peer port', async () => {
+test('with only an authorizer a user has the permissions of ANONYMOUS, and the node warns about its peer port', async () => {
   await using nodes = await SecuredNodes.plan(1);
   await nodes.start(1, { 'authorizer.class.name': 'moldau' });
   await nodes.ready(1);
@@ -28,7 +28,7 @@ test('with an authoriser alone a visitor has the rights of ANONYMOUS, and the no
   expect(await statuses(nodes)).toEqual([200, 200, 200]);
 });
 
-test('certificates are required of visitors too, however the word is written', async () => {
+test('console users need certificates too, whatever the case of ssl.client.auth', async () => {
   await using nodes = await SecuredNodes.plan(1);
   const map = { 'listener.security.protocol.map': 'CLIENTS:SSL' };
   await nodes.start(1, { ...nodes.certified(1), ...map, 'ssl.client.auth': 'REQUIRED' });
@@ -36,7 +36,7 @@ test('certificates are required of visitors too, however the word is written', a
   expect(await statuses(nodes)).toEqual([401, 401, 401]);
 });
 
-test('a controller without a listener for clients wants a user of the cluster, and only while that exists', async () => {
+test('a controller without a client listener requires a cluster user, and ends its streams when the user is removed', async () => {
   await using nodes = await SecuredNodes.plan(2);
   const principals = { 'peer.principals': 'User:CN=node-1;User:CN=node-2' };
   await nodes.start(1, {

@@ -55,7 +55,7 @@ function Track({ node, moment, range }: { node: NodeFrame; moment: Moment; range
   const classes = ['glass-track', agreed.isr.includes(id) ? '' : 'out-of-sync', state === 'heard' ? '' : 'unheard'];
   return (
     <div class={classes.join(' ')} aria-hidden={state !== 'older'}>
-      {state === 'older' && <span class="glass-tag">This node tells nothing of its replica until it is upgraded.</span>}
+      {state === 'older' && <span class="glass-tag">Upgrade this node to see its replica.</span>}
       {replica && <Log replica={replica} range={range} isHeard={state === 'heard'} />}
       {truncations
         .filter(({ node, to }) => node === id && to > range.from)
@@ -96,7 +96,7 @@ function Log({ replica, range, isHeard }: { replica: ReplicaFrame; range: Range;
       )}
       {range.from > 0 && logEndOffset <= range.from && (
         <span class="glass-tag">
-          ← {count(newest - logEndOffset)} behind{isHeard ? '' : ', when last heard'}
+          ← {count(newest - logEndOffset)} behind{isHeard ? '' : ', when last seen'}
         </span>
       )}
     </>

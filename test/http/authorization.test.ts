@@ -59,7 +59,7 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-test('without a login there is the page, and no route', async () => {
+test('without authentication only the page is served, and no route', async () => {
   for (const { line, body } of [...everyRoute('web', 'shop'), { line: 'GET session', body: undefined }])
     expect([line, await anonymous.send(line, body)]).toMatchObject([line, { status: 401, json: { access: 'login' } }]);
   expect((await anonymous.send('GET /')).status).toBe(200);
@@ -106,7 +106,7 @@ test('a user with Read on one topic gets 403 from every other route', async () =
   expect(await reader.json('GET topics/figures?names=web')).toMatchObject([{ allowed: ['describe', 'read'] }]);
 });
 
-test('what comes from memory names only what the visitor may describe', async () => {
+test('responses from the metadata image name only what the user may describe', async () => {
   const acls = [
     allow('watcher', 'describe', 'cluster'),
     allow('watcher', 'describe', 'group', 'shop'),
@@ -124,7 +124,7 @@ test('what comes from memory names only what the visitor may describe', async ()
   }
 });
 
-test('a stream follows the rights of its visitor, and ends with its credential', async () => {
+test("a stream follows its user's permissions, and ends with the credential", async () => {
   const passing = await newUser(
     'passing',
     allow('passing', 'describe', 'topic', 'web'),
@@ -142,7 +142,7 @@ test('a stream follows the rights of its visitor, and ends with its credential',
   expect((await passing.send('GET session')).status).toBe(401);
 });
 
-test('who logs out is out', async () => {
+test('logging out ends the session', async () => {
   const leaving = await logIn('reader');
   await leaving.json('DELETE session');
   expect([(await leaving.send('GET topics')).status, (await reader.send('GET topics')).status]).toEqual([401, 200]);
@@ -161,7 +161,7 @@ test('metrics need Describe on the cluster, unless they are opened', async () =>
   expect([(await scraper.send('GET /metrics')).status, (await scraper.send('GET topics')).status]).toEqual([200, 401]);
 });
 
-test('roles, entries and quotas are managed, and the audit names the visitor', async () => {
+test('roles, ACLs and quotas can be managed, and the audit log names the user', async () => {
   const clerk = await newUser('clerk');
   const acls = [{ ...allow('', 'create', 'topic', 'shop-'), principal: 'Role:ops', pattern: 'prefixed' }];
   await admin.json('POST acls', { acls });

@@ -1,7 +1,7 @@
 import type { ReassignmentRow, TopicRow, TopicStats } from '@moldau/operations/shapes';
 import { address } from '../../route.ts';
-import { POLL_MS, useApi } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
+import { POLL_MS, useApi } from '../../use-query.ts';
 
 /** The number of topics in one stats request. Further topics are ignored. */
 const TOPICS_MAX = 40;

@@ -14,8 +14,8 @@ export function TooLow({
   if (limit == null || written < limit) return null;
   return (
     <p>
-      <State is="warn">At this limit it never ends.</State> Producers write {rate(written)} to the partitions that one
-      broker gets. Choose a higher limit.
+      <State is="warn">With this throttle, the reassignment will never finish.</State> Producers write {rate(written)}{' '}
+      to the partitions that one broker must copy. Choose a higher throttle.
     </p>
   );
 }

@@ -19,12 +19,17 @@ import { go, route, setQuery } from '../../route.ts';
 import { may } from '../../session.ts';
 import type { Word } from '../../shell-line.ts';
 import { tryParse, typedNumber, typedSize } from '../../typed.ts';
-import { useDryRun } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
+import { useDryRun } from '../../use-query.ts';
 import { TooLow } from './too-low.tsx';
 import { busiest, bytesOfOne } from './traffic.ts';
 
-const whats = { drain: 'Empty a broker', balance: 'Balance all', topic: 'A topic', file: 'A file' };
+const whats = {
+  drain: 'Drain a broker',
+  balance: 'Balance the cluster',
+  topic: 'Change a topic',
+  file: 'Apply a file',
+};
 
 /** The API's limit for one request. */
 const FILE_BYTES_MAX = 1_000_000;
@@ -50,10 +55,10 @@ export function NewReassignment() {
     setLimitText(text);
     setQuery({ limit: text || 'none' });
   };
-  if (!may('alter')) return <Problem error={{ what: 'You need Alter on the cluster to move partitions' }} />;
+  if (!may('alter')) return <Problem error={{ what: 'You need Alter on the cluster to reassign partitions' }} />;
   return (
     <>
-      <Heading title="New move" />
+      <Heading title="New reassignment" />
       <Change
         action="Run"
         fault={fault ?? wrongLimit ?? plan.error}
@@ -68,23 +73,14 @@ export function NewReassignment() {
           ]
         }
         run={() => run(reassignments, throttle)}
-        isMade="look at Moves: the same plan can safely be run again"
+        isMade="check the Reassignments page; it is safe to run the same plan again"
         onDone={() => go(['moves'])}
       >
         <ol class="steps">
           <GoalStep brokers={brokers} onFile={setFile} />
+          <ThrottleStep value={limitText} onChange={setLimit} />
           <li>
-            <h2>2 Limit</h2>
-            <div class="toolbar">
-              {may('alterConfigs') ? (
-                <Field label="a second and broker" size={12} placeholder="none" value={limitText} onChange={setLimit} />
-              ) : (
-                'None: a limit needs AlterConfigs on the cluster.'
-              )}
-            </div>
-          </li>
-          <li>
-            <h2>3 Look</h2>
+            <h2>3 Review</h2>
             <div>
               {request === undefined && <p class="quiet">The plan appears here.</p>}
               {request !== undefined && plan.value === undefined && plan.error === undefined && (
@@ -109,7 +105,7 @@ async function run(planned: readonly ReassignmentRow[], throttle: number | undef
   const { results, error } = await callApi<ReassignmentResults>('POST', 'reassignments', { reassignments, throttle });
   if (error) throw new HttpError(400, error);
   throwFailed(results, 'partitions');
-  return `${counted(reassignments.length, 'partition')} began to move.`;
+  return `Started to reassign ${counted(reassignments.length, 'partition')}.`;
 }
 
 function GoalStep({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: (file: Upload | undefined) => void }) {
@@ -118,9 +114,9 @@ function GoalStep({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: 
     onFile(file && { name: file.name, text: file.size > FILE_BYTES_MAX ? undefined : await file.text() });
   return (
     <li>
-      <h2>1 What</h2>
+      <h2>1 Goal</h2>
       <div>
-        <fieldset class="toolbar" aria-label="What">
+        <fieldset class="toolbar" aria-label="Goal">
           {Object.entries(whats).map(([name, words]) => (
             <Tick key={name} group="what" isOn={what === name} onChange={() => setQuery({ what: name })}>
               {words}
@@ -137,15 +133,30 @@ function GoalStep({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: 
           )}
           {what === 'topic' && (
             <>
-              <Field label="topics, with commas between" size={28} {...bound('topic')} />
-              <Field label="replicas" size={10} placeholder="as it has" {...bound('factor')} />
-              <Field label="on the brokers" size={14} placeholder="any; or 1,2,3" {...bound('to')} />
+              <Field label="topics, comma-separated" size={28} {...bound('topic')} />
+              <Field label="replicas" size={10} placeholder="unchanged" {...bound('factor')} />
+              <Field label="on brokers" size={14} placeholder="any; or 1,2,3" {...bound('to')} />
             </>
           )}
           {what === 'file' && (
-            <FileField label="of kafka-reassign-partitions, or of moldau reassign --json" onChange={read} />
+            <FileField label="JSON from kafka-reassign-partitions or moldau reassign --json" onChange={read} />
           )}
         </div>
+      </div>
+    </li>
+  );
+}
+
+function ThrottleStep({ value, onChange }: { value: string; onChange: (text: string) => void }) {
+  return (
+    <li>
+      <h2>2 Throttle</h2>
+      <div class="toolbar">
+        {may('alterConfigs') ? (
+          <Field label="per second and broker" size={12} placeholder="none" value={value} onChange={onChange} />
+        ) : (
+          'None: a throttle needs AlterConfigs on the cluster.'
+        )}
       </div>
     </li>
   );
@@ -160,7 +171,7 @@ function requestOf(file: Upload | undefined): { goal: ReassignmentGoal; words: W
     return { goal: { drain: [typedNumber(given('broker'), 'broker')] }, words: ['drain', '--broker', given('broker')] };
   if (what === 'file' && file !== undefined) {
     if (file.text === undefined)
-      throw new Error(`The file has more than ${bytes(FILE_BYTES_MAX)}: give it to moldau reassign apply`);
+      throw new Error(`The file is larger than ${bytes(FILE_BYTES_MAX)}: use moldau reassign apply`);
     return { goal: { file: file.text }, words: ['apply', file.name] };
   }
   if (what !== 'topic' || list('topic').length === 0 || given('factor') + given('to') === '') return undefined;
@@ -191,7 +202,7 @@ function PlanPreview({
   throttle: number | undefined;
 }) {
   const reassignments = plan.reassignments;
-  if (reassignments.length === 0) return <p>Nothing has to move.</p>;
+  if (reassignments.length === 0) return <p>No partition needs to be reassigned.</p>;
   const total = reassignments.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0);
   const takes =
     throttle === undefined
@@ -203,7 +214,7 @@ function PlanPreview({
         sum + Number(reassignment.adding.includes(id)) - Number(reassignment.removing.includes(id)),
       replicas,
     );
-    return `${id} holds ${after === 0 ? 'nothing' : count(after)}`;
+    return `${id} hosts ${after === 0 ? 'nothing' : count(after)}`;
   };
   const columns: Column<ReassignmentRow>[] = [
     { name: 'partition', cell: ({ topic, partition }) => visible(`${topic}-${partition}`) },
@@ -219,7 +230,7 @@ function PlanPreview({
         <strong>
           {counted(reassignments.length, 'partition')}, {bytes(total)} to copy{takes}.
         </strong>{' '}
-        Then broker {brokers.map(holds).join(', ')}.
+        Afterward, broker {brokers.map(holds).join(', ')}.
       </p>
       {plan.notes?.map((note) => (
         <p key={note}>
@@ -241,7 +252,7 @@ function PlanPreview({
 
 function mark({ replicas, adding, removing }: ReassignmentRow, id: number) {
   const leads = replicas.find((each) => !removing.includes(each)) === id;
-  if (removing.includes(id)) return <strong>− gives</strong>;
-  if (adding.includes(id)) return <strong>+ gets{leads && ', leads'}</strong>;
-  return <span class="quiet">{leads ? '■ leads' : replicas.includes(id) ? '□ holds' : ''}</span>;
+  if (removing.includes(id)) return <strong>− removed</strong>;
+  if (adding.includes(id)) return <strong>+ added{leads && ', leader'}</strong>;
+  return <span class="quiet">{leads ? '■ leader' : replicas.includes(id) ? '□ follower' : ''}</span>;
 }

@@ -6,14 +6,14 @@ import { Choice, Field } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { address, route, setQuery } from '../../route.ts';
-import { useQuery } from '../../use-asked.ts';
+import { useQuery } from '../../use-query.ts';
 import { RuleTable, ruleWords } from './rule-table.tsx';
 import { type Kind, operations, principalOf } from './rules.tsx';
 
 const reasons: Readonly<Record<string, string>> = {
-  SuperUser: 'it is among super.users',
-  DefaultAllow: 'no rule names it, and allow.everyone.if.no.acl.found is on',
-  DefaultDeny: 'no rule allows it',
+  SuperUser: 'the principal is in super.users',
+  DefaultAllow: 'the resource has no ACL, and allow.everyone.if.no.acl.found is on',
+  DefaultDeny: 'no ACL allows it',
 };
 
 /** Describes the ACL or default that determined a decision. */
@@ -38,20 +38,15 @@ export function AccessCheck() {
     ...resource,
     host: given('host'),
   });
-  const result = useQuery(
-    isWhole ? path : undefined,
-    (signal) => callApi<Explanation>('GET', path, undefined, signal),
-    {
-      delayMs: 200,
-    },
-  );
+  const load = (signal: AbortSignal) => callApi<Explanation>('GET', path, undefined, signal);
+  const result = useQuery(isWhole ? path : undefined, load, { delayMs: 200 });
   return (
     <>
       <div class="toolbar">
-        <Field label="may" placeholder="User:alice" {...bound('principal')} />
-        <Choice label="do" options={operations[kind]} {...bound('operation')} value={operation} />
+        <Field label="principal" placeholder="User:alice" {...bound('principal')} />
+        <Choice label="operation" options={operations[kind]} {...bound('operation')} value={operation} />
         <Choice
-          label="on"
+          label="resource type"
           options={Object.keys(operations)}
           value={kind}
           onChange={(on) => setQuery({ on, operation: undefined })}
@@ -60,25 +55,25 @@ export function AccessCheck() {
         <Field label="from host" size={14} placeholder="any" {...bound('host')} />
       </div>
       {isWhole ? (
-        <Loaded result={result} what="the verdict">
+        <Loaded result={result} what="the decision">
           {(explanation) => (
             <>
               <p role="status">
-                <State is={explanation.allowed ? 'good' : 'bad'}>{explanation.allowed ? 'Yes' : 'No'}:</State>{' '}
+                <State is={explanation.allowed ? 'good' : 'bad'}>{explanation.allowed ? 'Allowed' : 'Denied'}:</State>{' '}
                 {reasonWords(explanation)}.
               </p>
               {explanation.warning && <p>Warning: {explanation.warning}.</p>}
-              {explanation.change && <p>This would change that:</p>}
+              {explanation.change && <p>This command would change the decision:</p>}
               {explanation.change && <AimedCommand text={explanation.change} />}
-              <h2>Rules that cover the name</h2>
-              <RuleTable rules={explanation.covering} empty="There is none." />
-              {explanation.nearMatches && <h2>Similar rules that do not apply</h2>}
+              <h2>ACLs that cover the resource</h2>
+              <RuleTable rules={explanation.covering} empty="No ACLs." />
+              {explanation.nearMatches && <h2>Similar ACLs that do not apply</h2>}
               {explanation.nearMatches && <RuleTable rules={explanation.nearMatches} empty="" />}
             </>
           )}
         </Loaded>
       ) : (
-        <div class="empty">Name a principal and a resource. The answer comes with the rule that decides.</div>
+        <div class="empty">Enter a principal and a resource to see the decision and the ACL that determines it.</div>
       )}
     </>
   );

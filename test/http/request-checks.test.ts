@@ -40,10 +40,10 @@ test.each([
   [{ 'sec-fetch-site': 'same-site' }, 'FOREIGN_ORIGIN'],
   [{ 'content-type': 'text/plain' }, 'NOT_JSON'],
   [{ 'content-type': 'application/x-www-form-urlencoded' }, 'NOT_JSON'],
-])('a change with %j is refused', async (headers, code) => {
-  const { status, json } = await here.with(headers).send('POST topics', { name: 'planted' });
+])('a change with %j is rejected', async (headers, code) => {
+  const { status, json } = await here.with(headers).send('POST topics', { name: 'forged' });
   expect([status, json.error.code]).toEqual([403, code]);
-  expect(await topics()).not.toContain('planted');
+  expect(await topics()).not.toContain('forged');
 });
 
 test('another site cannot even read, and the own page can change', async () => {
@@ -52,7 +52,7 @@ test('another site cannot even read, and the own page can change', async () => {
   await expect.poll(topics).toContain('own');
 });
 
-test('a body of more than 1 MiB is refused, whether it says its length or not', async () => {
+test('a body of more than 1 MiB is rejected, with or without Content-Length', async () => {
   const body = { name: 'large', configs: { x: 'x'.repeat(2 ** 20) } };
   for (const client of [here, here.with({ 'transfer-encoding': 'chunked' })])
     expect(await client.send('POST topics', body)).toMatchObject({
@@ -61,7 +61,7 @@ test('a body of more than 1 MiB is refused, whether it says its length or not', 
     });
 });
 
-test('answers and refusals have the headers that keep a page safe, and none of CORS', async () => {
+test('all responses have the security headers and no CORS header', async () => {
   const preflight = here.with({ origin: 'http://127.0.0.1:1', 'access-control-request-method': 'POST' });
   for (const { headers } of [
     await here.send('GET topics'),
@@ -77,7 +77,7 @@ test('answers and refusals have the headers that keep a page safe, and none of C
   }
 });
 
-test('only who is at this machine, and calls it so, enters without the token', async () => {
+test('only a local client that uses a loopback name needs no token', async () => {
   for (const header of ['forwarded', 'x-forwarded-proto', 'x-real-ip', 'via'])
     expect(await here.with({ [header]: 'x' }).send('GET topics')).toMatchObject({
       status: 401,
@@ -90,7 +90,7 @@ test('only who is at this machine, and calls it so, enters without the token', a
   expect(addresses.map((address) => isLocal(request, address))).toEqual([true, true, true, false, false, false]);
 });
 
-test('the token opens it, as a header or traded for a cookie', async () => {
+test('the token works as a header and can be exchanged for a cookie', async () => {
   expect((await proxied.with({ authorization: `Bearer ${TOKEN}` }).send('GET topics')).status).toBe(200);
   expect((await proxied.with({ authorization: `Bearer ${TOKEN}x` }).send('GET topics')).status).toBe(401);
   expect((await proxied.send('POST session', { token: '' })).status).toBe(401);
@@ -109,7 +109,7 @@ test.each([
   ['token', 401, 401],
   ['open', 200, 200],
   ['off', 404, 404],
-])('console.access=%s answers this machine %i and others %i', async (access, local, other) => {
+])('console.access=%s responds with %i to local clients and %i to others', async (access, local, other) => {
   await using set = await startCluster({ brokers: 1, settings: { 'console.access': access } });
   const client = new HttpClient(set.http[0]!);
   expect((await client.send('GET topics')).status).toBe(local);
