@@ -2,4 +2,7 @@ import { testSecurityTimeouts } from './timeout-suite.ts';
 
 const DEADLINE_MS = 3000;
 
-testSecurityTimeouts({ handshakeMs: DEADLINE_MS, loginMs: DEADLINE_MS, certificatePollMs: 100 }, DEADLINE_MS);
+testSecurityTimeouts(
+  { handshakeMs: DEADLINE_MS, authenticationTimeoutMs: DEADLINE_MS, certificatePollMs: 100 },
+  DEADLINE_MS,
+);

@@ -27,7 +27,7 @@ test('memory is used again when the last hold on any part of it is released', ()
   expect(frames).toEqual({ fresh: 1, pool: 1 });
 });
 
-test('a hold that is released twice takes nothing from others, nor from whoever has the memory next', () => {
+test('a hold that is released twice takes nothing from others, nor from the next owner of the memory', () => {
   const { pool } = testPool();
   const first = whole(pool);
   const hold = pool.hold(first.bytes)!;

@@ -49,7 +49,7 @@ describe('FrameReader', () => {
   test.each([
     [101, frame('x'.repeat(101))],
     [-1, Buffer.from([0xff, 0xff, 0xff, 0xff, 1])],
-  ])('refuses the size %i, and tells how the frame begins', (size, bytes) => {
+  ])('rejects the size %i, and reports how the frame begins', (size, bytes) => {
     expect(read([bytes])).toMatchObject({ frames: [], errors: [{ size, start: bytes.subarray(0, 8) }] });
   });
 });
@@ -58,7 +58,7 @@ describe('with a pool', () => {
   const MB = 1024 * 1024;
   const large = (letter: string, bytes = 1_000_000) => frame(letter.repeat(bytes));
 
-  /** Answers what was whole by then, and how much was not read right into its frame. */
+  /** Returns the frames completed so far, and the number of bytes that had to be copied. */
   function feed(reader: FrameReader, bytes: Buffer) {
     const frames: { bytes: Buffer; hold: Hold | undefined }[] = [];
     const rooms = new Map<ArrayBufferLike, number>();
@@ -103,7 +103,7 @@ describe('with a pool', () => {
     expect([feed(reader, large('a')).copied, feed(reader, large('b')).copied]).toEqual([256 * 1024, 32 * 1024]);
   });
 
-  test('gives liars 64 MiB together, and has them again when they leave', () => {
+  test('limits frames that are announced but not sent to 64 MiB, and frees that when they close', () => {
     const { pool } = testPool();
     const begin = (bytes: number) => {
       const reader = new FrameReader(MB, pool);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Instant } from './ids.ts';
 import { TimingWheel } from './timing-wheel.ts';
 
-test('deadlines expire in order, those beyond one turn of the wheel too, and cancelled ones never', () => {
+test('deadlines expire in order, those beyond one revolution too, and canceled ones never', () => {
   const wheel = new TimingWheel(1000 as Instant);
   const expired: [deadline: number, now: number][] = [];
   const add = (deadline: number) => wheel.add(deadline as Instant, { expired: (now) => expired.push([deadline, now]) });

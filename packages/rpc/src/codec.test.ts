@@ -78,13 +78,15 @@ describe('a message in parts', () => {
   test('has a region as a part of its own, however short, and no other form of the message has one', () => {
     const [before, inFile] = [piece(20), piece(100)];
     const region = { length: inFile.length } as FileRegion;
-    const answer = (records: (Buffer | FileRegion)[]) => ({
+    const response = (records: (Buffer | FileRegion)[]) => ({
       correlation: 5,
       partitions: [{ ...PartitionRecords.create(), records }],
     });
-    const parts = FetchResponse.encodeParts(answer([before, region])).map((part) => (part === region ? inFile : part));
-    expect(Buffer.concat(onlyBuffers(parts)).equals(FetchResponse.encode(answer([before, inFile])))).toBe(true);
-    expect(() => FetchResponse.encode(answer([region]))).toThrow('regions go only to streams that take them');
+    const parts = FetchResponse.encodeParts(response([before, region])).map((part) =>
+      part === region ? inFile : part,
+    );
+    expect(Buffer.concat(onlyBuffers(parts)).equals(FetchResponse.encode(response([before, inFile])))).toBe(true);
+    expect(() => FetchResponse.encode(response([region]))).toThrow('regions go only to streams that take them');
   });
 
   test('has none when it is empty', () => {
@@ -102,7 +104,7 @@ describe('numbers of 64 bits', () => {
     if (n !== 0) expect(bytes.subarray(1)).toEqual(varint(BigInt(n)));
   });
 
-  test('beyond 2^53 are refused, never rounded', () => {
+  test('beyond 2^53 are rejected, never rounded', () => {
     for (const n of [2n ** 53n, -(2n ** 53n), 2n ** 63n - 1n, -(2n ** 63n)])
       expect(() => VoteRequest.decode(Buffer.concat([Buffer.from([6 << 3]), varint(n)]))).toThrow(MalformedMessage);
     expect(() => VoteRequest.encode(VoteRequest.create({ lastEpochEndOffset: 2 ** 53 }))).toThrow(TypeError);
@@ -110,7 +112,7 @@ describe('numbers of 64 bits', () => {
   });
 });
 
-test('an int32 takes 32 bits, with a sign or without, and refuses what it would have to cut', () => {
+test('an int32 takes 32 bits, with a sign or without, and rejects what it would have to truncate', () => {
   const epoch = (n: bigint) => VoteRequest.decode(Buffer.concat([Buffer.from([2 << 3]), varint(n)])).epoch;
   expect([epoch(2n ** 31n - 1n), epoch(-5n), epoch(2n ** 32n - 5n)]).toEqual([2 ** 31 - 1, -5, -5]);
   for (const n of [2n ** 32n + 1n, -(2n ** 31n) - 1n]) expect(() => epoch(n)).toThrow(MalformedMessage);
@@ -134,7 +136,7 @@ test('protobufjs reads what we write and we read what it writes', () => {
   expect(HeartbeatResponse.decode(theirs.encode(value).finish())).toEqual(value);
 });
 
-test('any damage to the bytes is a MalformedMessage or another message, nothing else', () => {
+test('any corruption of the bytes is a MalformedMessage or another message, nothing else', () => {
   const bytes = NewTopic.encode(
     NewTopic.create({ name: 'a', partitions: -1, configs: new Map([['b', 'c']]), assignment: [{ replicas: [1, 2] }] }),
   );

@@ -26,7 +26,7 @@ test.each([
   ['a.Plain required password="hunter2"', "an option or ';' is missing at the end"],
   ['a.Plain required\npassword="hunter2;', 'a value is missing at line 2, character 10'],
   ['a.Plain required password=my hunter2;', "'=' is missing at character 37"],
-])('a slip is told by its place, never by its words (W14): %j', (text, message) => {
+])('a syntax error gives its position, and never quotes the text (W14): %j', (text, message) => {
   expect(() => readJaas(text)).toThrow(expect.objectContaining({ name: 'JaasError', message }));
 });
 

@@ -25,20 +25,20 @@ test('quotes keep commas and brackets', () => {
 });
 
 test.each([
-  ['planted', 'write SCRAM-SHA-512='],
-  ['SCRAM-SHA-256=[name=a,password=x,planted]', 'write SCRAM-SHA-512='],
-  ['SCRAM-SHA-256=[name=a,password=x]planted]', 'credential 2: write'],
-  ['SCRAM-SHA-256=[name=a,password=x,planted=y]', 'it takes name, password'],
-  ['SCRAM-SHA-1=[name=a,password=planted]', 'the mechanisms are'],
-  ['SCRAM-SHA-256=[password=planted]', 'no name'],
-  ["SCRAM-SHA-256=[name='a',password='planted']", 'name is in single or typographic quotes'],
-  ['SCRAM-SHA-256=[name=a,password=\u201cplanted\u201d]', 'password is in single or typographic quotes'],
-  ['SCRAM-SHA-256=[name="a ",password=planted]', 'white space'],
+  ['hunterx', 'write SCRAM-SHA-512='],
+  ['SCRAM-SHA-256=[name=a,password=x,hunterx]', 'write SCRAM-SHA-512='],
+  ['SCRAM-SHA-256=[name=a,password=x]hunterx]', 'credential 2: write'],
+  ['SCRAM-SHA-256=[name=a,password=x,hunterx=y]', 'it takes name, password'],
+  ['SCRAM-SHA-1=[name=a,password=hunterx]', 'the mechanisms are'],
+  ['SCRAM-SHA-256=[password=hunterx]', 'no name'],
+  ["SCRAM-SHA-256=[name='a',password='hunterx']", 'name is in single or typographic quotes'],
+  ['SCRAM-SHA-256=[name=a,password=\u201chunterx\u201d]', 'password is in single or typographic quotes'],
+  ['SCRAM-SHA-256=[name="a ",password=hunterx]', 'white space'],
   ['SCRAM-SHA-256=[name=a]', 'give it a password'],
-  ['SCRAM-SHA-256=[name=a,saltedpassword=planted]', 'needs its salt'],
-  ['SCRAM-SHA-256=[name=a,salt=AAAA,saltedpassword=planted]', 'has 32 bytes'],
-  ['SCRAM-SHA-256=[name=a,password=planted,iterations=999999999]', 'iterations must be from 4096 to 16384'],
-])('%s is refused without being repeated', (text, why) => {
+  ['SCRAM-SHA-256=[name=a,saltedpassword=hunterx]', 'needs its salt'],
+  ['SCRAM-SHA-256=[name=a,salt=AAAA,saltedpassword=hunterx]', 'has 32 bytes'],
+  ['SCRAM-SHA-256=[name=a,password=hunterx,iterations=999999999]', 'iterations must be from 4096 to 16384'],
+])('%s is rejected without being quoted', (text, why) => {
   expect(() => parse(text)).toThrow(why);
-  expect(() => parse(text)).not.toThrow('planted');
+  expect(() => parse(text)).not.toThrow('hunterx');
 });

@@ -79,8 +79,10 @@ export class SaslAuthenticator {
     this.#pipeline = pipeline;
     this.#connection = connection;
     this.#login = new SaslSession(logins, from, (why) => this.#ended(why));
-    const { loginMs } = logins;
-    this.#deadline = logins.after(loginMs, () => connection.reject(`did not log in within ${loginMs / 1000} s`));
+    const { authenticationTimeoutMs } = logins;
+    this.#deadline = logins.after(authenticationTimeoutMs, () =>
+      connection.reject(`did not log in within ${authenticationTimeoutMs / 1000} s`),
+    );
   }
 
   /** Returns false if the frame is an ordinary request for the connection to handle. Throws if it is malformed. */

@@ -60,7 +60,7 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
     ...time,
     secure,
     logger,
-    login: attempt && { ...time, attempt },
+    sasl: attempt && { ...time, attempt },
     setupTimeoutMs: configuration['socket.connection.setup.timeout.ms'],
     setupTimeoutMaxMs: configuration['socket.connection.setup.timeout.max.ms'],
     setupFailed: diagnosis.setupFailed,

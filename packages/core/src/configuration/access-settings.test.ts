@@ -8,7 +8,7 @@ test.each([
   'authorizer.class.name=kafka.security.authorizer.AclAuthorizer',
   'super.users=User:admin; User:CN=a,OU=b;',
   'role.members=ops:alice, ops:bob',
-])('%j is honoured', (properties) => {
+])('%j is accepted', (properties) => {
   expect(errorsOf(properties)).toEqual([]);
 });
 
@@ -19,6 +19,6 @@ test.each([
   ['authorizer.class.name=moldau\nsuper.users=admin', 'write users as User:admin'],
   ['role.members=ops:alice,bob', 'as ops:alice'],
   ['role.members=ops:User:alice', 'as ops:alice'],
-])('%j refuses the start, and says what mends it (W12)', (properties, cure) => {
-  expect(errorsOf(properties)).toEqual([expect.stringContaining(cure)]);
+])('%j fails the start, and the message gives the remedy (W12)', (properties, remedy) => {
+  expect(errorsOf(properties)).toEqual([expect.stringContaining(remedy)]);
 });

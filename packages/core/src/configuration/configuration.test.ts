@@ -38,7 +38,7 @@ describe('configuration', () => {
     expect(topic['log.durability']).toBe('fsync');
   });
 
-  test('client options are the settings in camel case, checked at the door', () => {
+  test('client options are the settings in camel case, and are validated', () => {
     const client = clientConfiguration({ lingerMs: 20, acks: -1, maxInFlightRequestsPerConnection: 1 });
     expect([client['linger.ms'], client.acks, client['max.in.flight.requests.per.connection']]).toEqual([20, 'all', 1]);
     expect(() => clientConfiguration({ maxPollRecords: 0 })).toThrow('maxPollRecords=0: must be at least 1');
@@ -52,7 +52,7 @@ test.each([
   ['log.retention.ms', '10', 'no such setting; did you mean retention.ms?'],
   ['Retention.ms ', '10', 'no such setting; did you mean retention.ms?'],
   ['segment.byts', '10', 'no such setting; did you mean segment.bytes?'],
-])('a topic has no %s, and the right name and value are said', (name, value, reason) => {
+])('a topic has no %s, and the error suggests the correct name and value', (name, value, reason) => {
   expect(parseSetting(name, value, topicSettings)).toEqual({ error: `${name}: ${reason}` });
 });
 
@@ -64,7 +64,7 @@ test.each([
   ['segment.bytes=1GB', 'not a whole number of bytes; 1GB is 1000000000'],
   ['segment.bytes=1GiB', 'not a whole number of bytes; 1GiB is 1073741824'],
   ['flush.messages=many', 'not a whole number'],
-])('%s is refused with its unit and the number that is meant', (pair, reason) => {
+])('%s is rejected with its unit and the equivalent number', (pair, reason) => {
   const [name = '', value = ''] = pair.split('=');
   expect(parseSetting(name, value, topicSettings)).toEqual({ error: `${pair}: ${reason}` });
 });
@@ -81,7 +81,7 @@ describe('the table', () => {
     }
   });
 
-  test('every row says what it means in one sentence', () => {
+  test('every description is a sentence on one line', () => {
     for (const { name, setting } of rows) expect(setting.meaning, name).toMatch(/^[A-Z][^\n]*\.$/);
   });
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { resolveConfiguration } from './resolve-configuration.ts';
 
-/** What is said of `log.dirs` in a file while only these directories exist. */
+/** The errors about `log.dirs` in a file when only these directories exist. */
 const errorsOf = (value: string, ...there: string[]) =>
   resolveConfiguration({ properties: `log.dirs=${value}`, isThere: (path) => there.includes(path) }).errors;
 
-describe('a directory that can hardly be meant', () => {
+describe('a suspicious data directory', () => {
   test.each([
     ['"./water"', 'quotes'],
     ['./water # the big disk', 'a comment needs a line of its own'],
@@ -17,17 +17,17 @@ describe('a directory that can hardly be meant', () => {
     ['/disk-a,~/water', 'only a shell'],
     ['$HOME/water', 'only a shell'],
     ['wat\ufffdr', 'UTF-8'],
-  ])('%s is refused, and the reason is said', (value, reason) => {
+  ])('%s is rejected with the reason', (value, reason) => {
     expect(errorsOf(value)).toEqual([expect.stringMatching(/^log\.dirs=.*create it first$/)]);
     expect(errorsOf(value)[0]).toContain(reason);
   });
 
-  test('is taken once it exists: an earlier version made it, or its owner did', () => {
+  test('is accepted once it exists', () => {
     expect(errorsOf('~/water', '~/water')).toEqual([]);
     expect(errorsOf('"./water"', '"./water"')).toEqual([]);
   });
 
-  test('is questioned wherever it was given', () => {
+  test('is rejected from any source', () => {
     const isThere = () => false;
     expect(resolveConfiguration({ environment: { KAFKA_LOG_DIRS: '"/data"' }, isThere }).errors).toHaveLength(1);
     expect(resolveConfiguration({ sets: ['log.dirs=~/data'], isThere }).errors).toHaveLength(1);
@@ -39,7 +39,7 @@ test.each(['./water', '/var/lib/kafka', 'řeka/Vltava', "/mnt/Jan's disk/C#", '/
   (path) => expect(errorsOf(path)).toEqual([]),
 );
 
-test('data that an earlier version put under a misread name is pointed at', () => {
+test('data that an earlier version put under a misread name is reported', () => {
   expect(errorsOf('./watér', './wat\ufffdr')).toEqual([
     'log.dirs=./watér: its data is in ./wat\ufffdr; rename that directory',
   ]);
@@ -59,7 +59,7 @@ test('data in the directory of an installation is not left behind for an empty o
   ]);
 });
 
-test('elsewhere a word is said and the value kept, as in Kafka', () => {
+test('other settings get a warning and keep their value, as in Kafka', () => {
   const { configuration, notes, errors } = resolveConfiguration({ properties: 'broker.rack="a"' });
   expect([configuration['broker.rack'], errors]).toEqual(['"a"', []]);
   expect(notes).toEqual(['broker.rack: the quotes are part of the value; write it without them']);

@@ -35,7 +35,7 @@ test.each([
   );
 });
 
-test('a listener without its protocol is refused on a secured node, beside a key, and where it is named like one', () => {
+test('a listener without its protocol is rejected on a secured node, beside a key, and where it is named like one', () => {
   const line = expect.stringContaining('has no protocol; add');
   expect(resolveConfiguration({ properties: 'listeners=OUT://:1' })).toMatchObject({ errors: [], notes: [] });
   expect(resolveConfiguration({ properties: 'listeners=OUT_TLS://:1' })).toMatchObject({ errors: [], notes: [line] });
@@ -49,19 +49,19 @@ test('a listener without its protocol is refused on a secured node, beside a key
   ]);
 });
 
-test('W14: a secret shows nowhere, however it was typed', () => {
+test('W14: a secret appears nowhere, however it was typed', () => {
   const whole = resolveConfiguration({
-    properties: `${listeners}ssl.key.password="planted"\nlistener.name.out.ssl.keystore.password=planted`,
-    sets: ['ssl.truststore.password planted'],
+    properties: `${listeners}ssl.key.password="hunter2"\nlistener.name.out.ssl.keystore.password=hunter2`,
+    sets: ['ssl.truststore.password hunter2'],
   });
-  expect(listenerSetting(whole.configuration, 'ssl.keystore.password', 'OUT')?.reveal()).toBe('planted');
-  const cut = resolveConfiguration({ properties: 'ssl.keystore.key=-----BEGIN PRIVATE KEY-----\nplanted\n-----END' });
+  expect(listenerSetting(whole.configuration, 'ssl.keystore.password', 'OUT')?.reveal()).toBe('hunter2');
+  const cut = resolveConfiguration({ properties: 'ssl.keystore.key=-----BEGIN PRIVATE KEY-----\nhunter2\n-----END' });
   expect(cut.errors).toEqual([expect.stringContaining('the PEM text is truncated')]);
   for (const resolved of [whole, cut])
-    expect(JSON.stringify(resolved) + inspect(resolved, { depth: 5 })).not.toContain('planted');
+    expect(JSON.stringify(resolved) + inspect(resolved, { depth: 5 })).not.toContain('hunter2');
 });
 
-test('of a listener only the places and types of its files change while the node runs', () => {
+test('only the key file locations and types of a listener are dynamic', () => {
   expect(listenerRow('listener.name.out.ssl.keystore.location')?.scope).toBe('per-broker');
   expect(listenerRow('listener.name.out.ssl.keystore.password')).not.toHaveProperty('scope');
   expect(listenerRow('listener.name.out.plain.ssl.keystore.location')).toBeUndefined();

@@ -39,7 +39,7 @@ a=4
   expect(valuesIn('a=1\\')).toEqual({ a: '1' });
 });
 
-test('tells a backslash that Java drops from one that means something', () => {
+test('distinguishes a backslash that Java drops from an escape', () => {
   const lost = (text: string) => parseProperties(text).get('a')?.lostBackslash;
   for (const text of [String.raw`a=C:\data`, String.raw`a=.\Temp`, String.raw`a=..\..\b`])
     expect(lost(text)).toBe(true);

@@ -21,7 +21,7 @@ describe('sources', () => {
     expect([resolved.notes, resolved.errors]).toEqual([[], []]);
   });
 
-  test('a node by itself keeps one replica of the internal topics, unless it is told otherwise', () => {
+  test('a standalone node defaults to one replica of the internal topics', () => {
     const replicas = (...sets: string[]) =>
       resolveConfiguration({ sets }).configuration['offsets.topic.replication.factor'];
     expect(replicas()).toBe(1);
@@ -57,7 +57,7 @@ describe('sources', () => {
     ]);
   });
 
-  test('a value that is not allowed says what, why and what is', () => {
+  test('the error for an invalid value names the setting and the allowed values', () => {
     const { errors } = resolveConfiguration({
       properties: 'node.id=first\nlog.durability=maybe\nprocess.roles=brokr\n',
       environment: { KAFKA_LOG_ROLL_HOURS: '0', KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'yes' },
@@ -71,7 +71,7 @@ describe('sources', () => {
     ]);
   });
 
-  test('variables that images and Kubernetes use for themselves are no settings', () => {
+  test('variables that images and Kubernetes use for themselves are not settings', () => {
     const environment = {
       KAFKA_LOG4J_ROOT_LOGLEVEL: 'INFO',
       KAFKA_PORT: 'tcp://10.0.0.7:9092',
@@ -140,7 +140,7 @@ describe('a server.properties of the ZooKeeper years', () => {
     });
   });
 
-  test('has no key that is neither honoured nor named with a reason', () => {
+  test('has no key that is neither applied nor reported with a reason', () => {
     const renamed = ['broker.id', 'log.retention.minutes', 'log.roll.hours', 'log.message.timestamp.difference.max.ms'];
     const named = new Set(notes.map((line) => line.slice(0, line.indexOf(':'))));
     const silent = [...parseProperties(properties).keys()].filter((name) => !given.has(name) && !named.has(name));
@@ -160,7 +160,7 @@ describe('a server.properties of the ZooKeeper years', () => {
   });
 });
 
-test('flush intervals act in page-cache mode and are said to be implied otherwise', () => {
+test('flush intervals act in page-cache mode and are reported as implied otherwise', () => {
   const properties = 'log.flush.interval.messages=1\n';
   expect(resolveConfiguration({ properties }).notes).toEqual([
     'log.flush.interval.messages: implied, log.durability=fsync flushes before it acknowledges',
@@ -168,7 +168,7 @@ test('flush intervals act in page-cache mode and are said to be implied otherwis
   expect(resolveConfiguration({ properties, sets: ['log.durability=page-cache'] }).notes).toEqual([]);
 });
 
-test('nothing given is the defaults of a node by itself', () => {
+test('an empty configuration gives the defaults of a standalone node', () => {
   const alone = {
     'offsets.topic.replication.factor': 1,
     'transaction.state.log.replication.factor': 1,
@@ -177,7 +177,7 @@ test('nothing given is the defaults of a node by itself', () => {
   expect(resolveConfiguration({}).configuration).toEqual(defaultConfiguration(alone));
 });
 
-test('what is known and not there yet is said, not silently taken', () => {
+test('a setting of an unsupported feature is reported', () => {
   const properties = 'remote.log.manager.task.interval.ms=2\nmetadata.log.dir=/meta\nreplica.fetch.max.bytes=5\n';
   expect(resolveConfiguration({ properties })).toMatchObject({
     errors: [],

@@ -3,13 +3,13 @@ import { resolveClientConfiguration, resolveConfiguration } from './resolve-conf
 
 const errorsOf = (properties: string) => resolveConfiguration({ properties }).errors;
 
-test('a protocol that does not exist is refused, for data would lie open', () => {
+test('an unknown security protocol is rejected', () => {
   expect(errorsOf('listener.security.protocol.map=PLAINTEXT:SASL')).toEqual([
     'listener.security.protocol.map: PLAINTEXT:SASL has an unknown security protocol; use one of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL',
   ]);
 });
 
-test('a class that would name the users is refused where there are users', () => {
+test('a custom principal builder is rejected on a secured node', () => {
   const builder = 'principal.builder.class=com.example.Builder';
   expect(errorsOf(builder)).toEqual([]);
   expect(errorsOf(`${builder}\nlisteners=SASL_SSL://:9092`)).toEqual([
@@ -18,7 +18,7 @@ test('a class that would name the users is refused where there are users', () =>
 });
 
 test('a placeholder of a provider does not become a password', () => {
-  const jaas = `sasl.jaas.config=a.B required user_alice="\${file:/planted:alice}";`;
+  const jaas = `sasl.jaas.config=a.B required user_alice="\${file:/hunter2:alice}";`;
   const secured = `listeners=SASL_SSL://:9092\n${jaas}`;
   expect(errorsOf(`${secured}\nconfig.providers=env, file`)).toEqual([
     'sasl.jaas.config: Java classes cannot be loaded, so the config provider file expands nothing; write the value of sasl.jaas.config itself',
@@ -27,11 +27,11 @@ test('a placeholder of a provider does not become a password', () => {
   expect(errorsOf(`${jaas}\nconfig.providers=file`)).toEqual([]);
 });
 
-test('a bare address among secured listeners is told its form', () => {
+test('a bare address among secured listeners gets an error with the expected form', () => {
   expect(errorsOf('listeners=SSL://:9092,one:9192')).toEqual([expect.stringContaining('write SSL://one:9192')]);
 });
 
-test('the JAAS file of KAFKA_OPTS counts', () => {
+test('the JAAS file of KAFKA_OPTS is used', () => {
   const environment = { KAFKA_OPTS: '-Xmx1g -Djava.security.auth.login.config=/etc/kafka/jaas.conf -Da=b' };
   expect(resolveConfiguration({ environment }).configuration['java.security.auth.login.config']).toBe(
     '/etc/kafka/jaas.conf',
@@ -68,12 +68,12 @@ test.each([
   expect(errorsOf(`${properties}\nsecurity.inter.broker.protocol=SSL`)).not.toEqual([]);
 });
 
-test('super users are judged where they count', () => {
+test('super users are validated where they apply', () => {
   expect(errorsOf('super.users=admin')).toEqual([]);
   expect(errorsOf('super.users=admin\nauthorizer.class.name=moldau')).toHaveLength(1);
 });
 
-test("a client without a login takes Kafka's default mechanism", () => {
+test("a client without SASL accepts Kafka's default mechanism", () => {
   const errorsWith = (protocol: string) =>
     resolveClientConfiguration({ properties: `sasl.mechanism=GSSAPI\nsecurity.protocol=${protocol}` }).errors;
   expect(errorsWith('PLAINTEXT')).toEqual([]);

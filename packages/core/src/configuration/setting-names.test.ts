@@ -25,7 +25,7 @@ describe('how a name is written does not matter', () => {
     expect([configuration['node.id'], notes, errors]).toEqual([7, [], []]);
   });
 
-  test('in variables, on the command line and for clients neither', () => {
+  test('in variables, on the command line or for clients', () => {
     const environment = { 'KAFKA_AUTO_CREATE_TOPICS.ENABLE': 'false', KAFKA_NODEID: '3' };
     const { configuration } = resolveConfiguration({ environment, sets: ['Num.Partitions = 6'] });
     expect(configuration).toMatchObject({ 'auto.create.topics.enable': false, 'node.id': 3, 'num.partitions': 6 });
@@ -33,7 +33,7 @@ describe('how a name is written does not matter', () => {
   });
 });
 
-describe('a slip in a name', () => {
+describe('a typo in a name', () => {
   test.each([
     ['controler.quorum.voters=1@a:9093', 'controller.quorum.voters'],
     ['controler.quorom.voters=1@a:9093', 'controller.quorum.voters'],
@@ -41,7 +41,7 @@ describe('a slip in a name', () => {
     ['brokr.id=7', 'broker.id'],
     ['log.retention.hour=1', 'log.retention.hours'],
     ['authoriser.class.name=a.B', 'authorizer.class.name'],
-  ])('%s is refused, and both names are said', (properties, meant) => {
+  ])('%s is rejected with both names', (properties, meant) => {
     const name = properties.slice(0, properties.indexOf('='));
     expect(resolveConfiguration({ properties })).toMatchObject({
       notes: [],
@@ -49,7 +49,7 @@ describe('a slip in a name', () => {
     });
   });
 
-  test('is refused in variables and for clients too', () => {
+  test('is rejected in variables and for clients too', () => {
     expect(resolveConfiguration({ environment: { KAFKA_CONTROLLER_QUORUM_VOTER: '1@a:9093' } }).errors).toEqual([
       'KAFKA_CONTROLLER_QUORUM_VOTER: no such setting; did you mean controller.quorum.voters?',
     ]);

@@ -7,7 +7,7 @@ function utf16be(characters: string): Buffer {
   return Buffer.from(characters, 'utf16le').swap16();
 }
 
-test('honours the marks of UTF-8 and UTF-16 and takes them off', () => {
+test('detects and strips the byte order marks of UTF-8 and UTF-16', () => {
   expect(decodeText(Buffer.from(`\ufeff${text}`))).toEqual({ text, encoding: 'utf-8', hadMark: true });
   expect(decodeText(Buffer.from(`\ufeff${text}`, 'utf16le'))).toEqual({ text, encoding: 'utf-16le', hadMark: true });
   expect(decodeText(utf16be(`\ufeff${text}`))).toEqual({ text, encoding: 'utf-16be', hadMark: true });
@@ -25,7 +25,7 @@ test('takes UTF-8 that holds NULs for what it is', () => {
     expect(decodeText(Buffer.from(records))).toEqual({ text: records, encoding: 'utf-8', hadMark: false });
 });
 
-test('reads bytes that are no UTF-8 as Latin-1, and loses none of them', () => {
+test('reads bytes that are not UTF-8 as Latin-1, and loses none of them', () => {
   expect(decodeText(Buffer.from('watér', 'latin1'))).toEqual({ text: 'watér', encoding: 'latin1', hadMark: false });
   const all = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
   expect(Buffer.from(decodeText(all).text, 'latin1')).toEqual(all);

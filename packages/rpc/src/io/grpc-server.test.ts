@@ -5,12 +5,12 @@ import type { StreamAcceptor } from '@moldau/core';
 import { expect, onTestFinished, test } from 'vitest';
 import { GrpcServer } from './grpc-server.ts';
 
-const PATH = '/test.Who/Ask';
+const PATH = '/test.Identity/Get';
 
 test('W9: two connections from one address and port keep their own users', async () => {
   const tellUser: StreamAcceptor = (stream, { identity }) => {
     stream.receive({ message() {}, closed() {} });
-    stream.send(Buffer.from(identity?.principal ?? 'nobody'));
+    stream.send(Buffer.from(identity?.principal ?? 'anonymous'));
   };
   const server = new GrpcServer(new Map([[PATH, tellUser]]));
   onTestFinished(() => server.close(0));

@@ -2,10 +2,10 @@ import { status } from '@grpc/grpc-js';
 import { expect, test } from 'vitest';
 import { endOf } from './grpc-status.ts';
 
-test('of a peer that cannot be reached only the cause is told', () => {
+test('the message for an unreachable peer contains only the cause', () => {
   const messageOf = (details: string) => (endOf(status.UNAVAILABLE, details, true) as { message?: string }).message;
-  const refused = 'connect ECONNREFUSED 127.0.0.1:9092';
-  expect(messageOf(`No connection established. Last error: Error: ${refused}. Resolution note: `)).toBe(refused);
+  const cause = 'connect ECONNREFUSED 127.0.0.1:9092';
+  expect(messageOf(`No connection established. Last error: Error: ${cause}. Resolution note: `)).toBe(cause);
   expect(
     messageOf('No connection established. Last error: Protocol error (2026-12-17T16:32:31.353Z). Resolution note: '),
   ).toBe('Protocol error');

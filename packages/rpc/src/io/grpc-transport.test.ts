@@ -39,14 +39,14 @@ describe('a unary call', () => {
     reply({ error: 0, epoch: epoch + 1, leaderId: -1, granted: true, provisional: false });
   });
 
-  test('brings the answer', async () => {
+  test('returns the response', async () => {
     const address = await serve(new Map([[methods.Quorum.Vote.path, vote]]));
     const [error, response] = await callVote(address, 1000);
     expect(error).toBeUndefined();
     expect(response).toEqual({ error: 0, epoch: 6, leaderId: -1, granted: true, provisional: false });
   });
 
-  test('ends at its deadline when nobody answers, and when the answer is malformed', async () => {
+  test('ends at its deadline without a response, and when the response is malformed', async () => {
     const silent = await serve(new Map([[methods.Quorum.Vote.path, serveUnary(methods.Quorum.Vote, () => {})]]));
     const garbled = await serve(
       new Map([
@@ -71,15 +71,15 @@ describe('a unary call', () => {
     const address = await serve(new Map([[methods.Quorum.Vote.path, vote]]));
     const client = new Client(address, credentials.createInsecure());
     cleanUps.push(() => client.close());
-    const ask = (path: string) =>
+    const callPath = (path: string) =>
       new Promise<unknown>((resolve) => {
         const request = VoteRequest.create({ epoch: 5 });
         const encode = (value: typeof request) => VoteRequest.encode(value);
         const decode = (bytes: Buffer) => VoteResponse.decode(bytes);
         client.makeUnaryRequest(path, encode, decode, request, (error, value) => resolve(error?.details ?? value));
       });
-    expect(await ask(methods.Quorum.Vote.path)).toMatchObject({ epoch: 6, granted: true });
-    expect(await ask('/moldau.peer.v1.Quorum/Nothing')).toMatch(/does not implement .*Quorum\/Nothing/);
+    expect(await callPath(methods.Quorum.Vote.path)).toMatchObject({ epoch: 6, granted: true });
+    expect(await callPath('/moldau.peer.v1.Quorum/Nothing')).toMatch(/does not implement .*Quorum\/Nothing/);
   });
 });
 
@@ -101,7 +101,7 @@ test('a peer that comes back on its address is reached again', async () => {
   await second.close(0);
 });
 
-describe('a stream that ends without a word of the server is unavailable, and worth another try:', () => {
+describe('a stream that ends without a status is unavailable, and can be retried:', () => {
   test.each<[string, (stream: ServerHttp2Stream) => void]>([
     ['reset without an error', (stream) => stream.close(constants.NGHTTP2_NO_ERROR)],
     ['reset with an error', (stream) => stream.close(constants.NGHTTP2_INTERNAL_ERROR)],
@@ -163,7 +163,7 @@ test('a server knows who calls, where it was reached, and that a connection brok
   const sockets: Socket[] = [];
   const listener = await listen((socket) => {
     sockets.push(socket);
-    // As a port does that tells protocols apart: it reads the first bytes and puts them back.
+    // Like a port that detects the protocol: it reads the first bytes and puts them back.
     socket.once('readable', () => {
       socket.unshift(socket.read(socket.readableLength));
       server.accept(socket);
@@ -194,7 +194,7 @@ test('a connection without streams is closed after a while, one with a quiet str
 });
 
 test('a peer that falls silent counts as gone; a slow one does not', async () => {
-  let answers = true;
+  let isResponding = true;
   let pongs = 0;
   const server = new GrpcServer(new Map([[methods.Quorum.Vote.path, serveUnary(methods.Quorum.Vote, () => {})]]));
   const behind = await listen((socket) => server.accept(socket));
@@ -203,7 +203,7 @@ test('a peer that falls silent counts as gone; a slow one does not', async () =>
     near.on('data', (chunk) => far.write(chunk));
     far.on('data', (chunk) => {
       pongs++;
-      if (answers) near.write(chunk);
+      if (isResponding) near.write(chunk);
     });
     for (const socket of [near, far]) socket.on('error', () => {});
     cleanUps.push(() => far.destroy());
@@ -214,7 +214,7 @@ test('a peer that falls silent counts as gone; a slow one does not', async () =>
   stream.send(VoteRequest.encode(VoteRequest.create()));
   await vi.waitUntil(() => pongs > 5, { timeout: 5000, interval: 1 });
   expect(ends).toEqual([]);
-  answers = false;
+  isResponding = false;
   await vi.waitUntil(() => ends.length > 0, { timeout: 5000, interval: 1 });
   expect(ends[0]?.kind).toBe('unavailable');
   await server.close(0);
@@ -247,8 +247,8 @@ function addressOf(listener: Server): string {
 function callVote(address: string, timeoutMs: number, net = transport()) {
   return new Promise<[StreamEnd | undefined, messages.peer.VoteResponse | undefined]>((resolve) => {
     const request = VoteRequest.create({ epoch: 5 });
-    call(net, address, methods.Quorum.Vote, request, { timeoutMs, clock, timers }, (...answer) =>
-      resolve([answer[0], answer[1]]),
+    call(net, address, methods.Quorum.Vote, request, { timeoutMs, clock, timers }, (...result) =>
+      resolve([result[0], result[1]]),
     );
   });
 }

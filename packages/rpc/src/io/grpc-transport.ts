@@ -25,7 +25,7 @@ export interface GrpcTransportOptions extends GrpcOptions, SetupOptions {
   /** Called for each stream that a peer ends as UNAUTHENTICATED. */
   readonly onUnauthenticated?: (address: string, why: string) => void;
   /** If set, each connection authenticates with SASL before its first stream. */
-  readonly login?: SaslClientOptions | undefined;
+  readonly sasl?: SaslClientOptions | undefined;
 }
 
 export type CutRule = (address: string, method: string) => boolean;
@@ -107,7 +107,7 @@ export class GrpcTransport implements Transport {
   }
 
   #connect(address: string, settled: (isEstablished: boolean) => void): GrpcConnection {
-    const { resolver = hostResolver, secure, login } = this.#options;
+    const { resolver = hostResolver, secure, sasl } = this.#options;
     const channel = {
       ...channelOptions(this.#options),
       'grpc.use_local_subchannel_pool': 1, // Otherwise both kinds of traffic would share one connection.
@@ -116,7 +116,7 @@ export class GrpcTransport implements Transport {
     };
     const connection = new GrpcConnection(address, { channel, resolver, secure, settled });
     const open: OpenOnConnection = (method, mapEnd) => this.#open(connection, method, mapEnd);
-    if (login !== undefined) this.#authenticators.set(connection, new ConnectionAuthenticator(address, open, login));
+    if (sasl !== undefined) this.#authenticators.set(connection, new ConnectionAuthenticator(address, open, sasl));
     return connection;
   }
 

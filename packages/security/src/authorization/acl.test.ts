@@ -33,7 +33,7 @@ test.each([
   [{ host: '10.0.0.0/33' }, 'is not a valid CIDR range'],
   [{ host: '10.0.300.0/24' }, 'is not a valid CIDR range'],
   [{ principal: 'alice' }, 'write User:alice'],
-])('%j is no entry', (change, words) => {
+])('%j is not a valid ACL', (change, words) => {
   expect(entryFault({ ...entry, ...change })).toContain(words);
 });
 
@@ -61,7 +61,7 @@ test('MATCH finds what covers a name; other patterns find the name itself', () =
   ]);
 });
 
-test('words are read however people write them, and a missing right is named', () => {
+test('names are parsed in any spelling, and a denial names the missing permission', () => {
   const words = ['describe-configs', 'DescribeConfigs', 'DESCRIBE_CONFIGS', 'raed'];
   expect(words.map((word) => numberOf(Operation, word))).toEqual([10, 10, 10, undefined]);
   expect(denialMessage('User:a', Operation.WRITE, AclResource.TRANSACTIONAL_ID, 't')).toBe(

@@ -16,15 +16,16 @@ function audited(level: AuditLevel) {
   const source = { revision: () => 0, acls: () => acls, roleMembers: () => [] };
   const authorizer = new Authorizer({ superUsers: [], allowIfNoAcl: false }, source);
   const bob = authorizer.permissionsOf({ principal: 'User:bob', roles: [] }, '10.0.0.7:5000');
-  const ask = (operation: number, name = 'web') => audit.decision(bob, 'Produce', operation, AclResource.TOPIC, name);
-  return { audit, ask, lines, time };
+  const decide = (operation: number, name = 'web') =>
+    audit.decision(bob, 'Produce', operation, AclResource.TOPIC, name);
+  return { audit, decide, lines, time };
 }
 
-test("verdicts are written in Kafka's form, as far as audit.log says", () => {
+test("decisions are written in Kafka's format, as audit.log selects", () => {
   const [off, denied, all] = (['off', 'denied', 'all'] as const).map((level) => {
-    const { ask, lines } = audited(level);
-    ask(Operation.WRITE);
-    ask(Operation.READ);
+    const { decide, lines } = audited(level);
+    decide(Operation.WRITE);
+    decide(Operation.READ);
     return lines;
   });
   expect([off, denied]).toEqual([[], all!.slice(0, 1)]);
@@ -35,8 +36,8 @@ test("verdicts are written in Kafka's form, as far as audit.log says", () => {
 });
 
 test('equal lines within a second become one', () => {
-  const { audit, ask, lines, time } = audited('denied');
-  for (time.now = 0; time.now <= 1000; time.now += 250) ask(Operation.WRITE);
+  const { audit, decide, lines, time } = audited('denied');
+  for (time.now = 0; time.now <= 1000; time.now += 250) decide(Operation.WRITE);
   expect(lines).toHaveLength(2);
   expect(audit.newest(5).map(({ at, count }) => [at, count])).toEqual([
     [1000, 1],
@@ -44,7 +45,7 @@ test('equal lines within a second become one', () => {
   ]);
 });
 
-test('refused logins and changes are written even with audit.log=off, and each change counts', () => {
+test('failed authentications and changes are written even with audit.log=off, and each change counts', () => {
   const { audit, lines } = audited('off');
   const from = { address: '[::1]:7', principal: 'User:root', clientId: 'tool' };
   audit.authenticationFailed({ ...from, user: 'eve', listener: 'OUT', mechanism: 'PLAIN', reason: 'wrong password' });
@@ -57,10 +58,10 @@ test('refused logins and changes are written even with audit.log=off, and each c
 });
 
 test('a name forges no line, and fills neither log nor memory', () => {
-  const { audit, ask, lines } = audited('denied');
-  ask(Operation.WRITE, `a\nPrincipal = \u001b[2J\u202e${'x'.repeat(30_000)}`);
+  const { audit, decide, lines } = audited('denied');
+  decide(Operation.WRITE, `a\nPrincipal = \u001b[2J\u202e${'x'.repeat(30_000)}`);
   expect(lines[0]).toContain('a\\u000aPrincipal = \\u001b[2J\\u202exxx');
   expect(lines[0]).toMatch(/^.{300,600}DefaultDeny$/);
-  for (let i = 0; i < 1500; i++) ask(Operation.WRITE, `topic-${i}`);
+  for (let i = 0; i < 1500; i++) decide(Operation.WRITE, `topic-${i}`);
   expect(audit.newest(5000)).toHaveLength(1000);
 });

@@ -28,16 +28,16 @@ function cluster(entries: Partial<AclEntry>[], options: Partial<AuthorizerOption
     state.acls.add(id, { ...usual, ...entry });
     return id;
   };
-  const rightsOf = (name: string, address = '10.0.0.7:5000', roles: string[] = []) =>
+  const permissionsOf = (name: string, address = '10.0.0.7:5000', roles: string[] = []) =>
     authorizer.permissionsOf({ principal: `User:${name}`, roles }, address);
-  return { state, ids: entries.map(add), add, rightsOf, alice: rightsOf('alice') };
+  return { state, ids: entries.map(add), add, permissionsOf, alice: permissionsOf('alice') };
 }
 
-describe('a verdict', () => {
-  test('is no without an entry, and says so', () => {
-    const { alice, rightsOf } = cluster([{}]);
+describe('a decision', () => {
+  test('is DefaultDeny without an ACL', () => {
+    const { alice, permissionsOf } = cluster([{}]);
     expect(alice.explain(READ, TOPIC, 'web')).toMatchObject({ allowed: true, rule: 'MatchingAcl', entry: usual });
-    expect(rightsOf('bob').explain(READ, TOPIC, 'web')).toEqual({
+    expect(permissionsOf('bob').explain(READ, TOPIC, 'web')).toEqual({
       allowed: false,
       rule: 'DefaultDeny',
       covering: [usual],
@@ -52,29 +52,29 @@ describe('a verdict', () => {
 
   test('follows one Deny against any Allow, but not against a super user', () => {
     const deny = { principal: 'User:*', resourceName: 'w', patternType: PREFIXED, permissionType: DENY };
-    const { alice, rightsOf } = cluster([{ operation: ALL }, deny], { superUsers: ['User:root'] });
+    const { alice, permissionsOf } = cluster([{ operation: ALL }, deny], { superUsers: ['User:root'] });
     expect(alice.decide(READ, TOPIC, 'web')).toMatchObject({ allowed: false, rule: 'MatchingAcl', entry: deny });
     expect(alice.may(DESCRIBE, TOPIC, 'web')).toBe(true);
-    expect(rightsOf('root').decide(READ, TOPIC, 'web')).toEqual({ allowed: true, rule: 'SuperUser' });
+    expect(permissionsOf('root').decide(READ, TOPIC, 'web')).toEqual({ allowed: true, rule: 'SuperUser' });
   });
 
-  test('with allow.everyone.if.no.acl.found is yes only where no entry for anybody covers the name', () => {
-    const { rightsOf } = cluster([{}], { allowIfNoAcl: true });
-    expect(rightsOf('bob').decide(WRITE, TOPIC, 'logs')).toEqual({ allowed: true, rule: 'DefaultAllow' });
-    expect(rightsOf('bob').may(WRITE, TOPIC, 'web')).toBe(false);
+  test('with allow.everyone.if.no.acl.found allows only if no ACL of any principal matches the name', () => {
+    const { permissionsOf } = cluster([{}], { allowIfNoAcl: true });
+    expect(permissionsOf('bob').decide(WRITE, TOPIC, 'logs')).toEqual({ allowed: true, rule: 'DefaultAllow' });
+    expect(permissionsOf('bob').may(WRITE, TOPIC, 'web')).toBe(false);
   });
 
   test('counts the roles of the token and of role.members, as they are now (W16)', () => {
-    const { state, alice, rightsOf } = cluster([{ principal: 'Role:ops' }]);
-    expect(rightsOf('bob', 'h:1', ['Role:ops']).may(READ, TOPIC, 'web')).toBe(true);
-    const verdicts = [[], ['dev:alice', 'ops:alice'], ['ops:bob']].map((members) => {
+    const { state, alice, permissionsOf } = cluster([{ principal: 'Role:ops' }]);
+    expect(permissionsOf('bob', 'h:1', ['Role:ops']).may(READ, TOPIC, 'web')).toBe(true);
+    const decisions = [[], ['dev:alice', 'ops:alice'], ['ops:bob']].map((members) => {
       Object.assign(state, { members, revision: state.revision + 1 });
       return alice.may(READ, TOPIC, 'web');
     });
-    expect(verdicts).toEqual([false, true, false]);
+    expect(decisions).toEqual([false, true, false]);
   });
 
-  test('is made anew when a snapshot has replaced all entries by as many others', () => {
+  test('is recomputed when a snapshot has replaced all entries by as many others', () => {
     const { state, alice } = cluster([{}]);
     expect(alice.may(READ, TOPIC, 'web')).toBe(true);
     Object.assign(state, { acls: cluster([{ principal: 'User:bob' }]).state.acls, revision: 9 });
@@ -94,7 +94,7 @@ describe('a verdict', () => {
     ['::/0', '10.0.0.7:1', false],
     ['10.0.0.0/33', '10.0.0.0:1', false],
   ])('for the host %s and a client at %s is %s', (host, address, allowed) => {
-    expect(cluster([{ host }]).rightsOf('alice', address).may(READ, TOPIC, 'web')).toBe(allowed);
+    expect(cluster([{ host }]).permissionsOf('alice', address).may(READ, TOPIC, 'web')).toBe(allowed);
   });
 });
 
@@ -106,7 +106,7 @@ test("the operations of each type of resource have Kafka's bits", () => {
   expect(cluster([{}]).alice.operations(TOPIC, 'web')).toBe((1 << READ) | (1 << DESCRIBE));
 });
 
-test('a right on some topic is one that no Deny takes away whole', () => {
+test('an operation is allowed on some topic unless Deny ACLs cover all of them', () => {
   const onSome = (...entries: Partial<AclEntry>[]) => cluster(entries).alice.mayOnSome(READ, TOPIC);
   const prefix = { patternType: PREFIXED };
   const deny = { permissionType: DENY };
@@ -124,12 +124,19 @@ test('a right on some topic is one that no Deny takes away whole', () => {
 });
 
 /** The rules as the manual gives them, over a plain list. */
-function naively(entries: AclEntry[], who: string[], host: string, operation: number, type: number, name: string) {
+function naively(
+  entries: AclEntry[],
+  principals: string[],
+  host: string,
+  operation: number,
+  type: number,
+  name: string,
+) {
   const covering = entries.filter(({ resourceType, resourceName, patternType }) => {
     const covers = patternType === PREFIXED ? name.startsWith(resourceName) : [name, '*'].includes(resourceName);
     return resourceType === type && covers;
   });
-  const counting = covering.filter((one) => who.includes(one.principal) && [host, '*'].includes(one.host));
+  const counting = covering.filter((one) => principals.includes(one.principal) && [host, '*'].includes(one.host));
   const has = (permission: number, operations: number[]) =>
     counting.some((one) => one.permissionType === permission && operations.includes(one.operation));
   const including = { [DESCRIBE]: [READ, WRITE, DELETE, ALTER], [DESCRIBE_CONFIGS]: [ALTER_CONFIGS] }[operation] ?? [];
@@ -137,7 +144,7 @@ function naively(entries: AclEntry[], who: string[], host: string, operation: nu
   return { allowed, covering };
 }
 
-test('no entry is lost or kept in 100,000 random changes: the index answers as a plain list does', () => {
+test('no entry is lost or kept in 100,000 random changes: the index agrees with a plain list', () => {
   let seed = 1;
   const pick = <Item>(items: readonly Item[]) => {
     seed = (seed * 48_271) % 2_147_483_647;
@@ -145,9 +152,9 @@ test('no entry is lost or kept in 100,000 random changes: the index answers as a
   };
   const names = ['*', 'a', 'ab', 'abc', 'b', 'ba', 'c'];
   const operations = [ALL, READ, WRITE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS];
-  const { state, add, rightsOf } = cluster([]);
+  const { state, add, permissionsOf } = cluster([]);
   const clients = ['alice', 'bob'].flatMap((name) =>
-    ['h1', 'h2'].map((host) => rightsOf(name, host, [`Role:${name}`])),
+    ['h1', 'h2'].map((host) => permissionsOf(name, host, [`Role:${name}`])),
   );
   const list = new Map<Uuid, AclEntry>();
   const wrong: unknown[] = [];
@@ -170,12 +177,12 @@ test('no entry is lost or kept in 100,000 random changes: the index answers as a
       };
       if (state.acls.idOf(entry) === undefined) list.set(add(entry), entry);
     }
-    const rights = pick(clients);
-    const question = [pick(operations.slice(1)), pick([TOPIC, GROUP]), pick(names)] as const;
-    const who = [rights.principal, rights.principal.replace('User', 'Role'), 'User:*'];
-    const expected = naively([...list.values()], who, rights.host, ...question);
-    const { allowed, covering } = rights.explain(...question);
-    if (allowed !== expected.allowed || covering.length !== expected.covering.length) wrong.push({ change, question });
+    const permissions = pick(clients);
+    const check = [pick(operations.slice(1)), pick([TOPIC, GROUP]), pick(names)] as const;
+    const principals = [permissions.principal, permissions.principal.replace('User', 'Role'), 'User:*'];
+    const expected = naively([...list.values()], principals, permissions.host, ...check);
+    const { allowed, covering } = permissions.explain(...check);
+    if (allowed !== expected.allowed || covering.length !== expected.covering.length) wrong.push({ change, check });
     if (allowed) yes++;
   }
   expect(wrong.slice(0, 3)).toEqual([]);

@@ -29,12 +29,12 @@ test('an owner gets the groups and transactional ids of the same prefix', () => 
   expect(granted('owner', { topic: 'a.*' })).toEqual(['ALL TOPIC a.…', 'ALL GROUP a.…', 'ALL TRANSACTIONAL_ID a.…']);
 });
 
-test('operators and auditors get no records, and only moves bring ALTER on the cluster', () => {
+test('operators and auditors get no records, and only reassignments add ALTER on the cluster', () => {
   expect([granted('operator', {}), granted('auditor', {})].join()).not.toMatch(/READ|WRITE|ALL|ALTER CLUSTER/);
   expect(granted('operator', { moves: true })).toContain('ALTER CLUSTER kafka-cluster');
 });
 
-test('what a template lacks or cannot use is refused', () => {
+test('what a template lacks or cannot use is rejected', () => {
   expect(granted('reader', {})).toContain('needs a topic');
   expect(granted('writer', { topic: 'a', group: 'g' })).toContain('takes no group');
   expect(granted('reader', { topic: 'a', transactionalId: 't' })).toContain('takes no transactional id');

@@ -19,12 +19,12 @@ test.each([
 });
 
 test('DEFAULT keeps the subject, and a rule that leaves nothing makes no user', () => {
-  const map = principalMapping('RULE:CN=guest//,DEFAULT') as PrincipalMapping;
-  expect([map('CN=a,O=b'), map('CN=guest'), map('')]).toEqual(['CN=a,O=b', undefined, '']);
+  const map = principalMapping('RULE:CN=blank//,DEFAULT') as PrincipalMapping;
+  expect([map('CN=a,O=b'), map('CN=blank'), map('')]).toEqual(['CN=a,O=b', undefined, '']);
 });
 
 test.each(['RULE:a/b', 'default', 'RULE:a/b/X', 'DEFAULT;DEFAULT', 'RULE:a)(b/c/', 'RULE:\\p{L}+/a/'])(
-  '%s is refused',
+  '%s is rejected',
   (text) => {
     expect(principalMapping(text)).toHaveProperty('error');
   },

@@ -131,7 +131,7 @@ describe('the accounts of a node', () => {
     expect([accounts.of(BYTES, one!, at(0)), accounts.size(at(0))]).toEqual([undefined, 0]);
   });
 
-  test('those of idle clients are forgotten, and a crowd of names takes bounded room', () => {
+  test('those of idle clients expire, and many client ids take bounded memory', () => {
     const limits = new Limits().set({ clientId: null }, 1000);
     const accounts = new QuotaAccounts(() => limits, window);
     accounts.of(BYTES, one!, at(0));

@@ -33,7 +33,7 @@ export function bearerServer(validateToken: ValidateToken): ServerExchange {
           pendingFailure = result;
           return done({ kind: 'challenge', token: INVALID_TOKEN, failure: result });
         }
-        const { principal } = result.login.identity;
+        const { principal } = result.authentication.identity;
         const user = principal.slice('User:'.length);
         done(authzid && fromSaslName(authzid) !== user ? rejected('it wants to act for another', user) : result);
       });

@@ -6,7 +6,7 @@ import { clientAuthenticator } from './client-authenticator.ts';
 
 test('a rejected password is sent again after a back-off, and to other brokers at once', async () => {
   let now = 0;
-  const login = clientAuthenticator(
+  const authenticate = clientAuthenticator(
     clientConfiguration({ securityProtocol: 'SASL_SSL', username: 'ana', password: 'pw' }),
     {
       random: { bytes: randomBytes },
@@ -14,13 +14,13 @@ test('a rejected password is sent again after a back-off, and to other brokers a
       readFile: async () => Buffer.alloc(0),
     },
   )!;
-  const first = await login('a:9092');
+  const first = await authenticate('a:9092');
   if ('first' in first) first.onRejected('wrong password');
   now = 4999;
-  expect(await login('a:9092')).toEqual({ rejected: 'wrong password' });
-  expect(await login('b:9092')).toHaveProperty('first');
+  expect(await authenticate('a:9092')).toEqual({ rejected: 'wrong password' });
+  expect(await authenticate('b:9092')).toHaveProperty('first');
   now = 5000;
-  expect(await login('a:9092')).toHaveProperty('first');
+  expect(await authenticate('a:9092')).toHaveProperty('first');
 });
 
 test('a placeholder in place of the whole JAAS text is named', () => {

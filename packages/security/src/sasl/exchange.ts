@@ -24,7 +24,7 @@ export interface AuthenticationFailure {
 }
 
 export type AuthenticationResult =
-  | { readonly kind: 'accepted'; readonly token: Buffer; readonly login: Authentication }
+  | { readonly kind: 'accepted'; readonly token: Buffer; readonly authentication: Authentication }
   | AuthenticationFailure;
 
 /**

@@ -13,7 +13,7 @@ const credentialsOf = (secret: Secret) => passwordCredentials(new Map([['alice',
 /** `meanwhile` happens while a password is salted. */
 function listener({
   plainNeedsTls = false,
-  isCrowded = false,
+  isOverloaded = false,
   meanwhile = () => {},
   also = [] as SaslMechanism[],
 } = {}) {
@@ -22,11 +22,11 @@ function listener({
     run(_task, input, done) {
       seen.saltings.push((input as Salting).iterations);
       meanwhile();
-      if (isCrowded) done({ code: 'EAGAIN', message: 'too many wait' });
+      if (isOverloaded) done({ code: 'EAGAIN', message: 'too many wait' });
       else done(null, saltPassword(input as Salting) as never);
     },
   };
-  const logins = new ListenerAuthenticator({
+  const authenticator = new ListenerAuthenticator({
     listener: 'CLIENTS',
     mechanisms: ['PLAIN', ...also],
     listed: new Map([['paul', password]]),
@@ -50,20 +50,22 @@ function listener({
   });
   const plain = (user: string, secret: Secret, from = FAR) =>
     new Promise<AuthenticationResponse>((resolve) =>
-      logins.exchange('PLAIN', from, () => undefined)(plainClient(user, secret).first, resolve),
+      authenticator.exchange('PLAIN', from, () => undefined)(plainClient(user, secret).first, resolve),
     );
-  return { logins, seen, plain };
+  return { authenticator, seen, plain };
 }
 
-test('each wrong password costs the same salting and the same wait, whoever exists', async () => {
+test('each wrong password costs the same salting and the same wait, whether or not the user exists', async () => {
   const { plain, seen } = listener();
-  const answers = await Promise.all(['alice', 'paul', 'nobody'].map((user) => plain(user, new Secret('wrong'))));
-  expect(answers).toEqual(Array(3).fill({ kind: 'rejected', message: 'the user is unknown or the password is wrong' }));
+  const responses = await Promise.all(['alice', 'paul', 'unknown'].map((user) => plain(user, new Secret('wrong'))));
+  expect(responses).toEqual(
+    Array(3).fill({ kind: 'rejected', message: 'the user is unknown or the password is wrong' }),
+  );
   expect(seen).toMatchObject({ saltings: [4096, 4096, 4096], delays: [100, 100, 100] });
 });
 
-test('a password in the clear from afar is taken by PLAIN unless that is forbidden, and never in a header', async () => {
-  const { logins, plain } = listener({ plainNeedsTls: true });
+test('a remote cleartext password is accepted by PLAIN unless that is forbidden, and never in a header', async () => {
+  const { authenticator, plain } = listener({ plainNeedsTls: true });
   const origins = [
     FAR,
     { ...FAR, isEncrypted: true },
@@ -72,10 +74,10 @@ test('a password in the clear from afar is taken by PLAIN unless that is forbidd
   ];
   const inHeader = (from: typeof FAR) =>
     new Promise<AuthenticationResponse>((resolve) =>
-      logins.check(new Secret(`Basic ${btoa('alice:hers')}`), from, resolve),
+      authenticator.check(new Secret(`Basic ${btoa('alice:hers')}`), from, resolve),
     );
-  for (const logIn of [inHeader, (from: typeof FAR) => plain('alice', password, from)])
-    expect((await Promise.all(origins.map(logIn))).map(({ kind }) => kind)).toEqual([
+  for (const authenticate of [inHeader, (from: typeof FAR) => plain('alice', password, from)])
+    expect((await Promise.all(origins.map(authenticate))).map(({ kind }) => kind)).toEqual([
       'rejected',
       'accepted',
       'accepted',
@@ -94,7 +96,7 @@ test('a password that is changed while it is checked does not count', async () =
 });
 
 test('a password that could not be checked is not called wrong', async () => {
-  expect(await listener({ isCrowded: true }).plain('alice', password)).toMatchObject({
+  expect(await listener({ isOverloaded: true }).plain('alice', password)).toMatchObject({
     kind: 'rejected',
     isRetriable: true,
   });

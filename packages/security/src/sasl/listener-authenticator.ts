@@ -31,7 +31,7 @@ export interface ListenerAuthenticatorOptions extends Pick<Ports, 'clock' | 'tim
   readonly messageBytesMax: number;
   readonly audit: (failure: FailedAuthentication) => void;
   /** The authentication timeout. The default is `AUTHENTICATION_TIMEOUT_MS`. */
-  readonly loginMs?: number | undefined;
+  readonly authenticationTimeoutMs?: number | undefined;
 }
 
 /** The connection on which a client authenticates. */
@@ -76,7 +76,7 @@ export class ListenerAuthenticator {
   readonly mechanisms: readonly SaslMechanism[];
   readonly messageBytesMax: number;
   /** How long a connection may take to authenticate. */
-  readonly loginMs: number;
+  readonly authenticationTimeoutMs: number;
   readonly #options: ListenerAuthenticatorOptions;
   readonly #passwords: Passwords;
   /** The revocation checks of the sessions that depend on a stored SCRAM credential, by principal. */
@@ -87,7 +87,7 @@ export class ListenerAuthenticator {
     this.listener = options.listener;
     this.mechanisms = mechanisms;
     this.messageBytesMax = options.messageBytesMax;
-    this.loginMs = options.loginMs ?? AUTHENTICATION_TIMEOUT_MS;
+    this.authenticationTimeoutMs = options.authenticationTimeoutMs ?? AUTHENTICATION_TIMEOUT_MS;
     this.#options = options;
     const scram = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
     // Prefer the mechanisms that the listener offers: an operator updates those credentials, and may forget the other
@@ -119,7 +119,7 @@ export class ListenerAuthenticator {
   exchange(
     mechanism: SaslMechanism,
     from: ClientOrigin,
-    objection: (login: Authentication) => string | undefined,
+    objection: (authentication: Authentication) => string | undefined,
   ): (token: Buffer, done: (response: AuthenticationResponse) => void) => void {
     const exchange = this.#server(mechanism);
     const lacksTls = mechanism === 'PLAIN' && this.#options.plainNeedsTls && !isConfidential(from);
@@ -133,9 +133,9 @@ export class ListenerAuthenticator {
           return this.#reject(step.failure, mechanism, from, '', () => done(step));
         }
         if (isAudited) return done({ kind: 'rejected', message: rejectionMessage(mechanism) });
-        const why = step.kind === 'accepted' ? objection(step.login) : undefined;
+        const why = step.kind === 'accepted' ? objection(step.authentication) : undefined;
         if (why === undefined || step.kind !== 'accepted') return this.#conclude(step, mechanism, from, done);
-        this.#reject(rejected(why, userOf(step.login)), mechanism, from, why, done);
+        this.#reject(rejected(why, userOf(step.authentication)), mechanism, from, why, done);
       });
     };
   }
@@ -177,8 +177,8 @@ export class ListenerAuthenticator {
   }
 
   /** Calls `ended` when the session expires or is revoked. An expired session may still be revoked afterward. */
-  watch(login: Authentication, lifetimeMs: number, ended: (why: SessionEnd) => void): Timer {
-    const { principal } = login.identity;
+  watch(authentication: Authentication, lifetimeMs: number, ended: (why: SessionEnd) => void): Timer {
+    const { principal } = authentication.identity;
     const expiry = lifetimeMs === 0 ? undefined : this.after(lifetimeMs, () => ended('expired'));
     const cancel = () => {
       expiry?.cancel();
@@ -186,11 +186,12 @@ export class ListenerAuthenticator {
       if (others?.delete(checkRevoked) && others.size === 0) this.#watched.delete(principal);
     };
     const checkRevoked = () => {
-      if (login.isCurrent?.()) return;
+      if (authentication.isCurrent?.()) return;
       cancel();
       ended('revoked');
     };
-    if (login.isCurrent) this.#watched.set(principal, (this.#watched.get(principal) ?? new Set()).add(checkRevoked));
+    if (authentication.isCurrent)
+      this.#watched.set(principal, (this.#watched.get(principal) ?? new Set()).add(checkRevoked));
     return { cancel };
   }
 
@@ -225,9 +226,9 @@ export class ListenerAuthenticator {
     from: ClientOrigin,
     done: (response: AuthenticationResponse<AuthenticationResult>) => void,
   ): void {
-    if (result.kind === 'accepted' && result.login.isCurrent?.() !== false) return done(result);
+    if (result.kind === 'accepted' && result.authentication.isCurrent?.() !== false) return done(result);
     const failure =
-      result.kind === 'rejected' ? result : rejected('its credential has just changed', userOf(result.login));
+      result.kind === 'rejected' ? result : rejected('its credential has just changed', userOf(result.authentication));
     this.#reject(failure, mechanism, from, rejectionMessage(mechanism), done);
   }
 

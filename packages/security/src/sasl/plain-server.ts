@@ -56,7 +56,7 @@ export function checkPassword(
   if (password.reveal().length > PASSWORD_LENGTH_MAX) return done(rejected('the password is too long', user));
   const isListed = listed.has(user);
   if (isSameSecret(listed.get(user)?.reveal() ?? '', password.reveal()) && isListed)
-    return done({ kind: 'accepted', token: NO_TOKEN, login: { identity: userIdentity(user) } });
+    return done({ kind: 'accepted', token: NO_TOKEN, authentication: { identity: userIdentity(user) } });
   const userMechanism = isListed ? undefined : mechanisms.find((name) => credentials.get(user, name) !== undefined);
   const mechanism =
     userMechanism ?? mechanisms.find((name) => credentials.first(name) !== undefined) ?? 'SCRAM-SHA-256';
@@ -72,7 +72,7 @@ export function checkPassword(
     done({
       kind: 'accepted',
       token: NO_TOKEN,
-      login: scramAuthentication(credentials, user, userMechanism, credential),
+      authentication: scramAuthentication(credentials, user, userMechanism, credential),
     });
   });
 }

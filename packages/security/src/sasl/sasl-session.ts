@@ -62,12 +62,12 @@ export class SaslSession {
       if (exchange !== this.#exchange) return;
       if (response.kind !== 'challenge') this.#exchange = undefined;
       if (response.kind !== 'accepted') return done(response);
-      const [{ login }, { mechanism }] = [response, exchange];
-      const lifetimeMs = this.#authenticator.lifetimeMs(login, mechanism);
+      const [{ authentication }, { mechanism }] = [response, exchange];
+      const lifetimeMs = this.#authenticator.lifetimeMs(authentication, mechanism);
       this.#session?.watch.cancel();
-      const watch = this.#authenticator.watch(login, lifetimeMs, this.#ended);
-      this.#session = { identity: login.identity, mechanism, lifetimeMs, watch };
-      done({ kind: 'accepted', token: response.token, identity: login.identity, lifetimeMs });
+      const watch = this.#authenticator.watch(authentication, lifetimeMs, this.#ended);
+      this.#session = { identity: authentication.identity, mechanism, lifetimeMs, watch };
+      done({ kind: 'accepted', token: response.token, identity: authentication.identity, lifetimeMs });
     });
   }
 

@@ -26,10 +26,10 @@ function say(server: ServerExchange, message: string | Buffer): ExchangeStep & {
   return { ...step, text: step.kind === 'rejected' ? step.reason : step.token.toString() };
 }
 
-function logIn(mechanism: ScramMechanism, user: string, given: Secret) {
+function authenticate(mechanism: ScramMechanism, user: string, given: Secret) {
   const [client, server] = [scramClient(mechanism, user, given, random), scramServer(mechanism, credentials, random)];
   const challenge = say(server, client.first);
-  return { client, challenge, verdict: say(server, client.next(Buffer.from(challenge.text))!) };
+  return { client, challenge, result: say(server, client.next(Buffer.from(challenge.text))!) };
 }
 
 /** Alice, who knows her password, and signs whatever last message she makes of the nonce. */
@@ -63,20 +63,20 @@ test('both sides say what the example of RFC 7677 says', () => {
 });
 
 describe.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mechanism) => {
-  test('a user with commas and equal signs in the name logs in, and believes the server', () => {
-    const { client, verdict } = logIn(mechanism, 'a,b=ü', password);
-    expect(verdict).toMatchObject({ kind: 'accepted', login: { identity: { principal: 'User:a,b=ü' } } });
+  test('a user with commas and equal signs in the name authenticates, and verifies the server', () => {
+    const { client, result } = authenticate(mechanism, 'a,b=ü', password);
+    expect(result).toMatchObject({ kind: 'accepted', authentication: { identity: { principal: 'User:a,b=ü' } } });
     expect(() => client.next(Buffer.from('v=AAAA'))).toThrow('the server cannot prove that it knows the user');
-    expect(client.next(Buffer.from(verdict.text))).toBeUndefined();
+    expect(client.next(Buffer.from(result.text))).toBeUndefined();
   });
 
   test('an unknown user has the steps and lengths of a wrong password, and always the same salt', () => {
     const [known, ...unknown] = ['alice', 'mallory', 'mallory', 'trudy'].map((user) =>
-      logIn(mechanism, user, new Secret('pen')),
+      authenticate(mechanism, user, new Secret('pen')),
     );
-    for (const { challenge, verdict } of unknown)
-      expect([challenge.text.length, verdict.kind]).toEqual([known!.challenge.text.length, known!.verdict.kind]);
-    expect(known!.verdict.kind).toBe('rejected');
+    for (const { challenge, result } of unknown)
+      expect([challenge.text.length, result.kind]).toEqual([known!.challenge.text.length, known!.result.kind]);
+    expect(known!.result.kind).toBe('rejected');
     const [first, again, other] = unknown.map(({ challenge }) => challenge.text.replace(/^r=[^,]+/, ''));
     expect(again).toBe(first);
     expect(other).not.toBe(first);
@@ -91,7 +91,7 @@ test('nonce and header count whole, however good the proof is', () => {
   expect(signed('n,a=alice,', (nonce) => `c=${btoa('n,a=alice,')},r=${nonce}`).kind).toBe('accepted');
 });
 
-test('librdkafka before 2.6.1, which repeats its own nonce, logs in', () => {
+test('librdkafka before 2.6.1, which repeats its own nonce, authenticates', () => {
   expect(signed('n,,', (nonce) => `c=biws,r=own${nonce}`).kind).toBe('accepted');
 });
 
@@ -102,7 +102,7 @@ test.each([
   ['n,,n=al=ice,r=own', 'the first message of SCRAM is malformed'],
   ['n,,m=must,n=alice,r=own', 'the first message of SCRAM is malformed'],
   [Buffer.from('n,,n=al\xffce,r=own', 'latin1'), 'the first message of SCRAM is malformed'],
-])('%s is refused', (message, reason) => {
+])('%s is rejected', (message, reason) => {
   expect(say(scramServer('SCRAM-SHA-256', credentials, random), message)).toMatchObject({ kind: 'rejected', reason });
 });
 

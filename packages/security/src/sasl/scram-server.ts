@@ -99,5 +99,5 @@ function finish(
   if (!state.isKnown) return rejected(`no such user with ${mechanism}`, user);
   if (!matches) return rejected('wrong password', user);
   const token = Buffer.from(`v=${sign(mechanism, credential.serverKey, authMessage).toString('base64')}`);
-  return { kind: 'accepted', token, login: scramAuthentication(credentials, user, mechanism, credential) };
+  return { kind: 'accepted', token, authentication: scramAuthentication(credentials, user, mechanism, credential) };
 }

@@ -159,7 +159,7 @@ export class TokenValidator {
     // A token that is valid only because of the allowed clock skew lasts until the skew ends.
     const end = claims.exp! * 1000;
     const endsAt = (end > clock.wall() ? end : end + skewSeconds * 1000) as Timestamp;
-    return { kind: 'accepted', token: NO_TOKEN, login: { identity: userIdentity(user, roles), endsAt } };
+    return { kind: 'accepted', token: NO_TOKEN, authentication: { identity: userIdentity(user, roles), endsAt } };
   }
 }
 

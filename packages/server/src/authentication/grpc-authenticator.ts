@@ -75,7 +75,7 @@ class GrpcAuthenticator implements ConnectionGuard {
       this.#connectionSession = undefined;
       this.#ended(own, why);
     });
-    this.#deadline = logins.after(logins.loginMs, () => connection.close());
+    this.#deadline = logins.after(logins.authenticationTimeoutMs, () => connection.close());
   }
 
   admit(call: GuardedCall): void {
@@ -164,12 +164,16 @@ class GrpcAuthenticator implements ConnectionGuard {
       if (this.#isOver) return;
       if (result.kind === 'rejected' && result.isRetriable) return this.#connection.close();
       if (result.kind === 'accepted') {
-        const watch = this.#logins.watch(result.login, this.#logins.lifetimeMs(result.login, mechanism), (why) => {
-          watch.cancel();
-          this.#headerSessions.delete(key);
-          this.#ended(session, why);
-        });
-        const session: Session = { identity: result.login.identity, calls: new Set(), watch };
+        const watch = this.#logins.watch(
+          result.authentication,
+          this.#logins.lifetimeMs(result.authentication, mechanism),
+          (why) => {
+            watch.cancel();
+            this.#headerSessions.delete(key);
+            this.#ended(session, why);
+          },
+        );
+        const session: Session = { identity: result.authentication.identity, calls: new Set(), watch };
         this.#headerSessions.set(key, session);
         this.#deadline.cancel();
       }
@@ -190,8 +194,9 @@ class GrpcAuthenticator implements ConnectionGuard {
     if (why === 'revoked') this.#stop();
     else if (this.#connectionSession !== undefined || this.#headerSessions.size > 0) return;
     this.#deadline.cancel();
-    this.#deadline = this.#logins.after(why === 'revoked' ? REVOCATION_GRACE_MS : this.#logins.loginMs, () =>
-      this.#connection.close(),
+    this.#deadline = this.#logins.after(
+      why === 'revoked' ? REVOCATION_GRACE_MS : this.#logins.authenticationTimeoutMs,
+      () => this.#connection.close(),
     );
   }
 

@@ -42,7 +42,7 @@ export class HttpAuthenticator {
     if (presented !== undefined)
       return new Promise((resolve) =>
         this.#logins.check(presented, from, (result) =>
-          resolve(result.kind === 'accepted' ? { login: result.login } : { refused: result.message }),
+          resolve(result.kind === 'accepted' ? { login: result.authentication } : { refused: result.message }),
         ),
       );
     const identity = credentials.certificate ?? (this.isRequired ? undefined : ANONYMOUS);

@@ -91,7 +91,7 @@ export class NodeAuthentication {
    * Starts to authenticate against the credentials in the node's metadata image. Returns the authenticator of the HTTP
    * port.
    */
-  open(node: MoldauNode, ports: Ports, { loginMs }: SecurityTimeouts = {}): HttpAuthenticator {
+  open(node: MoldauNode, ports: Ports, { authenticationTimeoutMs }: SecurityTimeouts = {}): HttpAuthenticator {
     const { loader, audit } = node;
     const credentials: ListenerAuthenticatorOptions['credentials'] = {
       get: (user, mechanism) => loader.image.credentials.get(user, mechanism),
@@ -102,7 +102,7 @@ export class NodeAuthentication {
         ...ports,
         ...settings,
         credentials,
-        loginMs,
+        authenticationTimeoutMs,
         audit: (refused) => audit.authenticationFailed(refused),
       });
     const at = this.#open;

@@ -55,7 +55,7 @@ export class PeerSasl {
         step.kind === 'rejected'
           ? `failed its login: ${step.reason}`
           : step.kind === 'accepted'
-            ? checkPrincipal(step.login.identity)
+            ? checkPrincipal(step.authentication.identity)
             : undefined;
       writeToken(socket, step.kind === 'rejected' || why !== undefined ? INVALID_PROOF : step.token);
       if (why !== undefined) throw new ConnectionRejected(why);

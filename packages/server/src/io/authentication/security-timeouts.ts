@@ -3,7 +3,7 @@ export interface SecurityTimeouts {
   /** A connection that has not finished its TLS handshake or peer authentication by then is closed. */
   readonly handshakeMs?: number;
   /** A client that has not authenticated by then is disconnected. */
-  readonly loginMs?: number;
+  readonly authenticationTimeoutMs?: number;
   /** How often the node checks whether its keystores and truststores have changed. */
   readonly certificatePollMs?: number;
 }
