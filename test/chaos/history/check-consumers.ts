@@ -40,6 +40,17 @@ export function* checkPolls(history: IndexedHistory): Generator<Anomaly> {
   }
 }
 
+/** The other checks rely on the final read, so its offsets must increase. */
+export function* checkFinalRead(history: IndexedHistory): Generator<Anomaly> {
+  for (const [partition, records] of history.logs) {
+    let last = -1;
+    for (const [offset] of records) {
+      if (offset <= last) yield ['reordered-offset', `the final read has ${partition}@${offset} after offset ${last}`];
+      last = offset;
+    }
+  }
+}
+
 /**
  * No client of the workload seeks or resets. So a commit or an OffsetFetch must not show less than one that had completed
  * before it began. Requests that overlap may take effect in either order, and failed commits are not in the history.

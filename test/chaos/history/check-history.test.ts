@@ -120,6 +120,11 @@ test('reordered-offset: a consumer goes back without an assignment or a rewind',
   expect(kindsIn(abc, poll('0:a 1:b'), rewind, poll('0:a'), poll('0:a'))).toEqual(['reordered-offset']);
 });
 
+test('reordered-offset: the final read repeats a record or goes back', () => {
+  expect(kindsIn(send('a', 0), send('b', 1), log('0:a 0:a 1:b'))).toEqual(['reordered-offset']);
+  expect(kindsIn(send('a'), send('b'), log('1:b 0:a'))).toEqual(['reordered-offset']);
+});
+
 test('reordered-write: the acknowledged records of one producer are not in the order of its calls', () => {
   expect(kindsIn(send('a', 1), send('b', 0), log('0:b 1:a'))).toEqual(['reordered-write']);
   expect(kindsIn(send('a', 1), send('b', 0, { client: 'other' }), log('0:b 1:a'))).toEqual([]);

@@ -1,5 +1,5 @@
 import type { Anomaly } from './anomaly.ts';
-import { checkCommittedOffsets, checkGroups, checkPolls } from './check-consumers.ts';
+import { checkCommittedOffsets, checkFinalRead, checkGroups, checkPolls } from './check-consumers.ts';
 import { checkOffsets, checkReads, checkTransactions, checkWrites } from './check-records.ts';
 import type { IndexedHistory } from './indexed-history.ts';
 
@@ -9,6 +9,7 @@ const checks = [
   checkOffsets,
   checkReads,
   checkPolls,
+  checkFinalRead,
   checkCommittedOffsets,
   checkGroups,
 ];

@@ -8,6 +8,7 @@ import type { HistoryEvent } from './events.ts';
 import type { HistoryLog } from './history-log.ts';
 
 export const JAVA_COPIERS = 'java-copiers';
+export const JAVA_TAIL = 'java-tail';
 
 const program = join(import.meta.dirname, 'HistoryClients.java');
 

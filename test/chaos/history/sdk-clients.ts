@@ -7,6 +7,7 @@ import { COPIES, DATA_PATTERN, INPUT, type Topics } from './topics.ts';
 
 export const READERS = 'readers';
 export const SDK_COPIERS = 'sdk-copiers';
+export const SDK_TAIL = 'sdk-tail';
 
 /** Enough transactional ids that most brokers coordinate one. */
 const TRANSACTIONAL_WRITERS = 5;
@@ -56,7 +57,7 @@ export class SdkClients implements Disposable {
     run(this.#readers, this.#readAndCommit('sdk-reader', await machines.client()));
     const readers = { group: READERS, pattern: DATA_PATTERN };
     run(this.#readers, this.#consume('sdk-auto-committer', await machines.client(), readers));
-    run(this.#readers, this.#consume('sdk-tail', client, { topics: [INPUT, COPIES] }));
+    run(this.#readers, this.#consume(SDK_TAIL, client, { topics: [INPUT, COPIES] }));
   }
 
   async stopWriting(): Promise<void> {

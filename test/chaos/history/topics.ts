@@ -6,7 +6,7 @@ import { type HistoryLog, partitionName } from './history-log.ts';
 export const INPUT = 'input';
 export const COPIES = 'copies';
 export const DATA_PATTERN = 'data[0-9]+';
-const FIRST_DATA = 'data0';
+export const FIRST_DATA = 'data0';
 /** Of each of the three topics that exist from the start. `HistoryClients.java` has the same names and number. */
 const PARTITIONS = 4;
 const REPLICAS = 3;
@@ -15,6 +15,11 @@ const RECENT = 2;
 
 /** A retry of a request that succeeded without a response gets one of these. */
 const EXISTS_ALREADY = ['TOPIC_ALREADY_EXISTS', 'INVALID_PARTITIONS'];
+
+/** The names of the partitions that a topic has from the start. */
+export function initialPartitions(topic: string): string[] {
+  return Array.from({ length: PARTITIONS }, (_, partition) => partitionName({ topic, partition }));
+}
 
 /** The topics of a round. More topics and partitions are created while it runs. */
 export class Topics {

@@ -6,10 +6,11 @@ import type { Machines } from '../kit/machines.ts';
 import { readThrough } from '../kit/read-all.ts';
 import type { PlannedFault } from '../rounds/fault-plan.ts';
 import type { ReadRecord } from './events.ts';
+import { findUnread } from './find-unread.ts';
 import { byPartition, type HistoryLog, now, partitionName } from './history-log.ts';
-import { JAVA_COPIERS, JavaClients } from './java-clients.ts';
-import { READERS, SDK_COPIERS, SdkClients } from './sdk-clients.ts';
-import { COPIES, INPUT, Topics } from './topics.ts';
+import { JAVA_COPIERS, JAVA_TAIL, JavaClients } from './java-clients.ts';
+import { READERS, SDK_COPIERS, SDK_TAIL, SdkClients } from './sdk-clients.ts';
+import { COPIES, FIRST_DATA, INPUT, initialPartitions, Topics } from './topics.ts';
 
 const OFFSET_FETCH_PAUSE_MS = 1000;
 /** Longer than `delivery.timeout.ms`. */
@@ -79,6 +80,8 @@ export class Workload implements Disposable {
     const sources = this.topics.names.filter((topic) => topic !== COPIES);
     await Promise.all(sources.map((topic) => attempt(this.#readTopic(topic))));
     await Promise.all(this.#groups.map((group) => attempt(this.#awaitGroup(group))));
+    await attempt(this.#awaitTail(SDK_TAIL, INPUT));
+    if (this.#java) await attempt(this.#awaitTail(JAVA_TAIL, FIRST_DATA));
     await stop('the consumers stop', this.#sdk.stopReading(), this.#java?.command('stop-reading'));
     await attempt(this.#readTopic(COPIES));
     return problems;
@@ -116,6 +119,18 @@ export class Workload implements Disposable {
       return true;
     };
     await until(`group ${group} has consumed everything`, hasCommittedAll, undefined, 500);
+  }
+
+  /** Waits until a consumer without a group has received all that the final read found. No check notices one that stalls. */
+  async #awaitTail(client: string, topic: string): Promise<void> {
+    const partitions = initialPartitions(topic);
+    const lastOffsets = [...this.#lastOffsets].filter(([partition]) => partitions.includes(partition));
+    const hasReceivedAll = () => {
+      const unread = findUnread(this.#log.events, client, lastOffsets);
+      if (unread.length > 0) throw new Error(unread.join('; '));
+      return true;
+    };
+    await until(`${client} has consumed everything`, hasReceivedAll, undefined, 500);
   }
 
   /** Adds what it could read to the history, even when a hanging transaction hides the rest. */
