@@ -1,4 +1,4 @@
-// Its handler keeps the only thread for longer than servers wait for any sign of life.
+// A consumer whose handler blocks the event loop for longer than the broker's keepalive timeout.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 
@@ -12,5 +12,5 @@ const consumer = client.consumer({
 for await (const { value } of consumer) {
   if (String(value) === '0') Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 25_000);
   console.log(String(value));
-  await sleep(500); // time to hear of what happened meanwhile
+  await sleep(500); // Lets the consumer process what has happened meanwhile.
 }

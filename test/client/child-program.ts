@@ -5,12 +5,12 @@ import { fileURLToPath } from 'node:url';
 
 const endWithParent = new URL('end-with-parent.ts', import.meta.url);
 
-/** A program in a process of its own, with the lines that it has written. */
+/** A program that runs in a child process, and the lines that it has written. */
 export class ChildProgram implements AsyncDisposable {
   readonly lines: string[] = [];
   readonly #process: ChildProcess;
   readonly #ended: Promise<unknown>;
-  #news = Promise.withResolvers<void>();
+  #nextOutput = Promise.withResolvers<void>();
 
   constructor(program: URL, ...args: readonly string[]) {
     const words = ['--import', endWithParent.href, fileURLToPath(program), ...args];
@@ -27,9 +27,9 @@ export class ChildProgram implements AsyncDisposable {
     return this.#process.exitCode !== null || this.#process.signalCode !== null;
   }
 
-  /** Resolves with the next line, and at the end. */
-  get news(): Promise<void> {
-    return this.#news.promise;
+  /** Resolves at the next line of output, or when the program exits. */
+  get nextOutput(): Promise<void> {
+    return this.#nextOutput.promise;
   }
 
   /** Resolves with the exit code, or the signal that ended it. */
@@ -44,17 +44,17 @@ export class ChildProgram implements AsyncDisposable {
   }
 
   #announce(): void {
-    this.#news.resolve();
-    this.#news = Promise.withResolvers();
+    this.#nextOutput.resolve();
+    this.#nextOutput = Promise.withResolvers();
   }
 }
 
-/** Resolves when the programs have written what is wanted. Rejects when one of them ends before. */
+/** Resolves when the programs' output satisfies the condition. Rejects if one of them exits first. */
 export async function until(programs: readonly ChildProgram[], isThere: () => boolean): Promise<void> {
   while (!isThere()) {
     const ended = programs.find(({ hasEnded }) => hasEnded);
     if (ended !== undefined)
       throw new Error(`a program ended after ${ended.lines.length} lines: ${ended.lines.at(-1)}`);
-    await Promise.race(programs.map(({ news }) => news));
+    await Promise.race(programs.map(({ nextOutput }) => nextOutput));
   }
 }

@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** Lets the handler fail for the given record, and runs until it has handled the record behind it. */
+/** Makes the handler fail for the given record, and runs until it has handled the next one. */
 async function failFor(topic: string, record: { key?: Buffer; value: Buffer }, configs: Record<string, string> = {}) {
   await using client = await cluster.client();
   const deadLetterTopic = `${topic}.failed`;

@@ -1,4 +1,4 @@
-// One consumer in a process of its own, which kills itself at the worst moment of its first batch if it is told to. Each
+// A consumer in its own process. On request it kills itself at the worst moment of its first batch. Each
 // record that it handles becomes a line of its output.
 import { connect } from '@moldau/client';
 
@@ -13,7 +13,7 @@ const consumer = client.consumer({
 });
 
 const handle = (records: Iterable<{ readonly value: Buffer | null }>) => {
-  for (const { value } of records) process.stdout.write(`${value}\n`); // to a pipe, so it is written when this returns
+  for (const { value } of records) process.stdout.write(`${value}\n`); // Writes to a pipe are synchronous.
 };
 const worstMoment = () => {
   if (fate === 'dies') process.kill(process.pid, 'SIGKILL');

@@ -18,7 +18,7 @@ async function startWithOrders() {
   return cluster;
 }
 
-/** What docs/concepts/delivery-semantics.md says of a worker that is killed at the worst moment, after which another one goes on. */
+/** Checks docs/concepts/delivery-semantics.md: a worker is killed at the worst moment, and another one takes over. */
 test.each([
   { promise: 'at most once', lost: true, repeated: false },
   { promise: 'at least once', lost: false, repeated: true },
@@ -37,7 +37,7 @@ test.each([
   expect(losses + repeats).toBeLessThanOrEqual(BATCH);
 });
 
-test('exactly once, where the place is kept with the results', async () => {
+test('exactly once, when the offset is stored with the results', async () => {
   await using cluster = await startWithOrders();
   const folder = mkdtempSync(join(tmpdir(), 'moldau-test-'));
   const results = join(folder, 'results');

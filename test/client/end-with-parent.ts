@@ -1,4 +1,4 @@
-// Loaded before a program of a test: it ends with the test, also when that is killed.
+// Preloaded into a test's child process, so that the child exits with the test, even if the test is killed.
 import { Socket } from 'node:net';
 
 if (process.stdin instanceof Socket)

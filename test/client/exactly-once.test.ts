@@ -213,8 +213,8 @@ describe('the loop of the manual, with a catch around the transaction', () => {
     };
     const options = isBound ? { consumer } : {};
     await producer.transaction(copy, options);
-    const impatient = client.producer({ transactionalId: `${name}-impatient`, transactionTimeoutMs: 50 });
-    await expect(impatient.transaction(copy, options)).rejects.toThrow('transactionTimeoutMs');
+    const shortTimeout = client.producer({ transactionalId: `${name}-short`, transactionTimeoutMs: 50 });
+    await expect(shortTimeout.transaction(copy, options)).rejects.toThrow('transactionTimeoutMs');
     for (let batch = 0; batch < 2; batch++)
       await producer.transaction(async (tx) => {
         consumer.resume();
@@ -233,7 +233,7 @@ describe('the loop of the manual, with a catch around the transaction', () => {
     expect((await consumer.poll())[0]!.offset).toBe(3);
   });
 
-  test('leaves a consumer alone that commits by itself beside a producer that works without it', async () => {
+  test('does not rewind an auto-committing consumer beside a producer that works without it', async () => {
     const { consumer, producer } = await startPipeline();
     await consumer.poll();
     await producer.transaction(ignore);

@@ -4,7 +4,7 @@ import { ChildProgram, until } from './child-program.ts';
 
 const example = (name: string) => new URL(`../../docs/sdk/examples/${name}.ts`, import.meta.url);
 
-test('a work queue gives each job to one worker, and goes on when one is killed', async () => {
+test('a work queue delivers each job to one worker, and continues when one is killed', async () => {
   await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });
   const client = await cluster.client();
   const producer = client.producer();
@@ -27,7 +27,7 @@ test('a work queue gives each job to one worker, and goes on when one is killed'
   }
   await first.end('SIGKILL');
   await add100();
-  await producer.send({ topic: 'jobs', key: 'nobody', value: 'no job' });
+  await producer.send({ topic: 'jobs', key: 'malformed', value: 'no job' });
   await until([second], () => done() === added);
   while ((await cluster.records('failed-jobs')).length === 0);
   expect(await second.end('SIGTERM')).toBe(0);
@@ -38,30 +38,30 @@ test('a work queue gives each job to one worker, and goes on when one is killed'
   });
 });
 
-test('a broadcast reaches every reader, and one with a name also after a pause', async () => {
+test('a broadcast reaches every reader, and a named reader catches up after a pause', async () => {
   await using cluster = await startCluster();
   const client = await cluster.client();
   const start = (...name: string[]) => new ChildProgram(example('broadcast'), cluster.bootstrap, ...name);
   const say = (value: string) => client.producer().send({ topic: 'news', value });
-  const hears = ({ lines }: ChildProgram, news: string) => lines.some((line) => line.endsWith(`reads: ${news}`));
+  const hasRead = ({ lines }: ChildProgram, text: string) => lines.some((line) => line.endsWith(`reads: ${text}`));
   await client.admin.createTopic({ name: 'news', partitions: 1 });
-  await using somebody = start();
+  await using anonymous = start();
   await using lobby = start('lobby');
-  const readers = [somebody, lobby];
+  const readers = [anonymous, lobby];
   await until(readers, () => readers.every(({ lines }) => lines.includes('reading')));
-  // A reader without a place finds the end a moment after it began.
+  // A reader without a committed offset looks up the log end shortly after it starts.
   const saying = (async () => {
-    for (let number = 0; !hears(somebody, 'rain'); number++) await say(number % 2 === 0 ? 'rain' : 'snow');
+    for (let number = 0; !hasRead(anonymous, 'rain'); number++) await say(number % 2 === 0 ? 'rain' : 'snow');
   })();
-  await until(readers, () => readers.every((reader) => hears(reader, 'rain')));
+  await until(readers, () => readers.every((reader) => hasRead(reader, 'rain')));
   await saying;
   expect(await lobby.end('SIGTERM')).toBe(0);
   await say('sun');
   await using again = start('lobby');
-  await until([again, somebody], () => hears(again, 'sun') && hears(somebody, 'sun'));
+  await until([again, anonymous], () => hasRead(again, 'sun') && hasRead(anonymous, 'sun'));
 });
 
-test('a change log has the last price of everything, also when the older ones are gone', async () => {
+test('a change log keeps the last price of each item after compaction', async () => {
   await using cluster = await startCluster({ settings: { 'log.cleaner.backoff.ms': 50 } });
   const client = await cluster.client();
   const configs = { 'cleanup.policy': 'compact', 'segment.ms': '100', 'min.cleanable.dirty.ratio': '0.01' };

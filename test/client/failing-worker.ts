@@ -1,4 +1,4 @@
-// Works on many keys at once and fails for each hundredth record, until that is sent back. Each record that it has handled
+// Handles many keys concurrently, and fails for every hundredth record until that is redriven. Each handled record
 // becomes a line: partition, offset, value.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
@@ -21,6 +21,6 @@ await consumer.run({
     await sleep(Math.random() * 4);
     const isRedriven = headers.some(([name]) => name === 'moldau.redriven');
     if (Number(value) % 100 === 0 && !isRedriven) throw new Error(`no ${value}`);
-    process.stdout.write(`${partition} ${offset} ${value}\n`); // to a pipe, so it is written when this returns
+    process.stdout.write(`${partition} ${offset} ${value}\n`); // Writes to a pipe are synchronous.
   },
 });

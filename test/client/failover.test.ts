@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 const RECORDS = 20_000;
 const PARTITIONS = 6;
 
-test('a leader dies under load: every record is there once, in order', async () => {
+test('when a leader dies under load, every record is written once and in order', async () => {
   await using cluster = await startCluster({ brokers: 3 });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'web', partitions: PARTITIONS, replicationFactor: 3 });

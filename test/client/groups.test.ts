@@ -10,7 +10,7 @@ async function write(client: Cluster, from: number, to: number): Promise<void> {
   await producer.close();
 }
 
-test('what a group refuses comes with what to do', async () => {
+test('errors of group operations come with a remedy', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
   const { admin } = client;
@@ -18,13 +18,13 @@ test('what a group refuses comes with what to do', async () => {
   await write(client, 0, 1);
   const consumer = client.consumer({ group: 'billing', topics: ['orders'], from: 'beginning' });
   await consumer.poll();
-  const place = { topic: 'orders', partition: 0, offset: 1 };
-  await expect(admin.alterGroupOffsets('billing', [place])).rejects.toThrow('stop its consumers first');
+  const position = { topic: 'orders', partition: 0, offset: 1 };
+  await expect(admin.alterGroupOffsets('billing', [position])).rejects.toThrow('stop its consumers first');
   const results = [
     ...(await admin.deleteGroups(['billing'])),
-    ...(await admin.deleteGroupOffsets('billing', [place])),
-    ...(await admin.alterGroupOffsets('other', [{ ...place, metadata: 'x'.repeat(4097) }])),
-    ...(await admin.alterGroupOffsets('other', [{ ...place, partition: 1 }])),
+    ...(await admin.deleteGroupOffsets('billing', [position])),
+    ...(await admin.alterGroupOffsets('other', [{ ...position, metadata: 'x'.repeat(4097) }])),
+    ...(await admin.alterGroupOffsets('other', [{ ...position, partition: 1 }])),
   ];
   expect(results.map(({ error }) => error?.message)).toEqual([
     expect.stringMatching(/NON_EMPTY_GROUP.*stop its consumers first/),
@@ -34,7 +34,7 @@ test('what a group refuses comes with what to do', async () => {
   ]);
 });
 
-test('three members share six partitions; one is killed, and the others go on from its last commit', async () => {
+test('three members share six partitions; one is killed, and the others resume from its last commit', async () => {
   await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 500 } });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders', partitions: 6 });
@@ -46,7 +46,7 @@ test('three members share six partitions; one is killed, and the others go on fr
   const members = [first, second, third];
   const handled = () => members.flatMap(({ lines }) => lines);
   const all = (count: number) => () => new Set(handled()).size === count;
-  // Each has its two partitions once it handles records of all keys that lie there.
+  // A member owns its two partitions once it has handled records of all their keys.
   let written = 0;
   while (members.some(({ lines }) => lines.length === 0)) {
     await write(client, written, written + 100);
@@ -58,5 +58,6 @@ test('three members share six partitions; one is killed, and the others go on fr
   await write(client, written, written + 1000);
   await until([second, third], all(written + 1000));
   expect(second.lines.length).toBeGreaterThan(before);
-  expect(handled().length - new Set(handled()).size).toBeLessThanOrEqual(10); // the batch that the dead one had in hand
+  // Only the last batch of the killed member is repeated.
+  expect(handled().length - new Set(handled()).size).toBeLessThanOrEqual(10);
 });

@@ -2,7 +2,7 @@ import type { Cluster, Consumer } from '@moldau/client';
 import { expect, test, vi } from 'vitest';
 import { NodeCluster } from '../kit/node-cluster.ts';
 
-const PATIENCE = { timeout: 60_000 };
+const WAIT = { timeout: 60_000 };
 const ONE_SHARD = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 };
 
 async function send(client: Cluster, from: number, to: number): Promise<void> {
@@ -14,7 +14,7 @@ async function send(client: Cluster, from: number, to: number): Promise<void> {
 /** The offsets of the records that the consumer receives, up to at least `last`. */
 async function readTo(consumer: Consumer, last: number): Promise<number[]> {
   const offsets: number[] = [];
-  const signal = AbortSignal.timeout(PATIENCE.timeout);
+  const signal = AbortSignal.timeout(WAIT.timeout);
   while (!offsets.includes(last) && !signal.aborted)
     for (const { offset } of await consumer.poll({ signal })) offsets.push(offset);
   return offsets;
@@ -30,14 +30,15 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   await send(await cluster.client(others), 0, 10);
 
   const options = { group: 'billing', topics: ['web'], from: 'beginning', enableAutoCommit: false } as const;
-  const firstClient = await cluster.client(others, { metadataMaxAgeMs: 500 }); // it finds the new leader by itself
+  // It finds the new leader without a failed request.
+  const firstClient = await cluster.client(others, { metadataMaxAgeMs: 500 });
   const first = firstClient.consumer(options);
   await readTo(first, 9);
   const standbyClient = await cluster.client([deposed]);
   const standby = standbyClient.consumer(options);
-  await standbyClient.producer().send({ topic: 'web', value: '10' }); // its client has cached the leader
-  const takeover = standby.poll({ timeoutMs: PATIENCE.timeout });
-  await vi.waitUntil(async () => (await admin.describeGroups(['billing']))[0]!.members.length === 2, PATIENCE);
+  await standbyClient.producer().send({ topic: 'web', value: '10' }); // Its client now caches the leader.
+  const takeover = standby.poll({ timeoutMs: WAIT.timeout });
+  await vi.waitUntil(async () => (await admin.describeGroups(['billing']))[0]!.members.length === 2, WAIT);
 
   await cluster.isolate(deposed);
   await send(await cluster.client(others), 11, 110);
@@ -69,7 +70,7 @@ test('a transaction commits within seconds after its coordinator was cut off fro
       await isolated.promise;
     }),
   );
-  await vi.waitUntil(() => written === producers.length, PATIENCE);
+  await vi.waitUntil(() => written === producers.length, WAIT);
   const { topics } = await client.admin.metadata({ topics: ['__transaction_state'] });
   await cluster.isolate(topics[0]!.partitions[0]!.leader);
   const isolatedAt = performance.now();

@@ -10,13 +10,13 @@ const worker = new URL('failing-worker.ts', import.meta.url);
 const partitions = [0, 1, 2].map((partition) => ({ topic: 'orders', partition }));
 const fails = (value: number) => value % 100 === 0;
 
-interface Place {
+interface Position {
   readonly partition: unknown;
   readonly offset: unknown;
 }
-const place = ({ partition, offset }: Place) => `${partition} ${offset}`;
+const positionOf = ({ partition, offset }: Position) => `${partition} ${offset}`;
 
-/** Within each key a life skips nothing but what failed. */
+/** Within each key, a run of the worker skips only the records that failed. */
 function checkOrder({ lines }: ChildProgram): void {
   const values = lines.map((line) => Number(line.split(' ')[2]));
   for (const [key, handled] of Map.groupBy(values, (value) => value % KEYS)) {
@@ -26,7 +26,7 @@ function checkOrder({ lines }: ChildProgram): void {
   }
 }
 
-test('a worker on 16 keys at once is killed five times: no order is broken, no hole committed, no failure lost', async () => {
+test('a worker on 16 concurrent keys is killed five times: it keeps the order, and loses no record or dead letter', async () => {
   await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });
   const client = await cluster.client();
   await client.admin.createTopics([
@@ -34,7 +34,7 @@ test('a worker on 16 keys at once is killed five times: no order is broken, no h
     { name: 'failed-orders', partitions: 1 },
   ]);
   const producer = client.producer();
-  /** A part for each life, so that none is without work. */
+  /** Each run gets a part of the records, so that none is idle. */
   const write = async (part: number) => {
     const values = Array.from({ length: PART }, (_, index) => part * PART + index);
     await producer.sendMany(values.map((value) => ({ topic: 'orders', key: `${value % KEYS}`, value: `${value}` })));
@@ -53,7 +53,7 @@ test('a worker on 16 keys at once is killed five times: no order is broken, no h
     const headers = (await cluster.records('failed-orders')).map((letter) => new Map(letter.headers));
     const original = (name: string) => `x-original-${name}`;
     return new Set(
-      headers.map((of) => place({ partition: of.get(original('partition')), offset: of.get(original('offset')) })),
+      headers.map((of) => positionOf({ partition: of.get(original('partition')), offset: of.get(original('offset')) })),
     );
   };
   const group = client.consumer({ group: 'billing', topics: ['orders'] });
@@ -67,16 +67,16 @@ test('a worker on 16 keys at once is killed five times: no order is broken, no h
     await handles(life, handled.size + PART / 2);
     while (sum(await committed()) <= before);
     await life.end('SIGKILL');
-    await handles(life, 0); // what it wrote in its last moment
+    await handles(life, 0); // Collects its last output.
     checkOrder(life);
     const offsets = await committed();
     const behind = written.filter(({ partition, offset }) => offset < offsets[partition]!);
-    expect(new Set(behind.map(place)).difference(handled).difference(await deadLetters())).toEqual(new Set());
+    expect(new Set(behind.map(positionOf)).difference(handled).difference(await deadLetters())).toEqual(new Set());
     before = sum(offsets);
   }
 
   const written = await write(KILLS);
-  const failing = new Set(written.filter(({ value }) => fails(Number(value))).map(place));
+  const failing = new Set(written.filter(({ value }) => fails(Number(value))).map(positionOf));
   await using last = new ChildProgram(worker, cluster.bootstrap);
   await handles(last, written.length - failing.size);
   while ((await deadLetters()).size < failing.size);
@@ -85,7 +85,7 @@ test('a worker on 16 keys at once is killed five times: no order is broken, no h
 
   const { code } = await moldau(['redrive', 'failed-orders', '--execute'], '', cluster.bootstrap);
   expect(code).toBe(0);
-  const all = (await cluster.records('orders')).length; // a failure that was met in two lives came back twice
+  const all = (await cluster.records('orders')).length; // A record that failed in two runs was redriven twice.
   const mended = () => last.lines.map((line) => Number(line.split(' ')[2])).filter(fails);
   await until([last], () => mended().length === all - written.length);
   expect(new Set(mended()).size).toBe(failing.size);

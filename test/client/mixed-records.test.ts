@@ -1,4 +1,4 @@
-// Plain records among committed and aborted ones, as the SDK and a client of Kafka's protocol read them.
+// Non-transactional records among committed and aborted ones, read by the SDK and by a Kafka protocol client.
 import type { Cluster } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { Kafka, logLevel } from 'kafkajs';
@@ -13,7 +13,7 @@ const settings = { 'group.initial.rebalance.delay.ms': 0, 'log.cleaner.backoff.m
 
 type Send = (value: string, timestamp?: number) => Promise<{ readonly offset: number }>;
 
-/** Each record has its first letter for a key, and a segment of its own where the topic wants that. */
+/** Each record's key is its first letter. It gets its own segment if the topic is configured for that. */
 function writers(client: Cluster) {
   const record = (value: string, timestamp = Date.now()) => ({ topic, key: value[0]!, value, timestamp });
   const producer = client.producer();
@@ -63,7 +63,7 @@ async function start(configs: Record<string, string> = {}) {
   return { client, expectFrom, ...writers(client), [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose]() };
 }
 
-test('plain records stand among transactions, also for a reader that begins within an aborted one', async () => {
+test('non-transactional records between transactions are delivered, also to a reader that starts within an aborted one', async () => {
   await using stage = await start();
   const { plain, commit, abort, expectFrom } = stage;
   let middle = 0;
@@ -97,7 +97,7 @@ test('transactions whose first halves are deleted keep their outcomes', async ()
     }),
   );
   await plain(LAST);
-  // Retention would first look 30 s after the start.
+  // The first retention check would otherwise run 30 s after the start.
   const { brokers } = await client.admin.metadata();
   const leader = await KafkaConversation.open(brokers[0]!.port);
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 2 }] }];
@@ -106,7 +106,7 @@ test('transactions whose first halves are deleted keep their outcomes', async ()
   await expectFrom(2, ['plain', 'kept 2']);
 });
 
-test('compaction keeps the last value that counts, and no aborted one takes its place', async () => {
+test('compaction keeps the last committed value, and no aborted value replaces it', async () => {
   await using stage = await start({ 'cleanup.policy': 'compact', 'segment.ms': '1', 'min.cleanable.dirty.ratio': '0' });
   const { client, plain, commit, abort, expectFrom } = stage;
   for (const value of ['a plain', 'b plain', 'c plain']) await plain(value);

@@ -1,4 +1,4 @@
-// The SDK under quotas, over real sockets and lanes. A quota only ever makes things slower, so each bound is a lower one.
+// The SDK under quotas, over real sockets and lanes. A quota only slows requests down, so all bounds are lower bounds.
 import { once } from 'node:events';
 import { createConnection } from 'node:net';
 import type { Cluster } from '@moldau/client';
@@ -24,7 +24,7 @@ async function lasted(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - began;
 }
 
-test('a producer and a consumer keep to their bytes, and neither loses nor repeats a record', async () => {
+test('a producer and a consumer stay within their byte rates, and neither loses nor repeats a record', async () => {
   await admin.createTopic({ name: 'web', partitions: 1 });
   await admin.alterQuotas({ clientId: 'greedy' }, { set: { producer_byte_rate: LIMIT, consumer_byte_rate: LIMIT } });
   const greedy = await cluster.client({ clientId: 'greedy' });
@@ -35,7 +35,7 @@ test('a producer and a consumer keep to their bytes, and neither loses nor repea
     const consumer = greedy.consumer({ topics: ['web'], from: 'beginning' });
     for await (const { value } of consumer) if (read.push(String(value)) === values.length) break;
   };
-  // Of three seconds' worth the first is credit, and the last request is answered before its wait.
+  // Of three seconds of quota, the first is burst credit, and the last response is sent before its throttle time.
   expect(await lasted(() => producer.sendMany(values.map((value) => ({ topic: 'web', value }))))).toBeGreaterThan(1800);
   expect(await lasted(consume)).toBeGreaterThan(900);
   expect([read, producer.metrics.retries]).toEqual([values, 0]);
@@ -43,7 +43,7 @@ test('a producer and a consumer keep to their bytes, and neither loses nor repea
   expect(await use('producer_byte_rate')).toMatchObject([{ broker: 1, entity: { clientId: 'greedy' }, limit: LIMIT }]);
 });
 
-test('topics that a quota puts off are asked for again, unless that would be too late', async () => {
+test('throttled topic creations are retried, unless the retry would exceed the timeout', async () => {
   await admin.alterQuotas({ clientId: 'builder' }, { set: { controller_mutation_rate: 10 } });
   const builder = (await cluster.client({ clientId: 'builder' })).admin;
   const topics = [
@@ -60,7 +60,7 @@ test('topics that a quota puts off are asked for again, unless that would be too
   });
 });
 
-test('time on the loop is counted, and calls wait for it', async () => {
+test('event-loop time counts against the request quota, and throttles calls', async () => {
   await admin.alterQuotas({ user: 'ANONYMOUS' }, { set: { request_percentage: 0.0001 } });
   await admin.metadata();
   expect(
@@ -68,7 +68,7 @@ test('time on the loop is counted, and calls wait for it', async () => {
   ).toBeGreaterThan(950);
 });
 
-test('a connection beyond the rate of its address is closed unread', async () => {
+test('a connection above the connection rate of its address is closed before it is read', async () => {
   await admin.alterQuotas({ ip: '127.0.0.1' }, { set: { connection_creation_rate: 1 } });
   const sockets = [1, 2, 3].map(() => createConnection(Number(cluster.bootstrap.split(':')[1]), '127.0.0.1').resume());
   await Promise.any(sockets.map((socket) => once(socket, 'close')));

@@ -5,7 +5,7 @@ import { moldau } from '../cli/moldau.ts';
 
 const THROWN = new Error('changed my mind');
 
-/** Up to the last record there is. */
+/** Reads up to the last record. */
 async function read(client: Cluster, last: string, isolation?: 'read_uncommitted'): Promise<string[]> {
   const values: string[] = [];
   const consumer = client.consumer({
@@ -20,7 +20,7 @@ async function read(client: Cluster, last: string, isolation?: 'read_uncommitted
   return values;
 }
 
-test('consumers see committed transactions, and aborted ones only if they ask for them', async () => {
+test('consumers see committed transactions, and aborted ones only with read_uncommitted', async () => {
   await using cluster = await startCluster({ brokers: 3 });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders', partitions: 1 });

@@ -10,7 +10,10 @@ const NATIVE = { 'native.calls.enable': true };
 const VALUE_BYTES = 10_000;
 const valueAt = (number: number) => Buffer.alloc(VALUE_BYTES, `${number} `);
 
-/** Writes so many records, reads and compares them. Answers the shares of their bytes that left as regions. */
+/**
+ * Writes this many records, reads them back and compares them. Returns the fractions of their bytes that were sent as
+ * regions.
+ */
 async function readBacklog(count: number, settings = {}) {
   await using cluster = await startCluster({ brokers: 1, settings });
   const client = await cluster.client();
@@ -34,7 +37,7 @@ test.runIf(process.platform === 'linux')('a backlog reaches the SDK by sendfile'
   expect((await readBacklog(1000, NATIVE)).sendfile).toBeGreaterThan(0.95);
 });
 
-test('without koffi what has left the batch cache is copied', async () => {
+test('without koffi, records that have left the batch cache are copied', async () => {
   vi.mocked(libc).mockImplementation(() => {
     throw new Error('koffi is missing');
   });
@@ -43,7 +46,7 @@ test('without koffi what has left the batch cache is copied', async () => {
   expect(copied).toBeGreaterThan(0.1);
 });
 
-test('with log.regions.enable=false there are none', async () => {
+test('with log.regions.enable=false no regions are sent', async () => {
   expect(await readBacklog(200, { ...NATIVE, 'log.regions.enable': false })).toEqual({ sendfile: 0, copied: 0 });
 });
 

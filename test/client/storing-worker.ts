@@ -1,4 +1,4 @@
-// Keeps its place together with its results: a file with a line for each record of the only partition.
+// Stores its offset together with its results, in a file with one line for each record of the only partition.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { connect } from '@moldau/client';
 

@@ -13,7 +13,7 @@ async function read(client: Cluster, topic: string, count: number): Promise<stri
   return values.sort();
 }
 
-test('what is sent together counts together, or not at all', async () => {
+test('the records of a transaction are committed atomically', async () => {
   await using cluster = await startCluster();
   const client = await cluster.client();
   for (const name of ['orders', 'bills']) await client.admin.createTopic({ name, partitions: 2 });
@@ -35,7 +35,7 @@ test('what is sent together counts together, or not at all', async () => {
   expect(known).toMatchObject({ state: 'CompleteCommit', producerEpoch: 3, partitions: [], error: undefined });
 });
 
-test('a producer of the same name takes over, and what the first one had open never counts', async () => {
+test('a producer with the same transactional id fences the first, whose open transaction is aborted', async () => {
   await using cluster = await startCluster();
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders' });
@@ -56,7 +56,7 @@ test('a producer of the same name takes over, and what the first one had open ne
   expect(await read(client, 'orders', 1)).toEqual(['kept']);
 });
 
-test('a group goes on behind the records of a committed transaction, and gets those of an aborted one again', async () => {
+test('a group continues after the records of a committed transaction, and receives those of an aborted one again', async () => {
   await using cluster = await startCluster();
   const client = await cluster.client();
   for (const name of ['orders', 'bills']) await client.admin.createTopic({ name });
@@ -79,14 +79,14 @@ test('a group goes on behind the records of a committed transaction, and gets th
   expect(await read(client, 'bills', values.length)).toEqual(values);
 });
 
-test('a timeout that no broker allows is refused with the setting that says so', async () => {
+test("a timeout above the brokers' limit is rejected with the name of that setting", async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
   const producer = client.producer({ transactionalId: 'shop-1', transactionTimeoutMs: 900_001 });
   await expect(producer.transaction(() => {})).rejects.toThrow('transaction.max.timeout.ms');
 });
 
-test('a transaction that takes too long is aborted, and its producer goes on', async () => {
+test('a transaction that times out is aborted, and its producer continues', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders' });
@@ -100,7 +100,7 @@ test('a transaction that takes too long is aborted, and its producer goes on', a
   expect(await read(client, 'orders', 1)).toEqual(['in time']);
 });
 
-test('within a transaction its producer refuses another one, records past it, and a commit without a consumer', async () => {
+test('within a transaction, the producer rejects a nested one, a plain send, and a commit without a consumer', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders' });
@@ -117,7 +117,7 @@ test('within a transaction its producer refuses another one, records past it, an
 test.each([
   ['from outside', false],
   ['within it', true],
-])('a producer that is closed %s aborts the transaction that goes on', async (_, isWithin) => {
+])('a producer that is closed %s aborts its open transaction', async (_, isWithin) => {
   await using cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders' });
@@ -133,14 +133,14 @@ test.each([
   await opened.promise;
   await producer.close({ timeoutMs: 1000 });
   await outcome;
-  // The abort stands now; its partitions hear of it afterwards.
+  // The abort is decided now. Its markers reach the partitions afterward.
   const [decided] = await client.admin.listTransactions();
   expect(decided!.state).toMatch(/^(Prepare|Complete)Abort$/);
   await expect.poll(() => client.admin.listTransactions({ longerThanMs: 1 })).toEqual([]);
   expect(await client.admin.listTransactions()).toMatchObject([{ state: 'CompleteAbort' }]);
 });
 
-test('a producer goes on when its transaction took too long because the coordinator of its group was away', async () => {
+test('a producer continues after its transaction timed out because the group coordinator was unavailable', async () => {
   await using cluster = await startCluster({ settings: { 'offsets.topic.replication.factor': 1 } });
   const client = await cluster.client();
   for (const name of ['orders', 'bills']) await client.admin.createTopic({ name });

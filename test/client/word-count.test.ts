@@ -5,7 +5,7 @@ import { ChildProgram } from './child-program.ts';
 const LINES = 3_000;
 const program = new URL('../../docs/sdk/examples/word-count.ts', import.meta.url);
 
-test('a word count is right though its counters are killed in the middle of transactions', async () => {
+test('a word count is correct although its counters are killed in the middle of transactions', async () => {
   await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });
   const client = await cluster.client();
   await client.admin.createTopics([

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { connect } from './io/connect.ts';
 import { startHarness } from './testing/client-harness.ts';
 
-/** What code without types may write. */
+/** Any value that untyped code may pass. */
 type Anything = never;
 
 const { brokers, cluster } = startHarness();
@@ -10,7 +10,7 @@ const { admin } = cluster;
 brokers.create('web', 1);
 const web = { topic: 'web', partition: 0 };
 
-describe('a mistake in options is refused with what was probably meant', () => {
+describe('a mistake in the options is rejected with a suggestion', () => {
   test.each<[() => unknown, string]>([
     [() => admin.createTopic({ name: 'river', partition: 3 } as Anything), "'partition'.* did you mean partitions?"],
     [() => admin.createTopic({ name: 'river', config: {} } as Anything), "'config'.* did you mean configs?"],

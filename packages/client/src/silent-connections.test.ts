@@ -1,5 +1,5 @@
 // A network partition can leave a connection silent long after it has healed, because TCP doubles its retransmission timeout.
-// A frozen broker of the trial cluster stands for that: it never responds to the requests that it received while frozen.
+// A frozen fake broker simulates that: it never responds to the requests that it received while frozen.
 import { expect, test } from 'vitest';
 import { startHarness } from './testing/client-harness.ts';
 import type { FakePartition } from './testing/fake-partition.ts';
@@ -17,7 +17,7 @@ test('a producer does not wait on a silent connection when the leadership return
   const sent = [];
   for (let value = 0; value < 5; value++) {
     sent.push(producer.send({ ...web, value: String(value) }));
-    await world.sleep(10); // one request each, up to max.in.flight.requests.per.connection
+    await world.sleep(10); // Sends one request each, up to max.in.flight.requests.per.connection.
   }
   await world.settle(Promise.all(sent));
 

@@ -45,7 +45,7 @@ function startBrokers() {
         const deleted = groups.map((group) => DeletedGroup.create({ group, error: errorFor(broker, group) }));
         for (const group of groups) state.groups.delete(group);
         if (!dies) return { groups: deleted };
-        world.shut(`broker-${broker}:9092`);
+        world.closeListener(`broker-${broker}:9092`);
         return undefined;
       }),
       unary(Groups.List, () => {

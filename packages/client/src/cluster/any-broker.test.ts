@@ -5,7 +5,7 @@ import { Cluster } from '../cluster.ts';
 import { startHarness } from '../testing/client-harness.ts';
 
 describe('a client', () => {
-  test('finds its way from a list of which one broker is left', async () => {
+  test('connects through a bootstrap list in which only one broker is alive', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.create('web', 2);
     for (const broker of [1, 2]) brokers.kill(broker);
@@ -25,9 +25,9 @@ describe('a client', () => {
     const { Metadata } = methods.Admin;
     const known = await world.settle(
       new Promise<messages.client.MetadataResponse>((resolve) => {
-        const asked = { topics: ['web'], topicIds: [], allTopics: false, createMissing: false, internal: false };
+        const request = { topics: ['web'], topicIds: [], allTopics: false, createMissing: false, internal: false };
         const options = { ...world.ports, timeoutMs: 100 };
-        call(world.ports.transport, 'broker-1:9092', Metadata, asked, options, (_, answer) => resolve(answer!));
+        call(world.ports.transport, 'broker-1:9092', Metadata, request, options, (_, response) => resolve(response!));
       }),
     );
     const produce = serveStream(methods.Data.Produce, () => ({ message() {}, closed() {} }));
@@ -36,14 +36,14 @@ describe('a client', () => {
       'broker-1:9092',
       new Map([[Metadata.path, asBefore] as const, [methods.Data.Produce.path, produce] as const]),
     );
-    brokers.frozen.add(1); // commits nothing any more
+    brokers.frozen.add(1); // It commits nothing anymore.
     brokers.elect(partition!, 2);
     await expect(world.settle(producer.send({ topic: 'web', value: 'after' }))).resolves.toMatchObject({ offset: 1 });
-    const asked = other.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
-    expect(await world.settle(asked)).toMatchObject([{ offset: 2 }]);
+    const listed = other.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
+    expect(await world.settle(listed)).toMatchObject([{ offset: 2 }]);
   });
 
-  test('renews what it knows after an outage as before', async () => {
+  test('resumes its periodic metadata refresh after an outage', async () => {
     const { world, brokers, cluster } = startHarness({ metadataMaxAgeMs: 10_000, defaultApiTimeoutMs: 5000 });
     brokers.create('web', 1);
     await world.settle(cluster.producer().send({ topic: 'web', value: '' }));
@@ -55,66 +55,66 @@ describe('a client', () => {
     expect(brokers.descriptions - before).toBeGreaterThan(4);
   });
 
-  test('says whom it asked when nobody answers in time', async () => {
+  test('names the brokers that it tried when none responds in time', async () => {
     const { world, brokers, cluster } = startHarness();
     for (const broker of [1, 2, 3]) brokers.kill(broker);
-    const asking = cluster.admin.metadata({ timeoutMs: 3000 });
-    await expect(world.settle(asking)).rejects.toThrow(
+    const pending = cluster.admin.metadata({ timeoutMs: 3000 });
+    await expect(world.settle(pending)).rejects.toThrow(
       /broker-1:9092, broker-2:9092, broker-3:9092 .*BROKER_NOT_AVAIL/,
     );
     expect(world.now).toBe(3000);
   });
 
-  test('stops asking when its signal aborts', async () => {
+  test('stops retrying when its signal aborts', async () => {
     const { world, brokers, cluster } = startHarness();
     for (const broker of [1, 2, 3]) brokers.kill(broker);
     const controller = new AbortController();
-    const asking = cluster.admin.metadata({ signal: controller.signal });
+    const pending = cluster.admin.metadata({ signal: controller.signal });
     world.after(50, () => controller.abort(new Error('enough')));
-    await expect(world.settle(asking)).rejects.toThrow('enough');
+    await expect(world.settle(pending)).rejects.toThrow('enough');
     expect(world.now).toBe(50);
   });
 
-  test('ends calls that are open when it is closed', async () => {
+  test('rejects pending calls when it is closed', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.elect(brokers.create('web', 1)[0]!, -1);
     const offsets = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
     offsets.catch(() => {});
     await world.sleep(100);
     for (const broker of [1, 2, 3]) brokers.frozen.add(broker);
-    const asking = cluster.admin.metadata();
-    asking.catch(() => {});
+    const pending = cluster.admin.metadata();
+    pending.catch(() => {});
     await world.settle(cluster.close());
-    await expect(world.settle(asking)).rejects.toThrow(/closed/);
+    await expect(world.settle(pending)).rejects.toThrow(/closed/);
     await expect(world.settle(offsets)).rejects.toThrow(/closed/);
     expect(world.now).toBeLessThan(200);
   });
 
-  test('asks each leader for offsets, and the next one when a leader is gone', async () => {
+  test('sends ListOffsets to each leader, and to the next leader after a failure', async () => {
     const { world, brokers, cluster } = startHarness();
     const partitions = brokers.create('web', 3);
     const producer = cluster.producer();
     await world.settle(producer.sendMany([0, 1, 1].map((partition) => ({ topic: 'web', partition, value: '' }))));
     brokers.kill(2);
     world.after(200, () => brokers.elect(partitions[1]!, 3));
-    const questions = [0, 1, 2, 7].map((partition) => ({ topic: 'web', partition, at: 'end' as const }));
-    const answers = await world.settle(cluster.admin.listOffsets(questions));
-    expect(answers.map(({ offset, error }) => error?.error ?? offset)).toEqual([1, 2, 0, 'UNKNOWN_TOPIC_OR_PARTITION']);
+    const queries = [0, 1, 2, 7].map((partition) => ({ topic: 'web', partition, at: 'end' as const }));
+    const results = await world.settle(cluster.admin.listOffsets(queries));
+    expect(results.map(({ offset, error }) => error?.error ?? offset)).toEqual([1, 2, 0, 'UNKNOWN_TOPIC_OR_PARTITION']);
   });
-  test('waits for a leader that has not heard of the topic yet, as long as the others name it', async () => {
+  test('waits for a leader that does not know the topic yet, as long as the metadata names it', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     await world.settle(cluster.producer().send({ topic: 'web', value: '' }));
     const { ListOffsets } = methods.Admin;
     const error = Errors.UNKNOWN_TOPIC_OR_PARTITION;
-    const unheard = serveUnary(ListOffsets, ({ partitions: [asked] }, _peer, reply) =>
-      reply({ partitions: [{ ...asked!, error, offset: -1, timestamp: -1, leaderEpoch: -1 }] }),
+    const unknownTopic = serveUnary(ListOffsets, ({ partitions: [query] }, _peer, reply) =>
+      reply({ partitions: [{ ...query!, error, offset: -1, timestamp: -1, leaderEpoch: -1 }] }),
     );
-    world.listen('broker-1:9092', new Map([[ListOffsets.path, unheard]]));
+    world.listen('broker-1:9092', new Map([[ListOffsets.path, unknownTopic]]));
     brokers.elect(partition!, 1);
     world.after(5000, () => brokers.start(1));
-    const asked = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
-    expect(await world.settle(asked)).toMatchObject([{ offset: 1, error: undefined }]);
+    const listed = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
+    expect(await world.settle(listed)).toMatchObject([{ offset: 1, error: undefined }]);
     expect(world.now).toBeGreaterThan(5000);
   });
 });

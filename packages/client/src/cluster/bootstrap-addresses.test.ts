@@ -12,6 +12,6 @@ test.each([
 ])('%j names brokers', (given, addresses) => expect(bootstrapAddresses(given)).toEqual(addresses));
 
 test.each(['a:9092;b:9092', 'a:9092 b:9092', 'http://a:9092', 'SSL://a:9092', 'a', 'a:99999', '::1:9092', '', ' ,'])(
-  "'%s' is refused by its form, not by a silence",
+  "'%s' is rejected as malformed, without a connection attempt",
   (given) => expect(() => bootstrapAddresses(given)).toThrow('write it as HOST:PORT'),
 );

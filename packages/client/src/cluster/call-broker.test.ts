@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startHarness } from '../testing/client-harness.ts';
 
-test('a number too wide for its field is refused, and the client can be closed afterwards', async () => {
+test('a number that does not fit its field is rejected, and the client can still be closed', async () => {
   const { world, cluster } = startHarness();
   const made = cluster.admin.createTopic({ name: 'web', partitions: 2 ** 32 + 1 });
   await expect(world.settle(made)).rejects.toMatchObject({

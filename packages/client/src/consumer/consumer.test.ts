@@ -11,13 +11,13 @@ const web = { topic: 'web', partition: 0 };
 async function startWithRecords(count: number, options: Parameters<typeof startHarness>[0] = {}, seed = 1) {
   const harness = startHarness({ batchSize: 200, ...options }, seed);
   const [partition] = harness.brokers.create('web', 1);
-  const producer = harness.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
+  const producer = harness.cluster.producer({ maxRequestSize: 800 }); // Keeps the batches small.
   for (let i = 0; i < count; i++) producer.enqueue({ ...web, value: String(i), timestamp: 1000 + i });
   await harness.world.until(() => producer.metrics.acknowledged === count);
   return { ...harness, producer, partition: partition! };
 }
 
-/** Polls until `count` records are there. */
+/** Polls until it has `count` records. */
 async function read(world: FakeWorld, consumer: Consumer, count: number): Promise<ConsumerRecord[]> {
   const records: ConsumerRecord[] = [];
   while (records.length < count) records.push(...(await world.settle(consumer.poll())));
@@ -28,7 +28,7 @@ const numbers = (records: readonly ConsumerRecord[]) => records.map(({ value }) 
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => from + index);
 
 describe('a consumer', () => {
-  test('reads everything from the beginning, in order, and then what comes', async () => {
+  test('reads all records from the beginning in order, and then new ones', async () => {
     const { world, cluster, producer } = await startWithRecords(2000);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
     const records = await read(world, consumer, 2000);
@@ -39,7 +39,7 @@ describe('a consumer', () => {
     expect(numbers(await read(world, consumer, 1))).toEqual([2000]);
   });
 
-  test('goes on where a loop was left, and a seek counts from the next record on', async () => {
+  test('continues where a loop ended, and applies a seek from the next record on', async () => {
     const { world, cluster } = await startWithRecords(1000);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
     const some = async (count: number): Promise<number[]> => {
@@ -55,11 +55,11 @@ describe('a consumer', () => {
 
   test('reads from a follower in its rack, and from the leader when that is gone (KIP-392)', async () => {
     const { world, brokers, cluster, partition, producer } = await startWithRecords(100);
-    partition.nearby = 3;
+    partition.preferredReadReplica = 3;
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning', clientRack: 'b' });
     expect(numbers(await read(world, consumer, 100))).toEqual(range(0, 100));
     expect([...brokers.readFrom]).toEqual([3]);
-    brokers.kill(3); // and the leader does not notice
+    brokers.kill(3); // The leader does not notice.
     producer.enqueue({ ...web, value: '100' });
     const began = world.now;
     expect(numbers(await read(world, consumer, 1))).toEqual([100]);
@@ -67,7 +67,7 @@ describe('a consumer', () => {
     expect([...brokers.readFrom]).toEqual([3, partition.leader]);
   });
 
-  test('takes no records of one topic for those of another when some are deleted', async () => {
+  test('does not confuse the records of different topics when some are deleted', async () => {
     const { world, brokers, cluster } = startHarness();
     const topics = ['gone', 'lost', 'rain', 'snow'];
     for (const topic of topics) brokers.create(topic, 1);
@@ -78,7 +78,7 @@ describe('a consumer', () => {
     for (const topic of ['gone', 'lost']) brokers.topics.delete(topic);
     await world.sleep(1000);
     consumer.seek({ topic: 'snow', partition: 0 }, { offset: 0 });
-    brokers.start(1); // and is asked for everything at once
+    brokers.start(1); // It receives one fetch for all partitions.
     expect(await read(world, consumer, 1)).toMatchObject([{ topic: 'snow' }]);
   });
 
@@ -102,14 +102,14 @@ describe('a consumer', () => {
     await expect(read(world, consumer, 1)).rejects.toMatchObject({ error: 'UNKNOWN_TOPIC_OR_PARTITION' });
   });
 
-  test('reads a partition once that it was given twice', async () => {
+  test('reads a partition once if it is assigned twice', async () => {
     const { world, cluster } = await startWithRecords(10);
     const consumer = cluster.consumer({ assignments: [web, web], from: 'beginning' });
     expect(consumer.assignment).toEqual([web]);
     expect(numbers(await read(world, consumer, 10))).toEqual(range(0, 10));
   });
 
-  test('reads a topic made again with fewer partitions', async () => {
+  test('reads a topic that was created again with fewer partitions', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.create('web', 4);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
@@ -121,7 +121,7 @@ describe('a consumer', () => {
     expect(consumer.assignment).toEqual([web]);
   });
 
-  test('gives nothing of what it had fetched after a seek to the beginning', async () => {
+  test('discards its buffered records after a seek to the beginning', async () => {
     const { world, cluster } = await startWithRecords(20);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning', maxPollRecords: 5 });
     await world.settle(consumer.poll());
@@ -129,7 +129,7 @@ describe('a consumer', () => {
     expect(numbers(await world.settle(consumer.poll()))[0]).toBe(0);
   });
 
-  test('heeds a seek and a pause before it knows any partition', async () => {
+  test('applies a seek and a pause that precede its first metadata', async () => {
     const { world, brokers } = await startWithRecords(100);
     const start = () => new Cluster({ bootstrap: brokers.bootstrap }, world.ports).consumer({ topics: ['web'] });
     const [seeking, paused] = [start(), start()];
@@ -156,13 +156,13 @@ describe('a consumer', () => {
     expect(numbers(await read(world, consumer, 1))).toEqual([100]);
   });
 
-  test('begins at places that fall between two', async () => {
+  test('accepts fractional offsets and timestamps', async () => {
     const { world, cluster } = await startWithRecords(100);
     for (const from of [{ timestamp: 1050.5 }, { offset: 50.5 }])
       expect(numbers(await read(world, cluster.consumer({ topics: ['web'], from }), 1))[0]).toBe(50);
   });
 
-  test('asks about a topic as often for many partitions as for one', async () => {
+  test('sends no more Metadata requests for many partitions than for one', async () => {
     const { world, brokers, cluster } = startHarness();
     const partitions = brokers.create('wide', 200).map((_, partition) => ({ topic: 'wide', partition }));
     const consumer = cluster.consumer({ topics: ['wide'], from: 'beginning' });
@@ -170,12 +170,12 @@ describe('a consumer', () => {
     expect(brokers.descriptions).toBeLessThan(10);
   });
 
-  test('seeks no leader any more once the one it had serves again', async () => {
+  test('stops refreshing metadata once its leader serves it again', async () => {
     const { world, brokers, cluster } = await startWithRecords(1);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
     await read(world, consumer, 1);
     const topic = brokers.topics.get('web')!;
-    brokers.topics.delete('web'); // to its leader it is news
+    brokers.topics.delete('web'); // The leader does not know the topic yet.
     await world.sleep(600);
     brokers.topics.set('web', topic);
     await world.sleep(5000);
@@ -184,7 +184,7 @@ describe('a consumer', () => {
     expect(brokers.descriptions).toBe(before);
   });
 
-  test('gives nothing while it is paused, and everything afterwards', async () => {
+  test('delivers nothing while it is paused, and everything afterward', async () => {
     const { world, cluster } = await startWithRecords(100, { maxPollRecords: 10 });
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
     await read(world, consumer, 10);
@@ -196,7 +196,7 @@ describe('a consumer', () => {
     expect(numbers(await read(world, consumer, 90))).toEqual(range(10, 100));
   });
 
-  test('says which partitions nobody serves, so that silence is not taken for the end', async () => {
+  test('lists the partitions without a responsive leader, so that silence is not mistaken for the log end', async () => {
     const { world, brokers, cluster, partition } = await startWithRecords(10);
     const consumer = cluster.consumer({ assignments: [{ ...web, from: { offset: 0 } }] });
     expect(consumer.unserved).toEqual([web]);
@@ -211,7 +211,7 @@ describe('a consumer', () => {
     expect(consumer.unserved).toEqual([]);
   });
 
-  test('holds a bounded number of bytes when nobody takes them', async () => {
+  test('buffers a bounded number of bytes while the application does not poll', async () => {
     const { world, cluster, partition } = await startWithRecords(5000);
     const { batches } = partition;
     let fetches = 0;
@@ -226,7 +226,7 @@ describe('a consumer', () => {
     expect(fetches).toBeLessThan(5);
   });
 
-  test('goes where auto.offset.reset says when its offset is gone', async () => {
+  test('follows auto.offset.reset when its offset is out of range', async () => {
     const { world, cluster, partition } = await startWithRecords(100);
     partition.startOffset = partition.batches.splice(0, 2).reduce((sum, batch) => sum + batch.readInt32BE(57), 0);
     const lost = { assignments: [{ ...web, from: { offset: 0 } }] };
@@ -238,40 +238,41 @@ describe('a consumer', () => {
     expect(numbers(await read(world, none, 1))).toEqual([99]);
   });
 
-  // It has given 30 of 100 records and holds the others when an unclean election cuts the log (KIP-320).
-  test.each([0, 12, 30, 57, 90])('goes on where its log and the new one part: cut at %i', async (offset) => {
+  // The consumer has delivered 30 of 100 records and buffers the rest when an unclean election truncates the log
+  // (KIP-320).
+  test.each([0, 12, 30, 57, 90])('continues where the logs diverge after a truncation at %i', async (offset) => {
     const { world, cluster, producer, partition } = await startWithRecords(100);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning', maxPollRecords: 30 });
     expect(numbers(await world.settle(consumer.poll()))).toEqual(range(0, 30));
-    partition.cut(offset, 2);
+    partition.truncate(offset, 2);
     const common = partition.endOffset;
     for (let value = 1000; value < 1010; value++) producer.enqueue({ ...web, value: String(value) });
-    await world.sleep(3000); // until it has heard
+    await world.sleep(3000); // The consumer detects the truncation.
     const left = partition.records.slice(Math.min(30, common)).map(({ value }) => Number(value));
     expect(numbers(await read(world, consumer, left.length))).toEqual(left);
     expect(await world.settle(consumer.poll({ timeoutMs: 2000 }))).toEqual([]);
   });
 
-  test('says which records are gone where auto.offset.reset is none', async () => {
+  test('reports a log truncation when auto.offset.reset is none', async () => {
     const { world, cluster, partition } = await startWithRecords(100);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning', autoOffsetReset: 'none' });
     await read(world, consumer, 100);
-    partition.cut(50, 2);
+    partition.truncate(50, 2);
     await expect(read(world, consumer, 1)).rejects.toThrow(`cut off at ${partition.endOffset}, 100 was next`);
     consumer.seek(web, { offset: 0 });
     expect(numbers(await read(world, consumer, partition.endOffset))).toEqual(range(0, partition.endOffset));
   });
 
-  test('says that a record is damaged on its only replica, and goes on behind it when told to', async () => {
+  test('reports a record that is corrupt on its only replica, and continues after a seek past it', async () => {
     const { world, cluster, partition } = await startWithRecords(100);
-    partition.damagedOffset = 0;
+    partition.corruptOffset = 0;
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
     await expect(read(world, consumer, 1)).rejects.toMatchObject({ error: 'CORRUPT_MESSAGE' });
     consumer.seek(web, { offset: 99 });
     expect(numbers(await read(world, consumer, 1))).toEqual([99]);
   });
 
-  test('leaves a leader that stands still as soon as there is another', async () => {
+  test('switches from a stalled leader as soon as another is elected', async () => {
     const { world, brokers, cluster, partition } = await startWithRecords(10, { fetchMaxWaitMs: 100 });
     const consumer = cluster.consumer({ topics: ['web'], from: { offset: 0 } });
     brokers.frozen.add(1);
@@ -281,7 +282,7 @@ describe('a consumer', () => {
     expect(world.now - began).toBeLessThan(2000);
   });
 
-  test('says that a topic does not exist', async () => {
+  test('reports a topic that does not exist', async () => {
     const { world, cluster } = startHarness();
     const consumer = cluster.consumer({ topics: ['nothing'] });
     await expect(read(world, consumer, 1)).rejects.toMatchObject({ error: 'UNKNOWN_TOPIC_OR_PARTITION' });
@@ -303,7 +304,7 @@ describe('a consumer', () => {
     await expect(consumer.poll()).rejects.toThrow(/closed/);
   });
 
-  test.each(range(0, 6))('misses and repeats nothing while leaders come and go, seed %i', async (seed) => {
+  test.each(range(0, 6))('neither skips nor repeats records while leaders change, seed %i', async (seed) => {
     const { world, brokers, cluster, partition } = await startWithRecords(3000, { maxPartitionFetchBytes: 500 }, seed);
     const trouble = () => {
       const victim = partition.leader;

@@ -76,13 +76,13 @@ test('run warns of a dead-letter topic that it reads, and ends when a dead lette
 test('a record is not committed before its dead letter is acknowledged, though the client has acks=0', async () => {
   const { world, brokers, groups } = await startGroup(1, 1);
   brokers.elect(brokers.create('letters', 1)[0]!, 2);
-  brokers.hold(2);
+  brokers.holdResponses(2);
   const client = new Cluster({ bootstrap: brokers.bootstrap, acks: 0 }, world.ports);
   const consumer = client.consumer({ group: 'billing', topics: ['web'], from: 'beginning' });
   void consumer.run({ deadLetterTopic: 'letters', handle: () => Promise.reject(new Error('invalid')) });
   await world.sleep(12_000);
   expect(groups.committed.get('web-0')).toBe(0);
-  brokers.letGo(2);
+  brokers.releaseResponses(2);
   await world.until(() => groups.committed.get('web-0') === 1);
 });
 
@@ -121,7 +121,7 @@ test('each handler begins in the async context in which run was called', async (
 });
 
 describe('the text for a failure', () => {
-  const refused = Object.assign(new Error('connect failed'), { code: 'ECONNREFUSED' });
+  const connectError = Object.assign(new Error('connect failed'), { code: 'ECONNREFUSED' });
   test.each([
     [new Error('no money'), 'no money'],
     ['no money', 'no money'],
@@ -130,7 +130,7 @@ describe('the text for a failure', () => {
     [{ status: 422, message: 'bad address' }, "{ status: 422, message: 'bad address' }"],
     [Object.assign(Object.create(null), { status: 422 }), '[Object: null prototype] { status: 422 }'],
     [
-      new TypeError('fetch failed', { cause: new AggregateError([refused]) }),
+      new TypeError('fetch failed', { cause: new AggregateError([connectError]) }),
       'fetch failed (TypeError); caused by: AggregateError; caused by: connect failed (Error, code ECONNREFUSED)',
     ],
   ])('describes %o', (thrown, text) => {

@@ -25,8 +25,8 @@ function startRiver() {
 
 const never = () => new Promise<void>(() => {});
 
-describe('run with a handler that does not come back', () => {
-  test('goes on with other partitions, for ever and as a member', async () => {
+describe('run with a handler that hangs', () => {
+  test('continues with other partitions indefinitely, and stays in its group', async () => {
     const { world, write, join, groups } = startRiver();
     await write(0, 1200);
     const consumer = join({ maxPollIntervalMs: 3000 });
@@ -44,7 +44,7 @@ describe('run with a handler that does not come back', () => {
     expect(consumer.lag({ topic: 'river', partition: 0 })).toBe(1199);
   });
 
-  test('goes on with other keys of its partition, up to a limit, and with other partitions behind it', async () => {
+  test('continues with other keys of its partition up to a limit, and then with other partitions', async () => {
     const { world, write, join } = startRiver();
     const stuckEach = (index: number) => (index % 2 === 0 ? 'stuck' : `${index}`);
     await write(0, 1000, stuckEach);
@@ -61,7 +61,7 @@ describe('run with a handler that does not come back', () => {
     expect(others[1]).toBe(500);
   });
 
-  test('ends when no handler comes back in time, and says so', async () => {
+  test('rejects when no handler returns within max.poll.interval.ms', async () => {
     const { world, write, join, groups } = startRiver();
     await write(0, 3);
     const consumer = join({ maxPollIntervalMs: 3000 });
@@ -84,7 +84,7 @@ describe('run with a handler that does not come back', () => {
     expect(groups.members.size).toBe(1);
   });
 
-  test('leaves its partitions to others when it has ended and nobody asks for more', async () => {
+  test('leaves its partitions to other members when it has ended and the application stops polling', async () => {
     const { world, write, join, groups } = startRiver();
     await write(0, 3);
     const consumer = join({ maxPollIntervalMs: 3000 });
@@ -98,7 +98,7 @@ describe('run with a handler that does not come back', () => {
     await expect(world.settle(consumer.poll())).rejects.toThrow('it took no records for 3000 ms');
   });
 
-  test('is left behind by close when the time is up, and what is finished is committed', async () => {
+  test('is abandoned when close times out, and the processed records are committed', async () => {
     const { world, write, join, groups } = startRiver();
     await write(0, 5);
     await write(1, 5);
@@ -116,7 +116,7 @@ describe('run with a handler that does not come back', () => {
   });
 });
 
-test('run finishes what it has begun before it throws what is wrong with another topic', async () => {
+test('run waits for its running handlers before it throws the error of another topic', async () => {
   const { world, write, join, groups } = startRiver();
   await write(0, 5);
   const consumer = join({ topics: ['river', 'nowhere'] });

@@ -3,7 +3,7 @@ import type { Consumer } from '../consumer.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { startGroup } from '../testing/group-harness.ts';
 
-type Trial = Awaited<ReturnType<typeof startGroup>>;
+type Harness = Awaited<ReturnType<typeof startGroup>>;
 type Read = (consumer: Consumer, handle: (record: ConsumerRecord) => Promise<void>) => Promise<void>;
 
 const BACKLOG = 600;
@@ -24,7 +24,7 @@ const reads: [string, Read][] = [
 ];
 
 /** Reads slowly until the consumer throws. Returns the error and the number of records delivered from each partition. */
-async function readUntilError({ world }: Trial, read: Read, consumer: Consumer) {
+async function readUntilError({ world }: Harness, read: Read, consumer: Consumer) {
   const delivered = [0, 0];
   const reading = read(consumer, async ({ partition }) => {
     delivered[partition]!++;
@@ -53,7 +53,7 @@ describe.each(reads)('beside a partition with a backlog, %s', (_, read) => {
     const harness = await startGroup(2, 2 * BACKLOG);
     const failing = harness.brokers.topics.get('web')!.partitions[1]!;
     harness.groups.committed.set('web-1', name === 'CORRUPT_MESSAGE' ? 0 : 10 * BACKLOG);
-    failing.damagedOffset = 0;
+    failing.corruptOffset = 0;
     const consumer = harness.join({ maxPollRecords: 10, autoOffsetReset: 'none' });
     harness.groups.committed.set('web-0', 0);
     const { error, delivered } = await readUntilError(harness, read, consumer);

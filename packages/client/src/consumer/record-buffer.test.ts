@@ -11,7 +11,7 @@ const LAST_DELTA_AT = 23;
 const DELTA_AT = 3;
 const GZIP = 1;
 
-test('a batch that cannot be unpacked is named, and the offset behind it, once all before it is taken', () => {
+test('a batch that cannot be decoded is reported with the next offset, after all earlier records are taken', () => {
   const record = { key: null, value: Buffer.from('water'), headers: [], timestamp: 1 as Timestamp };
   const good = encodeBatch({ records: [record, record] });
   const bad = encodeBatch({ records: [record, record], baseOffset: 2 as Offset });
@@ -45,7 +45,7 @@ test('a record is a plain object with plain Buffers, wherever its batch lies in 
   expect(JSON.stringify(records)).toBe(JSON.stringify(expected));
 });
 
-test('who keeps a small value does not keep all that was received with it', () => {
+test('keeping a small value does not retain the whole response', () => {
   const value = Buffer.from('water');
   const batch = encodeBatch({ records: [{ key: null, value, headers: [], timestamp: 1 as Timestamp }] });
   const received = Buffer.concat([batch, Buffer.alloc(100_000)]);
@@ -57,17 +57,24 @@ test('who keeps a small value does not keep all that was received with it', () =
   expect(records[0]!.value!.buffer.byteLength).toBe(batch.length);
 });
 
-test('records of aborted transactions and markers are passed by, and those of the same producer before and after are not', () => {
+test('aborted records and markers are skipped, but earlier and later records of the same producer are not', () => {
   const timestamp = 1 as Timestamp;
   let end = 0;
-  const place = () => ({ baseOffset: end++ as Offset });
+  const nextPosition = () => ({ baseOffset: end++ as Offset });
   const of = (producerId: number, value: string) => {
     const records = [{ timestamp, value: Buffer.from(value) }];
-    return encodeBatch({ ...place(), records, producerId: producerId as ProducerId, transactional: true });
+    return encodeBatch({ ...nextPosition(), records, producerId: producerId as ProducerId, transactional: true });
   };
   const marker = (producerId: number, type: 'abort' | 'commit') =>
-    encodeControlBatch({ ...place(), type, coordinatorEpoch: 0, timestamp, producerId: producerId as ProducerId });
-  const plain = (value: string) => encodeBatch({ ...place(), records: [{ timestamp, value: Buffer.from(value) }] });
+    encodeControlBatch({
+      ...nextPosition(),
+      type,
+      coordinatorEpoch: 0,
+      timestamp,
+      producerId: producerId as ProducerId,
+    });
+  const plain = (value: string) =>
+    encodeBatch({ ...nextPosition(), records: [{ timestamp, value: Buffer.from(value) }] });
   const log = [
     ...[of(1, 'a'), marker(1, 'commit')],
     ...[of(1, 'aborted'), of(2, 'b'), plain('c'), of(1, 'aborted'), marker(1, 'abort')],
@@ -81,7 +88,7 @@ test('records of aborted transactions and markers are passed by, and those of th
     return records.map(({ value }) => String(value));
   };
   expect(read(0)).toEqual(['a', 'b', 'c', 'd']);
-  // Whoever begins in the middle of a transaction is told of it too.
+  // A fetch that starts within an aborted transaction also lists that transaction.
   expect(read(5)).toEqual(['d']);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startHarness } from '../testing/client-harness.ts';
 
-test('sendMany answers in the order of its records, or with the first error, and sends the others all the same', async () => {
+test('sendMany resolves in the order of its records, or rejects with the first error and still sends the others', async () => {
   const { world, brokers, cluster } = startHarness();
   const [zero] = brokers.create('web', 2);
   const producer = cluster.producer();

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { startHarness } from '../testing/client-harness.ts';
 import { BatchPool } from './batch-pool.ts';
 
-test('memory that came back serves one batch of a like size', () => {
+test('a returned buffer is reused for one batch of a similar size', () => {
   const pool = new BatchPool(2 ** 20);
   const memory = pool.take(16_384);
   pool.giveBack(memory);
@@ -12,14 +12,14 @@ test('memory that came back serves one batch of a like size', () => {
   expect(pool.take(17_000)).not.toBe(memory);
 });
 
-test('a pool keeps no more than it was told, and nothing that is very small or large', () => {
+test('a pool stays within its limit, and keeps no very small or very large buffers', () => {
   const pool = new BatchPool(40_000);
   const sizes = [100, 5_000_000, 16_384, 16_384, 16_384];
   for (const memory of sizes.map((bytes) => pool.take(bytes))) pool.giveBack(memory);
   expect(pool.bytes).toBe(2 * 18_432);
 });
 
-test('a pool that nobody uses lets go of all, and wants to be woken no more', () => {
+test('an idle pool releases all buffers, and needs no further review', () => {
   const pool = new BatchPool(2 ** 20);
   pool.giveBack(pool.take(16_384));
   expect(pool.review(0 as Instant)).toBe(1000);
@@ -32,7 +32,7 @@ test('a pool that nobody uses lets go of all, and wants to be woken no more', ()
 test.each([
   ['all', 1],
   [0, 20],
-] as const)('with acks %s twenty batches in turn take %i pieces of memory', async (acks, pieces) => {
+] as const)('with acks=%s, twenty consecutive batches allocate %i buffers', async (acks, pieces) => {
   const take = vi.spyOn(BatchPool.prototype, 'take');
   onTestFinished(() => take.mockRestore());
   const { world, brokers, cluster } = startHarness({ acks });

@@ -3,7 +3,7 @@ import { startHarness } from '../testing/client-harness.ts';
 
 test.each([
   ['all', 1000],
-  [0, 30_000], // only the end of the stream shows that the broker has read the records
+  [0, 30_000], // Only the end of the stream shows that the broker has read the records.
 ] as const)('with acks=%s, close waits %i ms for a broker that does not end its stream', async (acks, waitMs) => {
   const { world, brokers, cluster } = startHarness();
   brokers.create('web', 1);

@@ -16,25 +16,28 @@ async function batchesOfBurst(options: ProducerOptions): Promise<number[]> {
   return partitions.flatMap(({ batches }) => batches.map(({ length }) => length));
 }
 
-test('a backlog travels in few batches, also where it waits for the connection and not for its partition', async () => {
+test('a backlog is sent in few batches, even when it waits for the connection rather than for its partition', async () => {
   const sizes = await batchesOfBurst({});
   expect(sizes.length).toBeLessThanOrEqual(2 * 8 * 3);
   expect(Math.max(...sizes)).toBeLessThanOrEqual(16 * 1000);
 });
 
-test('with acks 0 no batch outgrows batch.size: nobody would hear that it is too large for its topic', async () => {
+test('with acks=0 no batch exceeds batch.size, because a rejection for its size would go unnoticed', async () => {
   expect(Math.max(...(await batchesOfBurst({ acks: 0 })))).toBeLessThanOrEqual(1000);
 });
 
-test.each([1e18, 1e300])('a record of the time %d that is refused does not harm the times of others', async (time) => {
-  const { world, brokers, cluster } = startHarness();
-  const [partition] = brokers.create('web', 1);
-  partition!.poison = 'bad';
-  const producer = cluster.producer();
-  const times = [time, 1001, time, 1003, 1005];
-  const sent = times.map((timestamp) =>
-    producer.send({ topic: 'web', value: timestamp === time ? 'bad' : '', timestamp }),
-  );
-  await world.settle(Promise.allSettled(sent));
-  expect(partition!.records.map(({ timestamp }) => timestamp)).toEqual([1001, 1003, 1005]);
-});
+test.each([1e18, 1e300])(
+  'a rejected record with the timestamp %d does not corrupt the timestamps of others',
+  async (time) => {
+    const { world, brokers, cluster } = startHarness();
+    const [partition] = brokers.create('web', 1);
+    partition!.poison = 'bad';
+    const producer = cluster.producer();
+    const times = [time, 1001, time, 1003, 1005];
+    const sent = times.map((timestamp) =>
+      producer.send({ topic: 'web', value: timestamp === time ? 'bad' : '', timestamp }),
+    );
+    await world.settle(Promise.allSettled(sent));
+    expect(partition!.records.map(({ timestamp }) => timestamp)).toEqual([1001, 1003, 1005]);
+  },
+);

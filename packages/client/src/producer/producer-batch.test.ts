@@ -21,14 +21,14 @@ function batchOf([first, ...others]: PendingRecord[], memory = new BatchPool(2 *
   return batch;
 }
 
-test.each([true, false])('a batch says whether it is part of a transaction: %s', (transactional) => {
+test.each([true, false])('a batch carries the transactional flag: %s', (transactional) => {
   const batch = batchOf([taken({ value: 'a' })]);
   batch.setSequence(sequence);
   const encoded = batch.encode('none', transactional);
   expect([isTransactional(encoded), producerEpochOf(encoded)]).toEqual([transactional, 3]);
 });
 
-test('what has travelled stays as it is when the batch is numbered anew', () => {
+test('bytes that were sent do not change when the batch gets a new sequence', () => {
   const batch = batchOf([taken({ value: 'a' })]);
   batch.setSequence(sequence);
   const first = batch.encode('none', false);
@@ -42,7 +42,7 @@ test('what has travelled stays as it is when the batch is numbered anew', () => 
 test.each([
   [1, 'b'],
   [2, 'a'],
-])('the memory of a batch that arrived after %i journeys holds %s in the end', (attempts, letter) => {
+])('the memory of a batch that was acknowledged after %i attempts finally holds %s', (attempts, letter) => {
   const pool = new BatchPool(2 ** 20);
   const batch = batchOf([taken({ value: 'a'.repeat(8000) })], pool);
   const sent = batch.encode('none', false);
@@ -52,7 +52,7 @@ test.each([
   expect(String(decodeBatch(sent)[0]!.value)).toBe(letter.repeat(8000));
 });
 
-test('a batch that is taken apart gives each record its content, time, partition and listener', () => {
+test('toRecords restores the content, timestamp, partition and listener of each record', () => {
   const listener = () => {};
   const at = (ms: number) => ({ timestamp: ms as Timestamp, acceptedAt: ms as Instant });
   const blank = { key: null, value: null, headers: [] };
@@ -71,7 +71,7 @@ test('a batch that is taken apart gives each record its content, time, partition
   expect(halves.flatMap((half) => half.toRecords())).toEqual(records);
 });
 
-test("a partitioner of the user's sees the very record again", () => {
+test('a custom partitioner sees the original record object again', () => {
   const records = [taken({ key: 'k', value: 'a' }), taken({ key: 'k', value: 'b' })];
   const [, second] = batchOf(records, undefined, true).split();
   expect(second!.toRecords()[0]!.record).toBe(records[1]!.record);

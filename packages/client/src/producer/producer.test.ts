@@ -9,7 +9,7 @@ import { FakePartition } from '../testing/fake-partition.ts';
 const values = (partition: FakePartition) => partition.records.map(({ value }) => String(value));
 
 describe('a producer', () => {
-  test('tells where each record is', async () => {
+  test('returns the position of each record', async () => {
     const { world, brokers, cluster } = startHarness();
     const [zero, one] = brokers.create('web', 2);
     const producer = cluster.producer();
@@ -25,7 +25,7 @@ describe('a producer', () => {
     expect(producer.metrics).toMatchObject({ records: 3, acknowledged: 3, failed: 0, retries: 0 });
   });
 
-  test('takes times of a clock that is finer than milliseconds', async () => {
+  test('accepts timestamps with fractions of a millisecond', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const records = [1000.3, 2000.8, 3000.4].map((timestamp) => ({ topic: 'web', value: '', timestamp }));
@@ -33,22 +33,24 @@ describe('a producer', () => {
     expect(partition!.records.map(({ timestamp }) => timestamp)).toEqual([1000, 2000, 3000]);
   });
 
-  test('puts equal keys together, keyless records into one batch, and asks a function where there is one', async () => {
+  test('partitions by key, keeps keyless records in one batch, and calls a custom partitioner', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.create('web', 6);
-    const place = async (options: ProducerOptions, record: Omit<ProducerRecord, 'topic'>) => {
+    const partitionsFor = async (options: ProducerOptions, record: Omit<ProducerRecord, 'topic'>) => {
       const producer = cluster.producer(options);
       const sent = await world.settle(producer.sendMany(Array(12).fill({ topic: 'web', ...record })));
       return [...new Set(sent.map(({ partition }) => partition))];
     };
-    expect(await place({}, { key: 'foobar', value: '' })).toEqual([(-790332482 & 0x7fffffff) % 6]);
-    expect((await place({}, { value: '' })).length).toBe(1);
-    expect(await place({ partitioner: 'round-robin' }, { key: 'foobar', value: '' })).toEqual([0, 1, 2, 3, 4, 5]);
-    expect(await place({ partitioner: (_record, partitions) => partitions - 1 }, { value: '' })).toEqual([5]);
-    expect(await place({ partitioner: () => 0 }, { value: '', partition: 3 })).toEqual([3]);
+    expect(await partitionsFor({}, { key: 'foobar', value: '' })).toEqual([(-790332482 & 0x7fffffff) % 6]);
+    expect((await partitionsFor({}, { value: '' })).length).toBe(1);
+    expect(await partitionsFor({ partitioner: 'round-robin' }, { key: 'foobar', value: '' })).toEqual([
+      0, 1, 2, 3, 4, 5,
+    ]);
+    expect(await partitionsFor({ partitioner: (_record, partitions) => partitions - 1 }, { value: '' })).toEqual([5]);
+    expect(await partitionsFor({ partitioner: () => 0 }, { value: '', partition: 3 })).toEqual([3]);
   });
 
-  test('takes what a record is when it is sent', async () => {
+  test('captures the fields of a record when it is sent', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -61,7 +63,7 @@ describe('a producer', () => {
     expect(values(partition!)).toEqual(['a', 'b']);
   });
 
-  test('leaves no rejection unhandled when somebody listens to its errors', async () => {
+  test('leaves no rejection unhandled when it has an error listener', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.create('web', 1);
     const producer = cluster.producer();
@@ -69,7 +71,7 @@ describe('a producer', () => {
     producer.on('error', ({ error }) => errors.push(error));
     const large = { topic: 'web', value: 'x'.repeat(2_000_000) };
     void producer.send(large);
-    void producer.sendMany([large]); // vitest fails when one of these ends a process
+    void producer.sendMany([large]); // Vitest fails on an unhandled rejection.
     await world.sleep(100);
     await world.settle(producer.close());
     void producer.send({ topic: 'web', value: 'late' });
@@ -77,7 +79,7 @@ describe('a producer', () => {
     expect(errors).toEqual(['MESSAGE_TOO_LARGE', 'MESSAGE_TOO_LARGE']);
   });
 
-  test('fills a batch while another is on its way, without lingering', async () => {
+  test('fills a batch while another is in flight, without lingering', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer({ lingerMs: 0 });
@@ -89,7 +91,7 @@ describe('a producer', () => {
     expect(partition!.batches.length).toBe(3);
   });
 
-  test('flush does not linger, and waits for what was sent before it only', async () => {
+  test('flush does not linger, and waits only for earlier records', async () => {
     const { world, brokers, cluster } = startHarness({ lingerMs: 60_000 });
     brokers.create('web', 1);
     const producer = cluster.producer();
@@ -103,7 +105,7 @@ describe('a producer', () => {
     expect(producer.metrics).toMatchObject({ records: 3, acknowledged: 2 });
   });
 
-  test('refuses what is no record, and goes on', async () => {
+  test('rejects a malformed record, and continues', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -119,7 +121,7 @@ describe('a producer', () => {
     expect(producer.metrics).toMatchObject({ records: 8, acknowledged: 1, failed: 7 });
   });
 
-  test("a record of another library's form says so, and is not sent as one without a value", async () => {
+  test("rejects a record in another library's format, and does not send it without a value", async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -135,7 +137,7 @@ describe('a producer', () => {
     expect(partition!.records).toHaveLength(1);
   });
 
-  test('refuses times in seconds, and before 1970', async () => {
+  test('rejects timestamps in seconds or before 1970', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.create('web', 1);
     const producer = cluster.producer();
@@ -152,7 +154,7 @@ describe('a producer', () => {
     await expect(world.settle(early)).rejects.toThrow('times count from 1970 on');
   });
 
-  test('sends a record above batch.size alone and refuses one above max.request.size at once', async () => {
+  test('sends a record above batch.size alone, and rejects one above max.request.size at once', async () => {
     const { world, brokers, cluster } = startHarness({ batchSize: 110, maxRequestSize: 1000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -172,7 +174,7 @@ describe('a producer', () => {
     for (const batch of partition!.batches) expect(batch.length).toBeLessThan(1000);
   });
 
-  test('says when its buffer is full and when there is room; who goes on waits for max.block.ms at most', async () => {
+  test('reports a full buffer and free space, and lets further records wait for at most max.block.ms', async () => {
     const { world, brokers, cluster } = startHarness({ bufferMemory: 1000, maxBlockMs: 5000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -191,7 +193,7 @@ describe('a producer', () => {
     expect(outcomes.filter((outcome) => outcome === 'REQUEST_TIMED_OUT').length).toBe(producer.metrics.failed);
   });
 
-  test('tells of room though a single acknowledgement emptied the full buffer', async () => {
+  test('resolves room() when a single acknowledgement empties the full buffer', async () => {
     const { world, brokers, cluster } = startHarness({ bufferMemory: 50, lingerMs: 0 });
     brokers.create('web', 1);
     const producer = cluster.producer();
@@ -201,20 +203,20 @@ describe('a producer', () => {
     expect(producer.metrics.acknowledged).toBe(2);
   });
 
-  test('gives up after delivery.timeout.ms, names the last problem, and goes on with what follows', async () => {
+  test('fails a batch after delivery.timeout.ms with its last error, and continues with later ones', async () => {
     const { world, brokers, cluster } = startHarness({ deliveryTimeoutMs: 3000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: 'first' }));
-    partition!.refusals.push(...Array(100).fill(Errors.NOT_ENOUGH_REPLICAS));
+    partition!.injectedErrors.push(...Array(100).fill(Errors.NOT_ENOUGH_REPLICAS));
     const overdue = producer.send({ topic: 'web', value: 'second' });
     await expect(world.settle(overdue)).rejects.toThrow(/3000 ms, last NOT_ENOUGH_REPLICAS/);
-    partition!.refusals.length = 0;
+    partition!.injectedErrors.length = 0;
     await world.settle(producer.send({ topic: 'web', value: 'third' }));
     expect(values(partition!)).toEqual(['first', 'third']);
   });
 
-  test('goes on after the only batch that had no answer', async () => {
+  test('continues after its only batch got no response', async () => {
     const { world, brokers, cluster } = startHarness({ batchSize: 1, deliveryTimeoutMs: 3000, requestTimeoutMs: 2000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -230,51 +232,51 @@ describe('a producer', () => {
     expect(values(partition!)).toEqual(['0', 'lost', '', '', '', '', '', '', '', '']);
   });
 
-  test('tells why records stand still, once for each cause, and goes on trying', async () => {
+  test('emits stalled once for each cause, and keeps retrying', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
-    const told: string[] = [];
-    producer.on('stalled', ({ message }) => told.push(`${Math.round(world.now / 1000)} s: ${message}`));
+    const reported: string[] = [];
+    producer.on('stalled', ({ message }) => reported.push(`${Math.round(world.now / 1000)} s: ${message}`));
     await world.settle(producer.send({ topic: 'web', value: 'first' }));
-    partition!.refusals.push(...Array(1000).fill(Errors.KAFKA_STORAGE_ERROR));
+    partition!.injectedErrors.push(...Array(1000).fill(Errors.KAFKA_STORAGE_ERROR));
     const second = producer.send({ topic: 'web', value: 'second' });
     await world.sleep(20_000);
-    expect(told).toEqual([
+    expect(reported).toEqual([
       expect.stringMatching(/^1 s: web-0: .*KAFKA_STORAGE_ERROR.*; make room on the disk of broker/),
     ]);
-    partition!.refusals.length = 0;
+    partition!.injectedErrors.length = 0;
     await world.settle(second);
     brokers.elect(partition!, -1);
     const third = producer.send({ topic: 'web', value: 'third' });
     await world.sleep(10_000);
-    expect(told.slice(1)).toEqual([expect.stringContaining('moldau doctor')]);
+    expect(reported.slice(1)).toEqual([expect.stringContaining('moldau doctor')]);
     brokers.elect(partition!, 1);
     await world.settle(third);
     expect(values(partition!)).toEqual(['first', 'second', 'third']);
   });
 
-  test('names the address of a leader that nobody reaches', async () => {
+  test('names the address of an unreachable leader', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.elect(brokers.create('web', 1)[0]!, 2);
     const producer = cluster.producer();
-    const told: string[] = [];
-    producer.on('stalled', ({ message }) => told.push(message));
-    world.shut(brokers.bootstrap[1]!);
+    const reported: string[] = [];
+    producer.on('stalled', ({ message }) => reported.push(message));
+    world.closeListener(brokers.bootstrap[1]!);
     const sent = producer.send({ topic: 'web', value: 'first' });
     await world.sleep(10_000);
-    expect(told).toEqual([
+    expect(reported).toEqual([
       expect.stringMatching(new RegExp(`^web-0 \\(broker 2 at ${brokers.bootstrap[1]}\\): .*advertised.listeners`)),
     ]);
     brokers.start(2);
     await world.settle(sent);
   });
 
-  test('tells of a full disk, too, where the record is in the log', async () => {
+  test('also reports a full disk when the record is already in the log', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
-    const answer = { error: Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, baseOffset: -1, message: 'the disk is full' };
-    const append = vi.spyOn(partition!, 'append').mockReturnValue(answer);
+    const response = { error: Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, baseOffset: -1, message: 'the disk is full' };
+    const append = vi.spyOn(partition!, 'append').mockReturnValue(response);
     const producer = cluster.producer();
     const hints: (string | undefined)[] = [];
     producer.on('stalled', ({ hint }) => hints.push(hint));
@@ -285,23 +287,23 @@ describe('a producer', () => {
     expect(hints).toEqual([expect.stringContaining('make room on the disk')]);
   });
 
-  test('finds the record that a broker refuses, and delivers the others', async () => {
+  test('isolates the record that a broker rejects, and delivers the others', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     partition!.poison = 'bad';
     const producer = cluster.producer();
-    const refused: unknown[] = [];
+    const rejected: unknown[] = [];
     for (const value of ['a', 'b', 'bad', 'c', 'd'])
       producer.enqueue(
         { topic: 'web', value },
-        (error, _at, record) => error && refused.push([error.error, record.value]),
+        (error, _at, record) => error && rejected.push([error.error, record.value]),
       );
     await world.settle(producer.flush());
-    expect(refused).toEqual([['INVALID_RECORD', 'bad']]);
+    expect(rejected).toEqual([['INVALID_RECORD', 'bad']]);
     expect(values(partition!)).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  test('tells one listener of failures nobody waits for, with what to do', async () => {
+  test('reports failures that are not awaited to the error listener, with a hint', async () => {
     const { world, cluster } = startHarness();
     const producer = cluster.producer();
     const errors: string[] = [];
@@ -311,7 +313,7 @@ describe('a producer', () => {
     expect(errors).toEqual([expect.stringMatching(/^1: nowhere: .*moldau topics create nowhere$/)]);
   });
 
-  test('leaves a leader that stands still as soon as there is another', async () => {
+  test('switches from a stalled leader as soon as another is elected', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -324,12 +326,12 @@ describe('a producer', () => {
     expect(values(partition!)).toEqual(['a', 'b']);
   });
 
-  test('writes nothing twice when a leader goes that had answered later batches only', async () => {
+  test('writes no duplicate when a leader fails after acknowledging only later batches', async () => {
     const { world, brokers, cluster } = startHarness({ batchSize: 1 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: '0' }));
-    brokers.ackMs = 5000; // another partition of its request may have to wait
+    brokers.ackMs = 5000; // Another partition of the request may delay the response.
     const sent = [producer.send({ topic: 'web', value: '1' })];
     await world.sleep(1);
     brokers.ackMs = 2;
@@ -342,7 +344,7 @@ describe('a producer', () => {
     expect(values(partition!)).toEqual(Array.from({ length: 12 }, (_, value) => String(value)));
   });
 
-  test('finds a topic made again under the same name', async () => {
+  test('finds a topic that was created again under the same name', async () => {
     const { world, brokers, cluster } = startHarness();
     brokers.create('web', 1);
     const producer = cluster.producer();
@@ -352,7 +354,7 @@ describe('a producer', () => {
     expect(values(again!)).toEqual(['new']);
   });
 
-  test('finds other partitions for records when a topic is made again with fewer', async () => {
+  test('repartitions records when a topic is created again with fewer partitions', async () => {
     const { world, brokers, cluster } = startHarness();
     for (const partition of brokers.create('web', 6)) brokers.elect(partition, -1);
     const producer = cluster.producer();
@@ -366,7 +368,7 @@ describe('a producer', () => {
     expect(values(only!)).toEqual(['a', 'b', 'c', 'd', 'e', 'f']);
   });
 
-  test('waits for a partition that was added a moment ago, and not long for one that is not there', async () => {
+  test('waits for a partition that was just added, but only briefly for one that does not exist', async () => {
     const { world, brokers, cluster } = startHarness();
     const partitions = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -382,7 +384,7 @@ describe('a producer', () => {
     expect(world.now - began).toBeLessThan(3000);
   });
 
-  test('closes in time even when nobody answers', async () => {
+  test('closes in time even when no broker responds', async () => {
     const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -395,7 +397,7 @@ describe('a producer', () => {
     await world.settle(producer.flush());
   });
 
-  test('sends everything with acks 0, and knows no offsets', async () => {
+  test('sends all records with acks=0, and returns no offsets', async () => {
     const { world, brokers, cluster } = startHarness({ acks: 0, batchSize: 200 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
@@ -406,7 +408,7 @@ describe('a producer', () => {
     expect(values(partition!)).toEqual(records.map(({ value }) => value));
   });
 
-  test('finds a topic that was missing when it is there', async () => {
+  test('finds a missing topic once it is created', async () => {
     const { world, brokers, cluster } = startHarness();
     const producer = cluster.producer();
     await expect(world.settle(producer.send({ topic: 'web', value: '' }))).rejects.toThrow(/moldau topics create web/);
@@ -414,7 +416,7 @@ describe('a producer', () => {
     expect(await world.settle(producer.send({ topic: 'web', value: '' }))).toMatchObject({ offset: 0 });
   });
 
-  test('with acks 0 a leader that moves costs one record each time, and others on its connection a moment', async () => {
+  test('with acks=0, each leader change loses one record and briefly delays other partitions on the connection', async () => {
     const { world, brokers, cluster } = startHarness({ acks: 0 });
     const [moving, staying] = brokers.create('web', 2);
     const producer = cluster.producer();
@@ -436,7 +438,7 @@ describe('a producer', () => {
     expect(values(staying!)).toEqual(['waits']);
   });
 
-  test('with acks 0 or 1 there is no idempotence, and whoever asks for both is told', () => {
+  test('disables idempotence with acks=0 or 1, and rejects a configuration that requires both', () => {
     const { cluster } = startHarness();
     expect(() => cluster.producer({ acks: 1, idempotent: true })).toThrow(/acks=1/);
     expect(() => cluster.producer({ acks: 1 })).not.toThrow();
@@ -462,7 +464,7 @@ describe('whatever happens to leaders, every record is written once and in order
         });
         world.after(500 + world.chance() * 1000, () => brokers.start(victim));
       } else if (choice < 0.6) brokers.elect(partitions[victim - 1]!, [...brokers.live][0]!);
-      else partitions[victim - 1]!.refusals.push(world.chance() < 0.5 ? 19 : 7);
+      else partitions[victim - 1]!.injectedErrors.push(world.chance() < 0.5 ? 19 : 7);
       brokers.ackMs = world.chance() < 0.2 ? 300 : 2;
       if (count < 3000) world.after(world.chance() * 200, trouble);
     };

@@ -13,24 +13,26 @@ interface FakeTopic {
   readonly partitions: FakePartition[];
 }
 
-/** Brokers without disks or replicas, that keep the promises a client relies on and fail when they are told to. */
+/**
+ * In-memory brokers without replication. They follow the protocol rules that a client relies on, and fail on demand.
+ */
 export class FakeCluster {
   readonly world: FakeWorld;
   readonly topics = new Map<string, FakeTopic>();
   readonly live = new Set<number>();
-  /** Brokers that gave records. */
+  /** The brokers that have served records. */
   readonly readFrom = new Set<number>();
-  /** Connected, and deaf: a process that stands still. */
+  /** Brokers that stay connected but ignore requests, like a stopped process. */
   readonly frozen = new Set<number>();
   /** While true, Metadata responses come from a broker whose metadata is older than every topic. */
   metadataLags = false;
-  /** What brokers whose answers are held would say; each may do so once it is let go. */
+  /** The responses that each broker holds back until `releaseResponses`. */
   readonly #held = new Map<number, (() => void)[]>();
   /** How long a leader takes to acknowledge. */
   ackMs = 2;
-  /** Topics are made, but nobody is told. */
+  /** CreateTopics creates the topic, but responds with REQUEST_TIMED_OUT. */
   timesOut = false;
-  /** Questions about topics that were answered. */
+  /** The number of Metadata requests served. */
   descriptions = 0;
   readonly groups: FakeGroupCoordinator;
   readonly #brokers: number;
@@ -52,30 +54,30 @@ export class FakeCluster {
     this.world.listen(addressOf(broker), this.services(broker));
   }
 
-  /** Its partitions have no leader until somebody calls `elect`. */
+  /** Stops the broker. Its partitions have no live leader until the test calls `elect`. */
   kill(broker: number): void {
     this.live.delete(broker);
-    this.world.shut(addressOf(broker));
+    this.world.closeListener(addressOf(broker));
   }
 
-  /** Works on, but nobody hears what it answers. */
-  hold(broker: number): void {
+  /** The broker keeps processing Produce and Fetch requests, but holds back its responses. */
+  holdResponses(broker: number): void {
     this.#held.set(broker, []);
   }
 
-  /** Answers that are held. */
-  held(broker: number): number {
+  /** The number of responses that the broker holds back. */
+  heldResponses(broker: number): number {
     return this.#held.get(broker)?.length ?? 0;
   }
 
-  /** All of them arrive now, however late. */
-  letGo(broker: number): void {
-    const answers = this.#held.get(broker) ?? [];
+  /** Sends all held responses, however late they are. */
+  releaseResponses(broker: number): void {
+    const responses = this.#held.get(broker) ?? [];
     this.#held.delete(broker);
-    for (const answer of answers) answer();
+    for (const send of responses) send();
   }
 
-  #answer(broker: number, send: () => void): void {
+  #respond(broker: number, send: () => void): void {
     const held = this.#held.get(broker);
     if (held === undefined) send();
     else held.push(send);
@@ -83,9 +85,9 @@ export class FakeCluster {
 
   create(name: string, partitions: number): FakePartition[] {
     const id = Buffer.alloc(16, ++this.#lastId);
-    const made = Array.from({ length: partitions }, (_, index) => new FakePartition((index % this.#brokers) + 1));
-    this.topics.set(name, { id, partitions: made });
-    return made;
+    const created = Array.from({ length: partitions }, (_, index) => new FakePartition((index % this.#brokers) + 1));
+    this.topics.set(name, { id, partitions: created });
+    return created;
   }
 
   elect(partition: FakePartition, leader: number): void {
@@ -98,7 +100,7 @@ export class FakeCluster {
     return undefined;
   }
 
-  /** What it serves at the start. */
+  /** The broker's default services. A test may override some of them. */
   services(broker: number): Services {
     return new Map<string, StreamAcceptor>([
       [
@@ -110,7 +112,7 @@ export class FakeCluster {
       [
         methods.Admin.CreateTopics.path,
         serveUnary(methods.Admin.CreateTopics, ({ topics }, _peer, reply) => {
-          reply({ topics: topics.map((topic) => this.#make(topic)) });
+          reply({ topics: topics.map((topic) => this.#createTopic(topic)) });
         }),
       ],
       [methods.Admin.ListOffsets.path, this.#listOffsets(broker)],
@@ -126,7 +128,7 @@ export class FakeCluster {
     ]);
   }
 
-  #make({ name, partitions }: messages.client.NewTopic): messages.client.TopicResult {
+  #createTopic({ name, partitions }: messages.client.NewTopic): messages.client.TopicResult {
     if (this.topics.has(name)) return TopicResult.create({ name, error: Errors.TOPIC_ALREADY_EXISTS });
     this.create(name, partitions);
     if (this.timesOut) return TopicResult.create({ name, error: Errors.REQUEST_TIMED_OUT });
@@ -149,7 +151,7 @@ export class FakeCluster {
       return Topic.create({ name, id: topic.id, partitions });
     });
     return {
-      clusterId: 'trial',
+      clusterId: 'fake',
       controllerId: 1,
       brokers,
       topics,
@@ -160,17 +162,17 @@ export class FakeCluster {
 
   #listOffsets(broker: number): StreamAcceptor {
     return serveUnary(methods.Admin.ListOffsets, ({ partitions }, _peer, reply) => {
-      const answers = partitions.map(({ topic, partition: index, timestamp }) => {
+      const responses = partitions.map(({ topic, partition: index, timestamp }) => {
         const partition = this.topics.get(topic)?.partitions[index];
-        const answer = { topic, partition: index, error: 0, offset: -1, timestamp: -1, leaderEpoch: 0 };
-        if (partition === undefined) return { ...answer, error: Errors.UNKNOWN_TOPIC_OR_PARTITION };
-        if (partition.leader !== broker) return { ...answer, error: Errors.NOT_LEADER_OR_FOLLOWER };
-        if (timestamp === -1) return { ...answer, offset: partition.endOffset };
-        if (timestamp === -2) return { ...answer, offset: partition.startOffset };
+        const response = { topic, partition: index, error: 0, offset: -1, timestamp: -1, leaderEpoch: 0 };
+        if (partition === undefined) return { ...response, error: Errors.UNKNOWN_TOPIC_OR_PARTITION };
+        if (partition.leader !== broker) return { ...response, error: Errors.NOT_LEADER_OR_FOLLOWER };
+        if (timestamp === -1) return { ...response, offset: partition.endOffset };
+        if (timestamp === -2) return { ...response, offset: partition.startOffset };
         const found = partition.records.find((record) => record.timestamp >= timestamp);
-        return { ...answer, offset: found?.offset ?? -1 };
+        return { ...response, offset: found?.offset ?? -1 };
       });
-      reply({ partitions: answers });
+      reply({ partitions: responses });
     });
   }
 
@@ -178,15 +180,15 @@ export class FakeCluster {
     return serveStream(methods.Data.Produce, (stream) => ({
       message: ({ correlation, acks, partitions }) => {
         if (this.frozen.has(broker)) return;
-        const answers = partitions.map(({ topicId, partition: index, records }) => {
+        const responses = partitions.map(({ topicId, partition: index, records }) => {
           const partition = this.partition(topicId, index);
           if (partition === undefined) return PartitionAck.create({ error: Errors.UNKNOWN_TOPIC_ID, leader: -1 });
           const { leader, leaderEpoch } = partition;
           return PartitionAck.create({ ...partition.append(records, broker), logAppendTime: -1, leader, leaderEpoch });
         });
-        const answer = () => void stream.send({ correlation, partitions: answers });
-        if (acks !== 0) this.world.after(this.ackMs, () => this.#answer(broker, answer));
-        else if (answers.some(({ error }) => error !== Errors.NONE)) stream.cancel();
+        const send = () => void stream.send({ correlation, partitions: responses });
+        if (acks !== 0) this.world.after(this.ackMs, () => this.#respond(broker, send));
+        else if (responses.some(({ error }) => error !== Errors.NONE)) stream.cancel();
       },
       ended: () => {
         if (!this.frozen.has(broker)) stream.end();
@@ -198,24 +200,27 @@ export class FakeCluster {
   #fetch(broker: number): StreamAcceptor {
     return serveStream(methods.Data.Fetch, (stream) => {
       let open = true;
-      const answer = (request: messages.client.FetchRequest, waitMs: number) => {
+      const respond = (request: messages.client.FetchRequest, waitMs: number) => {
         if (!open || this.frozen.has(broker)) return;
-        // One that is named twice is answered once.
+        // A partition that is requested twice appears once in the response.
         const named = new Map(
-          request.partitions.map((asked) => [`${asked.topicId.toString('hex')}${asked.partition}`, asked]),
+          request.partitions.map((requested) => [
+            `${requested.topicId.toString('hex')}${requested.partition}`,
+            requested,
+          ]),
         );
-        const partitions = Array.from(named.values(), (asked) => this.#read(broker, asked, request.rack));
+        const partitions = Array.from(named.values(), (requested) => this.#read(broker, requested, request.rack));
         const served = partitions.some(
           ({ error, records, divergingEndOffset, preferredReadReplica }) =>
             error !== 0 || records.length > 0 || divergingEndOffset >= 0 || preferredReadReplica >= 0,
         );
         if (partitions.some(({ records }) => records.length > 0)) this.readFrom.add(broker);
         const send = () => void stream.send({ correlation: request.correlation, partitions });
-        if (served || waitMs <= 0) this.#answer(broker, send);
-        else this.world.after(FETCH_WAIT_STEP_MS, () => answer(request, waitMs - FETCH_WAIT_STEP_MS));
+        if (served || waitMs <= 0) this.#respond(broker, send);
+        else this.world.after(FETCH_WAIT_STEP_MS, () => respond(request, waitMs - FETCH_WAIT_STEP_MS));
       };
       return {
-        message: (request) => answer(request, request.maxWaitMs),
+        message: (request) => respond(request, request.maxWaitMs),
         ended: () => stream.end(),
         closed: () => {
           open = false;
@@ -224,35 +229,36 @@ export class FakeCluster {
     });
   }
 
-  #read(broker: number, asked: messages.client.PartitionFetch, rack: string): messages.client.PartitionRecords {
-    const partition = this.partition(asked.topicId, asked.partition);
-    const answer = PartitionRecords.create({
-      topicId: asked.topicId,
-      partition: asked.partition,
+  #read(broker: number, requested: messages.client.PartitionFetch, rack: string): messages.client.PartitionRecords {
+    const partition = this.partition(requested.topicId, requested.partition);
+    const response = PartitionRecords.create({
+      topicId: requested.topicId,
+      partition: requested.partition,
       divergingEndOffset: -1,
       leader: partition?.leader ?? -1,
       leaderEpoch: partition?.leaderEpoch ?? -1,
       preferredReadReplica: -1,
     });
-    if (partition === undefined) return { ...answer, error: Errors.UNKNOWN_TOPIC_ID };
-    const { startOffset, endOffset, nearby } = partition;
-    if (rack !== '' && nearby !== undefined && partition.leader === broker)
-      return { ...answer, preferredReadReplica: nearby };
-    if (partition.leader !== broker && nearby !== broker) return { ...answer, error: Errors.NOT_LEADER_OR_FOLLOWER };
-    if (asked.fetchOffset < startOffset) return { ...answer, error: Errors.OFFSET_OUT_OF_RANGE };
-    const end = partition.divergence(asked.fetchOffset, asked.lastFetchedEpoch);
-    if (end !== undefined) return { ...answer, divergingEpoch: end.epoch, divergingEndOffset: end.endOffset };
-    if (asked.fetchOffset > endOffset) return { ...answer, error: Errors.OFFSET_OUT_OF_RANGE };
-    if (asked.fetchOffset === partition.damagedOffset) return { ...answer, error: Errors.CORRUPT_MESSAGE };
+    if (partition === undefined) return { ...response, error: Errors.UNKNOWN_TOPIC_ID };
+    const { startOffset, endOffset, preferredReadReplica } = partition;
+    if (rack !== '' && preferredReadReplica !== undefined && partition.leader === broker)
+      return { ...response, preferredReadReplica: preferredReadReplica };
+    if (partition.leader !== broker && preferredReadReplica !== broker)
+      return { ...response, error: Errors.NOT_LEADER_OR_FOLLOWER };
+    if (requested.fetchOffset < startOffset) return { ...response, error: Errors.OFFSET_OUT_OF_RANGE };
+    const end = partition.divergence(requested.fetchOffset, requested.lastFetchedEpoch);
+    if (end !== undefined) return { ...response, divergingEpoch: end.epoch, divergingEndOffset: end.endOffset };
+    if (requested.fetchOffset > endOffset) return { ...response, error: Errors.OFFSET_OUT_OF_RANGE };
+    if (requested.fetchOffset === partition.corruptOffset) return { ...response, error: Errors.CORRUPT_MESSAGE };
     const taken: Buffer[] = [];
     let bytes = 0;
-    for (const batch of partition.batches.filter((candidate) => nextOffset(candidate) > asked.fetchOffset)) {
-      if (bytes > 0 && bytes + batchBytes(batch) > asked.maxBytes) break;
+    for (const batch of partition.batches.filter((candidate) => nextOffset(candidate) > requested.fetchOffset)) {
+      if (bytes > 0 && bytes + batchBytes(batch) > requested.maxBytes) break;
       taken.push(batch);
       bytes += batch.length;
     }
     const ends = { highWatermark: endOffset, lastStableOffset: endOffset, logStartOffset: startOffset };
-    return { ...answer, ...ends, records: Buffer.concat(taken) };
+    return { ...response, ...ends, records: Buffer.concat(taken) };
   }
 }
 

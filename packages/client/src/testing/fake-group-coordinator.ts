@@ -6,7 +6,7 @@ type MemberRequest = messages.client.MemberRequest;
 type MemberResponse = messages.client.MemberResponse;
 const { MemberResponse, MemberOffsetError, CommittedOffset } = messages.client;
 
-interface Surroundings {
+interface ClusterState {
   readonly world: FakeWorld;
   readonly topics: ReadonlyMap<string, { readonly id: Buffer; readonly partitions: readonly unknown[] }>;
   readonly live: ReadonlySet<number>;
@@ -17,33 +17,36 @@ interface Member {
   readonly topics: readonly string[];
   epoch: number;
   stream: number;
-  /** By name: `web-0`. */
+  /** Partition names, such as `web-0`. */
   assigned: Set<string>;
   revoking: Set<string>;
   held: Set<string>;
-  /** It was told of its partitions, and has not yet said what it holds. */
-  owesAnswer: boolean;
-  tell(answer: Partial<MemberResponse>): void;
+  /** The member has not acknowledged its latest assignment yet. */
+  owesAck: boolean;
+  send(response: Partial<MemberResponse>): void;
 }
 
 const GRACE_MS = 5000;
 const HEARTBEAT_MS = 3000;
 
-/** One group with the promises of KIP-848: a partition has one owner at a time, and a member hears of each change. */
+/**
+ * Coordinates one group by the rules of KIP-848: a partition has one owner at a time, and each change is pushed to its
+ * member.
+ */
 export class FakeGroupCoordinator {
-  readonly #cluster: Surroundings;
+  readonly #cluster: ClusterState;
   readonly members = new Map<string, Member>();
-  /** By partition: `web-0`. */
+  /** Committed offsets by partition name, such as `web-0`. */
   readonly committed = new Map<string, number>();
   /** The leader epochs of those offsets. */
   readonly committedEpochs = new Map<string, number>();
-  /** The broker that coordinates; others refuse. */
+  /** The coordinator's broker id. The other brokers respond with NOT_COORDINATOR. */
   coordinator = 1;
-  /** Commits that were asked for. */
+  /** The number of commit requests received. */
   commits = 0;
   #epoch = 0;
 
-  constructor(cluster: Surroundings) {
+  constructor(cluster: ClusterState) {
     this.#cluster = cluster;
   }
 
@@ -80,11 +83,11 @@ export class FakeGroupCoordinator {
     ];
   }
 
-  /** The coordinator forgets it, as after a session that timed out. */
+  /** Removes the member, as a session timeout would. */
   remove(id: string): void {
     this.members.delete(id);
     this.#epoch++;
-    this.#settle();
+    this.#reconcile();
   }
 
   #member(broker: number): StreamAcceptor {
@@ -94,10 +97,10 @@ export class FakeGroupCoordinator {
         message: (request) => {
           if (this.#cluster.frozen.has(broker)) return;
           first ??= request;
-          const tell = (answer: Partial<MemberResponse>) => void stream.send(MemberResponse.create(answer));
-          if (broker !== this.coordinator) return tell({ heartbeat: request.heartbeat, error: Errors.NOT_COORDINATOR });
-          if (request.commit > 0) this.#commit(first.memberId, request, tell);
-          if (request.heartbeat > 0) this.#beat(first, request, tell);
+          const send = (response: Partial<MemberResponse>) => void stream.send(MemberResponse.create(response));
+          if (broker !== this.coordinator) return send({ heartbeat: request.heartbeat, error: Errors.NOT_COORDINATOR });
+          if (request.commit > 0) this.#commit(first.memberId, request, send);
+          if (request.heartbeat > 0) this.#heartbeat(first, request, send);
         },
         ended: () => stream.end(),
         closed: () => {
@@ -110,30 +113,30 @@ export class FakeGroupCoordinator {
     });
   }
 
-  #beat({ memberId, stream }: MemberRequest, request: MemberRequest, tell: Member['tell']): void {
+  #heartbeat({ memberId, stream }: MemberRequest, request: MemberRequest, send: Member['send']): void {
     const { memberEpoch, heartbeat, subscription, held } = request;
     if (memberEpoch < 0) {
       this.remove(memberId);
-      return tell({ heartbeat, memberEpoch });
+      return send({ heartbeat, memberEpoch });
     }
     if (memberEpoch === 0) {
       const none = { assigned: new Set<string>(), revoking: new Set<string>(), held: new Set<string>() };
-      const joined = { topics: subscription!.topics, epoch: ++this.#epoch, stream, owesAnswer: true, tell, ...none };
+      const joined = { topics: subscription!.topics, epoch: ++this.#epoch, stream, owesAck: true, send, ...none };
       this.members.set(memberId, joined);
-      tell({ heartbeat, memberEpoch: joined.epoch, heartbeatMs: HEARTBEAT_MS, assignment: { topics: [] } });
-      return this.#settle();
+      send({ heartbeat, memberEpoch: joined.epoch, heartbeatMs: HEARTBEAT_MS, assignment: { topics: [] } });
+      return this.#reconcile();
     }
     const member = this.members.get(memberId);
-    if (member === undefined) return tell({ heartbeat, error: Errors.UNKNOWN_MEMBER_ID });
-    Object.assign(member, { stream, tell });
+    if (member === undefined) return send({ heartbeat, error: Errors.UNKNOWN_MEMBER_ID });
+    Object.assign(member, { stream, send });
     member.held = new Set(held!.topics.flatMap(({ topic, partitions }) => partitions.map((one) => `${topic}-${one}`)));
-    if (memberEpoch === member.epoch) member.owesAnswer = false;
-    const told = { heartbeat, memberEpoch: member.epoch, heartbeatMs: HEARTBEAT_MS };
-    tell(subscription === undefined ? told : { ...told, assignment: this.#assignment(member) });
-    this.#settle();
+    if (memberEpoch === member.epoch) member.owesAck = false;
+    const fields = { heartbeat, memberEpoch: member.epoch, heartbeatMs: HEARTBEAT_MS };
+    send(subscription === undefined ? fields : { ...fields, assignment: this.#assignment(member) });
+    this.#reconcile();
   }
 
-  #commit(memberId: string, { commit, offsets }: MemberRequest, tell: Member['tell']): void {
+  #commit(memberId: string, { commit, offsets }: MemberRequest, send: Member['send']): void {
     this.commits++;
     const member = this.members.get(memberId);
     const errors = offsets.flatMap(({ topic, topicId, partition, offset, leaderEpoch }) => {
@@ -146,24 +149,24 @@ export class FakeGroupCoordinator {
       this.committedEpochs.set(name, leaderEpoch);
       return [];
     });
-    tell({ commit, errors });
+    send({ commit, errors });
   }
 
-  /** Brings each member one step nearer to its share, until all wait for somebody. */
-  #settle(): void {
+  /** Moves each member toward its target assignment, until all are waiting for an acknowledgement or a revocation. */
+  #reconcile(): void {
     const members = [...this.members].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, member]) => member);
     for (let changed = true; changed; ) {
       changed = false;
       for (const [index, member] of members.entries())
-        if (!member.owesAnswer && this.#step(member, this.#share(index, members))) changed = true;
+        if (!member.owesAck && this.#step(member, this.#targetAssignment(index, members))) changed = true;
     }
   }
 
-  #share(index: number, members: readonly Member[]): Set<string> {
+  #targetAssignment(index: number, members: readonly Member[]): Set<string> {
     const names = [...this.#cluster.topics]
       .filter(([topic]) => members[index]!.topics.includes(topic))
       .flatMap(([topic, { partitions }]) => partitions.map((_, partition) => `${topic}-${partition}`));
-    return new Set(names.filter((_, place) => place % members.length === index));
+    return new Set(names.filter((_, position) => position % members.length === index));
   }
 
   #step(member: Member, target: ReadonlySet<string>): boolean {
@@ -179,8 +182,8 @@ export class FakeGroupCoordinator {
         : new Set([...target].filter((name) => before.has(name) || isFree(name)));
     if (member.revoking.size === 0) member.epoch = this.#epoch;
     if (before.symmetricDifference(member.assigned).size === 0) return false;
-    member.owesAnswer = true;
-    member.tell({ memberEpoch: member.epoch, heartbeatMs: HEARTBEAT_MS, assignment: this.#assignment(member) });
+    member.owesAck = true;
+    member.send({ memberEpoch: member.epoch, heartbeatMs: HEARTBEAT_MS, assignment: this.#assignment(member) });
     return true;
   }
 

@@ -21,20 +21,23 @@ interface Written {
 
 const REMEMBERED = 5;
 
-/** A partition whose replicas agree but for `cut`, with the broker's rules for idempotent producers (KIP-98). */
+/**
+ * A partition's log, with the broker's rules for idempotent producers (KIP-98). It loses records only through
+ * `truncate`.
+ */
 export class FakePartition {
   leader: number;
   leaderEpoch = 0;
   readonly batches: Buffer[] = [];
   startOffset = 0;
   endOffset = 0;
-  /** A follower that serves consumers in a rack; their leader sends them there. */
-  nearby: number | undefined;
-  /** Who fetches from here learns that nobody has a sound copy. */
-  damagedOffset: number | undefined;
-  /** Answered instead of appending. */
-  readonly refusals: ErrorCode[] = [];
-  /** A batch with this value is refused as a whole. */
+  /** The follower to which the leader redirects consumers that have a rack. */
+  preferredReadReplica: number | undefined;
+  /** A fetch from this offset fails with CORRUPT_MESSAGE. */
+  corruptOffset: number | undefined;
+  /** Each append takes the next of these errors, and fails with it. */
+  readonly injectedErrors: ErrorCode[] = [];
+  /** A batch that contains this value is rejected with INVALID_RECORD. */
   poison: string | undefined;
   readonly #producers = new Map<number, Written[]>();
 
@@ -46,8 +49,8 @@ export class FakePartition {
     return this.batches.flatMap((batch) => decodeBatch(batch));
   }
 
-  /** An unclean election: whoever leads now has nothing from the batch of that offset on. */
-  cut(offset: number, leader: number): void {
+  /** Simulates an unclean election: the new leader lacks the batch that contains this offset, and all later ones. */
+  truncate(offset: number, leader: number): void {
     while (this.batches.length > 0 && nextOffset(this.batches.at(-1)!) > offset) this.batches.pop();
     this.endOffset = this.batches.length === 0 ? this.startOffset : nextOffset(this.batches.at(-1)!);
     this.#producers.clear();
@@ -55,7 +58,10 @@ export class FakePartition {
     this.leaderEpoch++;
   }
 
-  /** Where this log and that of a reader part, who read up to `offset` and last a batch of `epoch` (KIP-595). */
+  /**
+   * Where this log diverges from that of a consumer whose fetch offset is `offset` and whose last batch had `epoch`
+   * (KIP-595).
+   */
   divergence(offset: number, epoch: number): { readonly epoch: number; readonly endOffset: number } | undefined {
     if (epoch < 0 || offset <= this.startOffset) return undefined;
     const last = this.batches.findLast((batch) => leaderEpochOf(batch) <= epoch);
@@ -66,8 +72,8 @@ export class FakePartition {
 
   append(bytes: Buffer, broker: number): { error: ErrorCode; baseOffset: number } {
     if (broker !== this.leader) return { error: Errors.NOT_LEADER_OR_FOLLOWER, baseOffset: -1 };
-    const refusal = this.refusals.shift();
-    if (refusal !== undefined) return { error: refusal, baseOffset: -1 };
+    const injected = this.injectedErrors.shift();
+    if (injected !== undefined) return { error: injected, baseOffset: -1 };
     const fault = checkProducedBatch(bytes, 0, bytes.length);
     if (fault !== undefined) return { error: fault.error, baseOffset: -1 };
     const isPoisoned =
@@ -89,12 +95,12 @@ export class FakePartition {
     const [epoch, first, last] = [producerEpochOf(batch), baseSequenceOf(batch), lastSequenceOf(batch)];
     const written = this.#producers.get(id) ?? [];
     const newest = written.at(-1);
-    const refused = (error: ErrorCode) => ({ error, baseOffset: -1 });
+    const rejected = (error: ErrorCode) => ({ error, baseOffset: -1 });
     if (newest !== undefined) {
-      if (epoch < newest.epoch) return refused(Errors.INVALID_PRODUCER_EPOCH);
-      const again = written.find((other) => other.epoch === epoch && other.first === first && other.last === last);
-      if (again !== undefined) return { error: Errors.NONE, baseOffset: again.baseOffset };
-      if (first !== (epoch > newest.epoch ? 0 : newest.last + 1)) return refused(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+      if (epoch < newest.epoch) return rejected(Errors.INVALID_PRODUCER_EPOCH);
+      const duplicate = written.find((other) => other.epoch === epoch && other.first === first && other.last === last);
+      if (duplicate !== undefined) return { error: Errors.NONE, baseOffset: duplicate.baseOffset };
+      if (first !== (epoch > newest.epoch ? 0 : newest.last + 1)) return rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
     this.#producers.set(id, [...written, { epoch, first, last, baseOffset: this.endOffset }].slice(-REMEMBERED));
     return undefined;

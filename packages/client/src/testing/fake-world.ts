@@ -7,10 +7,10 @@ interface Event {
 }
 
 const LATENCY_MS = 0.5;
-const PATIENCE_MS = 600_000;
+const WAIT_MAX_MS = 600_000;
 const MICROTASKS = 16;
 
-/** Time, chance and a network for one client and the brokers it talks to, all in one process and repeatable. */
+/** A deterministic clock, random source and network for a client and its fake brokers, all in one process. */
 export class FakeWorld {
   readonly ports: ClientPorts;
   readonly #events: Event[] = [];
@@ -26,7 +26,7 @@ export class FakeWorld {
       next: () => this.chance(),
       integer: (bound) => Math.floor(this.chance() * bound),
       bytes: (length) => Buffer.from(Array.from({ length }, () => this.chance() * 256)),
-      uuid: () => `trial${String(++this.#uuids).padStart(17, '0')}` as Uuid,
+      uuid: () => `uuid-${String(++this.#uuids).padStart(17, '0')}` as Uuid,
     };
     this.ports = {
       random,
@@ -52,20 +52,21 @@ export class FakeWorld {
     return this.#at(this.#now + ms, run);
   }
 
-  /** Lets time pass, event by event and promises included, until the condition holds. */
+  /** Advances virtual time event by event, running promise callbacks in between, until the condition holds. */
   async until(condition: () => boolean): Promise<void> {
-    const limit = this.#now + PATIENCE_MS;
+    const limit = this.#now + WAIT_MAX_MS;
     for (;;) {
       for (let i = 0; i < MICROTASKS; i++) await undefined;
       if (condition()) return;
       const next = this.#events.shift();
-      if (next === undefined || next.at > limit) throw new Error(`nothing led to it by ${Math.round(this.#now)} ms`);
+      if (next === undefined || next.at > limit)
+        throw new Error(`the condition did not hold after ${Math.round(this.#now)} ms`);
       this.#now = Math.max(this.#now, next.at);
       next.run();
     }
   }
 
-  /** Lets time pass until the promise is settled. */
+  /** Advances virtual time until the promise settles. */
   async settle<Value>(promise: Promise<Value>): Promise<Value> {
     let settled = false;
     const note = () => {
@@ -86,8 +87,8 @@ export class FakeWorld {
     this.#listeners.set(address, services);
   }
 
-  /** Nobody answers there any more. What was sent there may or may not be worked on, as chance has it. */
-  shut(address: string): void {
+  /** Stops listening, and breaks the address's streams. Requests in flight may or may not be processed, at random. */
+  closeListener(address: string): void {
     this.#listeners.delete(address);
     for (const stream of this.#streams) if (stream.address === address) stream.break();
   }
@@ -102,8 +103,8 @@ export class FakeWorld {
     this.#events.splice(index + 1, 0, event);
     return {
       cancel: () => {
-        const place = this.#events.indexOf(event);
-        if (place >= 0) this.#events.splice(place, 1);
+        const position = this.#events.indexOf(event);
+        if (position >= 0) this.#events.splice(position, 1);
       },
     };
   }
@@ -149,21 +150,21 @@ export class FakeStream implements MessageStream {
 
   send(bytes: Uint8Array): boolean {
     const copy = Buffer.from(bytes);
-    if (!this.#over && !this.#ended) this.#tellPeer((peer) => peer.#handler?.message(copy));
+    if (!this.#over && !this.#ended) this.#sendToPeer((peer) => peer.#handler?.message(copy));
     return true;
   }
 
   end(): void {
     if (this.#ended || this.#over) return;
     this.#ended = true;
-    if (this.#side === 'client') return this.#tellPeer((peer) => peer.#handler?.ended?.());
-    this.#tellPeer((peer) => peer.#close({ kind: 'ok' }));
+    if (this.#side === 'client') return this.#sendToPeer((peer) => peer.#handler?.ended?.());
+    this.#sendToPeer((peer) => peer.#close({ kind: 'ok' }));
     this.#world.after(0, () => this.#close({ kind: 'ok' }));
   }
 
   cancel(): void {
     this.#world.after(0, () => this.#close({ kind: 'cancelled' }));
-    this.#tellPeer((peer) => peer.#close({ kind: 'cancelled' }));
+    this.#sendToPeer((peer) => peer.#close({ kind: 'cancelled' }));
   }
 
   pause(): void {
@@ -175,7 +176,7 @@ export class FakeStream implements MessageStream {
     this.#deliverSoon();
   }
 
-  /** The client hears of it at once; the server may first get what was on its way. */
+  /** Breaks the stream. The server may still receive the messages that were in flight. */
   break(kind: 'unavailable' | 'unreachable' | 'unimplemented' = 'unavailable'): void {
     const end: StreamEnd = { kind, message: 'the connection broke' };
     this.#world.after(LATENCY_MS, () => this.#close(end));
@@ -183,7 +184,7 @@ export class FakeStream implements MessageStream {
     else this.#world.after(2 * LATENCY_MS, () => this.peer.#close(end));
   }
 
-  #tellPeer(event: (peer: FakeStream) => void): void {
+  #sendToPeer(event: (peer: FakeStream) => void): void {
     const { peer } = this;
     this.#world.after(LATENCY_MS, () => {
       peer.#inbox.push(() => event(peer));

@@ -2,11 +2,14 @@ import { Cluster, type ClusterOptions } from '../cluster.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
 import { startHarness } from './client-harness.ts';
 
-/** A topic `web` with the values 0, 1, 2 … in turn over its partitions, and as many members of a group as are asked for. */
+/**
+ * Starts the harness with a topic `web`, whose partitions hold the values 0, 1, 2 … round-robin. `join` creates a group
+ * member with a client of its own.
+ */
 export async function startGroup(partitions: number, records: number, options: ClusterOptions = {}) {
   const harness = startHarness({ batchSize: 200, ...options });
   harness.brokers.create('web', partitions);
-  const producer = harness.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
+  const producer = harness.cluster.producer({ maxRequestSize: 800 }); // Keeps the batches small.
   const write = async (from: number, to: number) => {
     const values = Array.from({ length: to - from }, (_, index) => String(from + index));
     const sent = values.map((value) => {

@@ -19,7 +19,7 @@ test('a member does not fetch from a leader that is older than the committed off
   const consumer = join();
   expect(await world.settle(consumer.poll({ timeoutMs: 10_000 }))).toEqual([]);
   expect([consumer.position({ topic: 'web', partition: 0 }), consumer.lag()]).toEqual([110, undefined]);
-  await write(10, 120); // the records of the successor, of which the member learns only now
+  await write(10, 120); // The new leader appends these. The member does not know it yet.
   brokers.elect(brokers.topics.get('web')!.partitions[0]!, 2);
   expect((await world.settle(consumer.poll()))[0]!.offset).toBe(110);
 });
@@ -27,6 +27,6 @@ test('a member does not fetch from a leader that is older than the committed off
 test('a committed leader epoch that the partition never had delays a member, and does not stop it', async () => {
   const { world, join, groups } = await startGroup(1, 10);
   groups.committed.set('web-0', 4);
-  groups.committedEpochs.set('web-0', 70); // copied from another cluster
+  groups.committedEpochs.set('web-0', 70); // The offset was copied from another cluster.
   expect((await world.settle(join().poll()))[0]!.offset).toBe(4);
 });

@@ -14,10 +14,10 @@ describe('members of a group', () => {
       member.run({ handle: ({ value }) => seen.push(Number(value)) }).catch((error) => ends.push(error));
     await world.until(() => members.every(({ assignment }) => assignment.length === 1) && seen.length === 10);
     brokers.topics.delete('web');
-    members[0]!.seek(members[0]!.assignment[0]!, 'end'); // nobody can say where that is
+    members[0]!.seek(members[0]!.assignment[0]!, 'end'); // The offset cannot be looked up.
     await world.sleep(6000);
     expect(ends).toEqual([]);
-    groups.committed.clear(); // as coordinators do with those of a deleted topic
+    groups.committed.clear(); // A coordinator deletes the offsets of a deleted topic.
     brokers.create('web', 2);
     await write(10, 20);
     const began = world.now;
@@ -28,7 +28,7 @@ describe('members of a group', () => {
     await world.until(() => members.every(({ assignment }) => assignment.length === 1));
   });
 
-  test('say why a commit for a deleted topic fails', async () => {
+  test('report why a commit for a deleted topic fails', async () => {
     const { world, brokers, join } = await startGroup(1, 10);
     const consumer = join();
     await world.settle(consumer.poll());
@@ -36,7 +36,7 @@ describe('members of a group', () => {
     await expect(world.settle(consumer.commit())).rejects.toThrow('the topic was deleted');
   });
 
-  test('go on where the group is in a topic made again, also one that had no part in it', async () => {
+  test('resume at the committed offsets of a recreated topic, even a member that did not own its partitions', async () => {
     const { world, brokers, groups, write, join } = await startGroup(1, 10);
     const seen: number[] = [];
     const members = [join(), join()];
@@ -44,13 +44,13 @@ describe('members of a group', () => {
     await world.until(() => seen.length === 10 && groups.members.size === 2);
     brokers.topics.delete('web');
     await world.sleep(6000);
-    groups.committed.clear(); // as coordinators do with those of a deleted topic
+    groups.committed.clear(); // A coordinator deletes the offsets of a deleted topic.
     brokers.create('web', 1);
     await write(10, 20);
     await world.until(() => seen.length === 20 && groups.committed.get('web-0') === 10);
     await world.settle(members.find(({ assignment }) => assignment.length === 1)!.close());
     await write(20, 30);
     await world.until(() => seen.includes(29));
-    expect(inOrder(seen)).toEqual(range(0, 30)); // nothing twice
+    expect(inOrder(seen)).toEqual(range(0, 30)); // No record is delivered twice.
   });
 });

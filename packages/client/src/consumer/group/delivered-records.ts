@@ -65,7 +65,7 @@ export class DeliveredRecords {
   }
 
   add(first: number, last: number): void {
-    if (first < this.#to) this.#forgetFrom(first); // an offset reset or a log truncation moved the position back
+    if (first < this.#to) this.#forgetFrom(first); // An offset reset or a log truncation moved the position back.
     this.#from = Math.min(this.#from, first);
     this.#to = last + 1;
   }

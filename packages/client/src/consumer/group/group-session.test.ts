@@ -7,14 +7,14 @@ const numbers = (records: readonly ConsumerRecord[]) => records.map(({ value }) 
 const inOrder = (values: Iterable<number>) => [...values].sort((a, b) => a - b);
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => from + index);
 
-/** Takes whatever comes, for as long as the consumer lives. */
+/** Collects all records until the consumer is closed. */
 function follow(consumer: Consumer, into: number[]): Promise<void> {
   return (async () => {
     for await (const { value } of consumer) into.push(Number(value));
   })();
 }
 
-/** A loop over it while time passes. */
+/** Runs a loop over the consumer while virtual time advances. */
 function inTime(world: Awaited<ReturnType<typeof startGroup>>['world'], consumer: Consumer) {
   const loop = consumer[Symbol.asyncIterator]();
   return {
@@ -26,13 +26,13 @@ function inTime(world: Awaited<ReturnType<typeof startGroup>>['world'], consumer
 }
 
 describe('members of a group', () => {
-  test('share the partitions, and go on for one that died from its last commit', async () => {
+  test('share the partitions, and resume from the last commit of a member that died', async () => {
     const { world, write, join, groups } = await startGroup(6, 60);
     const members = [join(), join(), join()];
     const seen = members.map((): number[] => []);
     for (const [index, member] of members.entries()) void follow(member, seen[index]!);
     await world.until(() => members.every(({ assignment }) => assignment.length === 2) && seen.flat().length >= 60);
-    await world.sleep(10_000); // all is committed
+    await world.sleep(10_000); // Everything is committed.
     await write(60, 120);
     await world.until(() => new Set(seen.flat()).size === 120);
     const [dead] = members;
@@ -41,12 +41,12 @@ describe('members of a group', () => {
     await world.settle(dead!.close());
     await write(120, 180);
     await world.until(() => new Set(seen.flat()).size === 180);
-    expect(inOrder(seen.flat())).toEqual(range(0, 180)); // nothing twice
+    expect(inOrder(seen.flat())).toEqual(range(0, 180)); // No record is delivered twice.
     expect(own.length).toBe(2);
     expect(groups.members.size).toBe(2);
   });
 
-  test('count a record as done when the next one is asked for', async () => {
+  test('count a record as processed when the next one is requested', async () => {
     const { world, join, groups } = await startGroup(1, 10);
     const first = join();
     const some = async () => {
@@ -63,7 +63,7 @@ describe('members of a group', () => {
     ]);
   });
 
-  test('give a record again when a loop was left with it, unless it was committed', async () => {
+  test('redeliver the record at which a loop ended, unless it was committed', async () => {
     const { world, join, groups } = await startGroup(1, 10);
     const consumer = join();
     const handled: number[] = [];
@@ -83,7 +83,7 @@ describe('members of a group', () => {
     expect(handled).toEqual([0, 1, 2, 3, 4, 5, 7, 8]);
   });
 
-  test('commit nothing by themselves where they were told not to', async () => {
+  test('do not commit automatically with enableAutoCommit: false', async () => {
     const { world, join, groups } = await startGroup(1, 10);
     const consumer = join({ enableAutoCommit: false });
     const [first, second] = await world.settle(consumer.poll());
@@ -97,16 +97,16 @@ describe('members of a group', () => {
     expect(groups.committed.get('web-0')).toBe(0);
   });
 
-  test('give a partition up when its handlers are done and onRevoked has ended', async () => {
+  test('release a partition after its records are processed and onRevoked has returned', async () => {
     const { world, join, groups } = await startGroup(2, 20);
     const revoked: TopicPartition[] = [];
-    let letGo = () => {};
+    let releaseResponses = () => {};
     const first = join({
       onRevoked: async (partitions) => {
         revoked.push(...partitions);
         await first.commit();
         await new Promise<void>((resolve) => {
-          letGo = resolve;
+          releaseResponses = resolve;
         });
       },
     });
@@ -116,18 +116,18 @@ describe('members of a group', () => {
     const second = join();
     void follow(second, []);
     await world.sleep(20_000);
-    expect([revoked, second.assignment]).toEqual([[], []]); // records are in hand
+    expect([revoked, second.assignment]).toEqual([[], []]); // The last poll is not processed yet.
     void first.poll();
     await world.until(() => revoked.length > 0);
     await world.sleep(20_000);
     expect(second.assignment).toEqual([]);
-    letGo();
+    releaseResponses();
     await world.until(() => second.assignment.length === 1);
     expect(second.assignment).toEqual(revoked);
     expect(groups.committed.size).toBe(2);
   });
 
-  test('hear when others may have their partitions, and commit no more for those', async () => {
+  test('are notified of lost partitions, and no longer commit for them', async () => {
     const { world, join, groups } = await startGroup(1, 10);
     const lost: TopicPartition[] = [];
     const consumer = join({ onLost: (partitions) => void lost.push(...partitions) });
@@ -135,10 +135,10 @@ describe('members of a group', () => {
     groups.remove([...groups.members.keys()][0]!);
     await world.until(() => lost.length > 0);
     await expect(world.settle(consumer.commit())).rejects.toThrow('web-0 is not assigned to this consumer');
-    expect(numbers(await world.settle(consumer.poll()))[0]).toBe(0); // it has joined again
+    expect(numbers(await world.settle(consumer.poll()))[0]).toBe(0); // It has rejoined.
   });
 
-  test('leave when they take nothing, say so, and come again', async () => {
+  test('leave after max.poll.interval.ms, report it, and rejoin', async () => {
     const { world, join, groups } = await startGroup(1, 10);
     const consumer = join({ maxPollIntervalMs: 30_000 });
     await world.settle(consumer.poll());
@@ -150,14 +150,14 @@ describe('members of a group', () => {
     expect(numbers(await world.settle(consumer.poll()))[0]).toBe(0);
   });
 
-  test('remember at once where a new group begins, so that it misses nothing after a crash', async () => {
+  test('commit the start position of a new group at once, so that a crash skips nothing', async () => {
     const { world, join, groups } = await startGroup(2, 10);
     const consumer = join({ from: 'end' });
     expect(await world.settle(consumer.poll({ timeoutMs: 1000 }))).toEqual([]);
     expect([...groups.committed.values()]).toEqual([5, 5]);
   });
 
-  test('read a partition from its beginning that came after them', async () => {
+  test('read a partition that was added later from its beginning', async () => {
     const { world, brokers, cluster, join } = await startGroup(1, 10);
     const seen: number[] = [];
     const consumer = join({ from: 'end' });
@@ -203,7 +203,7 @@ describe('members of a group', () => {
     expect(world.now - began).toBeLessThanOrEqual(30_000);
   });
 
-  test('say so when a commit finds no coordinator', async () => {
+  test('report a commit that finds no coordinator', async () => {
     const { world, brokers, join } = await startGroup(1, 10, { defaultApiTimeoutMs: 20_000 });
     const consumer = join();
     await world.settle(consumer.poll());
@@ -213,7 +213,7 @@ describe('members of a group', () => {
     expect(world.now - began).toBeLessThan(21_000);
   });
 
-  test('begin with the offset that the user sought, and wait while paused', async () => {
+  test('start at the offset of a seek, and wait while paused', async () => {
     const { world, join } = await startGroup(1, 10);
     const web = { topic: 'web', partition: 0 };
     const consumer = join({ onAssigned: () => consumer.seek(web, { offset: 7 }) });
@@ -234,18 +234,18 @@ describe('members of a group', () => {
     expect(() => consumer.seek({ topic: 'web', partition: 9 }, 'end')).toThrow('web-9 is not assigned');
   });
 
-  test('ask where to begin when auto.offset.reset is none, unless onAssigned says it', async () => {
+  test('fail without an offset when auto.offset.reset is none, unless onAssigned seeks', async () => {
     const { world, join } = await startGroup(1, 10, { autoOffsetReset: 'none' });
     const web = { topic: 'web', partition: 0 };
     const client = (own: Partial<ConsumerOptions> = {}) => join({ from: undefined as never, ...own });
     const lost = client();
     await expect(world.settle(lost.poll())).rejects.toThrow('web-0: group billing has no offset');
     await world.settle(lost.close());
-    const placed = client({ onAssigned: () => placed.seek(web, { offset: 7 }) });
-    expect(numbers(await world.settle(placed.poll()))).toEqual([7, 8, 9]);
+    const seeking = client({ onAssigned: () => seeking.seek(web, { offset: 7 }) });
+    expect(numbers(await world.settle(seeking.poll()))).toEqual([7, 8, 9]);
   });
 
-  test('go on with what is left when their offset is gone', async () => {
+  test('continue at the log start when their offset is out of range', async () => {
     const { world, brokers, join, groups } = await startGroup(1, 100);
     groups.committed.set('web-0', 1);
     const [partition] = brokers.topics.get('web')!.partitions;
@@ -253,7 +253,7 @@ describe('members of a group', () => {
     expect(numbers(await world.settle(join().poll()))[0]).toBe(partition!.startOffset);
   });
 
-  test('keep the offsets of fixed partitions without sharing any', async () => {
+  test('commit the offsets of manually assigned partitions without joining', async () => {
     const { world, join, groups } = await startGroup(2, 20);
     const fixed = { topics: [], assignments: [{ topic: 'web', partition: 1 }] };
     const first = join(fixed);
@@ -269,7 +269,7 @@ describe('members of a group', () => {
     expect((await world.settle(third.poll()))[0]!.offset).toBe(3);
   });
 
-  test('say that their brokers are too old for them', async () => {
+  test('report brokers that are too old for groups', async () => {
     const { world, brokers, cluster, join } = await startGroup(1, 10);
     await world.settle(cluster.admin.metadata());
     for (const broker of [1, 2, 3]) {
@@ -282,7 +282,7 @@ describe('members of a group', () => {
     expect((await world.settle(consumer.poll())).length).toBeGreaterThan(0);
   });
 
-  test('say what is wrong with their options', async () => {
+  test('report invalid options', async () => {
     const { join } = await startGroup(1, 0);
     expect(() => join({ topics: [] })).toThrow("group 'billing' without topics");
     expect(() => join({ assignments: [{ topic: 'web', partition: 0 }] })).toThrow('with topics and assignments');
@@ -293,7 +293,7 @@ describe('members of a group', () => {
     expect(() => join({ topic: 'web' } as never)).toThrow('did you mean topics?');
   });
 
-  test('refuse places that are none', async () => {
+  test('reject invalid offsets and positions', async () => {
     const { world, join, groups } = await startGroup(1, 10);
     const consumer = join();
     const web = { topic: 'web', partition: 0 };
@@ -305,7 +305,7 @@ describe('members of a group', () => {
     expect(groups.committed.get('web-0')).toBe(0);
   });
 
-  test('let one loop at a time have their records', async () => {
+  test('allow only one loop at a time', async () => {
     const { world, join } = await startGroup(1, 10);
     const consumer = join();
     for await (const _ of inTime(world, consumer)) {
@@ -319,7 +319,7 @@ describe('members of a group', () => {
 });
 
 describe('run', () => {
-  test('keeps the order of each key, commits no hole, and sends what fails to the dead letters', async () => {
+  test('keeps the order of each key, never commits past an unprocessed record, and writes dead letters', async () => {
     const { world, brokers, join, groups } = await startGroup(3, 600, { maxPollRecords: 50 });
     const [letters] = brokers.create('letters', 1);
     const consumer = join();
@@ -352,7 +352,7 @@ describe('run', () => {
     });
   });
 
-  test('cuts the message of an error that is too long for a dead letter', async () => {
+  test('truncates an error message that is too long for a dead letter', async () => {
     const { world, brokers, join } = await startGroup(1, 2, { maxRequestSize: 5000 });
     const [letters] = brokers.create('letters', 1);
     void join().run({
@@ -364,7 +364,7 @@ describe('run', () => {
     expect(lengths).toEqual([1000, 2000]);
   });
 
-  test('ends with what its handler threw, and the record comes again', async () => {
+  test("rejects with the handler's error, and the record is delivered again", async () => {
     const { world, join, groups } = await startGroup(1, 20);
     const consumer = join();
     const failing = consumer.run({
@@ -381,18 +381,18 @@ describe('run', () => {
     expect(numbers(await world.settle(consumer.poll()))[0]).toBe(7);
   });
 
-  test('says at its start that the dead-letter topic does not exist', async () => {
+  test('rejects at its start if the dead-letter topic does not exist', async () => {
     const { world, brokers, join, groups } = await startGroup(1, 10);
     let handled = 0;
     const run = () => join().run({ deadLetterTopic: 'letters', handle: () => void handled++ });
     await expect(world.settle(run())).rejects.toThrow(/'letters'.*create it/);
     expect([handled, groups.members.size]).toEqual([0, 0]);
     void run();
-    world.after(1000, () => brokers.create('letters', 1)); // as news that travels
+    world.after(1000, () => brokers.create('letters', 1)); // The metadata arrives with a delay.
     await world.until(() => handled === 10);
   });
 
-  test('leaves a record to the next consumer when it is closed between two tries', async () => {
+  test('leaves a record to the next consumer when it is closed between two attempts', async () => {
     const { world, brokers, join, groups } = await startGroup(1, 10);
     const [letters] = brokers.create('letters', 1);
     const consumer = join();
@@ -412,7 +412,7 @@ describe('run', () => {
     expect([groups.committed.get('web-0'), tries <= 4, letters!.records.length]).toEqual([5, true, 0]);
   });
 
-  test('gives nothing more of a partition that was revoked, and waits for what it has begun', async () => {
+  test('starts no more records of a revoked partition, and waits for the running handlers', async () => {
     const { world, join, groups } = await startGroup(2, 200);
     const first = join();
     const handled: number[] = [];
@@ -426,11 +426,11 @@ describe('run', () => {
     void follow(second, handled);
     await world.until(() => handled.length >= 200);
     await world.sleep(6000);
-    expect(inOrder(handled)).toEqual(range(0, 200)); // nothing twice: it was committed when it changed hands
+    expect(inOrder(handled)).toEqual(range(0, 200)); // The revocation committed, so nothing is repeated.
     expect([...groups.committed.values()]).toEqual([100, 100]);
   });
 
-  test('begins no record of a paused partition, and counts those that wait', async () => {
+  test('starts no record of a paused partition, and counts the waiting ones as lag', async () => {
     const { world, join } = await startGroup(2, 80);
     const consumer = join({ maxPollRecords: 20 });
     const web = { topic: 'web', partition: 0 };
@@ -448,7 +448,7 @@ describe('run', () => {
     expect(consumer.lag()).toBe(0);
   });
 
-  test('says what is wrong with its options', async () => {
+  test('reports invalid options', async () => {
     const { join } = await startGroup(1, 0);
     expect(() => join().run({ handle: () => {}, concurrency: 0 })).toThrow('concurrency=0');
   });

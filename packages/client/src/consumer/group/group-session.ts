@@ -286,7 +286,8 @@ export class GroupSession {
     const isBehind = offset < held.regainedAt;
     if (this.#lastPoll.has(held)) return isBehind;
     const hasPredecessor = this.#lastPoll.values().some((old) => old.state === 'gone' && this.#held.get(old) === held);
-    return held.state === 'taking' ? isBehind && hasPredecessor : isBehind || hasPredecessor; // onAssigned may commit
+    // `onAssigned` may commit while the partition is still in the state `taking`.
+    return held.state === 'taking' ? isBehind && hasPredecessor : isBehind || hasPredecessor;
   }
 
   #commitOf(partition: HeldPartition, offset: number): Commit {

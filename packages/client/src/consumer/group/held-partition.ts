@@ -40,7 +40,7 @@ export class HeldPartition implements GroupPartition {
   /** A poll has delivered the records from `first` to `last`. */
   deliver(first: number, last: number): void {
     this.delivered.add(first, last);
-    this.regainedAt = Math.min(this.regainedAt, first); // an offset reset may have moved the position back
+    this.regainedAt = Math.min(this.regainedAt, first); // An offset reset may have moved the position back.
   }
 
   /** Forgets all records delivered before the seek. */

@@ -9,7 +9,7 @@ const FIRST = Number(process.env.MOLDAU_FRESH_SEED ?? 1);
 const RECORDS = 300;
 const KEYS = 5;
 
-/** Members that read in every way, fail, pause, come and go, while their coordinator moves and forgets some of them. */
+/** Members read in every way, fail, pause, join and leave, while their coordinator moves and removes some of them. */
 class Life {
   readonly #harness: ReturnType<typeof startHarness>;
   readonly #partitions: number;
@@ -37,7 +37,7 @@ class Life {
     for (const member of this.#members) member.resume();
     if (this.#members.length === 0) this.#join();
     await world.until(() => this.#handled.size === this.#written);
-    await world.sleep(10_000); // what is done is committed
+    await world.sleep(10_000); // The processed records are committed.
     const members = this.#members;
     this.#members = [];
     await world.settle(Promise.all(members.map((member) => member.close())));
@@ -88,7 +88,7 @@ class Life {
     }
   }
 
-  /** Nothing that lies behind a commit was not handled. */
+  /** Every record below a committed offset has been handled. */
   #checkCommits(): void {
     for (const [name, offset] of this.#harness.brokers.groups.committed)
       for (let below = 0; below < offset; below++)
@@ -106,7 +106,7 @@ class Life {
     void this.#work(consumer, this.#draw(4));
   }
 
-  /** As services do it: what fails is logged, and they go on. */
+  /** Like a typical service, a member logs a failure and continues. */
   async #work(consumer: Consumer, way: number): Promise<void> {
     const busy = new Set<string>();
     const handle = async (record: ConsumerRecord) => {
@@ -142,7 +142,7 @@ class Life {
 }
 
 test(
-  `members lose no record and commit no hole in ${RUNS} random lives`,
+  `members lose no record and commit no unprocessed one in ${RUNS} random runs`,
   async () => {
     for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
       try {

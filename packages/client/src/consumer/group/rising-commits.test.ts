@@ -7,7 +7,7 @@ import { startGroup } from '../../testing/group-harness.ts';
 const web = { topic: 'web', partition: 0 };
 const TWO_COMMITS_MS = 11_000;
 
-/** A member that has left a loop with three records in hand. */
+/** A member that has left a loop with three unprocessed records. */
 async function startWithRecords(options: Partial<ConsumerOptions> = {}) {
   const harness = await startGroup(1, 10);
   const consumer = harness.join({ maxPollRecords: 3, ...options });
@@ -15,71 +15,71 @@ async function startWithRecords(options: Partial<ConsumerOptions> = {}) {
   const { value: records } = await harness.world.settle(loop.next());
   await loop.return();
   const next = async () => (await harness.world.settle(consumer.poll()))[0]!.offset;
-  return { ...harness, consumer, records: records!, next, place: () => harness.groups.committed.get('web-0') };
+  return { ...harness, consumer, records: records!, next, committed: () => harness.groups.committed.get('web-0') };
 }
 
-describe('what a user has committed', () => {
-  test('is not taken back for records in hand, which do not come again', async () => {
-    const { world, consumer, next, place } = await startWithRecords();
+describe('a commit by the application', () => {
+  test('is not undone for records of the last poll, which are not delivered again', async () => {
+    const { world, consumer, next, committed } = await startWithRecords();
     await world.settle(consumer.commit([{ ...web, offset: 2 }]));
     await world.sleep(TWO_COMMITS_MS);
-    expect([place(), await next()]).toEqual([2, 2]);
+    expect([committed(), await next()]).toEqual([2, 2]);
   });
 
-  test('is not taken back for an earlier commitLater', async () => {
-    const { world, consumer, records, place } = await startWithRecords({ enableAutoCommit: false });
+  test('is not undone by an earlier commitLater', async () => {
+    const { world, consumer, records, committed } = await startWithRecords({ enableAutoCommit: false });
     consumer.commitLater(records[0]!);
     await world.settle(consumer.commit());
     await world.sleep(TWO_COMMITS_MS);
-    expect(place()).toBe(3);
+    expect(committed()).toBe(3);
   });
 
-  test('says nothing of records that are given afterwards', async () => {
-    const { world, consumer, next, place } = await startWithRecords();
+  test('does not cover records that are delivered afterward', async () => {
+    const { world, consumer, next, committed } = await startWithRecords();
     await world.settle(consumer.commit([{ ...web, offset: 9 }]));
     expect(await next()).toBe(3);
     await world.sleep(TWO_COMMITS_MS);
-    expect(place()).toBe(3);
+    expect(committed()).toBe(3);
   });
 });
 
-describe('what a transaction commits', () => {
-  test('is not taken back by close', async () => {
-    const { world, consumer, groups, place } = await startWithRecords();
+describe('a commit by a transaction', () => {
+  test('is not undone by close', async () => {
+    const { world, consumer, groups, committed } = await startWithRecords();
     await world.sleep(1000);
     const handedOver = consumer.handOver();
     groups.committed.set('web-0', 3);
     handedOver.ended('committed');
     await world.settle(consumer.close());
-    expect(place()).toBe(3);
+    expect(committed()).toBe(3);
   });
 
-  test('does not come again when the next one is aborted', async () => {
+  test('is not redelivered when the next transaction is aborted', async () => {
     const { consumer, records, next } = await startWithRecords();
     consumer.handOver(records.slice(0, 1)).ended('committed');
     consumer.handOver(records.slice(1, 2)).ended('aborted');
     expect(await next()).toBe(1);
   });
 
-  test('is overtaken by no commit while it is open', async () => {
-    const { world, consumer, groups, next, place } = await startWithRecords();
+  test('is not overtaken by another commit while the transaction is open', async () => {
+    const { world, consumer, groups, next, committed } = await startWithRecords();
     await next();
-    await next(); // three are done, and not committed
+    await next(); // Three records are processed but not committed.
     const handedOver = consumer.handOver();
     const before = groups.commits;
     await world.sleep(TWO_COMMITS_MS);
     expect(groups.commits).toBe(before);
     handedOver.ended('aborted');
     await world.sleep(TWO_COMMITS_MS);
-    expect(place()).toBe(3);
+    expect(committed()).toBe(3);
   });
 
-  test('waits for a commit that is under way', async () => {
-    const { world, brokers, cluster, consumer, groups, place } = await startWithRecords();
+  test('waits for a commit that is in flight', async () => {
+    const { world, brokers, cluster, consumer, groups, committed } = await startWithRecords();
     const found: (number | undefined)[] = [];
     const { CommitOffsets, End } = methods.Transactions;
     const commit = serveUnary(CommitOffsets, (_request, _peer, reply) => {
-      found.push(place());
+      found.push(committed());
       reply({ error: Errors.NONE, partitions: [] });
     });
     const end = serveUnary(End, (_request, _peer, reply) =>
