@@ -83,9 +83,9 @@ test('a TLS broker without a quorum is not reported as a certificate problem alo
     }).catch(String);
   await expect
     .poll(() => failure({}), { timeout: 20_000 })
-    .toMatch(/after the TLS handshake.*\(BROKER_NOT_AVAILABLE\); does the cluster run with a majority/);
+    .toMatch(/after the TLS handshake.*\(BROKER_NOT_AVAILABLE\); check that a majority of the controllers/);
   const sslKeystoreLocation = secured.authority.issue({ name: 'app' }).keystore;
   await expect
     .poll(() => failure({ sslKeystoreLocation }), { timeout: 20_000 })
-    .toMatch(/may not trust the client certificate.*majority of its controllers/);
+    .toMatch(/may not trust the client certificate.*majority of the controllers/);
 });

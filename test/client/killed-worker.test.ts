@@ -42,10 +42,10 @@ test('a worker on 16 concurrent keys is killed five times: it keeps the order, a
   };
 
   const handled = new Set<string>();
-  const handles = (life: ChildProgram, count: number) => {
+  const handles = (run: ChildProgram, count: number) => {
     let read = 0;
-    return until([life], () => {
-      for (; read < life.lines.length; read++) handled.add(life.lines[read]!.split(' ', 2).join(' '));
+    return until([run], () => {
+      for (; read < run.lines.length; read++) handled.add(run.lines[read]!.split(' ', 2).join(' '));
       return handled.size >= count;
     });
   };
@@ -63,12 +63,12 @@ test('a worker on 16 concurrent keys is killed five times: it keeps the order, a
   let before = 0;
   for (let kills = 0; kills < KILLS; kills++) {
     const written = await write(kills);
-    await using life = new ChildProgram(worker, cluster.bootstrap);
-    await handles(life, handled.size + PART / 2);
+    await using run = new ChildProgram(worker, cluster.bootstrap);
+    await handles(run, handled.size + PART / 2);
     while (sum(await committed()) <= before);
-    await life.end('SIGKILL');
-    await handles(life, 0); // Collects its last output.
-    checkOrder(life);
+    await run.end('SIGKILL');
+    await handles(run, 0); // Collects its last output.
+    checkOrder(run);
     const offsets = await committed();
     const behind = written.filter(({ partition, offset }) => offset < offsets[partition]!);
     expect(new Set(behind.map(positionOf)).difference(handled).difference(await deadLetters())).toEqual(new Set());

@@ -30,7 +30,7 @@ test('the records of a transaction are committed atomically', async () => {
   expect(await write('cc')).toBe(2);
   expect(await read(client, 'orders', 2)).toEqual(['a', 'cc']);
   expect(await read(client, 'bills', 2)).toEqual(['a', 'cc']);
-  await expect(producer.send({ topic: 'orders', value: 'd' })).rejects.toThrow('sends in transactions only');
+  await expect(producer.send({ topic: 'orders', value: 'd' })).rejects.toThrow('can send only in a transaction');
   const [known] = await client.admin.describeTransactions(['shop-1']);
   expect(known).toMatchObject({ state: 'CompleteCommit', producerEpoch: 3, partitions: [], error: undefined });
 });
@@ -106,8 +106,8 @@ test('within a transaction, the producer rejects a nested one, a plain send, and
   await client.admin.createTopic({ name: 'orders' });
   const producer = client.producer({ transactionalId: 'shop-1' });
   await producer.transaction(async (tx) => {
-    await expect(producer.transaction(() => {})).rejects.toThrow('a transaction within another');
-    await expect(producer.send({ topic: 'orders', value: 'past' })).rejects.toThrow('sends in transactions only');
+    await expect(producer.transaction(() => {})).rejects.toThrow('a transaction cannot be nested in another');
+    await expect(producer.send({ topic: 'orders', value: 'past' })).rejects.toThrow('can send only in a transaction');
     expect(() => tx.commit(undefined as never)).toThrow('write tx.commit(consumer, records)');
     tx.send({ topic: 'orders', value: 'within' });
   });

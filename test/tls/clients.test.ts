@@ -128,7 +128,7 @@ test('a client trusts no node that it was not told to', async () => {
   await expect(sdk({ sslKeystoreLocation: expired.keystore })).rejects.toThrow(/late.pem expired on/);
   await expect(sdk({ sslKeystoreLocation: '/no/such.pem' })).rejects.toThrow('ENOENT');
   await using client = await sdk();
-  expect(() => client.producer({ sslKeystoreLocation: alice.keystore })).toThrow('give it to connect');
+  expect(() => client.producer({ sslKeystoreLocation: alice.keystore })).toThrow('pass it to connect()');
 });
 
 test('a certificate that is only requested has to be good all the same', async () => {

@@ -223,7 +223,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
    */
   run(options: RunOptions): Promise<void> {
     if (this.#running !== undefined || this.#closing.signal.aborted)
-      throw usageError('INVALID_REQUEST', `the consumer ${this.#running ? 'runs already' : 'is closed'}`);
+      throw usageError('INVALID_REQUEST', `the consumer ${this.#running ? 'is already running' : 'is closed'}`);
     checkOptions(options, runOptions);
     checkRunOptions(options);
     const ended = this.#beginLoop();
@@ -272,9 +272,9 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   #forTransaction(): GroupSession {
-    const hint = 'for await (const records of consumer.batches()), with a transaction for each batch';
+    const hint = 'use for await (const records of consumer.batches()), with a transaction for each batch';
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'a transaction commits what run works on', hint);
+      throw usageError('INVALID_REQUEST', 'a transaction cannot commit the offsets of a consumer during run', hint);
     return this.#requireGroup('commit in a transaction');
   }
 
@@ -287,7 +287,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
    */
   commitLater(record: ConsumerRecord): void {
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'commitLater is not allowed', 'run commits by itself what is finished');
+      throw usageError('INVALID_REQUEST', 'commitLater is not allowed', 'run commits processed records automatically');
     this.#requireGroup('commitLater').commitLater(record);
   }
 
@@ -332,9 +332,9 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
    * loop.
    */
   #beginLoop(): () => void {
-    const hint = 'run({ concurrency: 16, handle }) works on many records at once';
+    const hint = 'use run({ concurrency: 16, handle }) to process records concurrently';
     if (this.#isInLoop && this.#group !== undefined)
-      throw usageError('INVALID_REQUEST', 'another loop takes the records of this consumer', hint);
+      throw usageError('INVALID_REQUEST', 'another loop is already reading from this consumer', hint);
     this.#isInLoop = true;
     return () => {
       this.#isInLoop = false;
@@ -369,7 +369,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const group = this.#group;
     if (group === undefined || this.#closing.signal.aborted) return this.#poll(maxRecords, options);
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'poll is not allowed', 'run takes the records of this consumer');
+      throw usageError('INVALID_REQUEST', 'poll is not allowed', 'run is already reading from this consumer');
     // The function of a transaction that has timed out must not take records: no transaction would process them.
     const interrupted = TransactionScope.current?.interrupted;
     interrupted?.throwIfAborted();
@@ -411,7 +411,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   #requireGroup(what: string): GroupSession {
     const name = "name a group: client.consumer({ group: 'billing', … })";
-    const end = 'what was not committed comes again; to finish a loop first, abort its signal, and close afterwards';
+    const end = 'uncommitted records are delivered again; to finish a loop first, abort its signal and then call close';
     if (this.#group === undefined) throw usageError('INVALID_GROUP_ID', `${what} without a group`, name);
     if (this.#closing.signal.aborted) throw usageError('INVALID_REQUEST', `${what}: the consumer is closed`, end);
     return this.#group;

@@ -194,7 +194,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     if (typeof work !== 'function')
       throw usageError(
         'INVALID_REQUEST',
-        'a transaction without its function',
+        'transaction() was called without a function',
         'write transaction((tx) => { tx.send(record) })',
       );
     checkOptions(options, { consumer: true });
@@ -292,7 +292,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     if (this.#transactions !== undefined && !this.#isTransactional)
       throw usageError(
         'INVALID_TXN_STATE',
-        'a producer with a transactionalId sends in transactions only',
+        'a producer with a transactionalId can send only in a transaction',
         'await producer.transaction(async (tx) => { tx.send(record); })',
       );
     this.#misspelled.check(record);
@@ -461,8 +461,8 @@ function checkTransactionalSettings(configuration: ProducerParts['configuration'
   const { acks, 'enable.idempotence': isIdempotent } = configuration;
   if (isIdempotent && acks === 'all') return;
   const setting = acks === 'all' ? 'enableIdempotence: false' : `acks: '${acks}'`;
-  const hint = 'leave it out, or the transactionalId';
-  throw new MoldauError('INVALID_CONFIG', `${setting} does not go with a transactionalId`, { hint });
+  const hint = 'remove either this option or the transactionalId';
+  throw new MoldauError('INVALID_CONFIG', `${setting} cannot be combined with a transactionalId`, { hint });
 }
 
 /**

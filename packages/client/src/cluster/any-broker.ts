@@ -110,10 +110,10 @@ export class AnyBroker {
 }
 
 export const UNAVAILABLE_HINT =
-  'does the cluster run with a majority of its controllers, and is this one of its client ports? Name several brokers: one may be down';
+  'check that a majority of the controllers is running and that this is a client port; list several brokers, because one may be down';
 
 const AUTHENTICATION_HINT =
-  'look at security.protocol, sasl.mechanism, username and password; the command line takes them from --config FILE or --user NAME';
+  'check security.protocol, sasl.mechanism, username and password; the command line takes them from --config FILE or --user NAME';
 
 type Attempt<Response> = (
   address: string,
@@ -225,7 +225,7 @@ class BrokerCall<Response> {
     this.cancel();
     if (response !== undefined) return this.#done(undefined, response, this.#repeated);
     const targets = this.#options.address ?? this.#addresses().join(', ');
-    const reason = this.#lastFailure || `no answer within ${Math.round(this.#options.timeoutMs)} ms`;
+    const reason = this.#lastFailure || `no response within ${Math.round(this.#options.timeoutMs)} ms`;
     const isOld = this.#lacksMethod && this.#options.knowsBrokers();
     const error = isOld
       ? new MoldauError('UNSUPPORTED_VERSION', targets, { detail: reason, hint: 'upgrade the brokers to this version' })

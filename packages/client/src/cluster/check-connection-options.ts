@@ -10,7 +10,7 @@ export function checkConnectionOptions(clientOptions: ClientOptions, own: object
   const given: Readonly<Record<string, unknown>> = { securityProtocol: 'PLAINTEXT', ...clientOptions };
   for (const [option, value] of Object.entries(own))
     if (value !== undefined && connectionOption.test(option) && String(value) !== String(given[option]))
-      throw new MoldauError('INVALID_CONFIG', `${option} holds for all connections of a client`, {
-        hint: 'give it to connect',
+      throw new MoldauError('INVALID_CONFIG', `${option} applies to all connections of a client`, {
+        hint: 'pass it to connect()',
       });
 }

@@ -37,6 +37,6 @@ function timestampOf(at: OffsetSpec, now: Timestamp): number {
   if (at === 'end') return -1;
   if (at === 'beginning') return -2;
   const hint = mistakenTime(at.timestamp, now);
-  if (hint !== undefined) throw new MoldauError('INVALID_TIMESTAMP', 'a search by time', { hint });
+  if (hint !== undefined) throw new MoldauError('INVALID_TIMESTAMP', 'an offset lookup by timestamp', { hint });
   return Math.max(Math.trunc(at.timestamp), 0);
 }

@@ -322,22 +322,22 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
 
   /** A broker responds with CORRUPT_MESSAGE only when no replica has a valid copy, so a retry cannot help. */
   #onCorruptRecord(reader: PartitionReader): void {
-    const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition} is damaged on its only replica`;
-    this.#fail(reader, new MoldauError('CORRUPT_MESSAGE', what, { hint: 'seek to an offset behind it' }));
+    const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition} is corrupt on its only replica`;
+    this.#fail(reader, new MoldauError('CORRUPT_MESSAGE', what, { hint: 'seek to a later offset to skip it' }));
   }
 
   #onOutOfRange(reader: PartitionReader): void {
     const policy = this.#configuration['auto.offset.reset'];
     if (policy !== 'none') return reader.seek(this.assignment.resetTo);
     const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition}`;
-    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'seek, or set auto.offset.reset' }));
+    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek, or set auto.offset.reset' }));
   }
 
   #failWithoutStart(reader: PartitionReader): void {
-    const what = `${reader.topic}-${reader.partition}: group ${this.#configuration['group.id']} has no offset there`;
+    const what = `${reader.topic}-${reader.partition}: group ${this.#configuration['group.id']} has no committed offset`;
     this.#fail(
       reader,
-      new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'seek, or set from or auto.offset.reset' }),
+      new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek, or set from or auto.offset.reset' }),
     );
   }
 
@@ -350,8 +350,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     const lost = position > divergingEndOffset && this.#configuration['auto.offset.reset'] === 'none';
     reader.truncated(divergingEndOffset as Offset, divergingEpoch);
     if (!lost) return;
-    const what = `${reader.topic}-${reader.partition} was cut off at ${divergingEndOffset}, ${position} was next`;
-    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'seek, or set auto.offset.reset' }));
+    const what = `${reader.topic}-${reader.partition} was truncated to offset ${divergingEndOffset}, below the position ${position}`;
+    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek, or set auto.offset.reset' }));
   }
 
   #fail(reader: PartitionReader, error: MoldauError): void {

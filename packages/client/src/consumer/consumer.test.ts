@@ -258,7 +258,9 @@ describe('a consumer', () => {
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning', autoOffsetReset: 'none' });
     await read(world, consumer, 100);
     partition.truncate(50, 2);
-    await expect(read(world, consumer, 1)).rejects.toThrow(`cut off at ${partition.endOffset}, 100 was next`);
+    await expect(read(world, consumer, 1)).rejects.toThrow(
+      `truncated to offset ${partition.endOffset}, below the position 100`,
+    );
     consumer.seek(web, { offset: 0 });
     expect(numbers(await read(world, consumer, partition.endOffset))).toEqual(range(0, partition.endOffset));
   });

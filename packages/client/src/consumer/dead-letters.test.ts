@@ -33,8 +33,8 @@ describe('a handler that fails because a signal has aborted', () => {
 });
 
 test.each([
-  ['tx.commit', 'a transaction commits what run works on'],
-  ['commitLater', 'run commits by itself'],
+  ['tx.commit', 'cannot commit the offsets of a consumer during run'],
+  ['commitLater', 'run commits processed records automatically'],
   ['a closed producer', 'the producer is closed'],
 ])('the misuse of %s in a handler ends run, without a retry or a dead letter', async (misuse, message) => {
   const { world, brokers, cluster, join } = await startGroup(1, 3);
@@ -103,7 +103,7 @@ describe('run with a handler that never returns', () => {
     const running = join({ maxPollIntervalMs: 3000 }).run({ handle: never, signal: ending.signal });
     await world.sleep(1000);
     ending.abort();
-    await expect(world.settle(running)).rejects.toThrow('no handler came back for 3000 ms');
+    await expect(world.settle(running)).rejects.toThrow('no handler returned for 3000 ms');
   });
 });
 

@@ -66,7 +66,7 @@ describe('run with a handler that hangs', () => {
     await write(0, 3);
     const consumer = join({ maxPollIntervalMs: 3000 });
     const running = consumer.run({ concurrency: 8, handle: never });
-    await expect(world.settle(running)).rejects.toThrow('no handler came back for 3000 ms');
+    await expect(world.settle(running)).rejects.toThrow('no handler returned for 3000 ms');
     await world.until(() => groups.members.size === 0);
   });
 
@@ -95,7 +95,7 @@ describe('run with a handler that hangs', () => {
     ending.abort();
     await world.settle(running);
     await world.until(() => groups.members.size === 0);
-    await expect(world.settle(consumer.poll())).rejects.toThrow('it took no records for 3000 ms');
+    await expect(world.settle(consumer.poll())).rejects.toThrow('the application did not poll for 3000 ms');
   });
 
   test('is abandoned when close times out, and the processed records are committed', async () => {

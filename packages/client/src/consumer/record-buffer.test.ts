@@ -21,7 +21,7 @@ test('a batch that cannot be decoded is reported with the next offset, after all
   buffer.add(Buffer.concat([good, bad]));
   const take = (position: number) => buffer.take(position as Offset, 10, []);
   expect(take(0)).toBe(2);
-  expect(() => take(2)).toThrow(/^web-3 at offset 2 .*; the next offset that may be read is 4$/);
+  expect(() => take(2)).toThrow(/^web-3 at offset 2 .*; to skip this batch, seek to offset 4$/);
 });
 
 test('a record is a plain object with plain Buffers, wherever its batch lies in memory', () => {
@@ -118,5 +118,5 @@ test.each([
 });
 
 test('a compacted batch with an offset outside of it is reported as corrupt', () => {
-  expect(() => withDeltas([0, 60], 4).take(0 as Offset, 10, [])).toThrow(/invalid offset 60.* may be read is 5$/);
+  expect(() => withDeltas([0, 60], 4).take(0 as Offset, 10, [])).toThrow(/invalid offset 60.* seek to offset 5$/);
 });

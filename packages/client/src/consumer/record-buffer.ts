@@ -122,7 +122,7 @@ export class RecordBuffer {
       // The records are valid, but this client lacks the codec.
       if (cause instanceof MoldauError && cause.error === 'UNSUPPORTED_COMPRESSION_TYPE') throw cause;
       const what = `${topic}-${partition} at offset ${baseOffset(chunk, at)} (${(cause as Error).message})`;
-      const hint = `the next offset that may be read is ${nextOffset(chunk, at)}`;
+      const hint = `to skip this batch, seek to offset ${nextOffset(chunk, at)}`;
       throw new MoldauError('CORRUPT_MESSAGE', what, { hint, cause });
     }
   }

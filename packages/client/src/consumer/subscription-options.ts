@@ -30,11 +30,11 @@ export interface SubscriptionOptions {
 /** Throws INVALID_CONFIG if the options are malformed or contradict each other. */
 export function checkSubscription(options: SubscriptionOptions, group: string): void {
   const { topics = [], pattern = '', assignments = [], from } = options;
-  if (options.group === '') throw invalidConfig("group ''", 'name one, or leave it out to read without a group');
+  if (options.group === '') throw invalidConfig("group ''", 'name a group, or omit the option to read without one');
   if (!Array.isArray(topics) || topics.some((topic) => typeof topic !== 'string' || topic === ''))
     throw invalidConfig(`topics ${JSON.stringify(topics)}`, "write a list of names: ['orders']");
   if (typeof pattern !== 'string')
-    throw invalidConfig(`pattern ${pattern}`, "write a text for whole names: 'orders-.*'");
+    throw invalidConfig(`pattern ${pattern}`, "write a string that matches whole topic names: 'orders-.*'");
   if (!Array.isArray(assignments))
     throw invalidConfig(
       `assignments ${JSON.stringify(assignments)}`,
@@ -48,11 +48,11 @@ export function checkSubscription(options: SubscriptionOptions, group: string): 
   }
   const isSubscribed = topics.length > 0 || pattern !== '';
   if (!isSubscribed && assignments.length === 0)
-    throw invalidConfig(`group '${group}' without topics`, "say what it reads: topics: ['orders']");
+    throw invalidConfig(`group '${group}' without topics`, "list the topics to read: topics: ['orders']");
   if (isSubscribed && assignments.length > 0)
     throw invalidConfig(
       `group '${group}' with topics and assignments`,
-      'leave one out: a group shares out whole topics',
+      'remove one of them: a member either subscribes to topics or reads fixed partitions',
     );
 }
 

@@ -186,7 +186,11 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
         for (const topic of this.#accumulator.topics.values())
           this.#settler.failTopic(
             topic,
-            input.error ?? new MoldauError('REQUEST_TIMED_OUT', `${topic.name}: producer closed`),
+            input.error ??
+              new MoldauError(
+                'REQUEST_TIMED_OUT',
+                `${topic.name}: the producer was closed before the records were acknowledged`,
+              ),
             this.#now,
           );
         return;
@@ -344,8 +348,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       const overdueAt = (batch.acceptedAt + timeoutMs) as Instant;
       if (this.#now < overdueAt) return this.#wakeAt(overdueAt);
       const { lastError } = batch;
-      const reason = lastError === undefined ? 'no answer' : lastError.error;
-      const what = `${partition.topic}-${partition.partition}: not acknowledged within ${timeoutMs} ms, last ${reason}`;
+      const reason = lastError === undefined ? 'no response' : `last error ${lastError.error}`;
+      const what = `${partition.topic}-${partition.partition}: not acknowledged within ${timeoutMs} ms, ${reason}`;
       const hint = lastError?.hint ?? DIAGNOSIS_HINT;
       const error = new MoldauError('REQUEST_TIMED_OUT', what, { hint, cause: lastError });
       this.#settler.fail(partition, batch, error, this.#now);
@@ -395,11 +399,11 @@ function writeDenied(topic: string, view: ClusterView): MoldauError {
 }
 
 function throttled({ topic, partition }: PartitionQueue): MoldauError {
-  const hint = 'send less, or raise the limit: see moldau quotas list';
+  const hint = 'send less, or raise the quota: see moldau quotas list';
   return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `${topic}-${partition}`, { hint });
 }
 
 function unreachable({ topic, partition }: PartitionQueue, { node, address }: ProduceLink): MoldauError {
-  const hint = 'start it, or let its advertised.listeners name an address that clients reach';
+  const hint = 'start the broker, or set its advertised.listeners to an address that clients can reach';
   return new MoldauError('BROKER_NOT_AVAILABLE', `${topic}-${partition} (broker ${node} at ${address})`, { hint });
 }

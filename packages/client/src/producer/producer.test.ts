@@ -151,7 +151,7 @@ describe('a producer', () => {
     const found = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: { timestamp: seconds } }]);
     await expect(world.settle(found)).rejects.toThrow(right);
     const early = producer.send({ topic: 'web', value: 'a', timestamp: -14_182_940_000 });
-    await expect(world.settle(early)).rejects.toThrow('times count from 1970 on');
+    await expect(world.settle(early)).rejects.toThrow('an earlier time is not allowed');
   });
 
   test('sends a record above batch.size alone, and rejects one above max.request.size at once', async () => {
@@ -210,7 +210,7 @@ describe('a producer', () => {
     await world.settle(producer.send({ topic: 'web', value: 'first' }));
     partition!.injectedErrors.push(...Array(100).fill(Errors.NOT_ENOUGH_REPLICAS));
     const overdue = producer.send({ topic: 'web', value: 'second' });
-    await expect(world.settle(overdue)).rejects.toThrow(/3000 ms, last NOT_ENOUGH_REPLICAS/);
+    await expect(world.settle(overdue)).rejects.toThrow(/3000 ms, last error NOT_ENOUGH_REPLICAS/);
     partition!.injectedErrors.length = 0;
     await world.settle(producer.send({ topic: 'web', value: 'third' }));
     expect(values(partition!)).toEqual(['first', 'third']);

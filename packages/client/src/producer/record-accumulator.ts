@@ -206,9 +206,11 @@ function unknownPartition(topic: string, index: number | undefined, partitions: 
 
 function blockedTooLong({ name, partitions }: TopicQueue, maxBlockMs: number): MoldauError {
   const known = partitions.length > 0;
-  const what = known ? `the buffer had no room for a record for ${name}` : `nobody told where ${name} is`;
+  const what = known
+    ? `no buffer space became available for a record for ${name}`
+    : `no metadata arrived for topic ${name}`;
   const hint = known
-    ? 'wait for room() when enqueue answers false, or raise buffer.memory'
-    : 'is the cluster running, and is bootstrap.servers right?';
+    ? 'wait for room() when enqueue returns false, or raise buffer.memory'
+    : 'check that the cluster is running and that bootstrap.servers is correct';
   return new MoldauError('REQUEST_TIMED_OUT', `${what} within ${maxBlockMs} ms`, { hint });
 }

@@ -2,7 +2,7 @@ import { type ErrorName, type Instant, MoldauError } from '@moldau/core';
 import type { PartitionQueue } from './partition-queue.ts';
 
 /** The hint for errors that have none of their own. */
-export const DIAGNOSIS_HINT = 'moldau doctor or the logs of the brokers may say why';
+export const DIAGNOSIS_HINT = "run moldau doctor, or check the brokers' logs";
 /** Longer than a leader election should take. */
 const STALL_MS = 3000;
 /** A storage error that lasts this long needs an operator, so it is reported sooner. */

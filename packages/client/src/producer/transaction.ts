@@ -123,7 +123,7 @@ export class OpenTransaction implements Transaction {
 
   #checkIsOpen(what: string): void {
     if (!this.#hasEnded) return;
-    const hint = 'await all that belongs to the transaction before its function returns';
-    throw usageError('INVALID_TXN_STATE', `${what}: the transaction is over`, hint);
+    const hint = 'await all work of the transaction before its function returns';
+    throw usageError('INVALID_TXN_STATE', `${what}: the transaction has ended`, hint);
   }
 }

@@ -76,8 +76,8 @@ export class Transactions {
   /** The claims learn the outcome before the caller does, and before the next transaction begins. */
   run<Result>(work: (transaction: Transaction) => Promise<Result> | Result, claims: readonly Claim[]): Promise<Result> {
     if (this.#isWithinOpen) {
-      const hint = 'each would wait for the other: send with the outer one, or begin when that has ended';
-      const error = usageError('INVALID_TXN_STATE', 'a transaction within another', hint);
+      const hint = 'nested transactions would deadlock: use the outer one, or begin the next after it has ended';
+      const error = usageError('INVALID_TXN_STATE', 'a transaction cannot be nested in another', hint);
       for (const claim of claims) claim.rejected(error);
       return Promise.reject(error);
     }
@@ -159,7 +159,7 @@ export class Transactions {
       const transactionTimeoutMs = configuration['transaction.timeout.ms'];
       const transactionalId = this.#coordinator.name;
       const request = { transactionalId, transactionTimeoutMs, producerId: NO_PRODUCER, producerEpoch: -1 };
-      const response = await this.#callWithRetries('the start of the producer', (timeoutMs) =>
+      const response = await this.#callWithRetries('the initialization of the producer', (timeoutMs) =>
         this.#coordinator.call(methods.Data.InitProducerId, request, timeoutMs),
       );
       this.#setIdentity(response);
@@ -180,7 +180,7 @@ export class Transactions {
       };
       this.#interrupt = interrupt;
       const timer = ports.timers.at(until, () =>
-        interrupt(this.#toError('its function', Errors.TRANSACTION_ABORTABLE)),
+        interrupt(this.#toError('the function of the transaction', Errors.TRANSACTION_ABORTABLE)),
       );
       scope
         .run(work)
@@ -294,14 +294,15 @@ export class Transactions {
       ...permissionHint(code, ['WRITE', 'transactional id', id], ...permissions, this.#coordinator),
     };
     if (!fencingErrors.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, options);
-    const hint = 'make a new producer to go on; each that works at the same time needs a transactionalId of its own';
+    const hint =
+      'create a new producer to continue; producers that run concurrently each need their own transactionalId';
     this.#fenced = new MoldauError('PRODUCER_FENCED', `transactional id ${id}`, { hint });
     return this.#fenced;
   }
 
   #unknownOutcome(cause: unknown): MoldauError {
-    const what = `whether the last transaction of ${this.#coordinator.name} counts`;
-    const hint = 'all of it is there or nothing: look before you send it again';
+    const what = `the outcome of the last transaction of ${this.#coordinator.name} is unknown`;
+    const hint = 'it is either committed or aborted as a whole: check which before you send it again';
     return new MoldauError('REQUEST_TIMED_OUT', what, { hint, cause });
   }
 
@@ -321,10 +322,10 @@ export class Transactions {
 
 function hintFor(code: number): { hint?: string } {
   if (code === Errors.TRANSACTION_ABORTABLE)
-    return { hint: 'it was open for longer than transactionTimeoutMs: do less in it, or set that higher' };
+    return { hint: 'it was open for longer than transactionTimeoutMs: shorten it, or raise that option' };
   if (code === Errors.INVALID_TRANSACTION_TIMEOUT)
-    return { hint: 'set transactionTimeoutMs lower, or transaction.max.timeout.ms of the brokers higher' };
+    return { hint: 'lower transactionTimeoutMs, or raise transaction.max.timeout.ms on the brokers' };
   if (code === Errors.UNKNOWN_MEMBER_ID || code === Errors.ILLEGAL_GENERATION || code === Errors.STALE_MEMBER_EPOCH)
-    return { hint: 'another member has the partitions now, and reads these records again' };
+    return { hint: 'another member owns the partitions now, and reads these records again' };
   return {};
 }

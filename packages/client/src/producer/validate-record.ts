@@ -26,7 +26,10 @@ export function validateRecord(
     const [problem, hint] = wrongField(record);
     return invalidCall(`${describeRecord(record.topic)}: ${problem}`, { hint });
   }
-  const hint = timestamp < NO_TIMESTAMP ? 'times count from 1970 on' : mistakenTime(timestamp, now);
+  const hint =
+    timestamp < NO_TIMESTAMP
+      ? 'use milliseconds since 1970; an earlier time is not allowed'
+      : mistakenTime(timestamp, now);
   return hint === undefined
     ? undefined
     : new MoldauError('INVALID_TIMESTAMP', `a record for ${record.topic}`, { hint });

@@ -4,7 +4,7 @@ import { partitionName } from './held-partition.ts';
 
 export function notHeld(
   partition: TopicPartition,
-  hint = 'only the member that has a partition commits its offsets',
+  hint = 'only the member that owns a partition can commit its offsets',
 ): MoldauError {
   return new MoldauError('UNKNOWN_MEMBER_ID', `${partitionName(partition)} is not assigned to this consumer`, { hint });
 }

@@ -149,13 +149,15 @@ export class GroupMember {
   }
 
   #notMember(): MoldauError {
-    const hint = 'what was not committed comes again, to this or another member';
-    return new MoldauError('UNKNOWN_MEMBER_ID', `no member of group ${this.#coordinator.name} now`, { hint });
+    const hint = 'the group delivers uncommitted records again, to this or another member';
+    return new MoldauError('UNKNOWN_MEMBER_ID', `the consumer is not a member of group ${this.#coordinator.name}`, {
+      hint,
+    });
   }
 
   #commitTimedOut(): MoldauError {
-    const hint = 'does the cluster run with a majority of its controllers?';
-    return new MoldauError('REQUEST_TIMED_OUT', `a commit of group ${this.#coordinator.name}`, { hint });
+    const hint = 'check that a majority of the controllers is running';
+    return new MoldauError('REQUEST_TIMED_OUT', `the offset commit of group ${this.#coordinator.name}`, { hint });
   }
 
   #connect(): void {
@@ -209,8 +211,10 @@ export class GroupMember {
     if (!this.#isActive) return;
     this.#coordinator.forget();
     if (end.kind !== 'unimplemented') return this.#connectLater();
-    const hint = 'consumers need brokers of this version for a group: upgrade it';
-    this.#fail(new MoldauError('UNSUPPORTED_VERSION', `the broker at ${address} has no groups`, { hint }));
+    const hint = 'upgrade the brokers to the version of this SDK';
+    this.#fail(
+      new MoldauError('UNSUPPORTED_VERSION', `the broker at ${address} does not support consumer groups`, { hint }),
+    );
   }
 
   #disconnect(): void {
@@ -341,7 +345,7 @@ function topicKey({ topicId }: GroupPartition): string {
 }
 
 const hints: Readonly<Record<number, string>> = {
-  [Errors.UNRELEASED_INSTANCE_ID]: 'give each member a groupInstanceId of its own',
-  [Errors.FENCED_INSTANCE_ID]: 'give each member a groupInstanceId of its own',
-  [Errors.GROUP_MAX_SIZE_REACHED]: 'set group.consumer.max.size higher on the brokers',
+  [Errors.UNRELEASED_INSTANCE_ID]: 'give each member a unique groupInstanceId',
+  [Errors.FENCED_INSTANCE_ID]: 'give each member a unique groupInstanceId',
+  [Errors.GROUP_MAX_SIZE_REACHED]: 'raise group.consumer.max.size on the brokers',
 };

@@ -146,7 +146,7 @@ describe('members of a group', () => {
     expect(groups.members.size).toBe(1);
     await world.sleep(2000);
     expect(groups.members.size).toBe(0);
-    await expect(world.settle(consumer.poll())).rejects.toThrow('took no records for 30000 ms');
+    await expect(world.settle(consumer.poll())).rejects.toThrow('did not poll for 30000 ms');
     expect(numbers(await world.settle(consumer.poll()))[0]).toBe(0);
   });
 
@@ -209,7 +209,7 @@ describe('members of a group', () => {
     await world.settle(consumer.poll());
     for (const broker of [1, 2, 3]) brokers.kill(broker);
     const began = world.now;
-    await expect(world.settle(consumer.commit())).rejects.toThrow('a commit of group billing');
+    await expect(world.settle(consumer.commit())).rejects.toThrow('the offset commit of group billing');
     expect(world.now - began).toBeLessThan(21_000);
   });
 
@@ -239,7 +239,7 @@ describe('members of a group', () => {
     const web = { topic: 'web', partition: 0 };
     const client = (own: Partial<ConsumerOptions> = {}) => join({ from: undefined as never, ...own });
     const lost = client();
-    await expect(world.settle(lost.poll())).rejects.toThrow('web-0: group billing has no offset');
+    await expect(world.settle(lost.poll())).rejects.toThrow('web-0: group billing has no committed offset');
     await world.settle(lost.close());
     const seeking = client({ onAssigned: () => seeking.seek(web, { offset: 7 }) });
     expect(numbers(await world.settle(seeking.poll()))).toEqual([7, 8, 9]);
@@ -314,7 +314,7 @@ describe('members of a group', () => {
       break;
     }
     void consumer.run({ handle() {} });
-    await expect(world.settle(consumer.poll())).rejects.toThrow('run takes the records');
+    await expect(world.settle(consumer.poll())).rejects.toThrow('run is already reading');
   });
 });
 

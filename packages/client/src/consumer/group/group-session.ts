@@ -246,7 +246,7 @@ export class GroupSession {
     }
     const name = partitionName(partition);
     if (held === undefined && !this.#options.partitions.some((own) => partitionName(own) === name))
-      throw notHeld(partition, 'seek in onAssigned, or when a poll has given records');
+      throw notHeld(partition, 'seek in onAssigned, or after a poll has returned records');
     this.#pendingSeeks.set(name, to);
     return false;
   }
@@ -272,7 +272,7 @@ export class GroupSession {
       if (partition === undefined) throw notHeld(target);
       if (!Number.isSafeInteger(offset) || offset < 0)
         throw invalidCall(`offset ${offset} of ${partitionName(target)} is not valid`, {
-          hint: 'commit that of the next record to read',
+          hint: 'commit the offset of the next record to read',
         });
       if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(target);
       return this.#commitOf(partition, offset);
@@ -466,10 +466,10 @@ export class GroupSession {
 
   /** Leaves the group because the application has exceeded `max.poll.interval.ms`, so that other members can take over. */
   #onPollTimeout(isRun: boolean): void {
-    const reason = isRun ? 'no handler came back' : 'it took no records';
+    const reason = isRun ? 'no handler returned' : 'the application did not poll';
     const what = `${reason} for ${this.#pollTimer.intervalMs} ms, so the consumer left group ${this.#options.group}`;
-    const advice = isRun ? 'give what the handler waits for a time limit' : 'take fewer at a time (maxPollRecords)';
-    const error = new MoldauError('UNKNOWN_MEMBER_ID', what, { hint: `${advice}, or set maxPollIntervalMs higher` });
+    const advice = isRun ? 'add a timeout to the handler' : 'lower maxPollRecords';
+    const error = new MoldauError('UNKNOWN_MEMBER_ID', what, { hint: `${advice}, or raise maxPollIntervalMs` });
     this.#leave(error);
     this.#consumer.timedOut(error);
   }
@@ -494,6 +494,6 @@ export class GroupSession {
 }
 
 function unknownOutcome(group: string): MoldauError {
-  const what = `nobody answers whether the last transaction counts, so the consumer left group ${group}`;
-  return new MoldauError('REQUEST_TIMED_OUT', what, { hint: 'ask for records again: it goes on where the group is' });
+  const what = `the outcome of the last transaction is unknown, so the consumer left group ${group}`;
+  return new MoldauError('REQUEST_TIMED_OUT', what, { hint: 'poll again to resume at the committed offsets' });
 }

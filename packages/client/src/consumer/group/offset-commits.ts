@@ -121,7 +121,7 @@ function isTransient({ error, retriable }: MoldauError): boolean {
   return retriable || error === 'STALE_MEMBER_EPOCH';
 }
 
-const REASSIGNED_HINT = 'another member has the partition now, and begins at the last commit';
+const REASSIGNED_HINT = 'another member owns the partition now, and resumes at the last committed offset';
 
 const hints: Readonly<Record<number, string>> = {
   [Errors.UNKNOWN_MEMBER_ID]: REASSIGNED_HINT,
