@@ -178,7 +178,7 @@ test('Check finds all that was acknowledged', async () => {
 
 test('plays a recording that is chosen by keyboard or dropped, and rejects other files', async () => {
   const file = join(directory, 'seed.json');
-  const words = ['packages/simulator/src/main.ts', '--seed', '1', '--until', '12000', '--film', file];
+  const words = ['packages/simulator/src/main.ts', '--seed', '1', '--until', '12000', '--record', file];
   await expect(promisify(execFile)(process.execPath, words)).rejects.toMatchObject({ code: 4 }); // stopped by --until
   await using dark = await visitConsole(`${ready.console}#/glass`, { theme: 'dark' });
   const { page } = dark;

@@ -47,7 +47,7 @@ export const views: readonly View[] = [
   { name: 'record', fragment: '#/topics/web/records?where=value.status>=500&open=1:2', sign: table('Headers') },
   { name: 'produce', fragment: '#/topics/web/records', act: press('Produce', 'tea'), sign: text('moldau produce') },
   {
-    name: 'send-back',
+    name: 'redrive',
     fragment: '#/topics/orders.dead/records',
     act: press('Redrive'),
     sign: table('Destinations'),
@@ -62,14 +62,14 @@ export const views: readonly View[] = [
   },
   { name: 'brokers', fragment: '#/brokers', sign: table('Brokers', 'MB') },
   { name: 'broker', fragment: '#/brokers/2', sign: table('Partitions') },
-  { name: 'moves', fragment: '#/moves', sign: text('No reassignment is running') },
-  { name: 'new-move', fragment: '#/moves/new?what=drain&broker=2', sign: table('Plan') },
+  { name: 'reassignments', fragment: '#/moves', sign: text('No reassignment is running') },
+  { name: 'new-reassignment', fragment: '#/moves/new?what=drain&broker=2', sign: table('Plan') },
   { name: 'connections', fragment: '#/clients', sign: table('Connections') },
   { name: 'security', fragment: '#/security', sign: table('Topics', 'User:alice') },
-  { name: 'who-may', fragment: '#/security?open=web', sign: table('Permissions') },
-  { name: 'rules', fragment: '#/security/rules', sign: table('ACLs') },
-  { name: 'new-rule', fragment: '#/security/rules', act: press('New ACL', 'carol'), sign: text('moldau acls add') },
-  { name: 'ask', fragment: '#/security/ask?principal=bob&name=web', sign: table('ACLs') },
+  { name: 'permissions', fragment: '#/security?open=web', sign: table('Permissions') },
+  { name: 'acls', fragment: '#/security/rules', sign: table('ACLs') },
+  { name: 'new-acl', fragment: '#/security/rules', act: press('New ACL', 'carol'), sign: text('moldau acls add') },
+  { name: 'check-access', fragment: '#/security/ask?principal=bob&name=web', sign: table('ACLs') },
   { name: 'users', fragment: '#/security/users', sign: text('No users yet') },
   { name: 'roles', fragment: '#/security/roles', sign: text('No roles yet') },
   { name: 'quotas', fragment: '#/security/quotas', act: press('New quota', 'alice'), sign: text('moldau quotas') },
@@ -80,7 +80,7 @@ export const views: readonly View[] = [
     act: (page) => page.keyboard.press('/'),
     sign: (page) => dialog(page).getByText('orders.dead'),
   },
-  { name: 'keys', fragment: '#/moves', act: (page) => page.keyboard.press('?'), sign: text('go to Topics') },
+  { name: 'shortcuts', fragment: '#/moves', act: (page) => page.keyboard.press('?'), sign: text('go to Topics') },
 ];
 
 /** Closes any open dialog and shows the view. */

@@ -203,9 +203,9 @@ describe('the cluster', () => {
   test('reports its brokers, its quorum and its clients', async () => {
     expect(await api.json('GET cluster')).toMatchObject({ brokers: 3, findings: [] });
     expect((await api.json('GET quorum')).voters).toHaveLength(3);
-    const figures = async () => (await api.json('GET brokers/figures')).brokers;
+    const stats = async () => (await api.json('GET brokers/figures')).brokers;
     await expect
-      .poll(figures, polling)
+      .poll(stats, polling)
       .toMatchObject([1, 2, 3].map((id) => ({ id, answers: true, bytesIn: expect.any(Number) })));
     const held = (await api.json('GET brokers/2/partitions')).partitions.filter(
       ({ topic }: ReassignmentRow) => topic === 'web',

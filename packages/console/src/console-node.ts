@@ -59,7 +59,7 @@ export interface ConsoleNode {
   wasReady(): boolean;
   readonly access: Access;
   readonly logins: Logins | undefined;
-  readonly figures: StatsSource;
+  readonly stats: StatsSource;
   readonly metadataLog: MetadataReader;
   /** The services of this node's peer port. */
   readonly peerServices: Services;

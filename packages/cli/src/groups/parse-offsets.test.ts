@@ -52,7 +52,7 @@ test.each([
   ['mail,web,0,1', "saved: it has no offsets of group 'billing'"],
   ['', "saved: it has no offsets of group 'billing'"],
   ['{"partitions":[{"topic":"web"}]}', 'saved: entry 1 is not { "topic": "web", "partition": 0, "offset": 42 }'],
-  ['{', 'saved: it is no JSON: '],
+  ['{', 'saved: invalid JSON: '],
 ])('%j is refused with its reason', (text, reason) => expect(() => parse(text)).toThrow(reason));
 
 test('what `describe --json` prints calls the offset currentOffset', () => {

@@ -78,7 +78,7 @@ async function describe(context: RequestContext): Promise<DescribedGroup> {
 }
 
 async function trend({ node, user, params }: RequestContext): Promise<GroupTrend> {
-  const { groups } = await node.figures.groups({ groups: [params.group!], partitions: true, history: true });
+  const { groups } = await node.stats.groups({ groups: [params.group!], partitions: true, history: true });
   const topics = describable(user, groups[0]?.topics ?? []);
   const timed = topics.filter(({ overMs }) => overMs > 0);
   const rate = (counter: 'written' | 'read') =>
@@ -143,13 +143,7 @@ async function reset(context: RequestContext): Promise<ResetResult> {
   const theirs = offered && new Set(offered.map(topicPartitionName));
   const partitions = scope.filter((place) => theirs?.has(topicPartitionName(place)) ?? true);
   if (partitions.length === 0)
-    throw new HttpError(
-      409,
-      'NO_OFFSET',
-      'no offsets to reset',
-      '',
-      'name the topics for which to set offsets',
-    );
+    throw new HttpError(409, 'NO_OFFSET', 'no offsets to reset', '', 'name the topics for which to set offsets');
   for (const topic of new Set(partitions.map((place) => place.topic))) user.authorize('read', 'topic', topic);
   const before = new Map(committed.map((place) => [topicPartitionName(place), place.offset]));
   const planned = await planReset(cluster, partitions, before, target);

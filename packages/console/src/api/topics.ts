@@ -52,7 +52,7 @@ async function topicStats({ node, user, query }: RequestContext): Promise<TopicS
   const names = readQuery(query, { names: optional(text) }, ['names']).names?.split(',') ?? [];
   if (names.length > NAMES_MAX) throw invalidRequest(`${names.length} names`, `request at most ${NAMES_MAX}`);
   for (const name of names) user.authorize('describe', 'topic', name);
-  const nodes = [...(await node.figures.nodes(names)).values()].filter((its) => its !== undefined);
+  const nodes = [...(await node.stats.nodes(names)).values()].filter((its) => its !== undefined);
   const responding = new Set(nodes.map(({ nodeId }) => nodeId));
   return names.map((name) => {
     const allowed = user.allowed('topic', name);

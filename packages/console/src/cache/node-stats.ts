@@ -7,9 +7,9 @@ import { Rates } from './rates.ts';
 /** Readings arrive irregularly, every one or two seconds. */
 export const ratesOf = perNode((node: ConsoleNode) => new Rates(node.clock, 1500));
 
-export const nodeStatsOf = perNode((node: ConsoleNode) => new CachedValue(node, 900, () => node.figures.nodes()));
+export const nodeStatsOf = perNode((node: ConsoleNode) => new CachedValue(node, 900, () => node.stats.nodes()));
 
-export const groupStatsOf = perNode((node: ConsoleNode) => new CachedValue(node, 1900, () => node.figures.groups()));
+export const groupStatsOf = perNode((node: ConsoleNode) => new CachedValue(node, 1900, () => node.stats.groups()));
 
 /** Converts a stat to null if it is unknown, which nodes report as -1. */
 export function known(stat: number | undefined, unit = 1): number | null {

@@ -4,7 +4,7 @@ export const RECORDING_FORMAT = 'moldau-film-1';
 /** The recording of a seed with 20 partitions is about a third of this size. */
 export const RECORDING_BYTES_MAX = 128_000_000;
 
-/** The JSON that `npm run sim -- --seed S --film FILE` writes. */
+/** The JSON that `npm run sim -- --seed S --record FILE` writes. */
 export interface Recording {
   readonly format: typeof RECORDING_FORMAT;
   readonly title: string;

@@ -115,7 +115,7 @@ class Sampler<Row> {
   #fail(thrown: unknown): void {
     const known = toHttpError(thrown);
     const { failure: error } =
-      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the view failed', '', 'see the log of the node');
+      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the view failed', '', 'see the node log');
     if (error.what === this.#error?.what) return;
     if (known === undefined)
       this.#node.logger.error('a view of the console failed', { reason: (thrown as Error).stack });

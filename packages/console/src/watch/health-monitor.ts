@@ -46,7 +46,7 @@ export class HealthMonitor {
       const delayMs = loopDelayP99Micros / 1000;
       const isLate = this.#lasts(`loop ${broker}`, delayMs > LOOP_DELAY_MS_MAX, MINUTE);
       if (flushRunningMs > FLUSH_MS_MAX) return { broker, why: `a flush takes ${formatDuration(flushRunningMs)}` };
-      return isLate ? { broker, why: `its event loop is ${formatDuration(delayMs)} late` } : [];
+      return isLate ? { broker, why: `its event-loop delay is ${formatDuration(delayMs)}` } : [];
     });
   }
 

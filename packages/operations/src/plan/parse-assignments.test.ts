@@ -32,7 +32,7 @@ test("uses the proposal from the output of Kafka's --generate", () => {
     ].join(end);
   for (const end of ['\n', '\r\n'])
     expect(parseAssignments('moves.json', printed(end))).toEqual([{ topic: 'web', partition: 0, replicas: [3, 2] }]);
-  expect(() => parseAssignments('moves.json', 'Current')).toThrow('moves.json: it is no JSON');
+  expect(() => parseAssignments('moves.json', 'Current')).toThrow('moves.json: invalid JSON');
   expect(() => parseAssignments('moves.json', '```json\n{\n}\n```')).toThrow(/^.*$/); // one line
   expect(() => parse({ version: 1, topics: [{ topic: 'web' }] })).toThrow('moldau reassign topic');
 });
@@ -69,7 +69,7 @@ test.each([
   [`${CURRENT}\n${plan([1, 2])}\n${PROPOSED}\n`, 'no plan follows the heading on line 3'],
   [
     `${CURRENT}\n${plan([1, 2])}\n${PROPOSED}\n${plan([3, 2]).slice(0, -1)}`,
-    'it is no JSON: the value that begins on line 4',
+    'invalid JSON: the value that begins on line 4',
   ],
   [plan([3, 2]).replace(/"(\w+)"/g, '\u201c$1\u201d'), 'typographic quotes'],
 ])('%j is rejected: %s', (text, reason) => {

@@ -18,7 +18,7 @@ export function findJson(text: string, fail: (cause: string) => Error): FoundJso
   for (let match = opening.exec(text); match !== null; match = opening.exec(text)) {
     for (; counted < match.index; counted++) if (text[counted] === '\n') line++;
     const end = endOfValue(text, match.index);
-    if (end === undefined) throw fail(`it is no JSON: the value that begins on line ${line} is not closed`);
+    if (end === undefined) throw fail(`invalid JSON: the value that begins on line ${line} is not closed`);
     found.push({ value: parse(text.slice(match.index, end), fail), line, end });
     opening.lastIndex = end;
   }
@@ -42,7 +42,7 @@ function parse(json: string, fail: (cause: string) => Error): unknown {
   try {
     return JSON.parse(json);
   } catch (error) {
-    if (/[\u201c-\u201e]/.test(json)) throw fail('it is no JSON: replace its typographic quotes with "');
-    throw fail(`it is no JSON: ${(error as Error).message.replace(/\s+/g, ' ')}`); // the message quotes whole lines
+    if (/[\u201c-\u201e]/.test(json)) throw fail('invalid JSON: replace its typographic quotes with "');
+    throw fail(`invalid JSON: ${(error as Error).message.replace(/\s+/g, ' ')}`); // the message quotes whole lines
   }
 }

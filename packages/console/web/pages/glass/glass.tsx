@@ -8,7 +8,7 @@ import type { PageProps } from '../../route.ts';
 import { LiveGlass } from './live-glass.tsx';
 import { RecordedGlass } from './recorded-glass.tsx';
 
-const HOW_TO_RECORD = 'create one with: npm run sim -- --seed 7 --film seed-7.json';
+const HOW_TO_RECORD = 'create one with: npm run sim -- --seed 7 --record seed-7.json';
 
 /** `#/glass/TOPIC/N`: replication, live or from a recording. A recording is never uploaded. */
 export function Glass({ route }: PageProps) {

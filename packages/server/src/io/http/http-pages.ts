@@ -168,7 +168,7 @@ export class HttpPages {
         image: node.loader.image,
         access,
         logins,
-        figures: stats,
+        stats,
         peerServices,
         transport,
         clock,
