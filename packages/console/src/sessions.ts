@@ -126,7 +126,7 @@ export class Sessions {
   async #logIn(request: IncomingRequest, presented: Parameters<Logins['logIn']>[0]): Promise<StoredSession> {
     const logins = this.#logins!;
     const result = await logins.logIn(presented, { address: request.remoteAddress, isEncrypted: request.isEncrypted });
-    if ('refused' in result) throw noLogin(result.refused);
+    if ('rejected' in result) throw noLogin(result.rejected);
     const ending = new AbortController();
     const end = () => ending.abort(noLogin('the session has ended'));
     const watch = logins.watch(result.login, end);

@@ -37,17 +37,19 @@ export class HttpAuthenticator {
   logIn(
     credentials: Credentials,
     from: ClientOrigin,
-  ): Promise<{ readonly login: Authentication } | { readonly refused: string }> {
+  ): Promise<{ readonly login: Authentication } | { readonly rejected: string }> {
     const presented = this.challenges.length > 0 ? presentedCredentials(credentials) : undefined;
     if (presented !== undefined)
       return new Promise((resolve) =>
         this.#logins.check(presented, from, (result) =>
-          resolve(result.kind === 'accepted' ? { login: result.authentication } : { refused: result.message }),
+          resolve(result.kind === 'accepted' ? { login: result.authentication } : { rejected: result.message }),
         ),
       );
     const identity = credentials.certificate ?? (this.isRequired ? undefined : ANONYMOUS);
     const wanted = this.challenges.length > 0 ? 'a login' : CERTIFICATE;
-    return Promise.resolve(identity === undefined ? { refused: `this node wants ${wanted}` } : { login: { identity } });
+    return Promise.resolve(
+      identity === undefined ? { rejected: `this node wants ${wanted}` } : { login: { identity } },
+    );
   }
 
   /** Calls `ended` once, when the user's credential is changed or removed, or when the token expires. */

@@ -140,8 +140,8 @@ export class HttpPages {
       { ...(authorization && { authorization }), ...(certificate && { certificate }) },
       from,
     );
-    if ('refused' in result)
-      return [401, `${result.refused}\n`, { 'www-authenticate': [...running.logins.challenges] }];
+    if ('rejected' in result)
+      return [401, `${result.rejected}\n`, { 'www-authenticate': [...running.logins.challenges] }];
     const by = { identity: result.login.identity, remoteAddress: from.address };
     const missing = running.node.access.check(by, 'Metrics', Operation.DESCRIBE, AclResource.CLUSTER, CLUSTER_NAME);
     return missing === undefined ? undefined : [403, `${missing}\n`];
