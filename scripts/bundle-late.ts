@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type { BuildOptions, Metafile } from 'esbuild';
 import { isCurrent } from '../packages/core/src/io/is-current.ts';
 import { buildInParts } from './bundle-in-parts.ts';
-import { keepPlaces } from './pack/keep-places.ts';
+import { rewriteModuleUrls } from './pack/rewrite-module-urls.ts';
 
 const root = dirname(import.meta.dirname);
 const SOURCES = 'packages/server/src/io/console';
@@ -36,7 +36,7 @@ export async function buildLate(folder: string, home: string, owner: string): Pr
     platform: 'node',
     target: 'node24',
     legalComments: 'none',
-    plugins: [keepPlaces((path) => `new URL(${JSON.stringify(path)}, homeOfMoldau()).href`, owner)],
+    plugins: [rewriteModuleUrls((path) => `new URL(${JSON.stringify(path)}, homeOfMoldau()).href`, owner)],
     absWorkingDir: root,
   } satisfies BuildOptions;
   const [served, worker] = await Promise.all([

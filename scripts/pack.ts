@@ -1,4 +1,4 @@
-// `npm run pack`: the packages as users install them, in dist/. It fails where the checksum addon cannot be compiled, unless
+// `npm run pack` writes the installable packages to dist/. It fails if the checksum addon cannot be compiled, unless
 // `--allow-slow-checksum` is given.
 import { globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,20 +1,20 @@
 import { join } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import type { Contents } from './contents.ts';
-import { keepPlaces, type Place } from './keep-places.ts';
-import { oneSdk } from './one-sdk.ts';
+import { type ModuleUrl, rewriteModuleUrls } from './rewrite-module-urls.ts';
+import { shareSdk } from './share-sdk.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-/** It looks up packages by name, so it needs only the location of the file that it ends up in, also in a user's bundle. */
+/** This module resolves packages by name, so it needs only the location of its bundle, which may be a user's. */
 const NATIVE_LOADER = 'packages/records/src/native-module.ts';
 /** `import.meta` is empty where a user's bundler has turned our modules into CommonJS. */
 const OWN_LOCATION = '(import.meta.url ?? __filename)';
-/** CommonJS packages in a module have no `require` of their own. */
+/** CommonJS packages that are bundled into an ES module need a `require`. */
 const banner = `import { createRequire as createRequireOfBundle } from 'node:module';
 const require = createRequireOfBundle(${OWN_LOCATION});`;
 
-/** Runs before anything that an old Node lacks is called. It avoids `Intl`, which takes milliseconds to load. */
+/** Runs before any code that an old Node cannot run. It avoids `Intl`, which takes milliseconds to load. */
 function versionCheck({ name, nodeMin }: Contents): string {
   const [major, minor = 0] = nodeMin.split('.').map(Number);
   return `if (process.versions.node.split('.', 2).reduce((major, minor) => major * 1000 + Number(minor)) < ${major! * 1000 + minor})
@@ -22,8 +22,8 @@ function versionCheck({ name, nodeMin }: Contents): string {
 }
 
 /**
- * Writes `lib/` of the package: modules that share what they have in common, and the libraries once more as CommonJS, for test
- * runners that know nothing else. `external` are the packages that are installed beside it. Returns what went into them.
+ * Writes the package's `lib/`: ES modules with shared chunks, and the libraries again as CommonJS for test runners that need it.
+ * The `external` packages are dependencies and are not bundled. Returns esbuild's metafiles, which list the inputs.
  */
 export async function buildLibrary(
   folder: string,
@@ -33,10 +33,10 @@ export async function buildLibrary(
   const lib = join(folder, 'lib');
   const { name, nodeMin, libraries, programs } = contents;
   const check = versionCheck(contents);
-  const plugins = 'testing' in libraries ? [oneSdk(lib)] : [];
-  const inModule: Place = (path) =>
+  const plugins = 'testing' in libraries ? [shareSdk(lib)] : [];
+  const inModule: ModuleUrl = (path) =>
     path === NATIVE_LOADER ? OWN_LOCATION : `new URL(${JSON.stringify(`../${path}`)}, import.meta.url).href`;
-  const inCommonJs: Place = (path) =>
+  const inCommonJs: ModuleUrl = (path) =>
     path === NATIVE_LOADER ? '__filename' : `new URL(${JSON.stringify(path)}, packageOfMoldau).href`;
   const common = {
     bundle: true,
@@ -55,7 +55,7 @@ export async function buildLibrary(
     splitting: true,
     chunkNames: 'shared-[hash]',
     banner: { js: `${banner}\n${check}` },
-    plugins: [...plugins, keepPlaces(inModule, name)],
+    plugins: [...plugins, rewriteModuleUrls(inModule, name)],
   });
   const commonJs = await build({
     ...common,
@@ -63,7 +63,7 @@ export async function buildLibrary(
     outExtension: { '.js': '.cjs' },
     format: 'cjs',
     banner: { js: `${check}\nconst packageOfMoldau = require('node:url').pathToFileURL(__dirname + '/../').href;` },
-    plugins: [...plugins, keepPlaces(inCommonJs, name)],
+    plugins: [...plugins, rewriteModuleUrls(inCommonJs, name)],
   });
   return [modules.metafile, commonJs.metafile];
 }

@@ -7,16 +7,17 @@ const root = join(import.meta.dirname, '../..');
 /** `from './x.ts'`, `import('@moldau/core')` and the like. */
 const IMPORTS = /(?<=\b(?:from|import) ?\(?)(['"])([^'"]+)\1/g;
 
-/** By path under `packages/`. They are compiled once for both packages. */
+/** The declaration files by their path under `packages/`. They are compiled once for both packages. */
 let declarations: Map<string, string> | undefined;
 
 /**
- * Writes `types/` of the package: declarations of what the entrances show, and of nothing else. They refer to each other by
- * paths, for our packages are in no registry. `entrances` are modules of the checkout.
+ * Writes the package's `types/`, with only the declaration files that the entry points reach. Imports become relative paths,
+ * because the workspace packages are not published. `entryPoints` are paths in the checkout. Declarations that are tagged as
+ * internal are kept, because they have been released.
  */
-export function buildTypes(folder: string, entrances: readonly string[]): void {
+export function buildTypes(folder: string, entryPoints: readonly string[]): void {
   declarations ??= compileDeclarations();
-  const reached = new Set(entrances.map((path) => path.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')));
+  const reached = new Set(entryPoints.map((path) => path.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')));
   for (const file of reached) {
     const declared = declarations.get(file);
     if (declared === undefined) throw new Error(`the types of the package need ${file}, which was not compiled`);
@@ -54,28 +55,28 @@ function declareAll(folder: string): void {
   const compilerOptions = {
     declaration: true,
     emitDeclarationOnly: true,
-    noCheck: true, // `npm run types` checks them
+    noCheck: true, // `npm run types` checks them.
     rootDir: packages,
     outDir: folder,
     typeRoots: [join(root, 'node_modules/@types')],
   };
-  const wanted = {
+  const project = {
     extends: join(root, 'tsconfig.base.json'),
     compilerOptions,
     files: files.map((file) => join(packages, file)),
   };
-  writeFileSync(config, JSON.stringify(wanted));
+  writeFileSync(config, JSON.stringify(project));
   execFileSync(join(root, 'node_modules/.bin/tsc'), ['-p', config], { stdio: 'inherit' });
 }
 
-/** Undefined for what is not ours. */
+/** Returns undefined for a module of Node or of a third party. */
 function declarationOf(name: string, from: string): string | undefined {
   if (name.startsWith('.')) return join(dirname(from), name).replace(/\.ts$/, '.d.ts');
-  const [, folder, entrance = '.'] = /^@moldau\/([^/]+)(\/.+)?$/.exec(name) ?? [];
+  const [, folder, subpath = '.'] = /^@moldau\/([^/]+)(\/.+)?$/.exec(name) ?? [];
   if (folder === undefined) return undefined;
   const manifest = JSON.parse(readFileSync(join(root, 'packages', folder, 'package.json'), 'utf8')) as {
     exports: Record<string, string>;
   };
-  const source = manifest.exports[entrance === '.' ? '.' : `.${entrance}`]!;
+  const source = manifest.exports[subpath === '.' ? '.' : `.${subpath}`]!;
   return join(folder, source).replace(/\.ts$/, '.d.ts');
 }

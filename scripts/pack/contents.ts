@@ -1,6 +1,6 @@
 import { BROKER_NODE_VERSIONS } from '../../packages/server/src/node-versions.ts';
 
-/** What a package is made of. */
+/** The definition of a published package. */
 export interface Contents {
   readonly name: string;
   readonly description: string;
@@ -8,9 +8,9 @@ export interface Contents {
   readonly engines: string;
   /** The code throws at import on an older Node. */
   readonly nodeMin: string;
-  /** What others import, by the name they give behind that of the package, and the module of the checkout. */
+  /** The source file of each importable entry point, by its subpath. `index` is the package's root. */
   readonly libraries: Readonly<Record<string, string>>;
-  /** Started, and never imported. */
+  /** The source file of each entry point that is executed rather than imported. */
   readonly programs: Readonly<Record<string, string>>;
 }
 

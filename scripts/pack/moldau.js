@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command of the package `moldau`. Any Node can read this file, so that an old one is told what is missing.
+// The command of the package `moldau`. Every Node version can parse this file, so an old one prints a clear error.
 const [major] = process.versions.node.split('.');
 if (Number(major) < 24) {
   process.stderr.write(
@@ -7,7 +7,7 @@ if (Number(major) < 24) {
   );
   process.exitCode = 1;
 } else {
-  // Read when the first thread of the pool is wanted.
+  // libuv reads this variable when it first uses its thread pool.
   process.env.UV_THREADPOOL_SIZE = process.env.UV_THREADPOOL_SIZE || '16';
   import('../lib/cli.js');
 }

@@ -7,7 +7,7 @@ import { CHECKSUM_ADDON, CHECKSUM_EXPORT, writeChecksum } from '../compile-check
 import { buildLibrary } from './build-library.ts';
 import { buildTypes } from './build-types.ts';
 import type { Contents } from './contents.ts';
-import { licencesOf } from './licences.ts';
+import { thirdPartyLicenses } from './third-party-licenses.ts';
 import { writePages } from './write-pages.ts';
 
 export interface Manifest {
@@ -17,12 +17,12 @@ export interface Manifest {
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
-/** They hold code for one kind of processor, and choose it when they are installed. */
+/** These packages contain native code, and the installer selects the binary for the platform. */
 const CODECS = ['@node-rs/crc32', 'lz4-napi', 'snappy'];
-/** What its entrance extends: whoever imports that has it already. */
-const EXTENDED = 'testcontainers';
-/** The same, but it asks to run a script when it is installed. So its modules are in ours, and its binaries beside them. */
-const STORE = 'lmdb';
+/** An optional peer dependency: a project that imports `moldau/testcontainers` already has it. */
+const TESTCONTAINERS = 'testcontainers';
+/** lmdb is native too, but has an install script. So its JavaScript is bundled, and only its binaries are dependencies. */
+const LMDB = 'lmdb';
 const root = join(import.meta.dirname, '../..');
 const read = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8')) as Manifest;
 
@@ -31,13 +31,13 @@ export async function writePackage(output: string, contents: Contents): Promise<
   const { name, description, engines, libraries, programs } = contents;
   const folder = join(output, name);
   mkdirSync(folder, { recursive: true });
-  const metafiles = await buildLibrary(folder, contents, [...CODECS, EXTENDED]);
+  const metafiles = await buildLibrary(folder, contents, [...CODECS, TESTCONTAINERS]);
   if ('server' in programs) metafiles.push(await buildConsole(join(folder, CONSOLE_FILES)));
   if ('server' in programs) metafiles.push(await buildLate(join(folder, 'lib'), folder, name));
   if (!writeChecksum(folder))
     process.stderr.write(`${name} gets the slower checksum only: the faster one needs \`cc\` on Linux for x64\n`);
   buildTypes(folder, Object.values(libraries));
-  writeFileSync(join(folder, 'THIRD-PARTY-LICENSES'), licencesOf(root, metafiles));
+  writeFileSync(join(folder, 'THIRD-PARTY-LICENSES'), thirdPartyLicenses(root, metafiles));
   cpSync(join(root, 'LICENSE'), join(folder, 'LICENSE'));
   writePages(folder, name);
   const { version, license } = read('package.json');
@@ -50,24 +50,24 @@ export async function writePackage(output: string, contents: Contents): Promise<
     type: 'module',
     engines: { node: engines },
     exports: {
-      ...Object.fromEntries(Object.entries(libraries).map(entrance)),
+      ...Object.fromEntries(Object.entries(libraries).map(exportEntry)),
       [CHECKSUM_EXPORT]: `./${CHECKSUM_ADDON}`,
       './package.json': './package.json',
     },
     dependencies: Object.fromEntries(CODECS.map((codec) => [codec, codecs![codec]])),
-    ...(EXTENDED in libraries && {
-      peerDependencies: { [EXTENDED]: '>=11' },
-      peerDependenciesMeta: { [EXTENDED]: { optional: true } },
+    ...(TESTCONTAINERS in libraries && {
+      peerDependencies: { [TESTCONTAINERS]: '>=11' },
+      peerDependenciesMeta: { [TESTCONTAINERS]: { optional: true } },
     }),
     ...('server' in programs && addPrograms(folder)),
   };
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
-  const words = ['pack', '--silent', '--pack-destination', output];
-  const packed = execFileSync('npm', words, { cwd: folder, encoding: 'utf8' });
+  const npmArguments = ['pack', '--silent', '--pack-destination', output];
+  const packed = execFileSync('npm', npmArguments, { cwd: folder, encoding: 'utf8' });
   return relative(root, join(output, packed.trim()));
 }
 
-function entrance([name, source]: [string, string]): [string, object] {
+function exportEntry([name, source]: [string, string]): [string, object] {
   const types = `./types/${source.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')}`;
   // Only bundlers read `module`. They cannot turn the `require` calls of the CommonJS file into imports.
   const files = {
@@ -79,16 +79,16 @@ function entrance([name, source]: [string, string]): [string, object] {
   return [name === 'index' ? '.' : `./${name}`, files];
 }
 
-/** What the command and the nodes that it starts need beside their code. Returns what the manifest says of them. */
+/** Adds the files that the command and its nodes need besides their code. Returns their entries for the manifest. */
 function addPrograms(folder: string): object {
   cpSync(join(root, 'protos'), join(folder, 'protos'), { recursive: true });
   mkdirSync(join(folder, 'bin'));
   cpSync(join(root, 'scripts/pack/moldau.js'), join(folder, 'bin/moldau.js'));
-  mkdirSync(join(folder, STORE));
-  writeFileSync(join(folder, STORE, 'package.json'), JSON.stringify({ name: STORE }));
+  mkdirSync(join(folder, LMDB));
+  writeFileSync(join(folder, LMDB, 'package.json'), JSON.stringify({ name: LMDB }));
   const optionalDependencies = {
     ...read('packages/server/package.json').optionalDependencies,
-    ...read(`packages/server/node_modules/${STORE}/package.json`).optionalDependencies,
+    ...read(`packages/server/node_modules/${LMDB}/package.json`).optionalDependencies,
   };
   return { bin: { moldau: 'bin/moldau.js' }, optionalDependencies };
 }

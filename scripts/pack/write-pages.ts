@@ -6,7 +6,7 @@ const LINKS = /\]\((?!https?:)([^)#]+)/g;
 /** Links from a page to the repository's source code and tests, which a package does not contain. */
 const SOURCE_LINKS = /\[([^\]]+)\]\((?:\.\.\/)+(?:packages|scripts|test)\/[^)]*\)/g;
 
-/** Writes the README of a package and all pages that it leads to. What the package has already stays as it is. */
+/** Writes the README of a package and every page that is reachable from it. Existing files are kept. */
 export function writePages(folder: string, name: string): void {
   const readme = readFileSync(join(root, 'scripts/pack/readme', `${basename(name)}.md`), 'utf8');
   const pages = new Map([['README.md', readme]]);

@@ -14,8 +14,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-/** What a program says on stderr in the end. */
-function complaint(words: readonly string[], before = ''): string {
+/** Runs a program until it exits, and returns its stderr. */
+function stderrOf(words: readonly string[], before = ''): string {
   const first = ['--import', `data:text/javascript,${encodeURIComponent(before)}`];
   const { stderr } = spawnSync(process.execPath, [...first, ...words], { cwd: project, encoding: 'utf8' });
   return stderr;
@@ -39,7 +39,7 @@ const embedded = (program: string) => [
   await cluster.stop();`,
 ];
 
-/** Runs with a package as if its part for this machine had not been installed. */
+/** Runs as if the package's native binary for this platform were not installed. */
 function without(name: string, run: () => void): void {
   const [here, aside] = [join(project, 'node_modules', name), join(project, 'aside')];
   renameSync(here, aside);
@@ -59,14 +59,14 @@ async function portInUse(): Promise<{ readonly port: number; free(): void }> {
 const INSTALL =
   'install Moldau again on this machine, with optional dependencies; binaries are available for Linux, macOS and';
 
-test('an old Node is told what is missing', () => {
+test('an old Node prints the version that is required', () => {
   const old = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '20.1.0' } });`;
-  expect(complaint(moldau('up'), old)).toBe(
+  expect(stderrOf(moldau('up'), old)).toBe(
     'moldau: this is Node 20.1.0, and Node 24 or newer is needed; install it from https://nodejs.org\n',
   );
-  expect(complaint(['--eval', "require('moldau/testing')"], old)).toContain('moldau needs Node 24 or newer, and this');
+  expect(stderrOf(['--eval', "require('moldau/testing')"], old)).toContain('moldau needs Node 24 or newer, and this');
   const withoutZstd = old.replace('20.1.0', '22.14.0');
-  expect(complaint(['--eval', "require('@moldau/client')"], withoutZstd)).toContain(
+  expect(stderrOf(['--eval', "require('@moldau/client')"], withoutZstd)).toContain(
     '@moldau/client needs Node 22.15.0 or newer, and this is 22.14.0',
   );
 });
@@ -91,14 +91,14 @@ test('a release cannot be packed without the checksum addon', () => {
   expect([status, stderr]).toEqual([1, expect.stringMatching(/^cannot compile the crc32c addon, .*\n$/)]);
 });
 
-test('parts for this machine that are not installed are named', () => {
+test('a missing native package is named', () => {
   without('@lmdb', () => {
     const missing = `the native binary of lmdb for this platform is missing; ${INSTALL}`;
-    expect(complaint(server('data'))).toContain(missing);
-    expect(complaint(moldau('up', '--port', '0', '--dir', 'cluster'))).toMatch(
+    expect(stderrOf(server('data'))).toContain(missing);
+    expect(stderrOf(moldau('up', '--port', '0', '--dir', 'cluster'))).toMatch(
       new RegExp(`^moldau: node \\d: ${missing}`),
     );
-    expect(complaint(embedded(''))).toContain(`StartRefused: ${missing}`);
+    expect(stderrOf(embedded(''))).toContain(`StartRefused: ${missing}`);
   });
   const pack = (codec: string) => embedded(`(await cluster.client()).producer({ compressionType: '${codec}' });`);
   for (const [codec, name] of [
@@ -106,15 +106,15 @@ test('parts for this machine that are not installed are named', () => {
     ['snappy', 'snappy'],
   ] as const)
     without(name, () =>
-      expect(complaint(pack(codec))).toMatch(new RegExp(`^the native binary of ${name} for .*; ${INSTALL}.*\n$`)),
+      expect(stderrOf(pack(codec))).toMatch(new RegExp(`^the native binary of ${name} for .*; ${INSTALL}.*\n$`)),
     );
-  // The checksum has a slower form of its own.
+  // The checksum has a slower fallback.
   without('@node-rs', () =>
-    expect(complaint(embedded("await (await cluster.client()).admin.createTopic({ name: 'orders' });"))).toBe(''),
+    expect(stderrOf(embedded("await (await cluster.client()).admin.createTopic({ name: 'orders' });"))).toBe(''),
   );
 });
 
-test('an address that leads nowhere is named by doctor', async () => {
+test('doctor reports an unreachable advertised address', async () => {
   const closed = await portInUse();
   closed.free();
   const nowhere = `127.0.0.1:${closed.port}`;
@@ -135,54 +135,54 @@ test('an address that leads nowhere is named by doctor', async () => {
 
 test('a port in use is named', async () => {
   const { port, free } = await portInUse();
-  expect(complaint(moldau('up', '--port', String(port)))).toMatch(
+  expect(stderrOf(moldau('up', '--port', String(port)))).toMatch(
     /^moldau: 127.0.0.1:\d+ .* in use; choose others with --port/,
   );
-  expect(complaint(server('data', `listeners=PLAINTEXT://127.0.0.1:${port}`))).toBe(
+  expect(stderrOf(server('data', `listeners=PLAINTEXT://127.0.0.1:${port}`))).toBe(
     `port 127.0.0.1:${port} is in use by another process; stop what uses it, or set listeners to another one\n`,
   );
   free();
 });
 
-test('a directory that may not be written is named, with who may not', () => {
+test('an unwritable directory is named, along with the user', () => {
   const directory = join(project, 'read-only');
   mkdirSync(directory);
   chmodSync(directory, 0o555);
   const noLongerRoot = 'if (process.getuid() === 0) process.setuid(65534)';
   chmodSync(project, 0o755);
-  expect(complaint(server(directory), noLongerRoot)).toMatch(
+  expect(stderrOf(server(directory), noLongerRoot)).toMatch(
     new RegExp(
       `^user \\d+ may not write ${directory} \\(EACCES\\); make ${directory} a directory of this user \\(chown`,
     ),
   );
-  expect(complaint(moldau('up', '--port', '0', '--dir', directory), noLongerRoot)).toMatch(
+  expect(stderrOf(moldau('up', '--port', '0', '--dir', directory), noLongerRoot)).toMatch(
     new RegExp(`^moldau: no cluster can live in ${directory} \\(EACCES.*\\); name another directory with --dir\n$`),
   );
-  expect(complaint(embedded(''), `${noLongerRoot}; process.env.TMPDIR = '${directory}'`)).toMatch(
+  expect(stderrOf(embedded(''), `${noLongerRoot}; process.env.TMPDIR = '${directory}'`)).toMatch(
     new RegExp(
       `StartRefused: no directory for the cluster can be made in ${directory} \\(EACCES\\); set TMPDIR to one`,
     ),
   );
 });
 
-test('the data of another node is named', async () => {
+test('a data directory of another node is rejected', async () => {
   const node = spawn(process.execPath, server('first', 'node.id=1'), { cwd: project });
   for await (const line of createInterface({ input: node.stdout })) if (line.includes('"listening"')) break;
   node.kill();
   await once(node, 'exit');
-  expect(complaint(server('first', 'node.id=2'))).toBe(
+  expect(stderrOf(server('first', 'node.id=2'))).toBe(
     `${join(project, 'first')} holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its former id\n`,
   );
 });
 
-test('the data of Apache Kafka is left as it is', () => {
+test('a data directory of Apache Kafka is left unchanged', () => {
   const directory = join(project, 'kafka');
   mkdirSync(join(directory, 'orders-0'), { recursive: true });
   writeFileSync(join(directory, 'meta.properties'), 'version=1\nnode.id=1\n');
-  expect(complaint(server(directory))).toBe(
+  expect(stderrOf(server(directory))).toBe(
     `${directory} holds the data of Apache Kafka, which Moldau leaves alone; name another directory (log.dirs)\n`,
   );
-  expect(complaint(moldau('up', '--port', '0', '--dir', directory))).toBe(
+  expect(stderrOf(moldau('up', '--port', '0', '--dir', directory))).toBe(
     `moldau: ${directory} is a directory of Apache Kafka; name another one with --dir\n`,
   );
   expect(readdirSync(directory)).toEqual(['meta.properties', 'orders-0']);

@@ -9,7 +9,7 @@ import { sharedProject } from './shared-project.ts';
 import { type StartedCluster, startUp } from './start-up.ts';
 
 const project = sharedProject();
-/** No `node_modules` lies above it. */
+/** No ancestor of this directory has a `node_modules`. */
 const deployments = mkdtempSync(join(tmpdir(), 'moldau-bundled-'));
 const hasAddon = process.platform === 'linux' && process.arch === 'x64';
 const program = readFileSync(join(project, 'all-codecs.mjs'), 'utf8');

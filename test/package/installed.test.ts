@@ -43,7 +43,7 @@ test.runIf(process.platform === 'linux' && process.arch === 'x64')('both package
   await stop();
 });
 
-test('what the README of each package shows works, and its links lead somewhere', async () => {
+test('the example in the README of each package works, and its links resolve', async () => {
   const { bootstrap, stop } = await startUp(project);
   for (const name of ['moldau', '@moldau/client']) {
     const folder = join(project, 'node_modules', name);
@@ -90,7 +90,7 @@ test('three test files share a cluster', () => {
   expect(topics).toEqual(['bills', 'clicks', 'orders']);
 });
 
-test('whoever has testcontainers gets a container for it', () => {
+test('a project with testcontainers can import MoldauContainer', () => {
   const program = `import { MoldauContainer } from 'moldau/testcontainers';
     import { GenericContainer } from 'testcontainers';
     console.log(new MoldauContainer() instanceof GenericContainer);`;

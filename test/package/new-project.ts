@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { tarballs } from './tarballs.ts';
 
-/** A project of somebody who has never seen the checkout, with our packages in it and these. */
+/** Creates a project outside the checkout, and installs Moldau's packages and the given ones. */
 export function newProject(...others: string[]): string {
   const project = mkdtempSync(join(tmpdir(), 'moldau-project-'));
   writeFileSync(join(project, 'package.json'), '{ "name": "shop", "private": true }');

@@ -17,7 +17,7 @@ import { startUp } from './start-up.ts';
 
 const project = sharedProject();
 
-/** Different for each seed, and the same in each run. */
+/** The bytes depend only on the seed. */
 function noise(seed: string, outputLength: number): Buffer {
   return createHash('shake256', { outputLength }).update(seed).digest();
 }

@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** Links in the Markdown of a folder that lead to no file, each with the page it is on. */
+/** Returns the broken links in a folder's Markdown files, each with its page. */
 export function brokenLinks(folder: string, pages = '**/*.md'): string[] {
   return globSync(pages, { cwd: folder }).flatMap((page) => {
     const text = readFileSync(join(folder, page), 'utf8');
@@ -10,7 +10,7 @@ export function brokenLinks(folder: string, pages = '**/*.md'): string[] {
   });
 }
 
-/** What stands between the fences of that language. */
+/** Extracts the fenced code of that language. */
 export function codeOf(page: string, language: string): string[] {
   return Array.from(
     readFileSync(page, 'utf8').matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms')),

@@ -9,7 +9,7 @@ const project = sharedProject();
 
 const read = (name: string) => readFileSync(join(root, 'test/released', name), 'utf8');
 
-test('a program that uses all of the first release runs unchanged, but for the names of what it imports', () => {
+test('a program written for the first release runs against the installed package', () => {
   const program = read('everything.test.ts')
     .replace('@moldau/client', 'moldau')
     .replace('@moldau/testing', 'moldau/testing');

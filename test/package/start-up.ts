@@ -13,7 +13,7 @@ interface StartOptions {
   readonly node?: string;
 }
 
-/** `moldau up` of a project, in a directory that may have been used before. */
+/** Runs the project's `moldau up`. The data directory may already exist. */
 export async function startUp(
   project: string,
   { directory = join(project, 'data'), node = process.execPath }: StartOptions = {},

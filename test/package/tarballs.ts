@@ -12,7 +12,7 @@ export default function pack(): void {
   });
 }
 
-/** The whole of it first, then the client alone. */
+/** The tarball of `moldau` comes first, then that of the client. */
 export function tarballs(): string[] {
   const names = readdirSync(join(root, 'dist')).filter((name) => name.endsWith('.tgz'));
   return names.sort().map((name) => join(root, 'dist', name));

@@ -32,7 +32,7 @@ describe.each([
   {
     name: 'pnpm, from the tarball',
     hasRunners: isFullRun,
-    // jest brings packages with scripts. Ours comes before it, and needs no such word.
+    // jest has dependencies with install scripts. Moldau is installed first, to show that it needs no approval for any.
     commands: (tools: string[]) => [
       [...pnpm, tarballs()[0]!],
       [...pnpm, '--ignore-scripts', ...tools],
@@ -59,7 +59,7 @@ describe.each([
   });
   afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-  test('the command knows its version, and the links of the README lead somewhere', () => {
+  test('the command prints its version, and the links of the README resolve', () => {
     expect(run('node_modules/.bin/moldau', '--version')).toMatch(/^moldau \d/);
     expect(brokenLinks(join(project, 'node_modules/moldau'), 'README.md')).toEqual([]);
   });

@@ -1,13 +1,13 @@
-// A broadcast: every reader gets every record. Without a group a reader keeps no place: it begins with what comes next, or
-// with `from: 'beginning'`. A reader that wants to go on where it stopped needs a group of its own.
+// A broadcast: every consumer receives every record. A consumer without a group commits no offsets, so it starts at the end
+// of the log, or with `from: 'beginning'` at its start. To resume where it stopped, a consumer needs its own group.
 //
-//   node docs/sdk/examples/broadcast.ts 127.0.0.1:9092           what comes from now on
-//   node docs/sdk/examples/broadcast.ts 127.0.0.1:9092 lobby     everything, once, also what came while `lobby` was off
+//   node docs/sdk/examples/broadcast.ts 127.0.0.1:9092           prints new records
+//   node docs/sdk/examples/broadcast.ts 127.0.0.1:9092 lobby     resumes where `lobby` stopped
 import { connect } from '@moldau/client';
 
 const [bootstrap = '127.0.0.1:9092', name] = process.argv.slice(2);
 const client = await connect({ bootstrap });
-await client.admin.createTopics([{ name: 'news', partitions: 1 }]); // one that is there stays as it is
+await client.admin.createTopics([{ name: 'news', partitions: 1 }]); // An existing topic is left unchanged.
 
 const reader = client.consumer(
   name === undefined

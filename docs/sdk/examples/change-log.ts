@@ -1,9 +1,9 @@
-// A change log: the topic is a table. Its cluster keeps the last value of each key and removes older ones, so whoever reads
-// it from the beginning has the table of today, and hears of each change from then on.
+// A change log: a compacted topic serves as a table. Compaction keeps the latest value of each key, so a consumer that reads
+// from the beginning builds the current table and then receives every change.
 //
-//   node docs/sdk/examples/change-log.ts 127.0.0.1:9092             the whole price list, again after each change
+//   node docs/sdk/examples/change-log.ts 127.0.0.1:9092             prints the price list after each change
 //   node docs/sdk/examples/change-log.ts 127.0.0.1:9092 tea 3.20    sets a price
-//   node docs/sdk/examples/change-log.ts 127.0.0.1:9092 tea         takes tea off the list
+//   node docs/sdk/examples/change-log.ts 127.0.0.1:9092 tea         deletes tea with a tombstone
 import { connect } from '@moldau/client';
 
 const [bootstrap = '127.0.0.1:9092', key, value = null] = process.argv.slice(2);
@@ -12,7 +12,7 @@ await client.admin.createTopics([{ name: 'prices', partitions: 1, configs: { 'cl
 
 if (key !== undefined) await client.producer().send({ topic: 'prices', key, value });
 else {
-  const changes = client.consumer({ topics: ['prices'], from: 'beginning' }); // no group: each reader needs all of it
+  const changes = client.consumer({ topics: ['prices'], from: 'beginning' }); // Without a group it reads everything.
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => changes.close());
   const prices = new Map<string, string>();
   for await (const { key, value } of changes) {

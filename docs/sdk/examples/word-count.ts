@@ -1,17 +1,17 @@
-// Counts the words of a topic, each exactly once: the counts of a batch and the place behind it are committed together or not at
-// all. Whoever adds up the counts of a word has its number, whatever died meanwhile. Start as many as you like, each with an --id.
+// Counts the words of a topic exactly once. The counts of a batch and its offsets are committed in one transaction, so the sum
+// of a word's counts is correct whichever process fails. Start any number of counters, each with its own --id.
 //
 //   node docs/sdk/examples/word-count.ts --bootstrap 127.0.0.1:9092 --in web --out counts --id 1
 //
-// With --kills it lets two of them work on a cluster of `moldau up`, kills them, its leaders, coordinators and controllers, and
-// compares what comes out with a direct count:
+// With --kills it runs two counters against a cluster of `moldau up`, kills counters, leaders, coordinators and controllers, and
+// compares the output with a direct count:
 //
 //   node docs/sdk/examples/word-count.ts --bootstrap 127.0.0.1:9092 --dir data --in web --out counts --kills 20
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { connect } from '@moldau/client';
-import { killAndCompare } from './word-count-trial.ts';
+import { killAndCompare } from './word-count-kills.ts';
 
 const text = (value: string) => ({ type: 'string', default: value }) as const;
 const { values: options } = parseArgs({
@@ -42,13 +42,13 @@ async function countWords(): Promise<void> {
     const counts = new Map<string, number>();
     for (const { value } of records)
       for (const word of String(value).match(/\w+/g) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1);
-    const headers = [['transaction', randomUUID()]] as const; // only to tell them apart afterwards
+    const headers = [['transaction', randomUUID()]] as const; // --kills counts transactions by this header.
     const counted = producer.transaction(async (tx) => {
       for (const [key, count] of counts) tx.send({ topic: options.out, key, value: `${count}`, headers });
       tx.commit(consumer, records);
-      await sleep(Number(options.pause)); // for those who want to see it open
+      await sleep(Number(options.pause)); // --pause keeps the transaction open, so that it can be observed.
     });
-    // What was aborted comes again, unless another one has taken over the id.
+    // The input of an aborted transaction is redelivered. PRODUCER_FENCED means that another process has taken over the id.
     await counted.catch((error) => {
       if (error.error === 'PRODUCER_FENCED') throw error;
       console.error(`again: ${error.message}`);

@@ -1,5 +1,5 @@
-// A work queue: each job is done by one worker. Start this program as often as you like, on as many machines as you like,
-// and stop or kill any of them: the others take over. Jobs of one customer are done in order, others at the same time.
+// A work queue: each job is processed by one worker. Start any number of workers on any machines. If one stops or is killed,
+// the others take over its partitions. The jobs of one customer run in order, and those of different customers concurrently.
 //
 //   node docs/sdk/examples/work-queue.ts 127.0.0.1:9092
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,7 +7,7 @@ import { connect } from '@moldau/client';
 
 const client = await connect({ bootstrap: process.argv[2] ?? '127.0.0.1:9092' });
 
-// Workers share the partitions, so there can be as many workers as partitions. Topics that are there stay as they are.
+// Workers share the partitions, so there can be as many workers as partitions. Existing topics are left unchanged.
 await client.admin.createTopics([
   { name: 'jobs', partitions: 12 },
   { name: 'failed-jobs', partitions: 1 },
@@ -15,17 +15,18 @@ await client.admin.createTopics([
 
 const worker = client.consumer({ group: 'workers', topics: ['jobs'], from: 'beginning' });
 
-// Finishes the jobs at hand, tells the group how far it came, and leaves.
+// Closing finishes the running jobs, commits their offsets and leaves the group.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => client.close());
 
 await worker.run({
   concurrency: 16,
-  by: 'key', // the customer
+  by: 'key', // The key identifies the customer.
   retries: 3,
-  deadLetterTopic: 'failed-jobs', // the job with its error in the headers; the queue goes on
+  deadLetterTopic: 'failed-jobs', // It receives a failed job with the error in its headers, and the queue continues.
   handle: async ({ key, value }) => {
     const job = JSON.parse(String(value));
-    await sleep(job.takesMs); // your work; a job may come twice after a crash, so let the second time do no harm
+    // Do your work here. A job may be redelivered after a crash, so make it idempotent.
+    await sleep(job.takesMs);
     console.log(`${key}: ${job.task} done`);
   },
 });

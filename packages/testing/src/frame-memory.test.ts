@@ -8,10 +8,10 @@ import { nodeConfigurations, portsFor } from './node-configurations.ts';
 import { TestCluster } from './test-cluster.ts';
 import { TestNode } from './test-node.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
-/** More than the cache of a node holds. */
+/** More than fits in a node's cache. */
 const ROUND = 40;
 
 const filmOf = (number: number) => Buffer.alloc(900_000, number);
@@ -21,7 +21,7 @@ async function freshFrames(httpPort: number): Promise<number> {
   return Number(/^moldau_frames\{memory="fresh"\} (\d+)$/m.exec(page)![1]);
 }
 
-test('once their caches are full, leader and follower take large records into memory that they had before', async () => {
+test('once their caches are full, leader and follower reuse memory for large records', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
   const ports = await freePorts(portsFor(2));
   const configurations = nodeConfigurations(2, ports, directory, { 'min.insync.replicas': 2 });

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
-/** Below the range from which systems take ports for outgoing connections, so none is in the way of a restart. */
+/** The range is below the ephemeral ports, so an outgoing connection cannot take the port of a node that restarts. */
 const FIRST = 20_000;
 const LAST = 32_000;
 
@@ -16,14 +16,14 @@ const size = worker >= 0 ? WORKER_PORTS : LAST - FIRST;
 const first = worker >= 0 ? FIRST + ((worker * WORKER_PORTS) % (LAST - FIRST)) : FIRST;
 let next = randomInt(size);
 
-/** Different ports of 127.0.0.1 on which nobody listens at the moment. */
+/** Returns distinct ports of 127.0.0.1 that are free at the moment. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports = new Set<number>();
-  for (let turns = 0; ports.size < count; turns++) {
-    const draw = () => (turns < size ? first + (next++ % size) : randomInt(FIRST, LAST)); // the range may be full
-    const tried = Array.from({ length: count - ports.size }, draw);
-    const free = await Promise.all(tried.map(isFree)); // of two that are the same only one is
-    for (const [index, port] of tried.entries()) if (free[index]) ports.add(port);
+  for (let attempts = 0; ports.size < count; attempts++) {
+    const draw = () => (attempts < size ? first + (next++ % size) : randomInt(FIRST, LAST)); // The worker's range may be full.
+    const candidates = Array.from({ length: count - ports.size }, draw);
+    const free = await Promise.all(candidates.map(isFree)); // If a port was drawn twice, only one of its checks succeeds.
+    for (const [index, port] of candidates.entries()) if (free[index]) ports.add(port);
   }
   return [...ports];
 }

@@ -7,7 +7,7 @@ import { freePorts } from './free-ports.ts';
 import { nodeConfigurations, portsFor } from './node-configurations.ts';
 import { TestNode } from './test-node.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
@@ -26,9 +26,9 @@ test('a voter without the others or its metadata log does not start; with an emp
     await expect(alone.start()).rejects.toThrow('belongs to a metadata quorum of the voters 1, 2, 3, not of 3;');
 
     await rm(join(disk, '__cluster_metadata-0'), { recursive: true });
-    const refusal = `${disk}/__cluster_metadata-0 cannot be used: its directory is missing`;
-    await expect(lost.start()).rejects.toThrow(refusal);
-    await expect(lost.start()).rejects.toThrow(refusal);
+    const message = `${disk}/__cluster_metadata-0 cannot be used: its directory is missing`;
+    await expect(lost.start()).rejects.toThrow(message);
+    await expect(lost.start()).rejects.toThrow(message);
 
     await rm(disk, { recursive: true });
     await lost.start();

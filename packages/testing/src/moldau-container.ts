@@ -10,15 +10,15 @@ import {
   Wait,
 } from 'testcontainers';
 
-/** For containers of the same network, by the first alias of this one. */
+/** The listener for other containers in the same network. It advertises this container's first network alias. */
 const NETWORK_PORT = 9092;
-/** For the test, by the port that it is given on the machine of the test. */
+/** The listener for the test. It advertises the mapped port on the host. */
 const HOST_PORT = 9093;
 const HTTP_PORT = 9094;
 const STARTUP_MS = 60_000;
 const POLL_MS = 20;
 
-/** What clients are told is known when the container runs already, and another port after each start. So the node waits for it. */
+/** The mapped port is known only once the container runs, and changes at each start. So the node waits for this file. */
 const ADVERTISED = '/tmp/advertised';
 const SCRIPT = `until [ -s ${ADVERTISED} ]; do sleep 0.05; done
 [ -z "$KAFKA_ADVERTISED_LISTENERS" ] ||
@@ -29,12 +29,13 @@ rm ${ADVERTISED}
 exec moldau "$@"`;
 
 /**
- * One node of Moldau in a container, for testcontainers. Ports are those of its `KafkaContainer`: 9093 for the test, 9092 for
- * other containers. `withEnvironment` takes all settings of a node.
+ * A single-node cluster in a container, for testcontainers. It uses the ports of `KafkaContainer`: 9093 for the test, and
+ * 9092 for other containers. Pass node settings to `withEnvironment`, as in `{ KAFKA_NUM_PARTITIONS: '6' }`.
  */
 export class MoldauContainer extends GenericContainer {
   #id = '';
 
+  /** Defines a container without starting it. The image defaults to `moldau/moldau:dev`. */
   constructor(image = 'moldau/moldau:dev') {
     super(image);
     this.withExposedPorts(HOST_PORT, HTTP_PORT)
@@ -49,6 +50,7 @@ export class MoldauContainer extends GenericContainer {
       .withStartupTimeout(STARTUP_MS);
   }
 
+  /** Starts the container, and resolves when the node is ready for requests. */
   override async start(): Promise<StartedMoldauContainer> {
     return new StartedMoldauContainer(await super.start(), this.networkAliases[0]);
   }
@@ -62,21 +64,22 @@ export class MoldauContainer extends GenericContainer {
   }
 }
 
+/** A running {@link MoldauContainer}. Call `stop` at the end of the test, or declare it with `await using`. */
 export class StartedMoldauContainer extends AbstractStartedContainer {
   readonly #alias: string | undefined;
 
-  /** People call `MoldauContainer.start`. */
+  /** @internal Applications call {@link MoldauContainer.start} instead. */
   constructor(container: StartedTestContainer, alias: string | undefined) {
     super(container);
     this.#alias = alias;
   }
 
-  /** `host:port` for any client in the test; another one after `restart`. */
+  /** Returns the `host:port` for the SDK and for Kafka clients in the test. It changes after a `restart`. */
   getBootstrapServers(): string {
     return `${this.getHost()}:${this.getMappedPort(HOST_PORT)}`;
   }
 
-  /** Ends the node as a crash would, unless there is a `timeout`, and starts it with the data it had. */
+  /** Restarts the node with its data. The node is killed, unless `timeout` allows time for a graceful shutdown. */
   override async restart(options?: Partial<RestartOptions>): Promise<void> {
     const { State } = await this.#inspect();
     const end = new AbortController();
@@ -84,13 +87,13 @@ export class StartedMoldauContainer extends AbstractStartedContainer {
     await Promise.all([restarted, this.#advertiseAfter(State.StartedAt, end.signal)]);
   }
 
-  async #advertiseAfter(formerStart: string, signal: AbortSignal): Promise<void> {
+  async #advertiseAfter(previousStart: string, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       const { State, NetworkSettings } = await this.#inspect();
       const ports = Object.entries(NetworkSettings.Ports).flatMap(([port, hosts]) =>
         hosts ? [[port, hosts.map(({ HostIp, HostPort }) => ({ hostIp: HostIp, hostPort: Number(HostPort) }))]] : [],
       );
-      if (State.StartedAt !== formerStart && ports.length > 0)
+      if (State.StartedAt !== previousStart && ports.length > 0)
         return await advertise(this.getId(), this.#alias, Object.fromEntries(ports));
       await sleep(POLL_MS);
     }

@@ -12,17 +12,17 @@ import {
 } from '@moldau/core';
 import { type AdvertisedAddress, advertisedAddress, advertisedListeners } from '@moldau/core/advertised-address';
 
-/** Kafka's names of settings, as in a `.properties` file. They hold for every node and win over the defaults here. */
+/** Node settings by their Kafka names, as in a `.properties` file: `{ 'num.partitions': 6 }`. */
 export type GivenSettings = Readonly<Record<string, string | number | boolean>>;
 
 const PORTS_PER_NODE = 3;
 
-/** How many ports so many brokers need. */
+/** Returns the number of ports that a cluster of this size needs. */
 export function portsFor(brokers: number): number {
   return brokers * PORTS_PER_NODE;
 }
 
-/** What is left of the given `advertised.listeners`. Throws for listeners that the nodes cannot serve. */
+/** Returns the parts of the given `advertised.listeners` that the nodes keep. Throws for listeners that they cannot serve. */
 export function advertisedAddressOf(brokers: number, settings: GivenSettings): Promise<AdvertisedAddress> {
   if (advertisesProxy(brokers, settings)) return Promise.resolve({});
   return advertisedAddress(listenerOf(settings), '127.0.0.1', brokers);
@@ -34,8 +34,8 @@ function advertisesProxy(brokers: number, settings: GivenSettings): boolean {
 }
 
 /**
- * Settings of nodes 1 to `brokers`, each with three of the ports and a folder in `directory`. `warn` is called for each given setting
- * that has no effect. Throws what is wrong with the given ones.
+ * Returns the configurations of nodes 1 to `brokers`. Each node gets three of the ports and a subdirectory of `directory`.
+ * Calls `warn` for each given setting that has no effect, and throws if one is invalid.
  */
 export function nodeConfigurations(
   brokers: number,
@@ -47,7 +47,7 @@ export function nodeConfigurations(
 ): Configuration[] {
   const portsOf = (id: number) => ports.slice((id - 1) * PORTS_PER_NODE, id * PORTS_PER_NODE);
   const ids = Array.from({ length: brokers }, (_, index) => index + 1);
-  // One voter, or three that survive the loss of one; two would only be one more to lose.
+  // Three voters tolerate one failure. Two tolerate none, so a smaller cluster has a single voter.
   const voters = ids.slice(0, brokers < 3 ? 1 : 3);
   const given = givenSettings({ sets: sets(settings) });
   const listener = listenerOf(settings);
@@ -72,7 +72,7 @@ export function nodeConfigurations(
   const defaults = {
     ...replication(brokers),
     'group.initial.rebalance.delay.ms': 0,
-    'native.calls.enable': false, // they pay off only under load, and their probes would run in every test process
+    'native.calls.enable': false, // They help only under load, and their probes would run in every test process.
     'cluster.id': clusterId,
   };
   const common = sets({ ...defaults, ...settings });
@@ -95,7 +95,7 @@ function listenerOf(settings: GivenSettings): ClientListenerChoice {
   return listener;
 }
 
-/** What a real cluster of this size would have, so that tests meet the same guarantees. */
+/** The replication settings of a production cluster of this size, so that tests get the same guarantees. */
 function replication(brokers: number): GivenSettings {
   const replicas = Math.min(3, brokers);
   const inSync = replicas === 3 ? 2 : 1;

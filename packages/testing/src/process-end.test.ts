@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 
-/** Runs in a process of its own, which must end by itself. */
+/** Runs in a separate process, which must exit on its own. */
 const program = `
   import { startCluster } from ${JSON.stringify(new URL('start-cluster.ts', import.meta.url).href)};
   const cluster = await startCluster();
@@ -14,7 +14,7 @@ const program = `
   process.stdout.write('stopped');
 `;
 
-test('nothing of a cluster keeps its process alive after the stop', async () => {
+test('a stopped cluster does not keep its process alive', async () => {
   const child = spawn(process.execPath, ['--input-type=module', '--eval', program], {
     stdio: ['ignore', 'pipe', 'inherit'],
     timeout: 60_000,

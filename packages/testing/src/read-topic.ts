@@ -1,10 +1,10 @@
 import type { Cluster, ConsumerRecord } from '@moldau/client';
 import { pushAll } from '@moldau/core';
 
-/** Longest wait for records before the positions are looked at again: the last offsets may belong to none. */
+/** The last offsets may be transaction markers, which yield no record. So the positions are checked after each short poll. */
 const POLL_MS = 50;
 
-/** Everything in a topic at the moment, partition after partition. Throws a MoldauError when there is no such topic. */
+/** Returns the current records of a topic, sorted by partition and offset. Throws a MoldauError if the topic does not exist. */
 export async function readTopic(client: Cluster, topic: string): Promise<ConsumerRecord[]> {
   const { topics } = await client.admin.metadata({ topics: [topic] });
   if (topics[0]?.error !== undefined) throw topics[0].error;

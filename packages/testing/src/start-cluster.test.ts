@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { nodeConfigurations } from './node-configurations.ts';
 import { startCluster } from './start-cluster.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 test('a record is acknowledged right after the start', async () => {
   await using cluster = await startCluster();
@@ -13,7 +13,7 @@ test('a record is acknowledged right after the start', async () => {
   expect(records.map(({ key, value, offset }) => [`${key}`, `${value}`, offset])).toEqual([['table 4', 'tea', 0]]);
 });
 
-test('acknowledged records survive the loss of any one node, which may come back', async () => {
+test('acknowledged records survive the crash and restart of any one node', async () => {
   await using cluster = await startCluster();
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders', partitions: 3 });
@@ -29,20 +29,20 @@ test('acknowledged records survive the loss of any one node, which may come back
   );
 });
 
-test.each([1, 2, 4])('%i brokers make a cluster; all of them hold replicas', async (brokers) => {
+test.each([1, 2, 4])('a cluster of %i brokers places replicas on all of them', async (brokers) => {
   await using cluster = await startCluster({ brokers });
   const { admin } = await cluster.client();
   expect((await admin.metadata()).brokers.length).toBe(brokers);
   expect(await admin.createTopic({ name: 'orders' })).toMatchObject({ replicationFactor: Math.min(brokers, 3) });
 });
 
-test('a new group waits for no further members, unless the settings say so', () => {
+test('the initial rebalance delay is 0 unless it is set', () => {
   const name = 'group.initial.rebalance.delay.ms';
   const delays = [{}, { [name]: 500 }].map((given) => nodeConfigurations(1, [1, 2, 3], '/data', given)[0]![name]);
   expect(delays).toEqual([0, 500]);
 });
 
-test('what cannot be started says why', async () => {
+test('a failed start names its cause', async () => {
   await expect(startCluster({ brokers: 0 })).rejects.toThrow('one broker or more');
   await expect(startCluster({ settings: { 'min.insync.replicaz': 1 } })).rejects.toThrow('min.insync.replicas?');
 });

@@ -9,23 +9,31 @@ import { type ClusterLogger, nodeLogger } from './node-logger.ts';
 import { TestCluster } from './test-cluster.ts';
 import { TestNode } from './test-node.ts';
 
+/** The options of {@link startCluster}. */
 export interface TestClusterOptions {
-  /** 3 unless said otherwise. */
+  /** The number of brokers. Defaults to 3. The first three are also controllers, or only the first in a smaller cluster. */
   readonly brokers?: number;
+  /** Settings for every node. They override the test cluster's defaults, but not its ids, roles, directories and ports. */
   readonly settings?: GivenSettings;
   /**
    * Receives what the nodes log, as `(message, fields)`. A pino logger is detected and receives `(fields, message)`. By default the
-   * log is discarded, and a setting without effect is a warning of the process.
+   * log is discarded, and a setting that has no effect causes a process warning.
    */
   readonly logger?: ClusterLogger;
 }
 
-/** How often another process may take a port between our look and our start. */
+/** Another process can take a free port before a node binds it, so the start is retried. */
 const ATTEMPTS = 3;
 
 /**
  * Starts a cluster in this process, on free ports of 127.0.0.1 and in a temporary directory. Resolves when every broker
- * takes part. Throws when a setting is wrong.
+ * is ready for requests.
+ * @throws An error that names the setting, if one is invalid.
+ * @example
+ * ```ts
+ * await using cluster = await startCluster({ brokers: 3, settings: { 'num.partitions': 6 } });
+ * const client = await cluster.client();
+ * ```
  */
 export async function startCluster(options: TestClusterOptions = {}): Promise<TestCluster> {
   if ((options.brokers ?? 3) < 1) throw new RangeError('a cluster has one broker or more');
@@ -66,11 +74,11 @@ async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClu
 }
 
 async function temporaryDirectory(): Promise<string> {
-  const place = tmpdir();
+  const parent = tmpdir();
   try {
-    return await mkdtemp(join(place, 'moldau-'));
+    return await mkdtemp(join(parent, 'moldau-'));
   } catch (cause) {
-    const what = `no directory for the cluster can be made in ${place} (${(cause as NodeJS.ErrnoException).code})`;
+    const what = `no directory for the cluster can be made in ${parent} (${(cause as NodeJS.ErrnoException).code})`;
     throw new StartRefused(what, 'set TMPDIR to one that this process may write', cause);
   }
 }

@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { type Cluster, type ConnectOptions, type ConsumerRecord, connect } from '@moldau/client';
 import { readTopic } from './read-topic.ts';
 
-/** Of a TestNode. Named apart, or the types that users get would have those of the whole server in them. */
+/** The methods of `TestNode`. Importing that class would pull the server's types into the published declarations. */
 interface ClusterNode {
   start(): Promise<void>;
   ready(): Promise<void>;
@@ -11,15 +11,15 @@ interface ClusterNode {
 
 /** A running cluster in this process. Stop it at the end of the test, or declare it with `await using`. */
 export class TestCluster implements AsyncDisposable {
-  /** `host:port` of every broker, for any client: gRPC and the Kafka protocol share the ports. */
+  /** The `host:port` of every broker, separated by commas. The SDK and Kafka clients use the same addresses. */
   readonly bootstrap: string;
-  /** `host:port` of the console, the API and the metrics of each node. */
+  /** The `host:port` of each node's HTTP listener, which serves the console, the HTTP API and the metrics. */
   readonly http: readonly string[];
   readonly #nodes: readonly ClusterNode[];
   readonly #directory: string;
   readonly #clients: Cluster[] = [];
 
-  /** People call `startCluster`. */
+  /** @internal Applications call {@link startCluster} instead. */
   constructor(bootstrap: string, nodes: readonly ClusterNode[], directory: string, http: readonly string[] = []) {
     this.bootstrap = bootstrap;
     this.http = http;
@@ -27,25 +27,30 @@ export class TestCluster implements AsyncDisposable {
     this.#directory = directory;
   }
 
-  /** A new client of this cluster, closed with it. */
+  /** Connects a new SDK client, which {@link TestCluster.stop} closes. */
   async client(options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<Cluster> {
     const client = await connect({ ...options, bootstrap: this.bootstrap });
     this.#clients.push(client);
     return client;
   }
 
-  /** Everything in a topic at the moment, partition after partition, for a test to look at. */
-  async records(topic: string, login: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<ConsumerRecord[]> {
-    await using client = await connect({ ...login, bootstrap: this.bootstrap });
+  /**
+   * Returns the current records of a topic, sorted by partition and offset.
+   * @param topic The topic to read.
+   * @param options Client options, such as the credentials for a secured cluster.
+   * @throws `UNKNOWN_TOPIC_OR_PARTITION` if the topic does not exist.
+   */
+  async records(topic: string, options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<ConsumerRecord[]> {
+    await using client = await connect({ ...options, bootstrap: this.bootstrap });
     return await readTopic(client, topic);
   }
 
-  /** Ends a node as a crash would: connections break, leaderships are not handed over. Nodes count from 1. */
+  /** Stops a node as if it had crashed: its connections break, and it transfers no leadership. Node ids start at 1. */
   async kill(id: number): Promise<void> {
     await this.#node(id).end('kill');
   }
 
-  /** Starts a node again with the data it had, stopping it in order if it runs. Resolves when it takes part. */
+  /** Restarts a node with its data, after a graceful shutdown if it is running. Resolves when it is ready for requests. */
   async restart(id: number): Promise<void> {
     const node = this.#node(id);
     await node.end('stop');
@@ -53,13 +58,14 @@ export class TestCluster implements AsyncDisposable {
     await node.ready();
   }
 
-  /** Ends all nodes and clients and removes their data. */
+  /** Closes the clients, stops all nodes and deletes their data. */
   async stop(): Promise<void> {
     await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
-    await Promise.all(this.#nodes.map((node) => node.end('kill'))); // nobody needs what an orderly end would save
+    await Promise.all(this.#nodes.map((node) => node.end('kill'))); // The data is deleted anyway.
     await rm(this.#directory, { recursive: true, force: true });
   }
 
+  /** Calls {@link TestCluster.stop} at the end of an `await using` scope. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
   }

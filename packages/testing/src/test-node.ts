@@ -4,7 +4,7 @@ import { type InProcessRegistry, Server } from '@moldau/server/io';
 const READY_TIMEOUT_MS = 30_000;
 const POLL_MS = 2;
 
-/** A node of a test cluster, running or not; what it has on disk and where it listens stay the same. */
+/** A node of a test cluster. It keeps its data and its ports across restarts. */
 export class TestNode {
   readonly id: number;
   readonly #configuration: Configuration;
@@ -19,7 +19,7 @@ export class TestNode {
     this.#logger = logger.child({ node: this.id });
   }
 
-  /** Throws a StartRefused when another process has taken one of its ports meanwhile. */
+  /** Throws a StartRefused if another process has taken one of the node's ports. */
   async start(): Promise<void> {
     this.#server = await Server.start({
       configuration: this.#configuration,
@@ -31,16 +31,16 @@ export class TestNode {
     });
   }
 
-  /** Resolves when it takes part: a produce right after it succeeds. */
+  /** Resolves when the node is ready, so that a produce request succeeds immediately. */
   async ready(): Promise<void> {
-    const patience = AbortSignal.timeout(READY_TIMEOUT_MS);
+    const timeout = AbortSignal.timeout(READY_TIMEOUT_MS);
     while (this.#server?.isReady === false) {
-      if (patience.aborted) throw new Error(`node ${this.id} is not ready after ${READY_TIMEOUT_MS} ms`);
+      if (timeout.aborted) throw new Error(`node ${this.id} is not ready after ${READY_TIMEOUT_MS} ms`);
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
   }
 
-  /** `kill`: without a word to anybody. Does nothing when it is not running. */
+  /** `stop` shuts the node down gracefully, and `kill` simulates a crash. Does nothing if the node is not running. */
   async end(how: 'stop' | 'kill'): Promise<void> {
     const server = this.#server;
     this.#server = undefined;

@@ -1,6 +1,6 @@
 import { startCluster } from 'moldau/testing';
 
-/** Of three brokers, one of which comes back with its data: the offset of the first record that they acknowledge. */
+/** Starts three brokers, restarts one with its data, and returns the offset of the first acknowledged record. */
 export async function firstOffset() {
   const cluster = await startCluster({ brokers: 3 });
   const client = await cluster.client();

@@ -1,4 +1,4 @@
-// Writes ten records to the cluster at an address, reads them as a group, and says what came.
+// Writes ten records to the cluster at an address, reads them in a consumer group, and prints the result.
 import { type ConsumerRecord, connect, MoldauError } from 'moldau';
 
 const client = await connect({ bootstrap: process.argv[2]! });

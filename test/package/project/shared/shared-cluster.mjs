@@ -1,6 +1,6 @@
 import { startCluster } from 'moldau/testing';
 
-/** Runs before the first test file; what it returns runs after the last. */
+/** Runs before the first test file. The returned function runs after the last. */
 export default async function setup() {
   const cluster = await startCluster({ brokers: 3 });
   process.env.MOLDAU = cluster.bootstrap;

@@ -1,6 +1,6 @@
 import { connect } from 'moldau';
 
-/** A topic for each test file, so that none sees what others write. */
+/** Each test file uses its own topic, so that it does not see the records of the others. */
 export async function writeTo(topic) {
   const client = await connect({ bootstrap: process.env.MOLDAU });
   await client.admin.createTopic({ name: topic });

@@ -6,12 +6,12 @@ import * as sdk from '../../packages/client/src/index.ts';
 const FIRST = './first-sdk.cjs';
 
 /**
- * Several bundles in `lib` hold the SDK, and all of them show the one that a process has loaded first. So what the client of a
- * test cluster throws is an instance of the MoldauError that the test imports.
+ * Several bundles in `lib` contain the SDK. This plugin makes them all export the copy that the process loaded first, so an
+ * error from a test cluster's client is an instance of the MoldauError that the test imports.
  */
-export function oneSdk(lib: string): Plugin {
+export function shareSdk(lib: string): Plugin {
   return {
-    name: 'one-sdk',
+    name: 'share-sdk',
     setup({ onEnd, onLoad, onResolve }) {
       onResolve({ filter: /^\.\/first-sdk\.cjs$/ }, () => ({ external: true }));
       onLoad({ filter: /\/packages\/client\/src\/index\.ts$/ }, ({ suffix }) => {

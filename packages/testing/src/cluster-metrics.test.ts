@@ -8,7 +8,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { nodeConfigurations, portsFor } from './node-configurations.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
@@ -33,10 +33,10 @@ afterAll(async () => {
   await rm(directory, { recursive: true });
 });
 
-const ask = (id: number, path: string) => fetch(`http://127.0.0.1:${ports[3 * id - 1]}${path}`);
-const linesOf = async (id: number, path: string) => (await (await ask(id, path)).text()).split('\n');
+const get = (id: number, path: string) => fetch(`http://127.0.0.1:${ports[3 * id - 1]}${path}`);
+const linesOf = async (id: number, path: string) => (await (await get(id, path)).text()).split('\n');
 
-test('any node learns the figures of all', async () => {
+test('every node reports the metrics of the whole cluster', async () => {
   const nodes = [...(await servers[1]!.node.stats.nodes(['web', 'absent'])).values()];
   expect(nodes.map((node) => node?.nodeId)).toEqual([1, 2, 3]);
   expect(nodes.map((node) => node!.topics.map(({ records }) => records)).sort()).toEqual([[1], [1], [2]]);
@@ -54,7 +54,7 @@ test('any node learns the figures of all', async () => {
   }
 });
 
-test('sums over the pages of all nodes are those of the cluster', async () => {
+test('the metrics of all nodes add up to those of the cluster', async () => {
   const lines = (await Promise.all([1, 2, 3].map((id) => linesOf(id, '/metrics')))).flat();
   const sum = (series: string) =>
     lines.filter((line) => line.startsWith(`${series} `)).reduce((sum, line) => sum + Number(line.split(' ')[1]), 0);
@@ -68,7 +68,7 @@ test('sums over the pages of all nodes are those of the cluster', async () => {
   expect(sum('kafka_server_raftchannelmetrics_incoming_byte_total')).toBeGreaterThan(0);
 });
 
-test('one broker speaks for the cluster', async () => {
+test('only one broker exports the cluster-wide metrics', async () => {
   expect(await linesOf(2, '/metrics/cluster')).toEqual(['# broker 1 speaks for the cluster', '']);
   expect(await linesOf(1, '/metrics/cluster')).toEqual(
     expect.arrayContaining([
@@ -81,17 +81,17 @@ test('one broker speaks for the cluster', async () => {
   );
 });
 
-test('patterns choose topics and groups, and a wrong one is explained', async () => {
+test('patterns select topics and groups, and an invalid pattern is explained', async () => {
   const lines = await linesOf(1, '/metrics/cluster?topic=^w&group=ho');
   expect(lines.filter((line) => /^kafka_(topic_partitions|consumergroup_members)/.test(line))).toEqual([
     'kafka_topic_partitions{topic="web"} 3',
     'kafka_consumergroup_members{consumergroup="shop"} 0',
   ]);
-  const refused = await ask(2, '/metrics/cluster?group=(');
-  expect([refused.status, await refused.text()]).toEqual([400, expect.stringMatching(/^\?group= cannot be used: /)]);
+  const rejected = await get(2, '/metrics/cluster?group=(');
+  expect([rejected.status, await rejected.text()]).toEqual([400, expect.stringMatching(/^\?group= cannot be used: /)]);
 });
 
-test('a node that is gone has no figures', async () => {
+test('an unreachable node has no metrics', async () => {
   await servers[2]!.kill();
   servers.pop();
   const nodes = await servers[0]!.node.stats.nodes();

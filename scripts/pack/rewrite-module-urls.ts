@@ -4,25 +4,25 @@ import type { Loader, Plugin } from 'esbuild';
 
 const root = join(import.meta.dirname, '../..');
 
-/** What a bundle puts in place of `import.meta.url`, given a path in the package. */
-export type Place = (path: string) => string;
+/** Returns the expression that replaces `import.meta.url`, given the module's path in the package. */
+export type ModuleUrl = (path: string) => string;
 
 /**
- * Modules find protos, native packages and each other from where they stand. Ours believe to stand there still: the root of the
- * package takes the place of the checkout's. The store looks from `lmdb/` for the binary of this processor. The checksum addon
+ * Modules locate protos, native packages and each other through `import.meta.url`. This plugin gives each bundled module the URL
+ * that it would have if the package's root were the checkout. lmdb resolves its native binary from `lmdb/`. The checksum addon
  * is an export of the package `owner`, which is `@moldau/records` in the checkout.
  */
-export function keepPlaces(place: Place, owner: string): Plugin {
+export function rewriteModuleUrls(urlOf: ModuleUrl, owner: string): Plugin {
   return {
-    name: 'keep-places',
+    name: 'rewrite-module-urls',
     setup({ onLoad, onResolve, resolve }) {
       const load = (path: string, packed: string) => {
         const contents = readFileSync(path, 'utf8')
-          .replaceAll('import.meta.url', place(packed))
+          .replaceAll('import.meta.url', urlOf(packed))
           .replaceAll('@moldau/records/crc32c-', `${owner}/crc32c-`);
         return { contents, loader: extname(path).slice(1) as Loader };
       };
-      // It evaluates text that names its variables, and only those of a CommonJS module keep their names.
+      // ordered-binary evaluates code that refers to its own variables, which keep their names only in the CommonJS build.
       onResolve({ filter: /^ordered-binary(\/index\.js)?$/ }, ({ path, resolveDir, kind }) =>
         kind === 'require-call' ? undefined : resolve(path, { resolveDir, kind: 'require-call' }),
       );

@@ -1,5 +1,5 @@
-// What `word-count.ts --kills` does: lets counters work on a cluster of `moldau up`, kills whatever takes part in a transaction,
-// and compares their counts with a direct one.
+// Implements `word-count.ts --kills`: runs counters against a cluster of `moldau up`, kills the participants of their
+// transactions, and compares the output with a direct count.
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, connect, type TransactionDescription } from '@moldau/client';
 
-export interface TrialOptions {
+export interface KillOptions {
   readonly bootstrap: string;
   readonly dir: string;
   readonly in: string;
@@ -23,29 +23,29 @@ interface Counts {
 
 type Victim = 'counter' | 'leader' | 'coordinator' | 'controller' | 'coordinator after the decision';
 
-/** Every fourth one dies between the decision to commit and the last marker. */
+/** In addition, every fourth kill hits a coordinator between the decision to commit and the last marker. */
 const VICTIMS: readonly Victim[] = ['counter', 'leader', 'controller', 'coordinator', 'coordinator after the decision'];
 const COUNTERS = 2;
-/** Transactions are long enough to be met, and so small that 10,000 lines outlast 20 kills. */
-const SLOWLY = ['--pause', '100', '--batch', '4'];
+/** Transactions stay open long enough to be interrupted, and are so small that 10,000 lines outlast 20 kills. */
+const SLOW_PACE = ['--pause', '100', '--batch', '4'];
 const POLL_MS = 20;
-/** A counter that was killed at once may have all partitions, and keeps them until its session ends after 45 s. */
-const PATIENCE_MS = 60_000;
+/** A killed counter may own all partitions, and can keep them until its session times out after 45 s. */
+const TIMEOUT_MS = 60_000;
 const program = join(import.meta.dirname, 'word-count.ts');
 
-export async function killAndCompare(options: TrialOptions): Promise<void> {
+export async function killAndCompare(options: KillOptions): Promise<void> {
   const client = await connect({ bootstrap: options.bootstrap });
   await client.admin.createTopics([{ name: options.out, partitions: 3 }]);
-  const trial = new Trial(client, options);
-  for (let id = 1; id <= COUNTERS; id++) trial.startCounter(id, SLOWLY);
+  const run = new KillRun(client, options);
+  for (let id = 1; id <= COUNTERS; id++) run.startCounter(id, SLOW_PACE);
   const random = randomOf(Number(options.seed));
   for (let kill = 0; kill < Number(options.kills); kill++) {
     const victim = VICTIMS[(kill + Math.floor(random() * 2)) % VICTIMS.length]!;
     const decided = kill % 4 === 3 ? 'coordinator after the decision' : victim;
-    const killed = await trial.kill(decided, random);
+    const killed = await run.kill(decided, random);
     console.log(`${kill + 1}. ${decided}: ${killed}`);
   }
-  await trial.finish();
+  await run.finish();
   const direct = await countDirectly(client, options.in);
   const committed = await readCounts(client, options.out, 'read_committed');
   const all = await readCounts(client, options.out, 'read_uncommitted');
@@ -60,12 +60,12 @@ export async function killAndCompare(options: TrialOptions): Promise<void> {
   process.exitCode = 1;
 }
 
-class Trial {
+class KillRun {
   readonly #client: Cluster;
-  readonly #options: TrialOptions;
+  readonly #options: KillOptions;
   readonly #counters = new Map<number, ChildProcess>();
 
-  constructor(client: Cluster, options: TrialOptions) {
+  constructor(client: Cluster, options: KillOptions) {
     this.#client = client;
     this.#options = options;
   }
@@ -76,7 +76,7 @@ class Trial {
     this.#counters.set(id, spawn(process.execPath, [program, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }));
   }
 
-  /** While a transaction is open, or decided. Answers who died. */
+  /** Kills the victim while a transaction is open or decided. Returns a description of the killed process. */
   async kill(victim: Victim, random: () => number): Promise<string> {
     if (victim === 'coordinator after the decision') return this.#killAfterDecision();
     const open = await this.#holdOpen();
@@ -84,8 +84,8 @@ class Trial {
     const counter = this.#counters.get(number)!;
     if (victim === 'counter') {
       counter.kill('SIGKILL');
-      this.startCounter(number, SLOWLY);
-      // The next kill shall not meet the transaction of the dead.
+      this.startCounter(number, SLOW_PACE);
+      // Wait for the new producer epoch, so that the next kill does not pick the killed counter's transaction.
       while ((await this.#describe(open.transactionalId)).producerEpoch === open.producerEpoch) await sleep(100);
       return `counter ${number}`;
     }
@@ -96,7 +96,7 @@ class Trial {
     return `node ${node}`;
   }
 
-  /** Counters at full speed do the rest, until the group is at the end of each partition. */
+  /** Restarts the counters at full speed, and waits until the group has no lag. */
   async finish(): Promise<void> {
     for (const [id, counter] of this.#counters) {
       if (counter.kill('SIGTERM')) await once(counter, 'exit');
@@ -114,7 +114,7 @@ class Trial {
       await sleep(100);
   }
 
-  /** The leader of a partition stands still, so its marker cannot be written, and the coordinator dies meanwhile. */
+  /** Suspends a partition leader so that its marker cannot be written, and kills the coordinator meanwhile. */
   async #killAfterDecision(): Promise<string> {
     const { admin } = this.#client;
     for (;;) {
@@ -141,7 +141,7 @@ class Trial {
     }
   }
 
-  /** Its counter stands still, so the transaction stays open until that one is resumed. */
+  /** Suspends a counter, so that its transaction stays open until the counter is resumed. */
   async #holdOpen(): Promise<TransactionDescription> {
     for (;;) {
       const id = await this.#ongoing();
@@ -164,7 +164,7 @@ class Trial {
   async #ongoing(): Promise<string> {
     const isOurs = ({ transactionalId }: { readonly transactionalId: string }) =>
       transactionalId.startsWith(`${this.#options.out}-`) && this.#counters.has(this.#counterOf(transactionalId));
-    for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(POLL_MS)) {
+    for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await sleep(POLL_MS)) {
       const open = await this.#client.admin.listTransactions({ states: ['Ongoing'] }).catch(() => []);
       const found = open.find(isOurs);
       if (found !== undefined) return found.transactionalId;
@@ -185,14 +185,14 @@ class Trial {
     return nodes.find(({ id }: { readonly id: number }) => id === node).pid;
   }
 
-  /** Resolves when it is in sync everywhere again: the next one may die then. */
+  /** Resolves when all replicas are in sync again, so that the next node can be killed safely. */
   async #restart(node: number): Promise<void> {
     const { dir } = this.#options;
     const env = { ...process.env, PATH: [resolve('node_modules/.bin'), process.env.PATH].join(delimiter) };
     execFileSync('moldau', ['node', 'start', String(node), '--dir', dir], { env, stdio: 'ignore' });
-    for (let isWhole = false; !isWhole; await sleep(100)) {
+    for (let isInSync = false; !isInSync; await sleep(100)) {
       const { topics } = await this.#client.admin.metadata({ internal: true });
-      isWhole = topics.every(({ partitions }) =>
+      isInSync = topics.every(({ partitions }) =>
         partitions.every(({ isr, replicas }) => isr.length === replicas.length),
       );
     }
@@ -220,7 +220,7 @@ async function readCounts(
   return { words, transactions };
 }
 
-/** All that is there now. */
+/** Yields the records that the topic currently contains. */
 async function* valuesOf(client: Cluster, topic: string, isolationLevel: 'read_committed' | 'read_uncommitted') {
   await using consumer = client.consumer({ topics: [topic], from: 'beginning', isolationLevel });
   for (;;) {
