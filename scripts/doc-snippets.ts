@@ -8,8 +8,9 @@ const pages: Readonly<Record<string, number>> = {
   'docs/sdk/admin.md': 5,
   'docs/sdk/connecting.md': 2,
   'docs/sdk/consumer.md': 4,
-  'docs/sdk/producer.md': 1,
-  'docs/sdk/transactions.md': 1,
+  'docs/sdk/errors.md': 1,
+  'docs/sdk/producer.md': 2,
+  'docs/sdk/transactions.md': 2,
 };
 
 const sdk = "import('@moldau/client')";
