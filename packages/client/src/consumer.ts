@@ -101,7 +101,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   #hasLeftLoop = false;
   #closed: Promise<void> | undefined;
 
-  /** Applications call {@link Cluster.consumer} instead. */
+  /** @internal Applications call {@link Cluster.consumer} instead. */
   constructor(parts: ConsumerParts) {
     this.#parts = parts;
     const { ports, metadata, configuration, assignment } = parts;
@@ -260,7 +260,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     return this.#forTransaction().handOver(records);
   }
 
-  /** Lets a transaction rewind this consumer after a rejection. It is not for applications. */
+  /** @internal Lets a transaction rewind this consumer after a rejection. */
   [claimRecords](how: Parameters<ClaimableConsumer[typeof claimRecords]>[0]): Claim | undefined {
     if (!how.isBound) return this.#group?.input.claim(how.producerHasCommitted);
     const { input } = this.#forTransaction();

@@ -123,7 +123,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   #isTransactional = false;
   readonly #transactions: Transactions | undefined;
 
-  /** Applications call {@link Cluster.producer} instead. */
+  /** @internal Applications call {@link Cluster.producer} instead. */
   constructor(parts: ProducerParts) {
     super();
     const { ports, metadata, brokers, configuration, closed, partitioner = 'default' } = parts;

@@ -162,7 +162,9 @@ const table = {
   CONTROLLER_ID_NOT_REGISTERED: [136, false, 'no controller is registered with this id'],
 } as const satisfies Record<string, readonly [code: number, retriable: boolean, meaning: string]>;
 
+/** Kafka's name for an error. */
 export type ErrorName = keyof typeof table;
+/** Kafka's number for an error. */
 export type ErrorCode = (typeof table)[ErrorName][0];
 
 export interface ErrorInfo {
@@ -196,9 +198,13 @@ export function errorInfo(code: number): ErrorInfo {
  * An error with a Kafka error code. Its message names the failed operation, the cause and, if there is one, the remedy.
  */
 export class MoldauError extends Error {
+  /** The name of the class. `error` identifies the error. */
   override readonly name = 'MoldauError';
+  /** Kafka's name for the error, such as `UNKNOWN_TOPIC_OR_PARTITION`. */
   readonly error: ErrorName;
+  /** Kafka's number for the error. */
   readonly code: ErrorCode;
+  /** Whether the same call may succeed later. */
   readonly retriable: boolean;
   /** The remedy, such as a setting to change or a command to run. */
   readonly hint: string | undefined;
@@ -208,6 +214,7 @@ export class MoldauError extends Error {
   /**
    * `detail` is the message of the broker or the operating system. `isLocal` means that no broker was involved and
    * `what` is the whole cause, so the message omits the description of the error code.
+   * @internal
    */
   constructor(
     error: ErrorName,

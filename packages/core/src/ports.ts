@@ -275,16 +275,22 @@ export interface ByteStream {
   destroy(): void;
 }
 
+/** The structured fields of a log line. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
 /** A structured logger. A child logger adds its fields to every line. */
 export interface Logger {
+  /** Logs a detail that helps with debugging. */
   debug(message: string, fields?: LogFields): void;
+  /** Logs a normal event. */
   info(message: string, fields?: LogFields): void;
+  /** Logs a problem that may need attention. */
   warn(message: string, fields?: LogFields): void;
+  /** Logs a failure. */
   error(message: string, fields?: LogFields): void;
   /** Writes an `info` line regardless of the log level. A logger without levels can omit it. */
   audit?(message: string, fields?: LogFields): void;
+  /** Returns a logger that adds these fields to every line. */
   child(fields: LogFields): Logger;
 }
 

@@ -4,9 +4,13 @@ import { usageError } from '../usage-error.ts';
 
 /** The offsets that a consumer passes to a transaction to commit. */
 export interface HandedOver {
+  /** The id of the consumer's group. */
   readonly group: string;
+  /** The consumer's member id, which the coordinator uses for fencing. */
   readonly memberId: string;
+  /** The consumer's member epoch, which the coordinator uses for fencing. */
   readonly memberEpoch: number;
+  /** The offset of the next record to read in each partition. */
   readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly leaderEpoch?: number })[];
   /** Resolves when the consumer has no commit in flight that could arrive after these offsets and overwrite them. */
   readonly after?: Promise<void>;
@@ -35,6 +39,7 @@ export const claimRecords: unique symbol = Symbol('claimRecords');
 
 /** A consumer that a transaction can rewind after a rejection. {@link Consumer} implements it. */
 export interface ClaimableConsumer {
+  /** @internal */
   [claimRecords](how: { readonly isBound: boolean; readonly producerHasCommitted: boolean }): Claim | undefined;
 }
 

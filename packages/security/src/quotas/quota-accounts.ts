@@ -7,9 +7,11 @@ import type { QuotaWindow } from './rate-window.ts';
 
 /** The usage of one quota account on one broker. */
 export interface AccountUse {
+  /** The kind of quota. */
   readonly key: QuotaKey;
   /** The entity whose clients share the account. */
   readonly entity: QuotaEntity;
+  /** The configured limit. */
   readonly limit: number;
   /** The usage per second over the window, in the unit of the limit. */
   readonly rate: number;

@@ -2,7 +2,9 @@
 export interface QuotaEntity {
   /** The user name, without the prefix `User:`. */
   readonly user?: string | null;
+  /** The client's `client.id`. */
   readonly clientId?: string | null;
+  /** The client's IP address. */
   readonly ip?: string | null;
 }
 

@@ -10,13 +10,16 @@ const keys = {
   connection_creation_rate: { isIpQuota: true, max: 2 ** 31 - 1 },
 } as const;
 
+/** Kafka's name for a kind of quota. */
 export type QuotaKey = keyof typeof keys;
 
 export const QUOTA_KEYS = Object.keys(keys) as readonly QuotaKey[];
 
 /** The quotas of one entity, in bytes, partitions or connections per second, or in percent of a broker's time. */
 export interface Quota {
+  /** The user, client id or IP address that the limits apply to. */
   readonly entity: QuotaEntity;
+  /** The limit of each configured quota. */
   readonly limits: Readonly<Partial<Record<QuotaKey, number>>>;
 }
 

@@ -7,6 +7,7 @@ export const scramMechanisms = {
   'SCRAM-SHA-512': { code: 2, hash: 'sha512', keyBytes: 64 },
 } as const;
 
+/** The name of a SCRAM mechanism. */
 export type ScramMechanism = keyof typeof scramMechanisms;
 
 export const SCRAM_ITERATIONS_MIN = 4096;

@@ -2,6 +2,7 @@ import type { Instant } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
 import type { TopicPartition } from '../../record.ts';
 
+/** A rebalance callback, which receives the affected partitions. */
 type Hook = (partitions: readonly TopicPartition[]) => void | Promise<void>;
 
 /**
