@@ -1,5 +1,5 @@
 import { type Instant, type LeaderEpoch, type NodeId, type Offset, ZERO_UUID } from '@moldau/core';
-import { SeededRandom, VirtualTime } from '@moldau/test-kit';
+import { SeededRandom, silentLogger, VirtualTime } from '@moldau/test-kit';
 import type { RaftRequest, RaftResponse } from '../messages.ts';
 import { QuorumReplica } from '../quorum-replica.ts';
 import type { RaftTransport } from '../raft-transport.ts';

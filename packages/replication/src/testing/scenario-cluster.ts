@@ -18,6 +18,7 @@ import {
 } from '@moldau/metadata';
 import { encodeBatch } from '@moldau/records';
 import { type messages, methods } from '@moldau/rpc';
+import { silentLogger } from '@moldau/test-kit';
 import type { Acks } from '../leader/parked-appends.ts';
 import type { Partition } from '../partition.ts';
 import { ReplicaManager } from '../replica-manager.ts';
