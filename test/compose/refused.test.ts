@@ -36,7 +36,7 @@ test('the volume of another node', async () => {
   docker('rm', '--force', '--volumes', name);
   expect(run('--volume', `${name}:/var/lib/kafka/data`, '--env', 'KAFKA_NODE_ID=2', image)).toEqual({
     code: 1,
-    said: '/var/lib/kafka/data holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its former id\n',
+    said: '/var/lib/kafka/data holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its previous id\n',
   });
 });
 
@@ -45,7 +45,7 @@ test('a volume that Apache Kafka wrote', () => {
   expect(run('--volume', `${name}:/var/lib/kafka/data`, image, 'sh', '-c', files).code).toBe(0);
   expect(run('--volume', `${name}:/var/lib/kafka/data`, image)).toEqual({
     code: 1,
-    said: '/var/lib/kafka/data holds the data of Apache Kafka, which Moldau leaves alone; name another directory (log.dirs)\n',
+    said: '/var/lib/kafka/data holds the data of Apache Kafka, which Moldau cannot use; name another directory (log.dirs)\n',
   });
   const left = run('--volume', `${name}:/var/lib/kafka/data`, image, 'ls', '/var/lib/kafka/data');
   expect(left.said).toBe('__cluster_metadata-0\nmeta.properties\norders-0\n');

@@ -119,7 +119,7 @@ class SecuredRun {
       files.forEach((file, index) => void writeFileSync(file, right[index]!)),
     );
     if (!/authenticat/i.test(wrong)) throw new Error(`it does not say that its login was refused: ${wrong}`);
-    if (!this.#logs().includes('has TLS: set security.protocol')) throw new Error('no node says why it refuses');
+    if (!this.#logs().includes('requires TLS: set security.protocol')) throw new Error('no node says why it refuses');
     return plain.trim().split('\n')[0]!.slice(0, 240);
   }
 

@@ -21,7 +21,7 @@ test('with only an authorizer a user has the permissions of ANONYMOUS, and the n
   await nodes.start(1, { 'authorizer.class.name': 'moldau' });
   await nodes.ready(1);
   expect(await statuses(nodes)).toEqual([403, 403, 403]);
-  await nodes.logged('whoever reaches the peer port can act as a node');
+  await nodes.logged('any client that reaches the peer port can act as a node');
 
   await nodes.start(1, { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' });
   await nodes.ready(1);

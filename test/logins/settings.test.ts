@@ -26,9 +26,9 @@ beforeAll(async () => {
 afterAll(() => Promise.all([nodes[Symbol.asyncDispose](), issuer[Symbol.asyncDispose]()]));
 
 test.each<[string, () => Given]>([
-  ['(there is no GSSAPI); set sasl.enabled.mechanisms=SCRAM-SHA-512', () => ({})],
+  ['(GSSAPI is not supported); set sasl.enabled.mechanisms=SCRAM-SHA-512', () => ({})],
   [
-    'sasl.enabled.mechanisms names SCRAM-SHA-1; there are PLAIN',
+    'sasl.enabled.mechanisms names the unsupported mechanism SCRAM-SHA-1; use any of PLAIN',
     () => ({ 'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-1' }),
   ],
   [
@@ -47,8 +47,8 @@ test.each<[string, () => Given]>([
   [`without ${KEYS}`, () => tokens({ [KEYS]: '' })],
   ['without sasl.oauthbearer.expected.issuer', () => tokens({ 'sasl.oauthbearer.expected.issuer': '' })],
   ['without sasl.oauthbearer.expected.audience', () => tokens({ 'sasl.oauthbearer.expected.audience': '' })],
-  [`${KEYS} is no safe way to keys`, () => tokens({ [KEYS]: 'keys.json' })],
-  [`${KEYS} is no safe way to keys`, () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${PLANTED}@`) })],
+  [`${KEYS} is not a secure URL for signing keys`, () => tokens({ [KEYS]: 'keys.json' })],
+  [`${KEYS} is not a secure URL for signing keys`, () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${PLANTED}@`) })],
   ['is not a JSON Web Key Set', () => tokens({ [KEYS]: `file://${nodes.authority.file}` })],
 ])('the start is refused (W12): %s', async (words, given) => {
   const error = await start(given()).catch((thrown) => thrown);
@@ -88,7 +88,7 @@ test("users come from the listener's section of a JAAS file, keys from a file, a
 });
 
 test.each([
-  ['it answers with status 302', { status: 302, body: '' }],
+  ['it responds with status 302', { status: 302, body: '' }],
   ['it is larger than 1 MiB', { status: 200, body: ' '.repeat(2 << 20) }],
 ])(
   'without keys a node starts and takes no token, and keys once read outlast their endpoint: %s',

@@ -21,12 +21,12 @@ test('the only voter needs no peer security on loopback, and takes its first use
   expect(await client.producer().send({ topic: 'orders', value: 'tea' })).toMatchObject({ offset: 0 });
 
   await nodes.start(2, {});
-  await nodes.logged('2 ', 'refuses this node', 'takes no other');
+  await nodes.logged('2 ', 'rejects this node', 'accepts no other node');
 });
 
 test('a node with other voters, or one that is no voter, still needs peer security', async () => {
   await using nodes = await SecuredNodes.plan(3, [1, 2]);
   const alone = { 'controller.quorum.voters': `1@127.0.0.1:${nodes.placeOf(1).peer}` };
-  await expect(nodes.start(1, SASL)).rejects.toThrow('the peer port would let everybody');
-  await expect(nodes.start(3, { ...SASL, ...alone })).rejects.toThrow('the peer port would let everybody');
+  await expect(nodes.start(1, SASL)).rejects.toThrow('the peer port is unauthenticated');
+  await expect(nodes.start(3, { ...SASL, ...alone })).rejects.toThrow('the peer port is unauthenticated');
 });

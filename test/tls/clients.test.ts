@@ -104,7 +104,7 @@ test("records of any size pass whole, in lanes and by Kafka's protocol", async (
 test('plain text is told that the port has TLS', async () => {
   const refusal = {
     error: 'SASL_AUTHENTICATION_FAILED',
-    message: expect.stringContaining('has TLS: set security.protocol'),
+    message: expect.stringContaining('requires TLS: set security.protocol'),
   };
   for (const login of [{}, { securityProtocol: 'SASL_PLAINTEXT', username: 'alice', password: 'her-own' } as const])
     await expect(connect({ bootstrap: nodes.bootstrap(), ...login })).rejects.toMatchObject(refusal);
@@ -117,7 +117,7 @@ test('plain text is told that the port has TLS', async () => {
     socket.write(first);
     expect(await text(socket).catch(() => '')).toBe('');
   }
-  expect(nodes.log.filter((line) => line.includes('listener CLIENTS has TLS'))).toHaveLength(1);
+  expect(nodes.log.filter((line) => line.includes('listener CLIENTS requires TLS'))).toHaveLength(1);
 });
 
 test('a client trusts no node that it was not told to', async () => {
@@ -140,7 +140,7 @@ test('a certificate that is only requested has to be good all the same', async (
   await nodes.logged('not trusted (CERT_HAS_EXPIRED)');
   await expect(sdk({ sslKeystoreLocation: foreign.keystore })).rejects.toThrow('a certificate that is not trusted');
   const unmapped = nodes.authority.issue({ name: 'no-rule-7' });
-  await expect(sdk({ sslKeystoreLocation: unmapped.keystore })).rejects.toThrow('makes no user');
+  await expect(sdk({ sslKeystoreLocation: unmapped.keystore })).rejects.toThrow('no rule of ssl.principal.mapping.rules matches');
 });
 
 test('a session is not resumed beyond the end of its certificate', async () => {
@@ -211,7 +211,7 @@ test('no setting from afar makes the node read a file outside of its directory o
     expect(await alter(name, 'x')).toContain('cannot be changed at run time');
   const location = 'listener.name.clients.ssl.keystore.location';
   expect(await alter(location, join(nodes.directory, 'other', '..', '..', 'node-1.pem'))).toBeUndefined();
-  await nodes.logged('leaves the directory');
+  await nodes.logged('is outside the directory');
   const moved = join(nodes.directory, 'moved.pem');
   copyFileSync(nodes.authority.issue({ name: 'node-1' }).keystore, moved);
   await alter(location, moved);

@@ -108,7 +108,7 @@ test('both files can be replaced by changing their settings, but only within the
     return client.admin.alterConfigs({ type: 'broker', name: '1' }, { set });
   };
   await alter(first.certificate, join(nodes.directory, 'other', 'tls.key'));
-  await own.logged('ssl.keystore.key.location', 'leaves the directory');
+  await own.logged('ssl.keystore.key.location', 'is outside the directory');
 
   const next = makeAuthority(join(nodes.directory, 'next')).issue({ name: 'node' });
   const certificate = readFileSync(next.certificate);

@@ -58,17 +58,17 @@ test('W13: a node without a certificate cannot join, vote or copy', async () => 
   const shown = (sslKeystoreLocation: string | null) =>
     clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file, sslKeystoreLocation }));
   const foreign = makeAuthority(join(nodes.directory, 'foreign')).issue({ name: 'node-3' });
-  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('does not prove itself by TLS')]);
+  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('did not authenticate with TLS')]);
   expect([...(await endsOfCalls(nodes, shown(null)))]).toEqual(['unreachable']);
   expect([...(await endsOfCalls(nodes, shown(foreign.keystore)))]).toEqual(['unreachable']);
   const alice = shown(nodes.authority.issue({ name: 'alice' }).keystore);
   expect([...(await endsOfCalls(nodes, alice))]).toEqual([
     expect.stringContaining('is User:CN=alice, not in peer.principals'),
   ]);
-  await nodes.logged('peer 127.0.0.1 showed a certificate that is not trusted');
+  await nodes.logged('peer 127.0.0.1 presented a certificate that is not trusted');
 
   const third = await nodes.start(3, {});
-  await nodes.logged('refuses this node: peer 127.0.0.1 does not prove itself');
+  await nodes.logged('rejects this node: peer 127.0.0.1 did not authenticate');
   await nodes.kill(2); // the vote of the third would make a majority
   await expect.poll(() => nodes.servers.get(1)!.node.quorum.status().leader, { timeout: 30_000 }).toBeLessThan(0);
   expect([third.isReady, third.node.quorum.status().leader, third.node.loader.image.brokers.size]).toEqual([
@@ -92,11 +92,11 @@ test('nodes log in with the passwords of their files, which show nowhere', async
   const both = { 'peer.principals': 'User:one; User:two' };
   await nodes.start(1, loggingIn('one', 'planted-1', both));
   await nodes.start(2, loggingIn('two', 'planted-wrong'));
-  await nodes.logged('1 peer 127.0.0.1 failed its login: wrong password');
-  await nodes.logged('2 no connection to another node', 'refused the login of User:two');
+  await nodes.logged('1 peer 127.0.0.1 failed SASL authentication: wrong password');
+  await nodes.logged('2 cannot connect to another node', 'rejected the authentication of User:two');
   await nodes.start(2, loggingIn('guest', 'planted-3'));
   await nodes.logged('is User:guest, not in peer.principals');
-  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('does not prove itself by a login')]);
+  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('did not authenticate with SASL')]);
   const claiming = connectPlain(nodes.placeOf(1).peer, '127.0.0.1');
   claiming.write(Buffer.from('MLS1\xff\xff', 'latin1'));
   await once(claiming.resume(), 'close');
@@ -117,7 +117,7 @@ test('with SASL_SSL they show a certificate as servers, and log in', async () =>
   await nodes.ready(1, 2);
   await copyAmong(nodes, 'both', 2);
   const trusting = clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file }));
-  expect([...(await endsOfCalls(nodes, trusting))]).toEqual([expect.stringContaining('does not log in')]);
+  expect([...(await endsOfCalls(nodes, trusting))]).toEqual([expect.stringContaining('did not authenticate with SASL')]);
 });
 
 test('a node that is alone tells another why it cannot join', async () => {
@@ -125,7 +125,7 @@ test('a node that is alone tells another why it cannot join', async () => {
   const logins = { 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', 'sasl.enabled.mechanisms': 'PLAIN' };
   await nodes.start(1, { ...logins, 'controller.quorum.voters': '' });
   await nodes.start(2, {});
-  await nodes.logged('refuses this node', 'this node takes no other until both have security.inter.broker.protocol');
+  await nodes.logged('rejects this node', 'this node accepts no other node until both have security.inter.broker.protocol');
 });
 
 test('a cluster changes over node by node', async () => {
@@ -134,7 +134,7 @@ test('a cluster changes over node by node', async () => {
   await Promise.all([nodes.start(1, {}), nodes.start(2, migrating(2))]);
   await nodes.ready(1, 2);
   await copyAmong(nodes, 'half', 2);
-  await nodes.logged('2 peer.security.migration lets everybody');
+  await nodes.logged('2 peer.security.migration allows unauthenticated connections');
   await nodes.servers.get(1)!.stop();
   nodes.servers.delete(1);
   await nodes.start(1, { ...nodes.certified(1), ...principals });
@@ -151,9 +151,9 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
       { 'security.inter.broker.protocol': 'PLAINTEXT', 'controller.quorum.voters': twoVoters },
       'set security.inter.broker.protocol to SSL',
     ],
-    [{ 'ssl.keystore.location': '' }, 'listener CLIENTS has TLS and no certificate; set ssl.keystore.location'],
+    [{ 'ssl.keystore.location': '' }, 'listener CLIENTS uses TLS but has no certificate; set ssl.keystore.location'],
     [{ 'ssl.keystore.location': nodes.authority.issue({ name: 'late', days: -1 }).keystore }, 'late.pem expired on'],
-    [{ 'ssl.truststore.location': '' }, 'any public authority could make them; set ssl.truststore.location'],
+    [{ 'ssl.truststore.location': '' }, 'it would trust every public CA; set ssl.truststore.location'],
     [{ 'ssl.client.auth': 'yes' }, 'ssl.client.auth is yes; write required, requested or none'],
     [
       { 'listener.name.clients.ssl.engine.factory.class': 'a.B' },
@@ -161,7 +161,7 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
     ],
     [{ 'ssl.principal.mapping.rules': 'RULE:(/x/' }, 'ssl.principal.mapping.rules: Invalid regular expression'],
     [{ 'security.inter.broker.protocol': 'SASL_SSL' }, 'set listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config='],
-    [{ 'peer.principals': 'User:CN=node-2' }, 'peer.principals lacks this node, which is User:CN=node-1'],
+    [{ 'peer.principals': 'User:CN=node-2' }, 'peer.principals does not include this node\'s principal, User:CN=node-1'],
     [{ 'listener.security.protocol.map': 'OTHER:SSL' }, 'listener CLIENTS has no protocol'],
   ];
   for (const [given, why] of cases)
@@ -182,8 +182,8 @@ test('a node warns of an old Node, and of a certificate that has expired since i
     vi.useRealTimers();
     Object.defineProperty(process.versions, 'node', real);
   });
-  await nodes.logged('Node 24.9.0 has known faults');
-  await nodes.logged('no connection to another node', 'certificate has expired');
+  await nodes.logged('Node 24.9.0 has known vulnerabilities');
+  await nodes.logged('cannot connect to another node', 'certificate has expired');
 });
 
 test('no grpc-js is installed that a single message can end', () => {

@@ -82,10 +82,10 @@ describe('listeners', () => {
   });
 
   test.each([
-    [{ listeners: ['9092'] }, "listeners holds '9092'"],
-    [{ listeners: ['PLAINTEXT://:99999'] }, "listeners holds ':99999'"],
+    [{ listeners: ['9092'] }, "listeners has the invalid value '9092'"],
+    [{ listeners: ['PLAINTEXT://:99999'] }, "listeners has the invalid value ':99999'"],
     [{ 'security.inter.broker.protocol': 'TLS' }, "security.inter.broker.protocol is 'TLS'"],
-    [{ 'http.listener': 'here' }, "http.listener holds 'here'"],
+    [{ 'http.listener': 'here' }, "http.listener has the invalid value 'here'"],
   ])('%j is refused by name', (settings, message) => {
     expect(() => of(settings)).toThrow(message);
   });

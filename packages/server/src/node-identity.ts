@@ -51,7 +51,7 @@ export async function nodeIdentity(
       (stored.nodeId !== nodeId && `node ${stored.nodeId}, not of node ${nodeId}`) ||
       (stored.clusterId !== (clusterId ?? stored.clusterId) &&
         `cluster ${stored.clusterId}, not of cluster ${clusterId}`);
-    const hint = 'give this node a directory of its own (log.dirs), or its former id';
+    const hint = 'give this node a directory of its own (log.dirs), or its previous id';
     if (foreign) throw new StartRefused(`${directory} holds the data of ${foreign}`, hint);
     if (stored.voters !== undefined) checkSameVoters(stored.voters, voters, directory);
     return stored;
@@ -88,7 +88,7 @@ function checkSameVoters(stored: readonly NodeId[], configured: readonly NodeId[
   const setting = `controller.quorum.voters=${ours!.replace(/\d+/g, '$&@host:port').replaceAll(' ', '')}`;
   throw new StartRefused(
     `${directory} belongs to a metadata quorum of the voters ${ours}, not of ${theirs}`,
-    `set ${setting} (hosts and ports may change, ids may not), or let this node begin anew: with an empty directory, while all other voters run`,
+    `set ${setting} (hosts and ports may change, ids may not), or start this node with an empty directory while all other voters run`,
   );
 }
 

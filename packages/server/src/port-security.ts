@@ -10,7 +10,7 @@ export function isSecured({ clients, peerSecurity, httpProtocol }: Listeners): b
 export function openPortsWarning({ clients, peer }: Listeners): string | undefined {
   if ([...clients, peer].every(({ host }) => isLoopback(host))) return undefined;
   const also = isLoopback(peer.host) ? '' : ', and can act as a node on its peer port';
-  return `this node has no TLS and no login: whoever reaches it is served${also}; docs/security/README.md says how to close it`;
+  return `this node has no TLS and no authentication: any client that reaches it is served${also}; docs/security/README.md explains how to secure it`;
 }
 
 /**
@@ -18,7 +18,7 @@ export function openPortsWarning({ clients, peer }: Listeners): string | undefin
  * themselves.
  */
 export const OPEN_PEER_PORT_WARNING =
-  'whoever reaches the peer port can act as a node, past the authoriser; set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT';
+  'any client that reaches the peer port can act as a node and bypass the authorizer; set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT';
 
 /**
  * This release fixes the known TLS and HTTP/2 vulnerabilities with which a remote client can crash or stall a process.
@@ -27,5 +27,5 @@ const NODE_MIN = '24.14.1';
 
 export function oldNodeWarning(version: string): string | undefined {
   if (version.localeCompare(NODE_MIN, 'en', { numeric: true }) >= 0) return undefined;
-  return `Node ${version} has known faults in TLS and HTTP/2; run a secured cluster on ${NODE_MIN} or newer`;
+  return `Node ${version} has known vulnerabilities in TLS and HTTP/2; run a secured cluster on ${NODE_MIN} or newer`;
 }

@@ -69,7 +69,7 @@ test('the metrics of all nodes add up to those of the cluster', async () => {
 });
 
 test('only one broker exports the cluster-wide metrics', async () => {
-  expect(await linesOf(2, '/metrics/cluster')).toEqual(['# broker 1 speaks for the cluster', '']);
+  expect(await linesOf(2, '/metrics/cluster')).toEqual(['# broker 1 reports the cluster metrics', '']);
   expect(await linesOf(1, '/metrics/cluster')).toEqual(
     expect.arrayContaining([
       'kafka_brokers 3',

@@ -20,7 +20,7 @@ interface Session {
 
 /** The limit on distinct `authorization` values that one connection may use. */
 const HEADER_SESSIONS_MAX = 1000;
-const SESSION_ENDED = 'the login has ended';
+const SESSION_ENDED = 'the SASL session has ended';
 
 /**
  * The unary methods. When a session ends, a unary call with a complete request may still respond. A stream is canceled
@@ -116,7 +116,7 @@ class GrpcAuthenticator implements ConnectionGuard {
         message: ({ mechanism, token }) => {
           if (state === 'over') return;
           if (this.#isOver) return stream.cancel(SESSION_ENDED, 'login');
-          if (state === 'verifying') return typed.cancel('a token came before the former one was answered');
+          if (state === 'verifying') return typed.cancel('the client sent a SASL token before it received the response to the previous one');
           if (state === 'new' && !this.#login.begin(mechanism))
             return respond(
               { error: Errors.UNSUPPORTED_SASL_MECHANISM, message: this.#logins.authenticationRequiredMessage },

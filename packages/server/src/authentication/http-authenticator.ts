@@ -12,7 +12,7 @@ export interface Credentials {
 }
 
 const CERTIFICATE =
-  'a client certificate, which its http port takes with HTTP:SSL and listener.name.http.ssl.client.auth';
+  'a client certificate, which its HTTP port accepts with HTTP:SSL and listener.name.http.ssl.client.auth';
 
 /** Authenticates requests to the HTTP port against the users of the client listeners. */
 export class HttpAuthenticator {
@@ -46,9 +46,9 @@ export class HttpAuthenticator {
         ),
       );
     const identity = credentials.certificate ?? (this.isRequired ? undefined : ANONYMOUS);
-    const wanted = this.challenges.length > 0 ? 'a login' : CERTIFICATE;
+    const wanted = this.challenges.length > 0 ? 'authentication' : CERTIFICATE;
     return Promise.resolve(
-      identity === undefined ? { rejected: `this node wants ${wanted}` } : { login: { identity } },
+      identity === undefined ? { rejected: `this node requires ${wanted}` } : { login: { identity } },
     );
   }
 

@@ -195,7 +195,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
 async function checkedListeners(configuration: Configuration, logger: Logger): Promise<Listeners> {
   const listeners = nodeListeners(configuration);
   for (const name of unmatchedAdvertisedNames(configuration, listeners))
-    logger.warn(`advertised.listeners sends nobody to ${name}: there is no such name in listeners`);
+    logger.warn(`advertised.listeners names ${name}, which is not in listeners, so no client receives that address`);
   const bootstrap = configuration['controller.quorum.bootstrap.servers'];
   checkVotersConfigured(configuration, await otherNodes(bootstrap, configuration, listeners));
   return listeners;
@@ -249,7 +249,7 @@ async function warnOfNetworkDisk(directory: string, logger: Logger): Promise<voi
   const network = await networkFileSystemOf(directory);
   if (network !== undefined)
     logger.warn(
-      `${directory} is reached by ${network}, which may damage what this node knows of itself: use a local disk`,
+      `${directory} is on a network file system (${network}), which may corrupt state.mdb; use a local disk`,
     );
 }
 
@@ -261,7 +261,7 @@ function warnOfNodeVersion(logger: Logger): void {
 function warnOfPeerPort(configuration: Configuration, { peer, advertisedPeer }: Listeners, logger: Logger): void {
   const isForwarded = configuration['advertised.peer.listener'] !== null;
   if (!isForwarded && peer.port !== 0 && advertisedPeer.port !== peer.port)
-    logger.warn('other nodes look for this one at another port than peer.listener, unless something leads them on', {
+    logger.warn('the advertised peer port differs from peer.listener; other nodes can connect only if the port is forwarded', {
       there: advertisedPeer.port,
       here: peer.port,
     });
@@ -347,7 +347,7 @@ function onlyDirectory(configuration: Configuration): string {
   const [directory, ...more] = configuration['log.dirs'];
   if (directory === undefined)
     throw new StartRefused('log.dirs is empty', 'name a directory for the data of this node');
-  if (more.length > 0) throw new StartRefused('log.dirs names several directories', 'name one; a node keeps one');
+  if (more.length > 0) throw new StartRefused('log.dirs names several directories', 'a node supports only one log directory');
   return resolve(directory);
 }
 

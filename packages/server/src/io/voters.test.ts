@@ -38,7 +38,7 @@ async function forgetVoters(): Promise<unknown> {
   return voters;
 }
 
-test('a node that was alone without the setting stays so, and takes no others', async () => {
+test('a node that was alone without the setting stays so, and accepts no other nodes', async () => {
   const first = await start([]);
   await vi.waitUntil(() => first.isReady, 30_000);
   await first.stop();

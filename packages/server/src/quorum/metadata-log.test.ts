@@ -38,5 +38,5 @@ test('a log with nothing behind its snapshot has the last epoch of that', async 
 
 test('a leader that cannot write stops its node, and says what to do', async () => {
   const log = await restored(undefined);
-  expect(() => log.appendBatch(Buffer.alloc(0), epoch(5))).toThrow('no space left on device; see to its disk');
+  expect(() => log.appendBatch(Buffer.alloc(0), epoch(5))).toThrow('no space left on device; check the disk');
 });

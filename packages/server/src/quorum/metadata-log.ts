@@ -36,7 +36,7 @@ export class MetadataLog implements RaftLog {
     // others take over.
     log.owner = {
       onFailed: (_, { message }) =>
-        halt(`the disk has failed: ${message}; see to its disk, then start this node again`),
+        halt(`the disk has failed: ${message}; check the disk, then start this node again`),
     };
   }
 
@@ -85,7 +85,7 @@ export class MetadataLog implements RaftLog {
     // The disk has failed, or has been full for so long that the write buffer is exhausted. Halt, so that another voter
     // leads.
     if (append.error !== Errors.NONE)
-      this.#halt(`the metadata log cannot be written: ${append.message}; see to its disk, then start this node again`);
+      this.#halt(`the metadata log cannot be written: ${append.message}; check the disk, then start this node again`);
     return (append.nextOffset - 1) as Offset;
   }
 
@@ -134,7 +134,7 @@ export class MetadataLog implements RaftLog {
     const read = this.#log.reader.read(from, upTo, maxBytes, true);
     if (read.kind === 'cold') return undefined;
     if (read.kind === 'error')
-      this.#halt(`the metadata log cannot be read at ${from}; see to its disk, then start this node again`);
+      this.#halt(`the metadata log cannot be read at ${from}; check the disk, then start this node again`);
     return read.batches.length === 1 ? read.batches[0] : Buffer.concat(read.batches);
   }
 

@@ -114,7 +114,7 @@ export class ClusterWorld implements FaultContext {
     const onHalted = (incarnation: Incarnation, what: string) => {
       // A node must halt when it cannot write its metadata log. The simulated operator repairs the disk and restarts
       // it.
-      if (/see to its disk|EIO/.test(what)) return this.#startLater(machine);
+      if (/check the disk|EIO/.test(what)) return this.#startLater(machine);
       throw new ViolationError({ check: 'R a node never stops itself', what: `${incarnation.name}: ${what}` });
     };
     const machine = new SimulatedMachine(name, { scheduler, network, random: this.#random, onHalted });

@@ -16,7 +16,7 @@ export function initialUsers(
   const isFirst = isFirstStart(state);
   const isController = configuration['process.roles'].includes('controller');
   if (!isFirst || !isController)
-    logger.warn('--add-scram counts at the first start of a controller only; `moldau users add` makes later users');
+    logger.warn('--add-scram applies only at the first start of a controller; create further users with `moldau users add`');
   try {
     return parseScramArguments(new Secret(given.replace(/^@(.+)$/gm, (_line, file) => contentsOf(file))), random);
   } catch (error) {

@@ -38,7 +38,7 @@ export function listenerJaas(
   const custom = found.find(({ className }) => !Object.values(modules).includes(className));
   if (custom !== undefined)
     throw new InvalidSecuritySetting(
-      `${origin} names the class ${custom.className}, and no class can be loaded`,
+      `${origin} names the class ${custom.className}, but Moldau cannot load Java classes`,
       `write ${modules[mechanism]} there`,
     );
   // As in Kafka, only the options of a module matter, so the setting for PLAIN may list its users in a

@@ -25,7 +25,7 @@ export class ListenerKeys {
     this.context = tlsContext(this.#source(() => undefined));
     if (this.context.keystore === undefined)
       throw new TlsFault(
-        `listener ${listener} has TLS and no certificate`,
+        `listener ${listener} uses TLS but has no certificate`,
         'set ssl.keystore.location to a PEM or PKCS12 file',
       );
   }
@@ -60,8 +60,8 @@ export class ListenerKeys {
       // Otherwise a principal that may alter settings could make the node read any file on its machine.
       if (path !== first && (first === null || dirname(resolve(path!)) !== dirname(resolve(first))))
         throw new TlsFault(
-          `${source.nameOf(name)}=${path} leaves the directory that the node was started with`,
-          'put the file there',
+          `${source.nameOf(name)}=${path} is outside the directory that was configured when the node started`,
+          'move the file into that directory',
         );
     }
     const next = tlsContext(source);
@@ -87,7 +87,7 @@ export class ListenerKeys {
         'restart, or start with ssl.allow.san.changes=true',
       );
     if (next.validToDate < new Date() && !next.raw.equals(this.certificate.raw))
-      throw new TlsFault(`the new certificate expired on ${next.validTo}`, 'get a new one');
+      throw new TlsFault(`the new certificate expired on ${next.validTo}`, 'renew the certificate');
   }
 
   #source(dynamic: DynamicSetting): TlsSource {

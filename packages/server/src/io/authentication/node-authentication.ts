@@ -50,7 +50,7 @@ export class NodeAuthentication {
     this.#undo = undo;
   }
 
-  /** Throws an InvalidSecuritySetting for settings that cannot be honoured (W12). `undo` learns how to close what is opened. */
+  /** Throws if a security setting cannot be honored (W12). Adds cleanup functions to `undo`. */
   static async read(
     configuration: Configuration,
     listeners: readonly ClientListener[],
@@ -64,7 +64,7 @@ export class NodeAuthentication {
 
   /** Returns undefined for a listener without SASL. */
   at(listener: string): ListenerAuthenticator | undefined {
-    invariant(this.#isOpen, 'logins are opened before clients are served');
+    invariant(this.#isOpen, 'authentication is set up before clients are served');
     return this.#open.get(listener);
   }
 
@@ -83,7 +83,7 @@ export class NodeAuthentication {
       warnOfClearText(listener, this.#settings.get(listener.name)!, dependencies.logger);
     if (saslListeners.length > 0 && configuration['sasl.jaas.config'] !== null)
       dependencies.logger.warn(
-        'sasl.jaas.config changes nothing on a node: write listener.name.NAME.MECHANISM.sasl.jaas.config',
+        'sasl.jaas.config has no effect on a node; set listener.name.NAME.MECHANISM.sasl.jaas.config',
       );
   }
 
@@ -103,7 +103,7 @@ export class NodeAuthentication {
         ...settings,
         credentials,
         authenticationTimeoutMs,
-        audit: (refused) => audit.authenticationFailed(refused),
+        audit: (failure) => audit.authenticationFailed(failure),
       });
     const at = this.#open;
     for (const [name, settings] of this.#settings) at.set(name, create(settings));
@@ -166,13 +166,13 @@ function mechanismsOf(configuration: Configuration, listener: string, logger: Lo
   const mechanisms = [...new Set(named)].flatMap((word) => saslMechanisms.find((known) => known === word) ?? []);
   const unknown = named.find((word) => word !== 'GSSAPI' && !mechanisms.includes(word as SaslMechanism));
   if (unknown !== undefined)
-    throw new InvalidSecuritySetting(`${name} names ${unknown}`, `there are ${saslMechanisms.join(', ')}`);
+    throw new InvalidSecuritySetting(`${name} names the unsupported mechanism ${unknown}`, `use any of ${saslMechanisms.join(', ')}`);
   if (mechanisms.length === 0)
     throw new InvalidSecuritySetting(
-      `listener ${listener} wants a login, and has no mechanism for it (there is no GSSAPI)`,
+      `listener ${listener} requires SASL but has no supported mechanism (GSSAPI is not supported)`,
       `set ${name}=SCRAM-SHA-512`,
     );
-  if (named.includes('GSSAPI')) logger.warn(`${name}: there is no GSSAPI; ${listener} offers ${mechanisms.join(', ')}`);
+  if (named.includes('GSSAPI')) logger.warn(`${name}: GSSAPI is not supported; ${listener} offers ${mechanisms.join(', ')}`);
   return mechanisms;
 }
 
@@ -187,8 +187,8 @@ function rejectCustomClasses(configuration: Configuration, listener: string, mec
     const className = listenerSetting(configuration, name, listener, mechanism);
     if (className !== null && !knownClass.test(className))
       throw new InvalidSecuritySetting(
-        `${listenerSettingName(configuration, name, listener, mechanism)} names ${className}, and no class can be loaded`,
-        'take it out: users come from the JAAS text, from `moldau users add` or from signed tokens',
+        `${listenerSettingName(configuration, name, listener, mechanism)} names ${className}, but Moldau cannot load Java classes`,
+        'remove the setting; users come from the JAAS configuration, from `moldau users add` or from signed tokens',
       );
   }
 }
@@ -200,6 +200,6 @@ function warnOfClearText({ name, protocol, host }: ClientListener, settings: Sas
   );
   if (inClear.length > 0)
     logger.warn(
-      `listener ${name} takes ${inClear.join(' and ')} without TLS: whoever reads along can log in; use SASL_SSL`,
+      `listener ${name} accepts ${inClear.join(' and ')} without TLS, so an eavesdropper can steal the credentials; use SASL_SSL`,
     );
 }

@@ -18,7 +18,7 @@ export interface PeerAuthenticatorOptions {
   readonly onFailure: (fault: TlsFault) => void;
 }
 
-const ALONE = 'this node takes no other until both have security.inter.broker.protocol and controller.quorum.voters';
+const ALONE = 'this node accepts no other node until both have security.inter.broker.protocol and controller.quorum.voters';
 const CLIENT_USE = '1.3.6.1.5.5.7.3.2';
 const ANY_USE = '2.5.29.37.0';
 let processSecret: Secret | undefined;
@@ -45,8 +45,8 @@ export class PeerAuthenticator {
     const principals = named.split(';').flatMap((principal) => principal.trim() || []);
     if (configuration['peer.principals'] !== null && !principals.includes(own))
       throw new InvalidSecuritySetting(
-        `peer.principals lacks this node, which is ${own}`,
-        'add it, behind a semicolon',
+        `peer.principals does not include this node's principal, ${own}`,
+        'add it to the list, which is separated by semicolons',
       );
     this.#principals = new Set([own, ...principals]);
   }
@@ -57,7 +57,7 @@ export class PeerAuthenticator {
     const first = await peek(accepted);
     if (!(tls ? isTlsHello(first) : isSaslPreface(first))) {
       if (this.isMigrating) return accepted;
-      const reason = `does not prove itself by ${tls ? 'TLS' : 'a login'}, as nodes have to on the peer port`;
+      const reason = `did not authenticate with ${tls ? 'TLS' : 'SASL'}, which the peer port requires`;
       throw new ConnectionRejected(this.#options.isAlone ? `${reason}; ${ALONE}` : reason, accepted);
     }
     const socket = (await tls?.accept(accepted)) ?? accepted;
@@ -66,7 +66,7 @@ export class PeerAuthenticator {
       if (why !== undefined) throw new ConnectionRejected(why, socket);
     } else if (isSaslPreface(await peek(socket)))
       await sasl.accept(socket, (identity) => this.#checkPrincipal(identity));
-    else throw new ConnectionRejected('does not log in, as nodes have to on the peer port', socket);
+    else throw new ConnectionRejected('did not authenticate with SASL, which the peer port requires', socket);
     return socket;
   };
 
@@ -101,7 +101,7 @@ export class PeerAuthenticator {
   /** Returns the reason if the principal is not a node. No ACL can make it one. */
   #checkPrincipal(identity: Identity | undefined): string | undefined {
     if (identity !== undefined && this.#principals.has(identity.principal)) return undefined;
-    return `is ${identity?.principal ?? 'nobody'}, not in peer.principals`;
+    return `is ${identity?.principal ?? 'unauthenticated'}, not in peer.principals`;
   }
 }
 
@@ -114,8 +114,8 @@ function principalOfCertificate(tls: TlsListener): string {
   const uses: readonly string[] | undefined = certificate.keyUsage;
   if (uses?.some((use) => use === CLIENT_USE || use === ANY_USE) === false)
     throw new InvalidSecuritySetting(
-      `${context.keystore?.where} is for servers only, and nodes show it to each other as clients too`,
-      'get one with the extended key usages serverAuth and clientAuth, or let nodes log in by SASL_SSL',
+      `${context.keystore?.where} holds a certificate for servers only, but nodes also present it to each other as clients`,
+      'get one with the extended key usages serverAuth and clientAuth, or use SASL_SSL between nodes',
     );
   const identity = tls.identityOf(certificate);
   if (identity !== undefined) return identity.principal;
@@ -125,7 +125,7 @@ function principalOfCertificate(tls: TlsListener): string {
       'get one with a common name; in cert-manager, set commonName',
     );
   throw new InvalidSecuritySetting(
-    "ssl.principal.mapping.rules makes no user of this node's certificate",
+    "ssl.principal.mapping.rules has no rule that matches this node's certificate",
     'end the rules with DEFAULT',
   );
 }

@@ -15,7 +15,7 @@ export function peerSaslFromJaas(configuration: Configuration, listener: string)
   const named = configuration[setting]?.toUpperCase();
   if (named !== undefined && !MECHANISMS.includes(named))
     throw new InvalidSecuritySetting(
-      `${setting} is ${named}, and nodes log in by a password`,
+      `${setting} is ${named}, but nodes authenticate to each other only with a password`,
       `write one of ${MECHANISMS.join(', ')}`,
     );
   for (const mechanism of named === undefined ? MECHANISMS : [named]) {
@@ -25,7 +25,7 @@ export function peerSaslFromJaas(configuration: Configuration, listener: string)
   const key = listenerKey(`${listener}.${named ?? MECHANISMS[0]}`, 'sasl.jaas.config');
   const module = named === 'PLAIN' ? 'plain.PlainLoginModule' : 'scram.ScramLoginModule';
   throw new InvalidSecuritySetting(
-    'nodes are to log in to each other, and this one has no name and password',
+    'the peer port requires SASL, but this node has no user name and password',
     `set ${key}=org.apache.kafka.common.security.${module} required username="…" password="…";`,
   );
 }

@@ -49,11 +49,11 @@ export class PeerSasl {
     const exchange = scramServer(MECHANISM, this.#credentials, systemRandom);
     for (;;) {
       const token = await readToken(socket);
-      if (token === undefined) throw new ConnectionRejected('broke off its login');
+      if (token === undefined) throw new ConnectionRejected('sent an invalid SASL message');
       const step = await new Promise<ExchangeStep>((resolve) => exchange.take(token, resolve));
       const why =
         step.kind === 'rejected'
-          ? `failed its login: ${step.reason}`
+          ? `failed SASL authentication: ${step.reason}`
           : step.kind === 'accepted'
             ? checkPrincipal(step.authentication.identity)
             : undefined;
@@ -69,17 +69,17 @@ export class PeerSasl {
     const closed = new Promise<undefined>((resolve) => socket.once('close', () => resolve(undefined)));
     const exchange = scramClient(MECHANISM, this.#own.user, this.#own.password, systemRandom);
     const fault = (what: string) =>
-      new TlsFault(`${address} ${what}`, 'compare the JAAS texts and peer.principals of both nodes');
+      new TlsFault(`${address} ${what}`, 'compare the JAAS configuration and peer.principals of both nodes');
     try {
       for (let token: Buffer | undefined = exchange.first; token !== undefined; ) {
         writeToken(socket, token);
         const response: Buffer | undefined = await Promise.race([readToken(socket), closed]);
-        if (response === undefined) throw new Error(`${address} ended the login: it starts, or asks for none`);
-        if (response.equals(INVALID_PROOF)) throw fault(`refused the login of ${this.principal}`);
+        if (response === undefined) throw new Error(`${address} ended the SASL exchange: it is starting, or does not use SASL`);
+        if (response.equals(INVALID_PROOF)) throw fault(`rejected the authentication of ${this.principal}`);
         try {
           token = exchange.next(response);
         } catch {
-          throw fault('cannot prove that it knows this node');
+          throw fault('cannot prove that it knows this node\'s password');
         }
       }
     } finally {

@@ -57,7 +57,7 @@ export class SecuredPorts {
     if (taken)
       throw new InvalidSecuritySetting(
         `listeners: ${taken.name} is the name of another port`,
-        'give the listener another',
+        'rename the listener',
       );
     for (const listener of clients) this.#openTls(listener.name, listener, 'client');
     this.#openTls('HTTP', { name: 'HTTP', protocol: httpProtocol }, 'http');
@@ -82,7 +82,7 @@ export class SecuredPorts {
     const remedy = name === 'HTTP' ? 'use https' : 'set security.protocol to SSL or SASL_SSL';
     return this.#secured(port, name, async (socket) => {
       if (isTlsHello(await peek(socket))) return tls.accept(socket);
-      throw new ConnectionRejected(`speaks plain text, and listener ${name} has TLS: ${remedy}`, socket);
+      throw new ConnectionRejected(`sent plaintext, but listener ${name} requires TLS: ${remedy}`, socket);
     });
   }
 
@@ -107,7 +107,7 @@ export class SecuredPorts {
       if (!(await tls.keys.haveChanged(this.#dynamic)) && !force) continue;
       try {
         if (tls.reload(this.#dynamic))
-          logger.info('certificates loaded anew', { listener, expires: tls.keys.certificate.validTo });
+          logger.info('certificates reloaded', { listener, expires: tls.keys.certificate.validTo });
       } catch (error) {
         logger.error(`listener ${listener} keeps its certificates: ${(error as Error).message}`);
       }
@@ -132,14 +132,14 @@ export class SecuredPorts {
       const secondsLeft = () => Math.round((keys.certificate.validToDate.getTime() - Date.now()) / 1000);
       if (secondsLeft() < 0)
         throw new InvalidSecuritySetting(
-          `the certificate in ${where} expired on ${keys.certificate.validTo}, so nobody would trust this node`,
-          'put a new one there; in a cluster of moldau up, moldau secure --renew does that',
+          `the certificate in ${where} expired on ${keys.certificate.validTo}, so clients and other nodes would reject it`,
+          'replace it; in a cluster of moldau up, moldau secure --renew does that',
         );
       metrics.gauge('tls_certificate_expires_seconds', secondsLeft, { listener });
       if (isReadByOthers) this.#warnOnce(`every user of this machine can read ${where}; chmod o-r it`);
       if (port === 'peer' && !keys.context.checksHost)
         this.#warnOnce(
-          'ssl.endpoint.identification.algorithm is empty: whoever has a trusted certificate can pose as a node',
+          'ssl.endpoint.identification.algorithm is empty: any holder of a trusted certificate can impersonate a node',
         );
       this.#tls.set(listener, tls);
       return tls;
@@ -151,7 +151,7 @@ export class SecuredPorts {
   #peerAuthenticator(): PeerAuthenticator {
     const { configuration, listeners, isWholeCluster } = this.#options;
     const { peerSecurity, peer } = listeners;
-    const onFailure = ({ message }: TlsFault) => this.#warnOnce(`no connection to another node: ${message}`);
+    const onFailure = ({ message }: TlsFault) => this.#warnOnce(`cannot connect to another node: ${message}`);
     if (peerSecurity.protocol !== 'PLAINTEXT') {
       const sasl = hasSasl(peerSecurity.protocol) ? peerSaslFromJaas(configuration, peerSecurity.name) : undefined;
       return new PeerAuthenticator({
@@ -170,7 +170,7 @@ export class SecuredPorts {
         onFailure,
       });
     throw new InvalidSecuritySetting(
-      'a listener has TLS or a login, and the peer port would let everybody read and change all',
+      'a listener uses TLS or SASL, but the peer port is unauthenticated and would give full access to any client',
       'set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT',
     );
   }
@@ -210,7 +210,7 @@ export class SecuredPorts {
   #warnIfMigrating(): void {
     if (this.#peers.isMigrating)
       this.#warnOnce(
-        'peer.security.migration lets everybody use the peer port; take it out when all nodes prove themselves',
+        'peer.security.migration allows unauthenticated connections to the peer port; remove it when all nodes authenticate',
       );
   }
 }

@@ -41,8 +41,8 @@ export class TlsListener {
     this.#clientAuth = clientAuthOf(options);
     if (this.#clientAuth !== 'none' && this.keys.context.truststore === undefined)
       throw new TlsFault(
-        `the ${options.port} port of ${name} asks for certificates, and any public authority could make them`,
-        'set ssl.truststore.location to your own',
+        `the ${options.port} port of ${name} requests client certificates but has no truststore, so it would trust every public CA`,
+        'set ssl.truststore.location to a file with your CA certificates',
       );
     const mapping = principalMapping(listenerSetting(configuration, 'ssl.principal.mapping.rules', name));
     if ('error' in mapping)
@@ -82,7 +82,7 @@ export class TlsListener {
     // `authorized` alone is not enough: it is also true for a session that was resumed without a certificate.
     const certificate = secure.getPeerX509Certificate();
     if (certificate === undefined) {
-      if (this.#clientAuth === 'required') throw new ConnectionRejected('showed no certificate');
+      if (this.#clientAuth === 'required') throw new ConnectionRejected('presented no certificate');
       return secure;
     }
     if (!secure.authorized) throw new ConnectionRejected(untrusted(secure), secure);
@@ -93,12 +93,12 @@ export class TlsListener {
     const identity = this.identityOf(certificate);
     if (identity === undefined && this.#options.port === 'peer' && distinguishedName(certificate.raw) === '')
       throw new ConnectionRejected(
-        'showed a certificate with an empty subject, and a node needs a common name',
+        'presented a certificate with an empty subject, and a node needs a common name',
         secure,
       );
     if (identity === undefined)
       throw new ConnectionRejected(
-        `is ${distinguishedName(certificate.raw).slice(0, 200) || 'an empty subject'}, which ssl.principal.mapping.rules makes no user`,
+        `is ${distinguishedName(certificate.raw).slice(0, 200) || 'an empty subject'}, which no rule of ssl.principal.mapping.rules matches`,
         secure,
       );
     setIdentity(secure, identity);
@@ -141,8 +141,8 @@ export class TlsListener {
 function untrusted({ authorizationError }: { readonly authorizationError: Error | string }): string {
   const remedy = String(authorizationError).startsWith('CERT_')
     ? 'it needs a new one'
-    : 'its authority is not in the truststore';
-  return `showed a certificate that is not trusted (${authorizationError}): ${remedy}`;
+    : 'its CA is not in the truststore';
+  return `presented a certificate that is not trusted (${authorizationError}): ${remedy}`;
 }
 
 /**

@@ -26,12 +26,12 @@ export async function openTokenValidator(
   const of = <Name extends keyof Configuration>(name: Name) =>
     listenerSetting(configuration, name, listener, 'OAUTHBEARER');
   const missing = (name: string, hint: string) =>
-    new InvalidSecuritySetting(`listener ${listener} takes tokens without sasl.oauthbearer.${name}`, hint);
+    new InvalidSecuritySetting(`listener ${listener} enables OAUTHBEARER without sasl.oauthbearer.${name}`, hint);
   const text = of('sasl.oauthbearer.jwks.endpoint.url');
   const issuer = of('sasl.oauthbearer.expected.issuer') ?? undefined;
   const audiences = of('sasl.oauthbearer.expected.audience');
   if (text === null)
-    throw missing('jwks.endpoint.url', 'name the public keys of their issuer there: unsigned tokens are never taken');
+    throw missing('jwks.endpoint.url', 'set it to the JWKS endpoint of the issuer; unsigned tokens are never accepted');
   if (issuer === undefined && !of('sasl.oauthbearer.allow.unverified.issuer'))
     throw missing('expected.issuer', 'set it to the iss of the tokens');
   if (audiences.length === 0 && !of('sasl.oauthbearer.allow.unverified.audience'))
@@ -40,7 +40,7 @@ export async function openTokenValidator(
   const url = safeUrl(name, text);
   const get = url.protocol === 'https:' && tlsOptions.size > 0 ? await getterWithTls(tlsOptions, listener) : bodyOf;
   const closing = new AbortController();
-  const judge = new TokenValidator({
+  const validator = new TokenValidator({
     readKeys: () => readKeys(url, get, closing.signal),
     refreshMs: of('sasl.oauthbearer.jwks.endpoint.refresh.ms'),
     issuer,
@@ -53,15 +53,15 @@ export async function openTokenValidator(
     logger: logger.child({ listener }),
   });
   const close = () => {
-    judge.close();
+    validator.close();
     closing.abort();
   };
   // An unreachable issuer must not keep a cluster from starting. A missing file is a configuration error.
-  const reading = judge.refresh();
+  const reading = validator.refresh();
   const problem = url.protocol === 'file:' ? await reading : undefined;
-  if (problem === undefined) return { validate: judge.validate, close };
+  if (problem === undefined) return { validate: validator.validate, close };
   close();
-  throw new InvalidSecuritySetting(`${name}: ${problem}`, 'name the key set of the issuer');
+  throw new InvalidSecuritySetting(`${name}: ${problem}`, 'set it to the JWKS of the issuer');
 }
 
 /** An attacker who could replace the keys in transit could forge tokens, so plain HTTP is allowed only on loopback. */
@@ -71,8 +71,8 @@ function safeUrl(name: string, text: string): URL {
   const isSafe = url?.protocol === 'https:' || url?.protocol === 'file:' || (url?.protocol === 'http:' && isLoopback);
   if (url !== null && isSafe && url.username + url.password === '') return url;
   throw new InvalidSecuritySetting(
-    `${name} is no safe way to keys`,
-    'write https://…, file:///… or http://localhost…, without a login',
+    `${name} is not a secure URL for signing keys`,
+    'write https://…, file:///… or http://localhost…, without a user name or password',
   );
 }
 
@@ -97,7 +97,7 @@ async function bodyOf(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint
   const { status, body } = await fetch(url, { signal, redirect: 'manual', headers: { accept: 'application/json' } });
   if (status === 200 && body !== null) return body;
   await body?.cancel();
-  throw new Error(`it answers with status ${status}`);
+  throw new Error(`it responds with status ${status}`);
 }
 
 async function getterWithTls(options: ReadonlyMap<string, Secret>, listener: string): Promise<Get> {

@@ -29,9 +29,9 @@ async function runTask(name: TaskName, input: unknown): Promise<void> {
         : await siftTask(await receiveBatches(batches, input as Announced));
     send({ kind: 'done', output });
   } catch (error) {
-    const refusal = toHttpError(error);
-    if (refusal === undefined) send({ kind: 'failed', stack: (error as Error).stack ?? String(error) });
-    else send({ kind: 'refused', status: refusal.status, failure: refusal.failure });
+    const httpError = toHttpError(error);
+    if (httpError === undefined) send({ kind: 'failed', stack: (error as Error).stack ?? String(error) });
+    else send({ kind: 'rejected', status: httpError.status, failure: httpError.failure });
   }
 }
 
@@ -53,9 +53,9 @@ function withTimeout<Result>(name: TaskName, work: () => Result): Result {
     return runInThisContext('workOfConsole()', { timeout: TASK_MS[name], displayErrors: false }) as Result;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-    const why = `it was broken off after ${TASK_MS[name] / 1000} s`;
+    const why = `it was aborted after ${TASK_MS[name] / 1000} s`;
     if (name === 'plan')
-      throw new HttpError(422, 'TOO_SLOW', 'the plan takes too long', why, 'moldau reassign has the time');
+      throw new HttpError(422, 'TOO_SLOW', 'the plan takes too long', why, 'use moldau reassign, which has no time limit');
     const remedy = 'make it simpler: a pattern with a repetition within a repetition may never end';
     throw new HttpError(422, 'TOO_SLOW', 'the filter or the schema takes too long', why, remedy);
   } finally {

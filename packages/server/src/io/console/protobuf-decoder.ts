@@ -12,7 +12,7 @@ const unsigned = (reader: Reader) => {
     value |= BigInt(byte & 0x7f) << shift;
     if (byte < 0x80) return BigInt.asUintN(64, value);
   }
-  throw new Error('a number has no end');
+  throw new Error('a varint is longer than 10 bytes');
 };
 const zigzag = (value: bigint) => (value >> 1n) ^ -(value & 1n);
 const fixed64 = (reader: Reader) => BigInt(reader.fixed32()) | (BigInt(reader.fixed32()) << 32n);
@@ -89,7 +89,7 @@ function typeAt(reader: Reader, top: readonly protobuf.Type[]): protobuf.Type {
 
 /** Skips unknown fields. A missing field without presence tracking gets its default value. */
 function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: number): unknown {
-  if (depth > DEPTH_MAX) throw new Error('its messages lie too deep');
+  if (depth > DEPTH_MAX) throw new Error('its messages are nested too deeply');
   const fields = new Map<string, unknown>();
   for (const field of type.fieldsArray) {
     if (field.repeated || field.map) fields.set(field.name, field.map ? Object.create(null) : []);
@@ -99,7 +99,7 @@ function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: nu
   while (reader.pos < end) {
     const tag = reader.uint32();
     const [field, wire] = [type.fieldsById[tag >>> 3], tag & 7];
-    if (tag < 8) throw new Error('it has a field 0');
+    if (tag < 8) throw new Error('it has the invalid field number 0');
     if (field === undefined) reader.skipType(wire);
     else if (field.map) readEntry(reader, field, fields.get(field.name) as Record<string, unknown>, depth);
     else if (!field.repeated) fields.set(field.name, readValue(reader, field, wire, depth));
@@ -111,7 +111,7 @@ function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: nu
           items.push(readValue(reader, field, wireOf(field), depth));
     }
   }
-  if (reader.pos > end) throw new Error(`a field ends behind its message ${type.name}`);
+  if (reader.pos > end) throw new Error(`a field extends beyond the end of the message ${type.name}`);
   return Object.fromEntries(fields);
 }
 
@@ -129,7 +129,7 @@ function readEntry(reader: Reader, field: protobuf.Field, into: Record<string, u
 
 function readValue(reader: Reader, field: protobuf.Field, wire: number, depth: number): unknown {
   const { name, type, resolvedType } = field;
-  if (wire !== wireOf(field)) throw new Error(`its field ${name} is no ${type}`);
+  if (wire !== wireOf(field)) throw new Error(`its field ${name} is not of type ${type}`);
   if (resolvedType instanceof protobuf.Type) return readMessage(reader, resolvedType, endOf(reader), depth + 1);
   if (!(resolvedType instanceof protobuf.Enum)) return scalars.get(type)![1](reader);
   const number = reader.int32();

@@ -49,7 +49,7 @@ export class SchemaRegistry {
     const known = this.#known.get(id);
     if ((known === undefined || known.until < performance.now()) && this.#missing.size < IDS_PER_TASK)
       this.#missing.add(id);
-    if (known === undefined) throw new Error(`schema ${id} was not asked for: these records name too many`);
+    if (known === undefined) throw new Error(`schema ${id} was not fetched, because these records reference too many schemas`);
     return known.decode(value.subarray(FRAME_BYTES), logicalTypes);
   }
 
@@ -67,7 +67,7 @@ export class SchemaRegistry {
       this.#known.set(id, { decode: await this.#decoderOf(id), until: Number.POSITIVE_INFINITY });
     } catch (error) {
       const { message, cause } = error as Error & { cause?: { code?: string } };
-      const failure = new Error(`schema ${id} cannot be had from schema.registry.url: ${cause?.code ?? message}`);
+      const failure = new Error(`schema ${id} cannot be fetched from schema.registry.url: ${cause?.code ?? message}`);
       const decode = () => {
         throw failure;
       };
@@ -102,16 +102,16 @@ export class SchemaRegistry {
   }
 
   async #get(path: string, signal: AbortSignal): Promise<Registered> {
-    if (this.#url === null) throw new Error('that is no address with http:// or https://');
+    if (this.#url === null) throw new Error('the URL does not begin with http:// or https://');
     const response = await fetch(new URL(path, this.#url), { headers: this.#headers, redirect: 'error', signal });
     const chunks: Uint8Array[] = [];
     let bytes = 0;
     for await (const chunk of response.body ?? []) {
       bytes += chunk.length;
-      if (bytes > RESPONSE_BYTES_MAX) throw new Error('its answer is larger than 1 MiB');
+      if (bytes > RESPONSE_BYTES_MAX) throw new Error('its response is larger than 1 MiB');
       chunks.push(chunk);
     }
-    if (!response.ok) throw new Error(`it answers with status ${response.status}`);
+    if (!response.ok) throw new Error(`it responds with status ${response.status}`);
     return JSON.parse(Buffer.concat(chunks).toString()) as Registered;
   }
 }

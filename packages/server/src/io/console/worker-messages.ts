@@ -10,7 +10,7 @@ export type FromWorker =
   | { readonly kind: 'alive' }
   | { readonly kind: 'done'; readonly output: unknown }
   | {
-      readonly kind: 'refused';
+      readonly kind: 'rejected';
       readonly status: number;
       readonly failure: Record<'code' | 'what' | 'why' | 'do', string>;
     }

@@ -52,7 +52,7 @@ export class WorkerProcess implements ConsoleWorker {
   }
 
   close(): void {
-    const ended = new HttpError(503, 'BROKER_NOT_AVAILABLE', 'the node stops', '', 'ask another one');
+    const ended = new HttpError(503, 'BROKER_NOT_AVAILABLE', 'the node is shutting down', '', 'use another node');
     for (const task of [this.#running, ...this.#waiting.splice(0)]) task?.reject(ended);
     this.#running = undefined;
     this.#end();
@@ -103,7 +103,7 @@ export class WorkerProcess implements ConsoleWorker {
   }
 
   #startTimeout({ name }: Task): void {
-    this.#after(TASK_MS[name] + GRACE_MS, () => this.#onWorkerLost('it did not answer'));
+    this.#after(TASK_MS[name] + GRACE_MS, () => this.#onWorkerLost('it did not respond'));
   }
 
   #onMessage(message: FromThread): void {
@@ -122,8 +122,8 @@ export class WorkerProcess implements ConsoleWorker {
 
   #onWorkerLost(why: string): void {
     this.#end();
-    const remedy = 'ask for less, or with a simpler filter or schema';
-    this.#running?.reject(new HttpError(422, 'WORKER_ENDED', "the console's worker has ended over this", why, remedy));
+    const remedy = 'request fewer records, or use a simpler filter or schema';
+    this.#running?.reject(new HttpError(422, 'WORKER_ENDED', "the console's worker process exited during this request", why, remedy));
     if (this.#running !== undefined) this.#next();
   }
 

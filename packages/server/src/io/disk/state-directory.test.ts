@@ -59,7 +59,7 @@ test('a file that is cut or overwritten is refused, with what to do; where nothi
 
   const { status, signal, lines } = openDamaged([...cuts, ...overwritten]);
   expect([status, signal, lines.length]).toEqual([0, null, 3 * used.length]);
-  const refusal = /^StartRefused \d+\/state.mdb is damaged: .*; while all other voters run, empty \d+, and /;
+  const refusal = /^StartRefused \d+\/state.mdb is corrupt: .*; while all other voters run, empty \d+, and /;
   for (const line of lines) expect(line).toMatch(line.startsWith('S') ? refusal : `${ROWS + 1} rows`);
   const refused = (some: string[]) => some.filter((line) => refusal.test(line)).length;
   expect(refused(lines.slice(0, cuts.length))).toBeGreaterThan(40);
@@ -73,7 +73,7 @@ test('a row that is no longer text is named', async () => {
   const file = join(directory, 'state.mdb');
   writeFileSync(file, readFileSync(file, 'latin1').replaceAll('"seven"', '\0seven\0'), 'latin1');
   const again = await LmdbStateStore.open(directory);
-  expect(() => again.get('quorum/vote')).toThrow('is damaged: its row quorum/vote cannot be read; while all other');
+  expect(() => again.get('quorum/vote')).toThrow('is corrupt: its row quorum/vote cannot be read; while all other');
   await again.close();
 });
 
@@ -89,7 +89,7 @@ test('a new directory lasts with all it lies in, whoever made them', async () =>
 test('a full disk is told before LMDB finds out, and its lock file has no hole for a later one', async () => {
   const space = vi.spyOn(systemFiles, 'space');
   space.mockImplementationOnce((_, done) => done(null, { total: 1e9, usable: 1000 * KiB }));
-  await expect(LmdbStateStore.open(directory)).rejects.toThrow(`the disk of ${directory} is full; make room`);
+  await expect(LmdbStateStore.open(directory)).rejects.toThrow(`the disk of ${directory} is full; free some disk space`);
   await (await LmdbStateStore.open(directory)).close();
   const { size, blocks } = statSync(join(directory, 'state.mdb-lock'));
   expect(blocks * 512).toBeGreaterThanOrEqual(size);

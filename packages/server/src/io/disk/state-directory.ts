@@ -41,7 +41,7 @@ export async function hasSpace(directory: string, bytes: number): Promise<boolea
 }
 
 function diskFull(directory: string): StartRefused {
-  return new StartRefused(`the disk of ${directory} is full`, 'make room, then start this node again');
+  return new StartRefused(`the disk of ${directory} is full`, 'free some disk space, then start this node again');
 }
 
 async function checkStateFile(directory: string, names: readonly string[]): Promise<void> {
@@ -58,7 +58,7 @@ async function checkStateFile(directory: string, names: readonly string[]): Prom
 
 export function corruptState(directory: string, corruption: string): StartRefused {
   const hint = `while all other voters run, empty ${directory}, and this node will copy everything from them`;
-  return new StartRefused(`${directory}/${STATE_FILE} is damaged: ${corruption}`, hint);
+  return new StartRefused(`${directory}/${STATE_FILE} is corrupt: ${corruption}`, hint);
 }
 
 /** LMDB would create a sparse file, which a full disk cannot fill later. The link makes the file appear atomically. */

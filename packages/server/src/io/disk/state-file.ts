@@ -7,10 +7,10 @@ export function findCorruption(file: Buffer): string | undefined {
   const pageBytes = file.length < META_BYTES ? 0 : file.readUInt32LE(PAGE_BYTES);
   const metaPages = [file.subarray(0, pageBytes), file.subarray(pageBytes, 2 * pageBytes)];
   const [older, newer] = metaPages.filter(isMetaPage).sort((a, b) => (transaction(a) < transaction(b) ? -1 : 1));
-  if (older === undefined || newer === undefined) return 'its beginning is broken or missing';
+  if (older === undefined || newer === undefined) return 'its meta pages are invalid or missing';
   const pages = new Pages(file, pageBytes);
   const isValid = ROOTS.every((at) => newer.readBigUInt64LE(at) === NO_PAGE || pages.isTree(pageNumber(newer, at)));
-  return isValid ? undefined : `its page ${pages.last} is broken or missing`;
+  return isValid ? undefined : `its page ${pages.last} is invalid or missing`;
 }
 
 const MAGIC = 0xbeefc0de;

@@ -33,7 +33,7 @@ test('whoever may not write is told who they are, and how to change it', () => {
     new RegExp(`^user \\d+ may not write ${directory} \\(EACCES\\); ${remedy(directory)}`),
   );
   const inside = `${directory}/node`;
-  expect(openAsOther(inside)).toMatch(new RegExp(`^user \\d+ may not make ${inside} \\(EACCES\\); ${remedy(inside)}`));
+  expect(openAsOther(inside)).toMatch(new RegExp(`^user \\d+ may not create ${inside} \\(EACCES\\); ${remedy(inside)}`));
 });
 
 test('a file in place of the directory is named', async () => {
@@ -41,7 +41,7 @@ test('a file in place of the directory is named', async () => {
   writeFileSync(file, '');
   for (const path of [file, `${file}/node`])
     await expect(LmdbStateStore.open(path)).rejects.toThrow(
-      `${path} is no directory; name another directory (log.dirs)`,
+      `${path} is not a directory; name another directory (log.dirs)`,
     );
 });
 

@@ -17,7 +17,7 @@ export function usableDirectory(directory: string, ours: string): string[] {
     for (const path of [directory, ...files]) accessSync(path, constants.R_OK | constants.W_OK);
     // This node would treat Kafka's partitions as stray replicas and move them aside.
     if (files.length === 0 && names.includes(KAFKA_FILE) && names.some((name) => /-\d+$/.test(name)))
-      throw new StartRefused(`${directory} holds the data of Apache Kafka, which Moldau leaves alone`, ANOTHER);
+      throw new StartRefused(`${directory} holds the data of Apache Kafka, which Moldau cannot use`, ANOTHER);
     return names;
   } catch (error) {
     throw explained(error as NodeJS.ErrnoException, directory);
@@ -33,11 +33,11 @@ function explained(error: NodeJS.ErrnoException, directory: string): Error {
       `mount it for writing, or ${ANOTHER}`,
       error,
     );
-  if (code === 'EEXIST' || code === 'ENOTDIR') return new StartRefused(`${path} is no directory`, ANOTHER, error);
+  if (code === 'EEXIST' || code === 'ENOTDIR') return new StartRefused(`${path} is not a directory`, ANOTHER, error);
   if (code !== 'EACCES' && code !== 'EPERM') return error;
   const user = process.getuid?.();
   return new StartRefused(
-    `user ${user} may not ${error.syscall === 'mkdir' ? 'make' : 'write'} ${path} (${code})`,
+    `user ${user} may not ${error.syscall === 'mkdir' ? 'create' : 'write'} ${path} (${code})`,
     `make ${directory} a directory of this user (chown -R ${user} ${directory}), or ${ANOTHER}`,
     error,
   );

@@ -25,7 +25,7 @@ export class MetricsPages {
     const kind = path === '/metrics/cluster' ? 'cluster' : 'node';
     if (this.#open[kind] >= PAGES_MAX) {
       response.writeHead(429, { 'content-type': 'text/plain', 'retry-after': '1' });
-      response.end(`${PAGES_MAX} scrapes of this page are under way; ask again in a second\n`);
+      response.end(`${PAGES_MAX} scrapes of this page are in progress; retry in a second\n`);
       return;
     }
     this.#open[kind]++;

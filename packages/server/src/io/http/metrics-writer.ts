@@ -40,7 +40,7 @@ export class MetricsWriter {
     const reporter = node && reportingBroker(node.loader.image);
     if (node === undefined || reporter === undefined)
       return oneLine(200, '# no broker is active, as far as this node knows');
-    if (reporter !== node.identity.nodeId) return oneLine(200, `# broker ${reporter} speaks for the cluster`);
+    if (reporter !== node.identity.nodeId) return oneLine(200, `# broker ${reporter} reports the cluster metrics`);
     if (node.broker?.state !== 'active' && node.broker?.state !== 'leaving')
       return oneLine(200, '# this broker is not active');
     const { image } = node.loader;

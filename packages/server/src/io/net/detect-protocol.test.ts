@@ -64,7 +64,7 @@ test.each(['', 'PRI'])('who says %j and no more is sent away when idle for long'
 test('a port that is taken is named, with the setting to change', async () => {
   const { port } = await bind();
   await expect(bind(port)).rejects.toThrow(
-    `port 127.0.0.1:${port} is in use by another process; stop what uses it, or set listeners to another one`,
+    `port 127.0.0.1:${port} is in use by another process; stop what uses it, or set listeners to another port`,
   );
 });
 

@@ -21,7 +21,7 @@ export function limitedPorts(
     const address = (socket.remoteAddress ?? '').replace('::ffff:', '');
     const limit = limits.admit(address);
     if (limit !== undefined) {
-      logger.warn(`client ${address} is one too many for ${limit}; connection closed`);
+      logger.warn(`client ${address} exceeds the connection limit ${limit}; connection closed`);
       return void socket.destroy();
     }
     socket.once('close', () => limits.release(address));

@@ -26,7 +26,7 @@ export class NodeTransport implements Transport {
   constructor(options: NodeTransportOptions, neighbours: InProcessRegistry | undefined) {
     const logged = new Map<string, string>(); // the node keeps retrying, so each reason is logged once
     const onUnauthenticated = (address: string, why: string) => {
-      if (logged.get(address) !== why) options.logger.warn(`${address} refuses this node: ${why}`);
+      if (logged.get(address) !== why) options.logger.warn(`${address} rejects this node: ${why}`);
       logged.set(address, why);
     };
     this.#network = new NetworkTransport({

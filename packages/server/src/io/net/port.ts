@@ -81,6 +81,6 @@ export class Port {
 function unusable(error: NodeJS.ErrnoException, { host, port }: HostAndPort, setting: string): StartRefused {
   const where = `${host || '*'}:${port}`;
   const why = error.code === 'EADDRINUSE' ? 'is in use by another process' : `cannot be listened on (${error.code})`;
-  const hint = `stop what uses it, or set ${setting} to another one`;
+  const hint = `stop what uses it, or set ${setting} to another port`;
   return new StartRefused(`port ${where} ${why}`, hint, error);
 }

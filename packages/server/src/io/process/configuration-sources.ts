@@ -19,7 +19,7 @@ export function parseArguments(args: readonly string[]): NodeArguments {
     },
     allowPositionals: true,
   });
-  if (positionals.length > 1) throw new Error(`one file of settings at most, not ${positionals.join(' ')}`);
+  if (positionals.length > 1) throw new Error(`expected at most one properties file, but got ${positionals.join(' ')}`);
   const users = values['add-scram'];
   return { file: positionals[0], sets: [...values.set, ...(users ? [`add.scram=${users.join('\n')}`] : [])] };
 }
