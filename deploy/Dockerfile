@@ -1,5 +1,5 @@
-# `npm run image` makes the folder `root` beside this file: Moldau with all it needs, for one kind of processor. Node and the
-# programs of a shell come from Node's own image of that kind. Nothing runs here, so any host builds for any processor.
+# `npm run image` creates the folder `root` beside this file: Moldau and its dependencies for one CPU architecture. Node and the
+# shell utilities come from Node's official image. The build runs no command, so any host can build for any architecture.
 FROM node:24-bookworm-slim AS node
 
 FROM scratch
@@ -35,7 +35,7 @@ USER node
 WORKDIR /opt/moldau
 VOLUME /var/lib/moldau
 EXPOSE 9092 9093 9094
-# Whether the node lives: one that recovers for an hour is not to be killed.
+# Checks liveness rather than readiness, so that a node is not killed during a long recovery.
 HEALTHCHECK --interval=30s --timeout=3s --start-period=10s --start-interval=1s \
   CMD ["node", "/opt/moldau/lib/ask-readiness.js", "/livez"]
 ENTRYPOINT ["/opt/moldau/deploy/entrypoint"]

@@ -1,5 +1,5 @@
 # Three nodes on one machine: `npm run image`, then `docker compose -f deploy/docker-compose.yaml up`.
-# From the host 127.0.0.1:9092, :9192 and :9292 lead in; containers of this network use moldau-1:29092 and so on.
+# The host connects to 127.0.0.1:9092, :9192 and :9292; containers of this network use moldau-1:29092 and so on.
 # The console is at http://127.0.0.1:9094/.
 x-node: &node
   image: moldau/moldau:dev

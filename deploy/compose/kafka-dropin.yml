@@ -1,5 +1,5 @@
-# A file as people have it for Kafka's own image, apache/kafka: only the image is another. `npm run image`, then
-# `docker compose -f deploy/compose/kafka-dropin.yml up`. From the host 127.0.0.1:31092 leads in, from containers broker-1:19092.
+# A typical compose file for apache/kafka, with only the image changed. Run `npm run image`, then
+# `docker compose -f deploy/compose/kafka-dropin.yml up`. The host connects to 127.0.0.1:31092, containers to broker-1:19092.
 x-image: &image
   image: moldau/moldau:dev
 

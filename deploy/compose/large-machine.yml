@@ -1,5 +1,5 @@
-# One container with a node for nearly each core: `npm run image`, then `docker compose -f deploy/compose/large-machine.yml up`.
-# Several machines make one cluster when each is given its own MACHINE_HOST and MACHINE_FIRST_ID, and all the same MACHINE_VOTERS:
+# One container that runs about one node per core: `npm run image`, then `docker compose -f deploy/compose/large-machine.yml up`.
+# Several machines form one cluster if each has its own MACHINE_HOST and MACHINE_FIRST_ID, and all have the same MACHINE_VOTERS:
 # see docs/operations/deployment.md.
 services:
   moldau:

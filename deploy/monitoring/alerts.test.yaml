@@ -1,9 +1,9 @@
-# For each alert a case that rings and one that must not: `promtool test rules alerts.test.yaml`.
+# Each alert has a firing case and a silent one: `promtool test rules alerts.test.yaml`.
 rule_files: [alerts.yaml]
 evaluation_interval: 10s
 
 tests:
-  - name: "PartitionsWithoutLeader rings: partitions stay without a leader"
+  - name: "PartitionsWithoutLeader fires: partitions stay without a leader"
     interval: 10s
     input_series:
       - { series: 'kafka_controller_kafkacontroller_offlinepartitionscount{cluster="c",node="1"}', values: 0 4x6 }
@@ -13,7 +13,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: c }
             exp_annotations:
-              summary: Some partitions can be neither read nor written. `moldau doctor` names the brokers to start.
+              summary: Some partitions have no leader, so clients cannot read or write them. `moldau doctor` names the brokers to start.
               runbook: docs/operations/runbook.md#leaderless-partition
 
   - name: "PartitionsWithoutLeader is silent: a failover"
@@ -24,7 +24,7 @@ tests:
       - { alertname: PartitionsWithoutLeader, eval_time: 10s, exp_alerts: [] }
       - { alertname: PartitionsWithoutLeader, eval_time: 50s, exp_alerts: [] }
 
-  - name: "NoController rings: the majority is gone"
+  - name: "NoController fires: the majority is gone"
     interval: 10s
     input_series:
       - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="1"}', values: 1 0x6 }
@@ -35,7 +35,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: c }
             exp_annotations:
-              summary: No controller is active, so no leader can be replaced. Start a majority of the voters.
+              summary: No controller is active, so failed partition leaders cannot be replaced. Start a majority of the voters.
               runbook: docs/operations/runbook.md#lost-quorum
 
   - name: "NoController is silent: an election"
@@ -47,7 +47,7 @@ tests:
       - { alertname: NoController, eval_time: 10s, exp_alerts: [] }
       - { alertname: NoController, eval_time: 50s, exp_alerts: [] }
 
-  - name: "WritesRefused rings: two of three replicas stay away"
+  - name: "WritesRefused fires: two of three replicas stay down"
     interval: 10s
     input_series:
       - { series: 'kafka_server_replicamanager_underminisrpartitioncount{cluster="c",node="1"}', values: 0 2x9 }
@@ -57,7 +57,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: c }
             exp_annotations:
-              summary: Some partitions have too few replicas in sync for acks=all. `moldau doctor` names the brokers.
+              summary: Some partitions are below min.insync.replicas and reject writes with acks=all. `moldau doctor` names the brokers.
               runbook: docs/operations/runbook.md#under-replicated-partitions
 
   - name: "WritesRefused is silent: a restart of 40 s"
@@ -68,7 +68,7 @@ tests:
       - { alertname: WritesRefused, eval_time: 50s, exp_alerts: [] }
       - { alertname: WritesRefused, eval_time: 80s, exp_alerts: [] }
 
-  - name: "ReplicasBehind rings: a replica does not catch up"
+  - name: "ReplicasBehind fires: a replica does not catch up"
     interval: 1m
     input_series:
       - { series: 'kafka_server_replicamanager_underreplicatedpartitions{cluster="c",node="1"}', values: 0 9x12 }
@@ -78,7 +78,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: c }
             exp_annotations:
-              summary: Some replicas are out of sync. `moldau doctor` names their broker.
+              summary: Some partitions are under-replicated. `moldau doctor` names the lagging brokers.
               runbook: docs/operations/runbook.md#under-replicated-partitions
 
   - name: "ReplicasBehind is silent: a replica catches up in five minutes"
@@ -89,7 +89,7 @@ tests:
       - { alertname: ReplicasBehind, eval_time: 5m, exp_alerts: [] }
       - { alertname: ReplicasBehind, eval_time: 12m, exp_alerts: [] }
 
-  - name: "UncleanElection rings: the first one"
+  - name: "UncleanElection fires: the first one"
     interval: 1m
     input_series:
       - { series: 'kafka_controller_controllerstats_uncleanleaderelections_total{node="1"}', values: 0 0 1x3 }
@@ -99,7 +99,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, node: "1" }
             exp_annotations:
-              summary: Acknowledged records may be lost. The log of node 1 names the partitions.
+              summary: An unclean leader election may have lost acknowledged records. The log of node 1 names the partitions.
               runbook: docs/operations/runbook.md#unclean-leader-election
 
   - name: "UncleanElection is silent: the node restarts long after one"
@@ -110,7 +110,7 @@ tests:
       - { alertname: UncleanElection, eval_time: 15m, exp_alerts: [] }
       - { alertname: UncleanElection, eval_time: 18m, exp_alerts: [] }
 
-  - name: "NobodySpeaksForTheCluster rings: no broker answers"
+  - name: "NobodySpeaksForTheCluster fires: no broker responds"
     interval: 1m
     input_series:
       - { series: 'kafka_brokers{cluster="c"}', values: 3 3 stale }
@@ -120,7 +120,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: The alerts on consumers are blind. Scrape /metrics/cluster of the active broker with the lowest id.
+              summary: No broker reports cluster metrics, so consumer alerts cannot fire. Scrape /metrics/cluster of the active broker with the lowest id.
               runbook: docs/operations/runbook.md#missing-cluster-metrics
 
   - name: "NobodySpeaksForTheCluster is silent: another broker takes over"
@@ -131,7 +131,7 @@ tests:
       - { alertname: NobodySpeaksForTheCluster, eval_time: 30s, exp_alerts: [] }
       - { alertname: NobodySpeaksForTheCluster, eval_time: 3m, exp_alerts: [] }
 
-  - name: "NodeDown rings: a node stays away"
+  - name: "NodeDown fires: a node stays down"
     interval: 10s
     input_series:
       - { series: 'up{job="moldau",node="1"}', values: 1 0x9 }
@@ -141,7 +141,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: moldau, node: "1" }
             exp_annotations:
-              summary: Node 1 does not answer. Start it.
+              summary: Node 1 does not respond to scrapes. Check that it is running and reachable.
               runbook: docs/operations/runbook.md#node-down
 
   - name: "NodeDown is silent: a restart of 40 s"
@@ -152,7 +152,7 @@ tests:
       - { alertname: NodeDown, eval_time: 50s, exp_alerts: [] }
       - { alertname: NodeDown, eval_time: 80s, exp_alerts: [] }
 
-  - name: "NodeRestartsAgainAndAgain rings: three restarts"
+  - name: "NodeRestartsAgainAndAgain fires: three restarts"
     interval: 1m
     input_series:
       - { series: 'process_start_time_seconds{job="moldau",node="1"}', values: 1x3 200x3 500x3 700x3 }
@@ -162,17 +162,17 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: moldau, node: "1" }
             exp_annotations:
-              summary: Node 1 keeps restarting. Its log says why it ends.
+              summary: Node 1 keeps restarting. Its log shows why it exits.
               runbook: docs/operations/runbook.md#node-down
 
-  - name: "NodeRestartsAgainAndAgain is silent: an upgrade and its way back"
+  - name: "NodeRestartsAgainAndAgain is silent: an upgrade and its rollback"
     interval: 1m
     input_series:
       - { series: 'process_start_time_seconds{job="moldau",node="1"}', values: 1x3 200x3 500x7 }
     alert_rule_test:
       - { alertname: NodeRestartsAgainAndAgain, eval_time: 14m, exp_alerts: [] }
 
-  - name: "DiskFillsUp rings: 5 % are left"
+  - name: "DiskFillsUp fires: 5 % are left"
     interval: 1m
     input_series:
       - { series: 'moldau_disk_usable_bytes{node="1"}', values: 5000x60 }
@@ -183,10 +183,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
-              summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add room.
+              summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add disk space.
               runbook: docs/operations/runbook.md#full-disk
 
-  - name: "DiskFillsUp rings: 35 % are left, and go in six hours"
+  - name: "DiskFillsUp fires: 35 % are left, and go in six hours"
     interval: 1m
     input_series:
       - { series: 'moldau_disk_usable_bytes{node="1"}', values: 35000-100x60 }
@@ -197,7 +197,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
-              summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add room.
+              summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add disk space.
               runbook: docs/operations/runbook.md#full-disk
 
   - name: "DiskFillsUp is silent: 30 % are left, and stay"
@@ -216,7 +216,7 @@ tests:
     alert_rule_test:
       - { alertname: DiskFillsUp, eval_time: 30m, exp_alerts: [] }
 
-  - name: "DiskSlow rings: one flush in ten is slow"
+  - name: "DiskSlow fires: one flush in ten is slow"
     interval: 1m
     input_series:
       - { series: 'moldau_log_flush_seconds_bucket{node="1",le="0.1"}', values: 0+90x20 }
@@ -228,7 +228,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
-              summary: Node 1 flushes slowly, and acknowledgements wait for it. Look at its disk.
+              summary: Node 1 has a high flush latency, which delays acknowledgments. Check its disk.
               runbook: docs/operations/runbook.md#slow-node
 
   - name: "DiskSlow is silent: one flush in a thousand is slow"
@@ -249,7 +249,7 @@ tests:
     alert_rule_test:
       - { alertname: DiskSlow, eval_time: 15m, exp_alerts: [] }
 
-  - name: "NodeOverloaded rings: the loop stays late"
+  - name: "NodeOverloaded fires: the loop stays late"
     interval: 1m
     input_series:
       - { series: 'moldau_event_loop_delay_p99_seconds{node="1"}', values: 0.021 0.4x8 }
@@ -259,7 +259,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
-              summary: Node 1 is late with its heartbeats. Move partitions away, or give it more processor time.
+              summary: Node 1 has a high event-loop delay and may miss heartbeats. Reassign partitions, or add CPU.
               runbook: docs/operations/runbook.md#slow-node
 
   - name: "NodeOverloaded is silent: a heavy start"
@@ -270,7 +270,7 @@ tests:
       - { alertname: NodeOverloaded, eval_time: 1m, exp_alerts: [] }
       - { alertname: NodeOverloaded, eval_time: 7m, exp_alerts: [] }
 
-  - name: "ConsumerStands rings: a consumer hangs"
+  - name: "ConsumerStands fires: a consumer hangs"
     interval: 1m
     input_series:
       - {
@@ -287,7 +287,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web, partition: "0" }
             exp_annotations:
-              summary: Group shop has records to read in web and does not move.
+              summary: Group shop has consumer lag in web, and its committed offset has not changed for 15 minutes.
               runbook: docs/operations/runbook.md#growing-consumer-lag
 
   - name: "ConsumerStands is silent: a consumer that is done"
@@ -341,7 +341,7 @@ tests:
     alert_rule_test:
       - { alertname: ConsumerStands, eval_time: 22m, exp_alerts: [] }
 
-  - name: "ConsumerFallsBehind rings: it reads half of what comes"
+  - name: "ConsumerFallsBehind fires: it reads half of what comes"
     interval: 1m
     input_series:
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="shop",topic="web"}', values: 2000+50x40 }
@@ -352,7 +352,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web }
             exp_annotations:
-              summary: Group shop is ten minutes behind in web, and its lag grows.
+              summary: Group shop is ten minutes behind in web, and its consumer lag is growing.
               runbook: docs/operations/runbook.md#growing-consumer-lag
 
   - name: "ConsumerFallsBehind is silent: it is far behind, and catches up"
@@ -371,7 +371,7 @@ tests:
     alert_rule_test:
       - { alertname: ConsumerFallsBehind, eval_time: 30m, exp_alerts: [] }
 
-  - name: "RecordsDeletedUnread rings: retention overtakes a group"
+  - name: "RecordsDeletedUnread fires: retention overtakes a group"
     interval: 1m
     input_series:
       - {

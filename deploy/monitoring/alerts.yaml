@@ -1,4 +1,4 @@
-# docs/operations/monitoring.md says why each limit is what it is. `promtool test rules alerts.test.yaml` tries them.
+# docs/operations/monitoring.md explains the thresholds. Test with `promtool test rules alerts.test.yaml`.
 groups:
   - name: moldau-cluster
     rules:
@@ -7,41 +7,41 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: Some partitions can be neither read nor written. `moldau doctor` names the brokers to start.
+          summary: Some partitions have no leader, so clients cannot read or write them. `moldau doctor` names the brokers to start.
           runbook: docs/operations/runbook.md#leaderless-partition
       - alert: NoController
         expr: sum by (cluster) (kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: No controller is active, so no leader can be replaced. Start a majority of the voters.
+          summary: No controller is active, so failed partition leaders cannot be replaced. Start a majority of the voters.
           runbook: docs/operations/runbook.md#lost-quorum
       - alert: WritesRefused
         expr: sum by (cluster) (kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: Some partitions have too few replicas in sync for acks=all. `moldau doctor` names the brokers.
+          summary: Some partitions are below min.insync.replicas and reject writes with acks=all. `moldau doctor` names the brokers.
           runbook: docs/operations/runbook.md#under-replicated-partitions
       - alert: ReplicasBehind
         expr: sum by (cluster) (kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: Some replicas are out of sync. `moldau doctor` names their broker.
+          summary: Some partitions are under-replicated. `moldau doctor` names the lagging brokers.
           runbook: docs/operations/runbook.md#under-replicated-partitions
       - alert: UncleanElection
         expr: increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
         labels: { severity: critical }
         annotations:
-          summary: Acknowledged records may be lost. The log of node {{ $labels.node }} names the partitions.
+          summary: An unclean leader election may have lost acknowledged records. The log of node {{ $labels.node }} names the partitions.
           runbook: docs/operations/runbook.md#unclean-leader-election
       - alert: NobodySpeaksForTheCluster
         expr: absent(kafka_brokers)
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: The alerts on consumers are blind. Scrape /metrics/cluster of the active broker with the lowest id.
+          summary: No broker reports cluster metrics, so consumer alerts cannot fire. Scrape /metrics/cluster of the active broker with the lowest id.
           runbook: docs/operations/runbook.md#missing-cluster-metrics
 
   - name: moldau-nodes
@@ -51,13 +51,13 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: Node {{ $labels.node }} does not answer. Start it.
+          summary: Node {{ $labels.node }} does not respond to scrapes. Check that it is running and reachable.
           runbook: docs/operations/runbook.md#node-down
       - alert: NodeRestartsAgainAndAgain
         expr: changes(process_start_time_seconds{job="moldau"}[30m]) > 2
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} keeps restarting. Its log says why it ends.
+          summary: Node {{ $labels.node }} keeps restarting. Its log shows why it exits.
           runbook: docs/operations/runbook.md#node-down
       - alert: DiskFillsUp
         expr: |
@@ -69,26 +69,26 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The disk of node {{ $labels.node }} is nearly full, or will be in a day. Shorten retention, or add room.
+          summary: The disk of node {{ $labels.node }} is nearly full, or will be in a day. Shorten retention, or add disk space.
           runbook: docs/operations/runbook.md#full-disk
       - alert: DiskSlow
         expr: histogram_quantile(0.99, rate(moldau_log_flush_seconds_bucket[5m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} flushes slowly, and acknowledgements wait for it. Look at its disk.
+          summary: Node {{ $labels.node }} has a high flush latency, which delays acknowledgments. Check its disk.
           runbook: docs/operations/runbook.md#slow-node
       - alert: NodeOverloaded
         expr: moldau_event_loop_delay_p99_seconds > 0.25
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} is late with its heartbeats. Move partitions away, or give it more processor time.
+          summary: Node {{ $labels.node }} has a high event-loop delay and may miss heartbeats. Reassign partitions, or add CPU.
           runbook: docs/operations/runbook.md#slow-node
 
   - name: moldau-consumers
     rules:
-      # The first two lines leave out groups that are gone, and those that are younger than the window.
+      # The first two lines exclude deleted groups and groups that are younger than the window.
       - alert: ConsumerStands
         expr: |
           kafka_consumergroup_lag > 0
@@ -98,7 +98,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: Group {{ $labels.consumergroup }} has records to read in {{ $labels.topic }} and does not move.
+          summary: Group {{ $labels.consumergroup }} has consumer lag in {{ $labels.topic }}, and its committed offset has not changed for 15 minutes.
           runbook: docs/operations/runbook.md#growing-consumer-lag
       - alert: ConsumerFallsBehind
         expr: |
@@ -109,7 +109,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: Group {{ $labels.consumergroup }} is ten minutes behind in {{ $labels.topic }}, and its lag grows.
+          summary: Group {{ $labels.consumergroup }} is ten minutes behind in {{ $labels.topic }}, and its consumer lag is growing.
           runbook: docs/operations/runbook.md#growing-consumer-lag
       - alert: RecordsDeletedUnread
         expr: |

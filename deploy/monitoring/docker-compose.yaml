@@ -25,7 +25,7 @@ services:
       - ./grafana/provisioning/dashboards.yaml:/etc/grafana/provisioning/dashboards/moldau.yaml:ro
       - ./grafana:/etc/grafana/moldau:ro
     environment:
-      # Whoever reaches the port may look. Nobody can log in.
+      # Anonymous users may view the dashboards. The login form is disabled.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
       GF_AUTH_DISABLE_LOGIN_FORM: "true"

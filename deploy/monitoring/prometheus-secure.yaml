@@ -1,4 +1,4 @@
-# prometheus.yaml for a cluster after `moldau secure`. The two paths lead from this file to the directory of the cluster.
+# prometheus.yaml for a cluster after `moldau secure`. The two paths into the cluster's directory are relative to this file.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -6,13 +6,13 @@ global:
 rule_files: [alerts.yaml]
 
 scrape_configs:
-  # What each node says of itself.
+  # The metrics of each node.
   - job_name: moldau
     file_sd_configs: [{ files: [nodes.yaml] }]
     scheme: https
     tls_config: &tls { ca_file: ../../data/security/ca.pem }
     basic_auth: &login { username: prometheus, password_file: ../../data/security/prometheus.password }
-    # Strimzi's boards choose by these labels of Kubernetes.
+    # Strimzi's dashboards select by these Kubernetes labels.
     relabel_configs:
       - &namespace { target_label: namespace, replacement: moldau }
       - &cluster { target_label: strimzi_io_cluster, source_labels: [cluster] }
@@ -20,7 +20,7 @@ scrape_configs:
       - { target_label: kubernetes_pod_name, source_labels: [cluster, node], separator: "-" }
       - { target_label: container, replacement: kafka }
 
-  # Offsets and lag. All nodes are asked, and one broker answers.
+  # Offsets and consumer lag. All nodes are scraped, and one broker reports them.
   - job_name: moldau-cluster
     metrics_path: /metrics/cluster
     file_sd_configs: [{ files: [nodes.yaml] }]
@@ -28,7 +28,7 @@ scrape_configs:
     tls_config: *tls
     basic_auth: *login
     relabel_configs: [*namespace, *cluster]
-    # No label tells which one it was, so the series go on when another broker takes over.
+    # No label identifies that broker, so the series continue when another broker takes over.
     metric_relabel_configs:
       - { target_label: instance, source_labels: [cluster] }
       - { action: labeldrop, regex: node }

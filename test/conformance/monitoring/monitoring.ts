@@ -101,7 +101,7 @@ async function testRules(): Promise<string> {
   const alerts = readFileSync(rules, 'utf8').match(/(?<=- alert: )\w+/g)!;
   const cases = readFileSync(tests, 'utf8');
   for (const alert of alerts)
-    for (const outcome of ['rings', 'is silent'])
+    for (const outcome of ['fires', 'is silent'])
       if (!cases.includes(`name: "${alert} ${outcome}: `)) throw new Error(`no case in which ${alert} ${outcome}`);
   return `${alerts.length} alerts, ${cases.match(/- name: /g)!.length} cases`;
 }
