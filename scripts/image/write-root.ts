@@ -13,7 +13,7 @@ const HOME = 'opt/moldau';
 
 /** Entry points that only containers use. */
 const programs = {
-  'ask-readiness': 'packages/server/src/io/ask-readiness.ts',
+  'ask-readiness': 'packages/server/src/io/health-check.ts',
   'kafka-tools': 'packages/cli/src/kafka-tools/main.ts',
 };
 

@@ -48,7 +48,10 @@ test.each<[string, () => Given]>([
   ['without sasl.oauthbearer.expected.issuer', () => tokens({ 'sasl.oauthbearer.expected.issuer': '' })],
   ['without sasl.oauthbearer.expected.audience', () => tokens({ 'sasl.oauthbearer.expected.audience': '' })],
   [`${KEYS} is not a secure URL for signing keys`, () => tokens({ [KEYS]: 'keys.json' })],
-  [`${KEYS} is not a secure URL for signing keys`, () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${PLANTED}@`) })],
+  [
+    `${KEYS} is not a secure URL for signing keys`,
+    () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${PLANTED}@`) }),
+  ],
   ['is not a JSON Web Key Set', () => tokens({ [KEYS]: `file://${nodes.authority.file}` })],
 ])('the start is refused (W12): %s', async (words, given) => {
   const error = await start(given()).catch((thrown) => thrown);

@@ -140,7 +140,9 @@ test('a certificate that is only requested has to be good all the same', async (
   await nodes.logged('not trusted (CERT_HAS_EXPIRED)');
   await expect(sdk({ sslKeystoreLocation: foreign.keystore })).rejects.toThrow('a certificate that is not trusted');
   const unmapped = nodes.authority.issue({ name: 'no-rule-7' });
-  await expect(sdk({ sslKeystoreLocation: unmapped.keystore })).rejects.toThrow('no rule of ssl.principal.mapping.rules matches');
+  await expect(sdk({ sslKeystoreLocation: unmapped.keystore })).rejects.toThrow(
+    'no rule of ssl.principal.mapping.rules matches',
+  );
 });
 
 test('a session is not resumed beyond the end of its certificate', async () => {

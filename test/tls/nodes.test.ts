@@ -117,7 +117,9 @@ test('with SASL_SSL they show a certificate as servers, and log in', async () =>
   await nodes.ready(1, 2);
   await copyAmong(nodes, 'both', 2);
   const trusting = clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file }));
-  expect([...(await endsOfCalls(nodes, trusting))]).toEqual([expect.stringContaining('did not authenticate with SASL')]);
+  expect([...(await endsOfCalls(nodes, trusting))]).toEqual([
+    expect.stringContaining('did not authenticate with SASL'),
+  ]);
 });
 
 test('a node that is alone tells another why it cannot join', async () => {
@@ -125,7 +127,10 @@ test('a node that is alone tells another why it cannot join', async () => {
   const logins = { 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', 'sasl.enabled.mechanisms': 'PLAIN' };
   await nodes.start(1, { ...logins, 'controller.quorum.voters': '' });
   await nodes.start(2, {});
-  await nodes.logged('rejects this node', 'this node accepts no other node until both have security.inter.broker.protocol');
+  await nodes.logged(
+    'rejects this node',
+    'this node accepts no other node until both have security.inter.broker.protocol',
+  );
 });
 
 test('a cluster changes over node by node', async () => {
@@ -161,7 +166,7 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
     ],
     [{ 'ssl.principal.mapping.rules': 'RULE:(/x/' }, 'ssl.principal.mapping.rules: Invalid regular expression'],
     [{ 'security.inter.broker.protocol': 'SASL_SSL' }, 'set listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config='],
-    [{ 'peer.principals': 'User:CN=node-2' }, 'peer.principals does not include this node\'s principal, User:CN=node-1'],
+    [{ 'peer.principals': 'User:CN=node-2' }, "peer.principals does not include this node's principal, User:CN=node-1"],
     [{ 'listener.security.protocol.map': 'OTHER:SSL' }, 'listener CLIENTS has no protocol'],
   ];
   for (const [given, why] of cases)

@@ -2,7 +2,7 @@ import { defaultConfiguration } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { ConnectionLimits } from './connection-limits.ts';
 
-test('each address has its limit, and all together have one', () => {
+test('connections are limited for each address and in total', () => {
   const [changed, forAll] = [new Map<string, string>(), new Map([['max.connections', '1']])];
   changed.set('max.connections', '4');
   const configuration = defaultConfiguration({

@@ -5,7 +5,7 @@ import { ConnectionRates } from './connection-rates.ts';
 
 const now = 0 as Instant;
 
-test('connections beyond the rate of their listener stand in line, and those of others do not', () => {
+test('connections over the rate of a listener are delayed, and other listeners are not affected', () => {
   const configuration = defaultConfiguration({ 'listener.name.outer.max.connection.creation.rate': 2 });
   const rates = new ConnectionRates(configuration, { configs: new ConfigurationImage() });
   expect([1, 2, 3, 4, 5].map(() => rates.delayMs('OUTER', now))).toEqual([0, 0, 500, 1000, 1500]);

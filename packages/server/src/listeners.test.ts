@@ -30,7 +30,7 @@ describe('listeners', () => {
     expect(peer).toEqual({ host: '', port: 29093 });
   });
 
-  test('where only advertised ones are given, by names of their own, their ports are listened at', () => {
+  test('if only advertised listeners with custom names are set, the node listens on their ports', () => {
     const { clients } = of({ 'advertised.listeners': ['PLAINTEXT://kafka:29092', 'HOST://localhost:9092'] });
     expect(clients).toMatchObject([
       { name: 'PLAINTEXT', host: '', port: 29092, advertised: { host: 'kafka', port: 29092 } },
@@ -73,7 +73,7 @@ describe('listeners', () => {
     expect(of({ ...settings, 'listener.security.protocol.map': map }).peerSecurity).toEqual({ name, protocol });
   });
 
-  test('peers are told the address that voters know, or the host that clients know', () => {
+  test('the advertised peer address is the voter address, or has the host advertised to clients', () => {
     const outside = { 'advertised.listeners': ['PLAINTEXT://moldau-1:9092'] };
     const asVoter = { ...outside, 'controller.quorum.voters': ['1@inside-1:9093'] };
     expect(of(asVoter).advertisedPeer).toEqual({ host: 'inside-1', port: 9093 });
@@ -86,7 +86,7 @@ describe('listeners', () => {
     [{ listeners: ['PLAINTEXT://:99999'] }, "listeners has the invalid value ':99999'"],
     [{ 'security.inter.broker.protocol': 'TLS' }, "security.inter.broker.protocol is 'TLS'"],
     [{ 'http.listener': 'here' }, "http.listener has the invalid value 'here'"],
-  ])('%j is refused by name', (settings, message) => {
+  ])('%j is rejected, and the error names the setting', (settings, message) => {
     expect(() => of(settings)).toThrow(message);
   });
 });
@@ -102,24 +102,24 @@ describe('voters', () => {
     expect(voters('1@a:1', '2@b:2')).toEqual([self, { id: 2, address: 'b:2' }]);
   });
   test.each([
-    [['a:1'], "holds 'a:1'"],
+    [['a:1'], "has the invalid value 'a:1'"],
     [['1@a:1', '1@b:2'], 'names a node twice'],
     [['2@b:2'], 'lacks node 1'],
-  ])('%j is refused', (texts, message) => {
+  ])('%j is rejected', (texts, message) => {
     expect(() => voters(...texts)).toThrow(message);
   });
-  test('one of them that does not decide is refused', () => {
+  test('a voter without the controller role is rejected', () => {
     const configuration = defaultConfiguration({ ...broker, 'controller.quorum.voters': ['1@a:1', '2@b:2'] });
     expect(() => quorumVoters(configuration, self)).toThrow('names node 1; add controller to process.roles');
     expect(quorumVoters(configuration, { ...self, id: 3 as NodeId })).toHaveLength(2);
   });
-  test('a node is alone only if nothing speaks of others', () => {
-    const refuse = (settings: Parameters<typeof defaultConfiguration>[0], others: string[] = []) =>
+  test('a node forms its own cluster only if no setting refers to other nodes', () => {
+    const check = (settings: Parameters<typeof defaultConfiguration>[0], others: string[] = []) =>
       checkVotersConfigured(defaultConfiguration(settings), others);
-    refuse({});
-    refuse({ ...broker, 'controller.quorum.voters': ['2@b:2'] }, ['b:2']);
+    check({});
+    check({ ...broker, 'controller.quorum.voters': ['2@b:2'] }, ['b:2']);
     const hint = 'name the voters in controller.quorum.voters=1@host:port,…';
-    expect(() => refuse({}, ['b:2', 'c:3'])).toThrow(`names other nodes (b:2, c:3), but no voters; ${hint}`);
-    expect(() => refuse(broker)).toThrow(`process.roles is broker, which needs controllers elsewhere; ${hint}`);
+    expect(() => check({}, ['b:2', 'c:3'])).toThrow(`names other nodes (b:2, c:3), but no voters; ${hint}`);
+    expect(() => check(broker)).toThrow(`process.roles is broker, which needs controllers elsewhere; ${hint}`);
   });
 });

@@ -199,7 +199,8 @@ export function checkVotersConfigured(configuration: Configuration, others: read
 export function quorumVoters(configuration: Configuration, self: Voter): Voter[] {
   const voters = configuration['controller.quorum.voters'].map((text) => {
     const parts = /^(\d+)@(.+:\d+)$/.exec(text);
-    if (parts === null) throw invalid('controller.quorum.voters', `has the invalid value '${text}'`, 'write each as id@host:port');
+    if (parts === null)
+      throw invalid('controller.quorum.voters', `has the invalid value '${text}'`, 'write each as id@host:port');
     return { id: Number(parts[1]) as NodeId, address: parts[2]! };
   });
   if (voters.length === 0) return [self];
@@ -208,7 +209,11 @@ export function quorumVoters(configuration: Configuration, self: Voter): Voter[]
   const roles: readonly string[] = configuration['process.roles'];
   const [isVoter, isController] = [voters.some(({ id }) => id === self.id), roles.includes('controller')];
   if (isController && !isVoter)
-    throw invalid('controller.quorum.voters', `lacks node ${self.id}`, 'add it, or remove controller from process.roles');
+    throw invalid(
+      'controller.quorum.voters',
+      `lacks node ${self.id}`,
+      'add it, or remove controller from process.roles',
+    );
   if (isVoter && !isController)
     throw invalid(
       'controller.quorum.voters',
@@ -238,7 +243,8 @@ type AddressSetting = 'peer.listener' | 'advertised.peer.listener' | 'http.liste
 function parseAddress(setting: string, text: string): HostAndPort {
   const parts = /^(?:\[([^\]]*)\]|([^:]*)):(\d{1,5})$/.exec(text);
   const port = Number(parts?.[3]);
-  if (parts === null || port > 65_535) throw invalid(setting, `has the invalid value '${text}'`, 'write it as host:port');
+  if (parts === null || port > 65_535)
+    throw invalid(setting, `has the invalid value '${text}'`, 'write it as host:port');
   return { host: parts[1] ?? parts[2]!, port };
 }
 

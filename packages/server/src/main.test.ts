@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-vi.setConfig({ testTimeout: 60_000 }); // a real process, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // starts a real process, possibly on a slow machine
 
 const main = fileURLToPath(new URL('main.ts', import.meta.url));
 
@@ -37,7 +37,7 @@ async function stopped(node: ChildProcess): Promise<void> {
   expect(await once(node, 'exit')).toEqual([0, null]);
 }
 
-test('a node hears that it shall end while it still starts', async () => {
+test('a node handles a stop signal during startup', async () => {
   const settings = ['log.dirs=data', 'listeners=PLAINTEXT://127.0.0.1:0', 'num.io.threads=8'];
   const node = start(settings.flatMap((set) => ['--set', set]));
   await once(node.stdout!, 'data'); // that there are no such threads, said before anything is opened
@@ -53,7 +53,7 @@ test('a file that an editor saved as "Unicode" is read, and wins over defaults',
   expect(readdirSync(directory).sort()).toEqual(['defaults.properties', 'node.properties', 'řeka']);
 });
 
-test('MOLDAU_PROPERTIES is read where it leads to a file and the command line to none', async () => {
+test('MOLDAU_PROPERTIES is read if its file exists and the command line names none', async () => {
   save('usual.properties', ['listeners=PLAINTEXT://127.0.0.1:0', 'log.dirs=./usual']);
   save('named.properties', ['listeners=PLAINTEXT://127.0.0.1:0', 'log.dirs=./named']);
   for (const words of [[], ['named.properties']]) {
@@ -69,7 +69,7 @@ test('MOLDAU_PROPERTIES is read where it leads to a file and the command line to
   expect(readdirSync(directory).sort()).toEqual(['named', 'named.properties', 'set', 'usual', 'usual.properties']);
 });
 
-test('settings that cannot be meant are refused before anything is made', async () => {
+test('invalid settings are rejected before anything is created', async () => {
   save('node.properties', ['controler.quorum.voters=1@127.0.0.1:9093', 'log.dirs="./water"']);
   const node = start(['node.properties']);
   const said: string[] = [];
@@ -81,7 +81,7 @@ test('settings that cannot be meant are refused before anything is made', async 
   expect(existsSync(join(directory, '"'))).toBe(false);
 });
 
-test('so is a file of keys that cannot be used', async () => {
+test('an unusable keystore is rejected in the same way', async () => {
   writeFileSync(join(directory, 'keys.jks'), Buffer.from('feedfeed00000002', 'hex'));
   save('node.properties', ['listeners=SSL://127.0.0.1:0', 'ssl.keystore.location=keys.jks', 'log.dirs=./data']);
   const node = start(['node.properties']);

@@ -32,7 +32,7 @@ const wanted = (nodeId: number, addresses: string[] = [], clusterId?: string) =>
   addresses,
 });
 
-test('nodes that are told of the same voters come to the same cluster id, others do not', async () => {
+test('nodes with the same configured voters derive the same cluster id, and others do not', async () => {
   const voters = ['1@a:9093', '2@b:9093'];
   const idOf = async (nodeId: number, of: string[]) =>
     (await nodeIdentity(emptyState(), random, wanted(nodeId, of), '/data')).clusterId;
@@ -43,7 +43,7 @@ test('nodes that are told of the same voters come to the same cluster id, others
   expect(await idOf(1, [])).not.toBe(await idOf(1, [])); // alone: a cluster of its own each time
 });
 
-test('a directory keeps its identity and refuses another node or cluster', async () => {
+test('a directory keeps its identity and rejects another node or cluster', async () => {
   const state = emptyState();
   const first = await nodeIdentity(state, random, wanted(1), '/data');
   expect(await nodeIdentity(state, random, wanted(1, ['1@elsewhere:1']), '/data')).toEqual(first);
@@ -55,7 +55,7 @@ test('a directory keeps its identity and refuses another node or cluster', async
   );
 });
 
-test('a directory with compacted logs stays its own, and is foreign to versions that cannot read them', async () => {
+test('a directory with compacted logs keeps its identity, and blocks versions that cannot read them', async () => {
   const state = emptyState();
   const first = await nodeIdentity(state, random, wanted(1), '/data');
   for (let times = 0; times < 2; times++) await markCompactedLogs(state);
@@ -65,7 +65,7 @@ test('a directory with compacted logs stays its own, and is foreign to versions 
   expect(nodeId).toBe('1 with compacted logs, which need a later version of Moldau');
 });
 
-test('a directory with users, ACLs or quotas stays its own, and is foreign to versions that cannot read them', async () => {
+test('a directory with users, ACLs or quotas keeps its identity, and blocks versions that cannot read them', async () => {
   const state = emptyState();
   const first = await nodeIdentity(state, random, wanted(1), '/data');
   await markCompactedLogs(state);

@@ -116,7 +116,8 @@ class GrpcAuthenticator implements ConnectionGuard {
         message: ({ mechanism, token }) => {
           if (state === 'over') return;
           if (this.#isOver) return stream.cancel(SESSION_ENDED, 'login');
-          if (state === 'verifying') return typed.cancel('the client sent a SASL token before it received the response to the previous one');
+          if (state === 'verifying')
+            return typed.cancel('the client sent a SASL token before it received the response to the previous one');
           if (state === 'new' && !this.#login.begin(mechanism))
             return respond(
               { error: Errors.UNSUPPORTED_SASL_MECHANISM, message: this.#logins.authenticationRequiredMessage },

@@ -11,8 +11,8 @@ import { serveConsoleFile } from './console-files.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'moldau-files-'));
 const folder = join(home, 'dist');
-const server = createServer(async (asked, response) => {
-  if (!(await serveConsoleFile(asked, response, { 'x-given': 'yes' }, pathToFileURL(`${folder}/`))))
+const server = createServer(async (received, response) => {
+  if (!(await serveConsoleFile(received, response, { 'x-given': 'yes' }, pathToFileURL(`${folder}/`))))
     response.writeHead(404).end();
 });
 
@@ -36,18 +36,18 @@ afterAll(() => {
 
 async function get(path: string, encodings = '') {
   const { port } = server.address() as AddressInfo;
-  const asked = request({
+  const outgoing = request({
     host: '127.0.0.1',
     port,
     path,
     agent: false,
     headers: { 'accept-encoding': encodings },
   }).end();
-  const [answer] = (await once(asked, 'response')) as [IncomingMessage];
-  return { status: answer.statusCode, ...answer.headers, body: await text(answer) };
+  const [incoming] = (await once(outgoing, 'response')) as [IncomingMessage];
+  return { status: incoming.statusCode, ...incoming.headers, body: await text(incoming) };
 }
 
-test('a file with a hash comes in the smallest form that is accepted, and is kept for a year', async () => {
+test('a hashed file is served with the best accepted compression, and cached for a year', async () => {
   const path = '/main-AAAA1111.js';
   expect(await get(path, 'gzip, br')).toMatchObject({
     body: 'main-AAAA1111.js.br',
@@ -59,7 +59,7 @@ test('a file with a hash comes in the smallest form that is accepted, and is kep
   expect(await get(path)).not.toHaveProperty('content-encoding');
 });
 
-test('a node without the page names the command that builds it; the page itself is never kept', async () => {
+test('a node without the page names the command that builds it; the page itself is never cached', async () => {
   expect(await get('/')).toMatchObject({ status: 503, body: expect.stringContaining('scripts/bundle.ts') });
   writeFileSync(join(folder, 'index.html'), 'page');
   expect(await get('/?a=b')).toMatchObject({ status: 200, body: 'page', 'cache-control': 'no-store' });

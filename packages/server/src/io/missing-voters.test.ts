@@ -8,7 +8,7 @@ import { expect, test, vi } from 'vitest';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // starts real nodes, possibly on a slow machine
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const ids = [1, 2, 3];
@@ -24,7 +24,7 @@ async function freePort(): Promise<number> {
 
 const until = (condition: () => boolean) => vi.waitUntil(condition, { timeout: 30_000, interval: 10 });
 
-test('voters remember what they had committed, and halt rather than follow one that went on alone (R10)', async () => {
+test('voters remember what they had committed, and halt rather than follow a voter that continued alone (R10)', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-alone-'));
   const peers = await Promise.all(ids.map(freePort));
   const voters = ids.map((id) => `${id}@127.0.0.1:${peers[id - 1]}`);
@@ -40,7 +40,7 @@ test('voters remember what they had committed, and halt rather than follow one t
     });
     return Server.start({ configuration, logger: silent, halt: ((reason) => halted.push(reason)) as Halt });
   };
-  /** As an earlier version would have let it start; in an epoch that the others have not come to. */
+  /** Starts the node as an older version would have allowed, in an epoch that the others have not reached. */
   const persuade = async (id: number, voters: number[], epoch: number) => {
     const state = await LmdbStateStore.open(`${directory}/${id}`);
     const identity = { ...(state.get('node/identity') as object), voters };
@@ -54,7 +54,7 @@ test('voters remember what they had committed, and halt rather than follow one t
   await until(() => nodes.every(({ isReady }) => isReady));
   const { leader } = nodes[0]!.node.quorum.status();
   const [loner, other] = ids.filter((id) => id !== leader) as [number, number];
-  await nodes[loner - 1]!.kill(); // so that the others have something to decide
+  await nodes[loner - 1]!.kill(); // so that the others have something to commit
   const others = nodes.filter((_, index) => index !== loner - 1);
   await until(() => others.every(({ node }) => node.loader.image.brokers.get(loner as NodeId)?.fenced === true));
   await Promise.all(others.map((node) => node.kill()));

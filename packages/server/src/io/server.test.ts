@@ -13,7 +13,7 @@ import { Server } from './server.ts';
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
-test('a node by itself takes part, wherever it sends its clients', async () => {
+test('a single node becomes ready, whatever address it advertises', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
   const configuration = defaultConfiguration({
     'log.dirs': [directory],
@@ -27,7 +27,7 @@ test('a node by itself takes part, wherever it sends its clients', async () => {
   rmSync(directory, { recursive: true });
 }, 60_000);
 
-test('a node that has not heard which topics there are sends clients away, and says that it is not ready', async () => {
+test('a node without metadata disconnects clients, and reports that it is not ready', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
   const ports = { clients: [0], http: 0 };
   const logger: Logger = {
@@ -75,7 +75,7 @@ test('the peer port closes a connection with neither preface, and survives inval
   rmSync(directory, { recursive: true });
 }, 60_000);
 
-test('a lane counts as a connection; beyond the limit streams stay with gRPC, and the metrics tell', async () => {
+test('a lane counts as a connection; beyond the limit streams stay with gRPC, and the metrics show it', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
   const ports = { clients: [0], http: 0 };
   const info: Logger['info'] = (message, fields) => message === 'listening' && Object.assign(ports, fields);
@@ -92,11 +92,11 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
   const transport = new NetworkTransport({ ...time, logger: { ...silent, warn } });
   const { Fetch } = methods.Data;
   for (const correlation of [1, 2, 3]) {
-    const answer = await new Promise((message, closed) => {
+    const response = await new Promise((message, closed) => {
       const stream = openStream(transport, `127.0.0.1:${ports.clients[0]}`, Fetch, 'data', { message, closed });
       stream.send(Fetch.request.create({ correlation }));
     });
-    expect(answer).toMatchObject({ correlation });
+    expect(response).toMatchObject({ correlation });
   }
   const page = await (await fetch(`http://127.0.0.1:${ports.http}/metrics`)).text();
   expect(page.match(/^moldau_record_streams.*/gm)).toEqual([

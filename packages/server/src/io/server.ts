@@ -248,9 +248,7 @@ function binder(configuration: Configuration, undo: (() => unknown)[]) {
 async function warnOfNetworkDisk(directory: string, logger: Logger): Promise<void> {
   const network = await networkFileSystemOf(directory);
   if (network !== undefined)
-    logger.warn(
-      `${directory} is on a network file system (${network}), which may corrupt state.mdb; use a local disk`,
-    );
+    logger.warn(`${directory} is on a network file system (${network}), which may corrupt state.mdb; use a local disk`);
 }
 
 function warnOfNodeVersion(logger: Logger): void {
@@ -261,10 +259,13 @@ function warnOfNodeVersion(logger: Logger): void {
 function warnOfPeerPort(configuration: Configuration, { peer, advertisedPeer }: Listeners, logger: Logger): void {
   const isForwarded = configuration['advertised.peer.listener'] !== null;
   if (!isForwarded && peer.port !== 0 && advertisedPeer.port !== peer.port)
-    logger.warn('the advertised peer port differs from peer.listener; other nodes can connect only if the port is forwarded', {
-      there: advertisedPeer.port,
-      here: peer.port,
-    });
+    logger.warn(
+      'the advertised peer port differs from peer.listener; other nodes can connect only if the port is forwarded',
+      {
+        there: advertisedPeer.port,
+        here: peer.port,
+      },
+    );
 }
 
 /** Applies dynamic TLS settings. A value for this broker overrides the cluster-wide default. */
@@ -347,7 +348,8 @@ function onlyDirectory(configuration: Configuration): string {
   const [directory, ...more] = configuration['log.dirs'];
   if (directory === undefined)
     throw new StartRefused('log.dirs is empty', 'name a directory for the data of this node');
-  if (more.length > 0) throw new StartRefused('log.dirs names several directories', 'a node supports only one log directory');
+  if (more.length > 0)
+    throw new StartRefused('log.dirs names several directories', 'a node supports only one log directory');
   return resolve(directory);
 }
 

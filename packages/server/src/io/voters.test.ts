@@ -6,11 +6,11 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // starts real nodes, possibly on a slow machine
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const three = ['1@127.0.0.1:1', '2@127.0.0.1:2', '3@127.0.0.1:3'];
-const refusal = (ours: string, theirs: string) =>
+const rejection = (ours: string, theirs: string) =>
   `belongs to a metadata quorum of the voters ${ours}, not of ${theirs}; `;
 
 let directory: string;
@@ -29,7 +29,7 @@ function start(voters: string[]): Promise<Server> {
   return Server.start({ configuration, logger: silent });
 }
 
-/** As a node before there were voters in it would have left it. */
+/** Leaves the directory as a version that stored no voters would have. */
 async function forgetVoters(): Promise<unknown> {
   const state = await LmdbStateStore.open(directory);
   const { voters, ...identity } = state.get('node/identity') as { voters?: unknown };
@@ -38,11 +38,11 @@ async function forgetVoters(): Promise<unknown> {
   return voters;
 }
 
-test('a node that was alone without the setting stays so, and accepts no other nodes', async () => {
+test('a node that started without configured voters cannot add any', async () => {
   const first = await start([]);
   await vi.waitUntil(() => first.isReady, 30_000);
   await first.stop();
-  await expect(start(three)).rejects.toThrow(refusal('1', '1, 2, 3'));
+  await expect(start(three)).rejects.toThrow(rejection('1', '1, 2, 3'));
   await (await start([])).stop();
   expect(await forgetVoters()).toEqual([1]);
 });
@@ -52,21 +52,21 @@ test('a directory without voters gets those of its metadata', async () => {
   await vi.waitUntil(() => first.isReady, 30_000);
   await first.stop();
   await forgetVoters();
-  await expect(start(three)).rejects.toThrow(refusal('1', '1, 2, 3'));
+  await expect(start(three)).rejects.toThrow(rejection('1', '1, 2, 3'));
   expect(await forgetVoters()).toBeUndefined();
   const again = await start([]);
-  expect(again.node.logs.cleanShutdownEpoch).toBeGreaterThan(0); // a refused start is no crash
+  expect(again.node.logs.cleanShutdownEpoch).toBeGreaterThan(0); // a failed start is not an unclean shutdown
   await again.stop();
   expect(await forgetVoters()).toEqual([1]);
 });
 
-test('where the metadata says nothing, the vote does', async () => {
+test('if the metadata names no voters, the stored vote does', async () => {
   await (await start(three)).stop(); // the others never come
   await forgetVoters();
   const state = await LmdbStateStore.open(directory);
   await new Promise((resolve) => state.write([['quorum/vote', { epoch: 7, votedFor: 3, leader: -1 }]], resolve));
   await state.close();
-  await expect(start([])).rejects.toThrow(refusal('1, 3', '1'));
+  await expect(start([])).rejects.toThrow(rejection('1, 3', '1'));
   await (await start(three)).stop();
   expect(await forgetVoters()).toEqual([1, 2, 3]);
 });

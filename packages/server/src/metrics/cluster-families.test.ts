@@ -24,7 +24,7 @@ function linesOf(groups: messages.peer.GroupFigures[], pattern: RegExp, seriesMa
   return [...slicesOf(clusterFamilies(facts, seriesMax))].join('').match(pattern) ?? [];
 }
 
-test('a partition without a leader has neither offsets nor lag, and its commit is still told', () => {
+test('a partition without a leader has neither offsets nor lag, and its committed offset is still reported', () => {
   expect(linesOf([group('shop', 0, -1)], /^\w+_(offset|lag|lag_sum|leader)\{.*/gm)).toEqual([
     'kafka_topic_partition_leader{partition="0",topic="web"} -1',
     'kafka_consumergroup_current_offset{consumergroup="shop",partition="0",topic="web"} 7',

@@ -64,7 +64,7 @@ test('hostile text stays inside its label', () => {
   expect(page!.split('\n').slice(2)).toEqual([String.raw`kafka_brokers{group="a\"} 1\nup{x=\"\\"} 1`, '']);
 });
 
-test('names that are long or cannot be shown are cut, and stay apart', () => {
+test('long or unprintable names are truncated, and stay distinct', () => {
   const long = 'x'.repeat(30_000);
   const cutInPair = `${'x'.repeat(238)}${'😀'.repeat(20)}`;
   const names = [
@@ -87,7 +87,7 @@ test('names that are long or cannot be shown are cut, and stay apart', () => {
   expect(['<script>', 'žluť 😀', ''].map(labelValue)).toEqual(['<script>', 'žluť 😀', '']);
 });
 
-test('a filter fits any part of a name, in bounded time', async () => {
+test('a filter matches any part of a name, in bounded time', async () => {
   const select = (source: string, names: string[]) => new NameFilter(source).select(names, String, async () => {});
   expect(await select('^or|log$', ['orders', 'more', 'weblog', 'logs', 'a\nlog'])).toEqual([
     'orders',
@@ -98,7 +98,7 @@ test('a filter fits any part of a name, in bounded time', async () => {
   for (const source of ['(', 'a)(b', 'a{1000}']) expect(() => new NameFilter(source)).toThrow();
 });
 
-test('who reads often does not cut the window of others short', () => {
+test('frequent reads do not shorten the window', () => {
   let [now, events] = [0, 3];
   const restart = () => {
     events = 0;

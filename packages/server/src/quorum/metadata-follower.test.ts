@@ -4,7 +4,7 @@ import { ClusterImage, encodeMetadataBatch, encodeSnapshot, MetadataLoader } fro
 import { expect, test, vi } from 'vitest';
 import { MetadataFollower } from './metadata-follower.ts';
 
-test('thousands of new partitions are told of in several turns, and count as applied after the last', () => {
+test('thousands of new partitions are published over several event-loop iterations, and count as applied after the last', () => {
   const topicId = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
   const partitions = Array.from({ length: 1200 }, (_, partitionId) =>
     metadataRecord('PartitionRecord', { topicId, partitionId, replicas: [1], isr: [1], leader: 1 } as never),
@@ -14,8 +14,8 @@ test('thousands of new partitions are told of in several turns, and count as app
     0 as Timestamp,
   );
   const loader = new MetadataLoader(500);
-  const told: number[] = [];
-  loader.listen((_, delta) => told.push([...delta.partitions()].length));
+  const published: number[] = [];
+  loader.listen((_, delta) => published.push([...delta.partitions()].length));
   const turns: (() => void)[] = [];
   const options = {
     loader,
@@ -33,15 +33,15 @@ test('thousands of new partitions are told of in several turns, and count as app
   };
   new MetadataFollower(options as never).follow(quorum as never);
   commit(1201 as Offset);
-  expect([told, applied]).toEqual([[500], [0]]);
+  expect([published, applied]).toEqual([[500], [0]]);
   while (turns.length > 0) turns.shift()!();
-  expect([told, applied]).toEqual([
+  expect([published, applied]).toEqual([
     [500, 500, 200],
     [0, 1201],
   ]);
 });
 
-test('a decision is noted as committed once it is flushed here, an idle record is not', () => {
+test('a change is checkpointed once it is flushed locally, but a no-op record is not', () => {
   const offsets = { endOffset: 0, flushedOffset: 0 };
   const append = (...records: Parameters<typeof encodeMetadataBatch>[0]) => {
     const baseOffset = offsets.endOffset as Offset;

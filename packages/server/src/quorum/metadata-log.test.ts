@@ -18,13 +18,13 @@ async function restored(records: { epoch: number; endOffset: number } | undefine
     startOffset: 100 as Offset,
     lastEpoch: epoch(records?.epoch ?? -1),
     appendAsLeader: () => ({ error: Errors.KAFKA_STORAGE_ERROR, message: 'no space left on device' }),
-    endOffsetForEpoch: (asked: LeaderEpoch) =>
-      records !== undefined && records.epoch <= asked ? records : { epoch: epoch(-1), endOffset: 100 as Offset },
+    endOffsetForEpoch: (requested: LeaderEpoch) =>
+      records !== undefined && records.epoch <= requested ? records : { epoch: epoch(-1), endOffset: 100 as Offset },
   } as unknown as Log;
   return new MetadataLog(log, await SnapshotFiles.open(files, '/metadata'), clock, halt);
 }
 
-test('the epoch in front of the log is that of the snapshot it follows', async () => {
+test('the epoch before the log start is that of the snapshot it follows', async () => {
   const log = await restored({ epoch: 5, endOffset: 170 });
   expect(log.endOffsetForEpoch(epoch(5))).toEqual({ epoch: 5, endOffset: 170 });
   expect(log.endOffsetForEpoch(epoch(4))).toEqual({ epoch: 3, endOffset: 100 });
@@ -32,11 +32,11 @@ test('the epoch in front of the log is that of the snapshot it follows', async (
   expect(log.lastEpoch).toBe(5);
 });
 
-test('a log with nothing behind its snapshot has the last epoch of that', async () => {
+test('an empty log has the last epoch of its snapshot', async () => {
   expect((await restored(undefined)).lastEpoch).toBe(3);
 });
 
-test('a leader that cannot write stops its node, and says what to do', async () => {
+test('a leader that cannot write halts its node, and names the remedy', async () => {
   const log = await restored(undefined);
   expect(() => log.appendBatch(Buffer.alloc(0), epoch(5))).toThrow('no space left on device; check the disk');
 });

@@ -35,8 +35,7 @@ export class MetadataLog implements RaftLog {
     // A broker without its metadata log would keep leading with stale metadata and acknowledge nothing. If it halts,
     // others take over.
     log.owner = {
-      onFailed: (_, { message }) =>
-        halt(`the disk has failed: ${message}; check the disk, then start this node again`),
+      onFailed: (_, { message }) => halt(`the disk has failed: ${message}; check the disk, then start this node again`),
     };
   }
 

@@ -9,7 +9,7 @@ import { initialUsers } from './initial-users.ts';
 const directory = mkdtempSync(join(tmpdir(), 'moldau-first-users-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const ALICE = 'SCRAM-SHA-512=[name=alice,password=planted]';
+const ALICE = 'SCRAM-SHA-512=[name=alice,password=hunter2]';
 
 function start(words: string[], { environment = {}, isFirst = true } = {}) {
   const { configuration, errors, notes } = resolveConfiguration(
@@ -21,18 +21,18 @@ function start(words: string[], { environment = {}, isFirst = true } = {}) {
     random: { bytes: (count: number) => Buffer.alloc(count, 1) },
     logger: { warn: (line: string) => said.push(line) },
   };
-  expect(JSON.stringify(configuration)).not.toContain('planted');
+  expect(JSON.stringify(configuration)).not.toContain('hunter2');
   return { users: initialUsers(configuration, ports as never).map(({ name }) => name), said };
 }
 
 test('users come from the command line, from files, or from the environment', () => {
   const file = join(directory, 'users');
-  writeFileSync(file, 'SCRAM-SHA-256=[name=bob,password=planted]\n');
+  writeFileSync(file, 'SCRAM-SHA-256=[name=bob,password=hunter2]\n');
   expect(start(['--add-scram', ALICE, '--add-scram', `@${file}`])).toEqual({ users: ['alice', 'bob'], said: [] });
   expect(start([], { environment: { MOLDAU_ADD_SCRAM: ALICE } })).toEqual({ users: ['alice'], said: [] });
 });
 
-test('a file that is gone refuses the first start, and is a note at a later one', () => {
+test('a missing file fails the first start, and causes only a warning at a later one', () => {
   const words = ['--add-scram', `@${join(directory, 'gone')}`];
   expect(() => start(words)).toThrow('gone cannot be read (ENOENT)');
   expect(start(words, { isFirst: false })).toEqual({

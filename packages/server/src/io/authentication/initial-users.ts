@@ -16,7 +16,9 @@ export function initialUsers(
   const isFirst = isFirstStart(state);
   const isController = configuration['process.roles'].includes('controller');
   if (!isFirst || !isController)
-    logger.warn('--add-scram applies only at the first start of a controller; create further users with `moldau users add`');
+    logger.warn(
+      '--add-scram applies only at the first start of a controller; create further users with `moldau users add`',
+    );
   try {
     return parseScramArguments(new Secret(given.replace(/^@(.+)$/gm, (_line, file) => contentsOf(file))), random);
   } catch (error) {

@@ -166,13 +166,17 @@ function mechanismsOf(configuration: Configuration, listener: string, logger: Lo
   const mechanisms = [...new Set(named)].flatMap((word) => saslMechanisms.find((known) => known === word) ?? []);
   const unknown = named.find((word) => word !== 'GSSAPI' && !mechanisms.includes(word as SaslMechanism));
   if (unknown !== undefined)
-    throw new InvalidSecuritySetting(`${name} names the unsupported mechanism ${unknown}`, `use any of ${saslMechanisms.join(', ')}`);
+    throw new InvalidSecuritySetting(
+      `${name} names the unsupported mechanism ${unknown}`,
+      `use any of ${saslMechanisms.join(', ')}`,
+    );
   if (mechanisms.length === 0)
     throw new InvalidSecuritySetting(
       `listener ${listener} requires SASL but has no supported mechanism (GSSAPI is not supported)`,
       `set ${name}=SCRAM-SHA-512`,
     );
-  if (named.includes('GSSAPI')) logger.warn(`${name}: GSSAPI is not supported; ${listener} offers ${mechanisms.join(', ')}`);
+  if (named.includes('GSSAPI'))
+    logger.warn(`${name}: GSSAPI is not supported; ${listener} offers ${mechanisms.join(', ')}`);
   return mechanisms;
 }
 

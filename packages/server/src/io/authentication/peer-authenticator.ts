@@ -18,7 +18,8 @@ export interface PeerAuthenticatorOptions {
   readonly onFailure: (fault: TlsFault) => void;
 }
 
-const ALONE = 'this node accepts no other node until both have security.inter.broker.protocol and controller.quorum.voters';
+const ALONE =
+  'this node accepts no other node until both have security.inter.broker.protocol and controller.quorum.voters';
 const CLIENT_USE = '1.3.6.1.5.5.7.3.2';
 const ANY_USE = '2.5.29.37.0';
 let processSecret: Secret | undefined;

@@ -74,12 +74,13 @@ export class PeerSasl {
       for (let token: Buffer | undefined = exchange.first; token !== undefined; ) {
         writeToken(socket, token);
         const response: Buffer | undefined = await Promise.race([readToken(socket), closed]);
-        if (response === undefined) throw new Error(`${address} ended the SASL exchange: it is starting, or does not use SASL`);
+        if (response === undefined)
+          throw new Error(`${address} ended the SASL exchange: it is starting, or does not use SASL`);
         if (response.equals(INVALID_PROOF)) throw fault(`rejected the authentication of ${this.principal}`);
         try {
           token = exchange.next(response);
         } catch {
-          throw fault('cannot prove that it knows this node\'s password');
+          throw fault("cannot prove that it knows this node's password");
         }
       }
     } finally {

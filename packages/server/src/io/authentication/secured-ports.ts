@@ -55,10 +55,7 @@ export class SecuredPorts {
     this.#options = options;
     const taken = clients.find(({ name }) => name === 'HTTP' || name === 'PEER');
     if (taken)
-      throw new InvalidSecuritySetting(
-        `listeners: ${taken.name} is the name of another port`,
-        'rename the listener',
-      );
+      throw new InvalidSecuritySetting(`listeners: ${taken.name} is the name of another port`, 'rename the listener');
     for (const listener of clients) this.#openTls(listener.name, listener, 'client');
     this.#openTls('HTTP', { name: 'HTTP', protocol: httpProtocol }, 'http');
     this.#peers = this.#peerAuthenticator();

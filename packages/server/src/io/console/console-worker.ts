@@ -55,7 +55,13 @@ function withTimeout<Result>(name: TaskName, work: () => Result): Result {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     const why = `it was aborted after ${TASK_MS[name] / 1000} s`;
     if (name === 'plan')
-      throw new HttpError(422, 'TOO_SLOW', 'the plan takes too long', why, 'use moldau reassign, which has no time limit');
+      throw new HttpError(
+        422,
+        'TOO_SLOW',
+        'the plan takes too long',
+        why,
+        'use moldau reassign, which has no time limit',
+      );
     const remedy = 'make it simpler: a pattern with a repetition within a repetition may never end';
     throw new HttpError(422, 'TOO_SLOW', 'the filter or the schema takes too long', why, remedy);
   } finally {

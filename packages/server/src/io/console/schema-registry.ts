@@ -49,7 +49,8 @@ export class SchemaRegistry {
     const known = this.#known.get(id);
     if ((known === undefined || known.until < performance.now()) && this.#missing.size < IDS_PER_TASK)
       this.#missing.add(id);
-    if (known === undefined) throw new Error(`schema ${id} was not fetched, because these records reference too many schemas`);
+    if (known === undefined)
+      throw new Error(`schema ${id} was not fetched, because these records reference too many schemas`);
     return known.decode(value.subarray(FRAME_BYTES), logicalTypes);
   }
 

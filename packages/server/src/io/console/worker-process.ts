@@ -123,7 +123,9 @@ export class WorkerProcess implements ConsoleWorker {
   #onWorkerLost(why: string): void {
     this.#end();
     const remedy = 'request fewer records, or use a simpler filter or schema';
-    this.#running?.reject(new HttpError(422, 'WORKER_ENDED', "the console's worker process exited during this request", why, remedy));
+    this.#running?.reject(
+      new HttpError(422, 'WORKER_ENDED', "the console's worker process exited during this request", why, remedy),
+    );
     if (this.#running !== undefined) this.#next();
   }
 

@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-test('buffers are written one behind the other, and a read stops short only at the end', async () => {
+test('buffers are written consecutively, and a read stops short only at the end', async () => {
   const file = await systemFiles.open(join(directory, 'log'), 'write');
   const buffers = Array.from({ length: 3000 }, (_, i) => Buffer.from(`${i},`)); // more than one writev takes
   const whole = Buffer.concat(buffers);
@@ -26,7 +26,7 @@ test('buffers are written one behind the other, and a read stops short only at t
   await file.close();
 });
 
-test('what is missing is undefined to look at, no error to remove, and one to open', async () => {
+test('reading a missing file gives undefined, removing it succeeds, and opening it fails', async () => {
   const missing = join(directory, 'missing');
   expect(await systemFiles.list(missing)).toBeUndefined();
   expect(await systemFiles.readFile(missing)).toBeUndefined();
@@ -34,7 +34,7 @@ test('what is missing is undefined to look at, no error to remove, and one to op
   await expect(systemFiles.open(missing, 'read')).rejects.toMatchObject({ code: 'ENOENT' });
 });
 
-test('a disk has room, and a missing one an error', async () => {
+test('disk space is reported, and a missing path is an error', async () => {
   const space = (path: string) =>
     new Promise<{ error: IoError | null; room?: DiskSpace | undefined }>((resolve) =>
       systemFiles.space(path, (error, room) => resolve({ error, room })),
@@ -48,10 +48,10 @@ test('a disk has room, and a missing one an error', async () => {
 });
 
 test.runIf(process.platform === 'linux')('a file system that gives its size as 0 is not full', async () => {
-  expect(await new Promise((resolve) => systemFiles.space('/proc', (...answer) => resolve(answer)))).toEqual([null]);
+  expect(await new Promise((resolve) => systemFiles.space('/proc', (...result) => resolve(result)))).toEqual([null]);
 });
 
-test('a file is replaced whole, and directories come with their parents', async () => {
+test('a file is replaced atomically, and directories are created with their parents', async () => {
   const deep = join(directory, 'a/b/c');
   await systemFiles.makeDirectory(deep);
   writeFileSync(join(deep, 'file.tmp'), 'what a crash left');

@@ -8,12 +8,12 @@ function loop() {
   return { writes: new LoopWrites(() => idleMs), idle: () => idleMs++ };
 }
 
-test('a loop with time to spare writes whole batches itself, but nothing that would make a long turn', () => {
+test('an idle event loop writes whole batches itself, but nothing that would block it for long', () => {
   const { writes } = loop();
   expect([SMALL, BATCH, HUGE].map((bytes) => writes.takes(bytes, 5000))).toEqual([true, true, false]);
 });
 
-test('a loop that never waits keeps only the small ones, until it has waited again', () => {
+test('a busy event loop does only small writes until it has been idle again', () => {
   const { writes, idle } = loop();
   expect([0, 40, 60, 900].map((now) => writes.takes(BATCH, now))).toEqual([true, true, false, false]);
   expect(writes.takes(SMALL, 900)).toBe(true);
@@ -29,16 +29,19 @@ test('a write that is slow now and then changes nothing', () => {
   }
 });
 
-test.each([6, 30, 200])('a disk that holds each write for %d ms gets a fiftieth of the loop', (tookMs) => {
-  const { writes, idle } = loop();
-  let heldMs = 0;
-  for (let now = 0; now < 100_000; now++) {
-    idle();
-    if (!writes.takes(BATCH, now)) continue;
-    writes.wrote(now, now + tookMs);
-    now += tookMs;
-    heldMs += tookMs;
-  }
-  expect(heldMs).toBeGreaterThan(1900); // it is tried again and again
-  expect(heldMs).toBeLessThanOrEqual(2000 + 20 + tookMs);
-});
+test.each([6, 30, 200])(
+  'a disk that blocks each write for %d ms gets a fiftieth of the time of the event loop',
+  (tookMs) => {
+    const { writes, idle } = loop();
+    let heldMs = 0;
+    for (let now = 0; now < 100_000; now++) {
+      idle();
+      if (!writes.takes(BATCH, now)) continue;
+      writes.wrote(now, now + tookMs);
+      now += tookMs;
+      heldMs += tookMs;
+    }
+    expect(heldMs).toBeGreaterThan(1900); // synchronous writes keep being retried
+    expect(heldMs).toBeLessThanOrEqual(2000 + 20 + tookMs);
+  },
+);

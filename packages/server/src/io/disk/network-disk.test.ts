@@ -7,10 +7,10 @@ test.each([
   [0xff534d42, 'SMB'],
   [0xff534d42 | 0, 'SMB'], // where numbers have 32 bits
   [0xef53, undefined],
-])('a file system of type %i is reached by %s', async (type, name) => {
+])('a file system of type %i is detected as %s', async (type, name) => {
   expect(await networkFileSystemOf('/data', (async () => ({ type })) as never)).toBe(name);
 });
 
-test('what is stored here is on a disk of this machine', async () => {
+test('a local directory is not on a network file system', async () => {
   expect(await networkFileSystemOf(tmpdir())).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { systemFiles } from './file-system.ts';
 import { LmdbStateStore } from './state-store.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // a process of its own, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // starts a child process, possibly on a slow machine
 
 let directory: string;
 beforeEach(() => {
@@ -20,7 +20,7 @@ afterEach(() => {
 const KiB = 1024;
 const ROWS = 300;
 
-/** Opens the file once for each change of it, in a process of its own: should one end that by a signal, we live on. */
+/** Opens each corrupted variant of the file in a child process, so that a fatal signal does not kill the test. */
 function openDamaged(changes: readonly string[]): { status: number | null; signal: string | null; lines: string[] } {
   const program = `
     import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
@@ -45,13 +45,13 @@ function openDamaged(changes: readonly string[]): { status: number | null; signa
   return { status, signal, lines: stdout.trimEnd().split('\n') };
 }
 
-test('a file that is cut or overwritten is refused, with what to do; where nothing is missing, all rows are there', async () => {
+test('a truncated or overwritten file is rejected with a remedy, unless all rows are intact', async () => {
   const state = await LmdbStateStore.open(directory);
   for (let row = 0; row < ROWS; row++) state.write([[`row/${row}`, { text: 'x'.repeat(row) }]]);
   state.write([['row/large', 'y'.repeat(10 * KiB)]]);
   await state.close();
   const pages = statSync(join(directory, 'state.mdb')).size / (4 * KiB);
-  // Between them is room that was kept free.
+  // The reserved free space lies between them.
   const used = Array.from({ length: pages }, (_, page) => page).filter((page) => page <= 16 || page > pages - 32);
   const cuts = used.map((page) => `file.subarray(0, ${page * 4 * KiB})`);
   const part = (page: number, bytes: number) => `file.fill(0xa5, ${page * 4 * KiB}, ${page * 4 * KiB + bytes})`;
@@ -59,14 +59,14 @@ test('a file that is cut or overwritten is refused, with what to do; where nothi
 
   const { status, signal, lines } = openDamaged([...cuts, ...overwritten]);
   expect([status, signal, lines.length]).toEqual([0, null, 3 * used.length]);
-  const refusal = /^StartRefused \d+\/state.mdb is corrupt: .*; while all other voters run, empty \d+, and /;
-  for (const line of lines) expect(line).toMatch(line.startsWith('S') ? refusal : `${ROWS + 1} rows`);
-  const refused = (some: string[]) => some.filter((line) => refusal.test(line)).length;
-  expect(refused(lines.slice(0, cuts.length))).toBeGreaterThan(40);
-  expect(refused(lines.slice(cuts.length))).toBeGreaterThan(40);
+  const rejection = /^StartRefused \d+\/state.mdb is corrupt: .*; while all other voters run, empty \d+, and /;
+  for (const line of lines) expect(line).toMatch(line.startsWith('S') ? rejection : `${ROWS + 1} rows`);
+  const rejected = (some: string[]) => some.filter((line) => rejection.test(line)).length;
+  expect(rejected(lines.slice(0, cuts.length))).toBeGreaterThan(40);
+  expect(rejected(lines.slice(cuts.length))).toBeGreaterThan(40);
 });
 
-test('a row that is no longer text is named', async () => {
+test('the error names a row that cannot be parsed', async () => {
   const state = await LmdbStateStore.open(directory);
   await new Promise((resolve) => state.write([['quorum/vote', { epoch: 'seven' }]], resolve));
   await state.close();
@@ -77,7 +77,7 @@ test('a row that is no longer text is named', async () => {
   await again.close();
 });
 
-test('a new directory lasts with all it lies in, whoever made them', async () => {
+test('a new directory is flushed with all its parents, even if another process created them', async () => {
   const nested = join(directory, 'a/b/c');
   mkdirSync(nested, { recursive: true });
   const synced = vi.spyOn(systemFiles, 'syncDirectory');
@@ -86,10 +86,12 @@ test('a new directory lasts with all it lies in, whoever made them', async () =>
   expect(synced.mock.calls.map(([path]) => path)).toEqual(expect.arrayContaining(parents));
 });
 
-test('a full disk is told before LMDB finds out, and its lock file has no hole for a later one', async () => {
+test('a full disk is reported before LMDB opens, and the lock file is not sparse', async () => {
   const space = vi.spyOn(systemFiles, 'space');
   space.mockImplementationOnce((_, done) => done(null, { total: 1e9, usable: 1000 * KiB }));
-  await expect(LmdbStateStore.open(directory)).rejects.toThrow(`the disk of ${directory} is full; free some disk space`);
+  await expect(LmdbStateStore.open(directory)).rejects.toThrow(
+    `the disk of ${directory} is full; free some disk space`,
+  );
   await (await LmdbStateStore.open(directory)).close();
   const { size, blocks } = statSync(join(directory, 'state.mdb-lock'));
   expect(blocks * 512).toBeGreaterThanOrEqual(size);

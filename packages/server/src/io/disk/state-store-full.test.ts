@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { systemFiles } from './file-system.ts';
 import { LmdbStateStore } from './state-store.ts';
 
-/** What lmdb says on a disk without room, for no test can fill a real one. EIO: a part of the write found some. */
+/** The error of lmdb on a full disk, because a test cannot fill a real one. EIO means a partial write. */
 const write = vi.fn();
 const put = vi.fn();
 vi.mock('lmdb', () => {
@@ -23,26 +23,29 @@ afterEach(() => {
   rmSync(directory, { recursive: true });
 });
 
-test.each(['ENOSPC', 'EIO'])('on a full disk all who wait are told, not only whose turn it was (%s)', async (code) => {
-  write.mockRejectedValue(Object.assign(new Error('no space'), { code }));
-  const state = await LmdbStateStore.open(directory);
-  vi.spyOn(systemFiles, 'space').mockImplementation((_, done) => done(null, { total: 1e9, usable: 4096 }));
-  expect(await answers(state)).toEqual(new Set(['ENOSPC']));
-  await state.close();
-});
+test.each(['ENOSPC', 'EIO'])(
+  'on a full disk all waiting writes fail, not only those of the current transaction (%s)',
+  async (code) => {
+    write.mockRejectedValue(Object.assign(new Error('no space'), { code }));
+    const state = await LmdbStateStore.open(directory);
+    vi.spyOn(systemFiles, 'space').mockImplementation((_, done) => done(null, { total: 1e9, usable: 4096 }));
+    expect(await results(state)).toEqual(new Set(['ENOSPC']));
+    await state.close();
+  },
+);
 
-test('who tries again while the disk is full adds nothing to what waits for room', async () => {
+test('retries on a full disk do not grow the queue', async () => {
   write.mockRejectedValueOnce({ code: 'ENOSPC' }).mockImplementation(async (work) => work());
   const state = await LmdbStateStore.open(directory);
-  expect(await answers(state)).toEqual(new Set(['ENOSPC']));
-  expect(await answers(state)).toEqual(new Set([undefined]));
+  expect(await results(state)).toEqual(new Set(['ENOSPC']));
+  expect(await results(state)).toEqual(new Set([undefined]));
   expect(put).toHaveBeenCalledTimes(1200);
   await state.close();
 });
 
 /** To the writes of 1,200 rows. */
-async function answers(state: LmdbStateStore): Promise<Set<string | undefined>> {
-  const answer = (_: unknown, row: number) =>
+async function results(state: LmdbStateStore): Promise<Set<string | undefined>> {
+  const result = (_: unknown, row: number) =>
     new Promise<string | undefined>((resolve) => state.write([[`row/${row}`, 1]], (error) => resolve(error?.code)));
-  return new Set(await Promise.all(Array.from({ length: 1200 }, answer)));
+  return new Set(await Promise.all(Array.from({ length: 1200 }, result)));
 }

@@ -16,7 +16,7 @@ afterEach(() => rmSync(directory, { recursive: true }));
 const write = (state: LmdbStateStore, ...changes: [string, unknown][]) =>
   new Promise<void>((resolve, reject) => state.write(changes, (error) => (error ? reject(error) : resolve())));
 
-test('writes show at once, in key order, and are there after a restart', async () => {
+test('writes are visible at once, in key order, and survive a restart', async () => {
   const state = await LmdbStateStore.open(directory);
   const flushed = write(state, ['replica/b', { end: 2 }], ['replica/a', { end: 1 }], ['vote', 7]);
   expect(state.get('vote')).toBe(7);
@@ -50,7 +50,7 @@ test('thousands of changes are durable in the order they were made', async () =>
   await again.close();
 });
 
-test('what is read is the newest, wherever it is on its way into the file', async () => {
+test('a read returns the newest value at every stage of its commit', async () => {
   const state = await LmdbStateStore.open(directory);
   const expected = new Map<string, unknown>();
   const key = fc.integer({ min: 0, max: 20 }).map((row) => `row/${row}`);
@@ -69,7 +69,7 @@ test('what is read is the newest, wherever it is on its way into the file', asyn
   await state.close();
 });
 
-/** What a process of its own says when it opens the directory, after `first`. */
+/** The output of a child process that opens the directory, after `first`. */
 function openElsewhere(first = ''): string {
   const program = `import { LmdbStateStore } from '${new URL('./state-store.ts', import.meta.url)}';
     ${first};
@@ -78,7 +78,7 @@ function openElsewhere(first = ''): string {
   return spawnSync(process.execPath, words, { encoding: 'utf8' }).stdout;
 }
 
-test('a second process on the same directory is told who uses it', async () => {
+test('a second process on the same directory gets the pid of the first', async () => {
   const state = await LmdbStateStore.open(directory);
   expect(openElsewhere()).toBe(
     `${directory} is in use by process ${process.pid}; stop it first, or give this node a directory of its own (log.dirs)`,
@@ -86,7 +86,7 @@ test('a second process on the same directory is told who uses it', async () => {
   await state.close();
 });
 
-test('who waits for a write is told that it failed, and the process goes on', () => {
+test('a failed write is reported to its caller, and the process continues', () => {
   const writes = `import { LmdbStateStore } from '${new URL('./state-store.ts', import.meta.url)}';
     const state = await LmdbStateStore.open(process.argv[1]);
     const write = () => new Promise((resolve) => state.write([['row', 'x'.repeat(4e6)]], resolve));

@@ -12,7 +12,7 @@ vi.mock('node:fs', async (importOriginal) => ({
 
 const begun = (count: number) => vi.waitFor(() => expect(flushes.length).toBe(count));
 
-test('those who come during a flush share the next one, and get its outcome', async () => {
+test('calls during a flush share the next flush and its result', async () => {
   const outcomes: string[] = [];
   const sync = (name: string) =>
     syncDirectory(tmpdir()).then(

@@ -64,16 +64,16 @@ test.each([
   expect(Math.abs((await file.modifiedAt()) - Date.now())).toBeLessThan(60_000);
 });
 
-test('a small write is in the file when the call returns, and its end is told in an event of its own', async () => {
-  const told = vi.fn();
-  file.writev([Buffer.from('now')], 0, told);
+test('a small write is in the file when the call returns, and its callback runs asynchronously', async () => {
+  const done = vi.fn();
+  file.writev([Buffer.from('now')], 0, done);
   expect(readFileSync(join(directory, 'log'), 'utf8')).toBe('now');
   await Promise.resolve();
-  expect(told).not.toHaveBeenCalled();
-  await vi.waitFor(() => expect(told).toHaveBeenCalledExactlyOnceWith(null));
+  expect(done).not.toHaveBeenCalled();
+  await vi.waitFor(() => expect(done).toHaveBeenCalledExactlyOnceWith(null));
 });
 
-test('a failure of a small write is told like any other', async () => {
+test('a failure of a small write is reported like any other', async () => {
   kernel.during = () => {
     throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
   };

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LmdbStateStore } from './state-store.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // a process of its own, on whatever machine
+vi.setConfig({ testTimeout: 60_000 }); // starts a child process, possibly on a slow machine
 
 let directory: string;
 beforeEach(() => {
@@ -16,7 +16,7 @@ afterEach(() => {
   rmSync(directory, { recursive: true });
 });
 
-/** What a process says that is not root, or is not ours. */
+/** The output of a process that runs as a user without write permission. */
 function openAsOther(path: string): string {
   const program = `import { usableDirectory } from '${new URL('usable-directory.ts', import.meta.url)}';
     if (process.getuid() === 0) process.setuid(65534);
@@ -25,7 +25,7 @@ function openAsOther(path: string): string {
   return spawnSync(process.execPath, words, { encoding: 'utf8' }).stdout;
 }
 
-test('whoever may not write is told who they are, and how to change it', () => {
+test('the error for a missing write permission names the user and the remedy', () => {
   chmodSync(directory, 0o555);
   const remedy = (path: string) =>
     `make ${path} a directory of this user \\(chown -R \\d+ ${path}\\), or name another directory \\(log.dirs\\)$`;
@@ -33,7 +33,9 @@ test('whoever may not write is told who they are, and how to change it', () => {
     new RegExp(`^user \\d+ may not write ${directory} \\(EACCES\\); ${remedy(directory)}`),
   );
   const inside = `${directory}/node`;
-  expect(openAsOther(inside)).toMatch(new RegExp(`^user \\d+ may not create ${inside} \\(EACCES\\); ${remedy(inside)}`));
+  expect(openAsOther(inside)).toMatch(
+    new RegExp(`^user \\d+ may not create ${inside} \\(EACCES\\); ${remedy(inside)}`),
+  );
 });
 
 test('a file in place of the directory is named', async () => {

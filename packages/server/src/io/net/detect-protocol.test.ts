@@ -21,7 +21,7 @@ test.each([
   ['kafka', '\0\0\0\x20\0\x12\0\x04'],
 ])('%s is known by its first bytes, which stay buffered as one chunk', async (expected, bytes) => {
   const port = await bind();
-  const told = new Promise<[string, Socket]>((resolve) => {
+  const detected = new Promise<[string, Socket]>((resolve) => {
     const as = (protocol: string) => (socket: Socket) => resolve([protocol, socket]);
     port.serve((socket) => detectProtocol(socket, { grpc: as('grpc'), lane: as('lane'), kafka: as('kafka') }, -1));
   });
@@ -29,7 +29,7 @@ test.each([
   client.write(bytes.slice(0, 2)); // the rest comes in a packet of its own
   await once(client, 'connect');
   setImmediate(() => client.write(bytes.slice(2)));
-  const [protocol, socket] = await told;
+  const [protocol, socket] = await detected;
   expect(protocol).toBe(expected);
   // HTTP/2 in Node 26 throws if a second buffered chunk follows an invalid one.
   const [chunk] = await once(socket, 'data');
@@ -37,25 +37,28 @@ test.each([
   client.destroy();
 });
 
-test.each(['\0', 'PRI'])('%j and no more holds up nobody else, and ends with its sender', async (bytes) => {
-  const port = await bind();
-  const sockets: Socket[] = [];
-  const kafka = (socket: Socket) => socket.resume();
-  port.serve((socket) => {
-    sockets.push(socket);
-    detectProtocol(socket, { grpc: kafka, lane: kafka, kafka }, -1);
-  });
-  const client = connect(port.port, '127.0.0.1');
-  client.write(bytes);
-  while (sockets[0]?.bytesRead !== bytes.length) await new Promise(setImmediate);
-  client.end();
-  await once(sockets[0], 'close');
-});
+test.each(['\0', 'PRI'])(
+  'a client that sends only %j blocks no other, and is closed when it disconnects',
+  async (bytes) => {
+    const port = await bind();
+    const sockets: Socket[] = [];
+    const kafka = (socket: Socket) => socket.resume();
+    port.serve((socket) => {
+      sockets.push(socket);
+      detectProtocol(socket, { grpc: kafka, lane: kafka, kafka }, -1);
+    });
+    const client = connect(port.port, '127.0.0.1');
+    client.write(bytes);
+    while (sockets[0]?.bytesRead !== bytes.length) await new Promise(setImmediate);
+    client.end();
+    await once(sockets[0], 'close');
+  },
+);
 
-test.each(['', 'PRI'])('who says %j and no more is sent away when idle for long', async (bytes) => {
+test.each(['', 'PRI'])('a client that sends only %j is disconnected after the idle timeout', async (bytes) => {
   const port = await bind();
-  const nobody = () => expect.fail('this is no protocol yet');
-  port.serve((socket) => detectProtocol(socket, { grpc: nobody, lane: nobody, kafka: nobody }, 50));
+  const unexpected = () => expect.fail('this is no protocol yet');
+  port.serve((socket) => detectProtocol(socket, { grpc: unexpected, lane: unexpected, kafka: unexpected }, 50));
   const client = connect(port.port, '127.0.0.1').resume();
   client.write(bytes);
   await once(client, 'close');

@@ -23,7 +23,7 @@ test.each([
   expect(await otherNodes(addresses.split(','), configuration, nodeListeners(configuration))).toEqual(others);
 });
 
-test('what a node is known by is its own, wherever that leads', async () => {
+test('an advertised address counts as the address of this node, wherever it resolves to', async () => {
   const configuration = defaultConfiguration({ ...sample, 'advertised.listeners': ['CONTROLLER://192.0.2.1:19093'] });
   expect(await otherNodes(['192.0.2.1:19093'], configuration, nodeListeners(configuration))).toEqual([]);
 });

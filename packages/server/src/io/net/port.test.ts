@@ -16,29 +16,32 @@ async function bind(inBatches = true): Promise<Port> {
   return port;
 }
 
-test.runIf(process.platform === 'linux')('a rush of connections takes fewer turns than it has clients', async () => {
-  const port = await bind();
-  let turn = 0;
-  const turns = new Set<number>();
-  const served: Socket[] = [];
-  port.serve((socket) => {
-    turns.add(turn);
-    served.push(socket.end(`${socket.remoteAddress} ${socket.writableHighWaterMark}`));
-  });
-  const traced = vi.fn();
-  subscribe('net.server.socket', traced);
-  onTestFinished(() => void unsubscribe('net.server.socket', traced));
-  const clients = Array.from({ length: CLIENTS }, () => connect(port.port, '127.0.0.1'));
-  const heard = Promise.all(clients.map(async (client) => (await client.toArray()).join('')));
-  for (; served.length < CLIENTS; turn++) await new Promise(setImmediate);
-  expect(new Set(await heard)).toEqual(new Set(['127.0.0.1 1048576']));
-  expect(traced).toHaveBeenCalledTimes(CLIENTS);
-  expect(turns.size).toBeLessThan(CLIENTS - 50);
-  await vi.waitUntil(() => port.connections === 0, { timeout: 20_000 });
-});
+test.runIf(process.platform === 'linux')(
+  'a connection storm takes fewer event-loop iterations than it has clients',
+  async () => {
+    const port = await bind();
+    let turn = 0;
+    const turns = new Set<number>();
+    const served: Socket[] = [];
+    port.serve((socket) => {
+      turns.add(turn);
+      served.push(socket.end(`${socket.remoteAddress} ${socket.writableHighWaterMark}`));
+    });
+    const traced = vi.fn();
+    subscribe('net.server.socket', traced);
+    onTestFinished(() => void unsubscribe('net.server.socket', traced));
+    const clients = Array.from({ length: CLIENTS }, () => connect(port.port, '127.0.0.1'));
+    const received = Promise.all(clients.map(async (client) => (await client.toArray()).join('')));
+    for (; served.length < CLIENTS; turn++) await new Promise(setImmediate);
+    expect(new Set(await received)).toEqual(new Set(['127.0.0.1 1048576']));
+    expect(traced).toHaveBeenCalledTimes(CLIENTS);
+    expect(turns.size).toBeLessThan(CLIENTS - 50);
+    await vi.waitUntil(() => port.connections === 0, { timeout: 20_000 });
+  },
+);
 
 test.each([process.platform === 'linux', false])(
-  'a rush can speak TLS, and ends with its port (accept4: %s)',
+  'connections of a storm can use TLS, and close with their port (accept4: %s)',
   async (inBatches) => {
     const port = await bind(inBatches);
     const secure = createTlsServer(SHARED_KEY, (socket) => socket.on('error', () => {}).pipe(socket));

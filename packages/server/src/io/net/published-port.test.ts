@@ -7,7 +7,7 @@ eth0	00000000	010011AC	0003	0	0	0	00000000	0	0	0
 eth0	000011AC	00000000	0001	0	0	0	0000FFFF	0	0	0
 `;
 
-test('the host of a container is outside, whatever way it comes; other containers and the own one are not', () => {
+test('the host of a container is outside by any route, but this container and its peers are not', () => {
   const from = (client: string) => isOutside(client, networks, routes);
   expect(['::ffff:172.17.0.1', '192.168.65.1'].map(from)).toEqual([true, true]);
   expect(['::ffff:172.17.0.3', '172.17.0.2', '127.0.0.1', '::1'].map(from)).toEqual([false, false, false, false]);

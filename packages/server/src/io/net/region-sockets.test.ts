@@ -116,7 +116,7 @@ async function open(hasTls = false) {
   return { client, stream, drained, closing, readAll };
 }
 
-/** Answers what has left since. */
+/** Returns the bytes sent since then. */
 function counting() {
   const { sendfileBytes, copiedBytes } = regionTraffic;
   return () => ({
@@ -217,7 +217,7 @@ describe.runIf(hasSendfile)('sendfile', () => {
     expect(drained).not.toHaveBeenCalled();
   });
 
-  test('gives way to others within a large answer, though the socket has room', () => {
+  test('yields to the event loop within a large response, even if the socket has space', () => {
     const turns: number[][] = [[]];
     const waiting: (() => void)[] = [];
     const endless: Outlet = {
@@ -270,18 +270,18 @@ describe.runIf(hasSendfile)('sendfile', () => {
     },
   );
 
-  test('both ways to ask the page cache tell what has left it, and bring nothing back', async ({ skip }) => {
+  test('both page-cache queries detect evicted pages without loading them', async ({ skip }) => {
     const dropped = await fileOf('dropped', contents);
     const mapped = await systemFilesWith({ libc: libc(), query: 'mincore' }).open(dropped.path, 'read');
     files.push(mapped);
     await new Promise((done) => dropped.fdatasync(done));
-    const ask = (from: number, to: number) =>
+    const query = (from: number, to: number) =>
       [dropped, mapped].map(({ pages }) => pages!.has(from * MiB + 1, (to - from) * MiB - 2));
-    expect(ask(0, 24)).toEqual([true, true]);
+    expect(query(0, 24)).toEqual([true, true]);
     skip(String(execFileSync('stat', ['-f', '-c', '%T', folder])).includes('tmpfs'), 'these files are in memory only');
     execFileSync('dd', [`if=${dropped.path}`, 'iflag=nocache', 'bs=2M', 'skip=10', 'count=0', 'status=none']);
     for (let again = 0; again < 2; again++) {
-      expect([ask(0, 20), ask(0, 24), ask(22, 23)]).toEqual([
+      expect([query(0, 20), query(0, 24), query(22, 23)]).toEqual([
         [true, true],
         [false, false],
         [false, false],

@@ -37,7 +37,7 @@ afterEach(async () => {
   times.length = 0;
 });
 
-/** Stands still until it is told to pass; what is due now comes soon. */
+/** A manual clock. Timers that are already due run soon. */
 class Time implements Clock, Timers {
   readonly waiting = new Set<{ readonly deadline: Instant; readonly callback: () => void }>();
   readonly wall = systemClock.wall;
@@ -65,7 +65,7 @@ class Time implements Clock, Timers {
   }
 }
 
-/** One side of a stream, and all it was told. */
+/** One side of a stream, and the events that it received. */
 class Side {
   readonly log: string[] = [];
   readonly stream: MessageStream;
@@ -147,7 +147,7 @@ function client(options: Partial<NetworkTransportOptions> = {}) {
   return { time, transport, talk: ({ address }: Node) => new Side(transport.open(address, TALK, 'data')) };
 }
 
-/** Each way is the same to those who use it. */
+/** Both transports must behave the same for their users. */
 function contractOf(name: string, way: string, instead: Partial<Sniffed>): void {
   transportContract(name, async (services) => {
     const node = await Node.start({}, services);
@@ -163,7 +163,7 @@ function contractOf(name: string, way: string, instead: Partial<Sniffed>): void 
 }
 
 contractOf('a lane', 'lane', {});
-contractOf('a stream whose lane is refused', 'grpc', { lane: (socket) => socket.destroy() });
+contractOf('a stream whose lane is rejected', 'grpc', { lane: (socket) => socket.destroy() });
 
 describe('a stream stays with gRPC, and loses nothing,', () => {
   test('where the node knows no lanes', async () => {
@@ -219,7 +219,7 @@ describe('a stream stays with gRPC, and loses nothing,', () => {
   );
 });
 
-test('what is sent before the way is known uses up credit, which comes back', async () => {
+test('what is sent before the transport is chosen uses up credit, which comes back', async () => {
   const node = await Node.start();
   const side = client().talk(node);
   const half = () => Buffer.alloc(600_000, 'x');
@@ -230,7 +230,7 @@ test('what is sent before the way is known uses up credit, which comes back', as
 });
 
 describe('a lane', () => {
-  test('is served as the connection that asked for it', async () => {
+  test('is served as the connection that requested it', async () => {
     const node = await Node.start();
     await client().talk(node).echoed('one');
     expect(node.ways).toEqual(['lane']);
@@ -314,40 +314,40 @@ describe('by hand,', () => {
     return transport;
   }
 
-  async function ask(node: Node, transport = plainGrpc()) {
-    const told: { ticket?: Buffer; end?: StreamEnd } = {};
+  async function requestLane(node: Node, transport = plainGrpc()) {
+    const outcome: { ticket?: Buffer; end?: StreamEnd } = {};
     const { promise, resolve } = Promise.withResolvers<unknown>();
     const call = openStream(transport, node.address, methods.Lanes.Open, 'data', {
-      message: ({ ticket }) => resolve(Object.assign(told, { ticket })),
-      closed: (end) => resolve(Object.assign(told, { end })),
+      message: ({ ticket }) => resolve(Object.assign(outcome, { ticket })),
+      closed: (end) => resolve(Object.assign(outcome, { end })),
     });
     call.send({ method: TALK });
     await promise;
-    return Object.assign(told, { call });
+    return Object.assign(outcome, { call });
   }
 
-  function knock(node: Node, ...what: (Buffer | undefined)[]) {
+  function connectLane(node: Node, ...what: (Buffer | undefined)[]) {
     const socket = connect(node.port, '127.0.0.1').on('error', () => {});
-    const lane = { socket, heard: Buffer.alloc(0) };
-    socket.on('data', (chunk: Buffer) => (lane.heard = Buffer.concat([lane.heard, chunk])));
+    const lane = { socket, messagesReceived: Buffer.alloc(0) };
+    socket.on('data', (chunk: Buffer) => (lane.messagesReceived = Buffer.concat([lane.messagesReceived, chunk])));
     socket.write(Buffer.concat([Buffer.from('MLD1'), ...what.map((bytes) => bytes!)]));
     cleanUps.push(() => socket.destroy());
     return lane;
   }
 
-  async function expectRefused(node: Node, ticket: Buffer | undefined): Promise<void> {
+  async function expectRejected(node: Node, ticket: Buffer | undefined): Promise<void> {
     const served = node.sides.length;
-    const lane = knock(node, ticket, frame(0, 'let me in'));
+    const lane = connectLane(node, ticket, frame(0, 'let me in'));
     await until(() => lane.socket.destroyed);
-    expect([lane.heard.length, node.sides.length]).toEqual([0, served]);
+    expect([lane.messagesReceived.length, node.sides.length]).toEqual([0, served]);
     expect(node.warnings).toEqual([expect.stringContaining('a ticket that is used, expired or not from this port')]);
   }
 
   test('a lane carries frames, however its bytes are cut', async () => {
     const node = await Node.start();
-    const { ticket, call } = await ask(node);
+    const { ticket, call } = await requestLane(node);
     call.end();
-    const lane = knock(node);
+    const lane = connectLane(node);
     lane.socket.setNoDelay();
     for (const byte of Buffer.concat([ticket!, frame(0, 'one'), frame(0)])) {
       lane.socket.write(Buffer.of(byte));
@@ -356,44 +356,44 @@ describe('by hand,', () => {
     await until(() => node.sides[0]?.log.length === 2);
     node.sides[0]!.stream.end();
     const expected = Buffer.concat([Buffer.from('MLD1'), frame(0, 'one'), frame(0), frame(1)]);
-    await until(() => lane.heard.length >= expected.length);
-    expect(lane.heard).toEqual(expected);
+    await until(() => lane.messagesReceived.length >= expected.length);
+    expect(lane.messagesReceived).toEqual(expected);
   });
 
   test('a lane with a made-up ticket is closed', async () => {
     const node = await Node.start();
-    await ask(node);
-    await expectRefused(node, Buffer.alloc(32));
+    await requestLane(node);
+    await expectRejected(node, Buffer.alloc(32));
   });
 
   test('a lane with a used ticket is closed, and the first goes on', async () => {
     const node = await Node.start();
-    const { ticket } = await ask(node);
-    const first = knock(node, ticket);
-    await until(() => first.heard.length === 4);
-    await expectRefused(node, ticket);
+    const { ticket } = await requestLane(node);
+    const first = connectLane(node, ticket);
+    await until(() => first.messagesReceived.length === 4);
+    await expectRejected(node, ticket);
     first.socket.write(frame(0, 'one'));
     await until(() => node.sides[0]!.log.includes('one'));
   });
 
   test('a ticket is good for ten seconds; a lane with an older one is closed', async () => {
     const node = await Node.start();
-    const [young, old] = [await ask(node), await ask(node)];
+    const [young, old] = [await requestLane(node), await requestLane(node)];
     node.time.pass(9999);
-    const lane = knock(node, young.ticket);
-    await until(() => lane.heard.length === 4);
+    const lane = connectLane(node, young.ticket);
+    await until(() => lane.messagesReceived.length === 4);
     node.time.pass(1);
-    await expectRefused(node, old.ticket);
+    await expectRejected(node, old.ticket);
     await until(() => old.end);
     expect(young.end).toBeUndefined();
   });
 
   test('a lane is closed whose call is over', async () => {
     const node = await Node.start();
-    const asked = await ask(node);
-    asked.call.cancel();
+    const requested = await requestLane(node);
+    requested.call.cancel();
     await until(() => node.time.waiting.size === 0);
-    await expectRefused(node, asked.ticket);
+    await expectRejected(node, requested.ticket);
   });
 
   test.each([
@@ -401,27 +401,30 @@ describe('by hand,', () => {
     [700, { idleMs: 700 }],
   ])('a lane without a ticket is closed after %d ms', async (ms, options) => {
     const node = await Node.start(options);
-    const lane = knock(node, Buffer.alloc(31));
+    const lane = connectLane(node, Buffer.alloc(31));
     await until(() => node.time.waiting.size === 1);
     node.time.pass(ms);
     await until(() => lane.socket.destroyed);
-    expect([lane.heard.length, node.warnings]).toEqual([0, [expect.stringContaining('presented no ticket')]]);
+    expect([lane.messagesReceived.length, node.warnings]).toEqual([
+      0,
+      [expect.stringContaining('presented no ticket')],
+    ]);
   });
 
   test('one call gets one ticket', async () => {
     const node = await Node.start();
-    const asked = await ask(node);
-    asked.call.send({ method: TALK });
-    await until(() => asked.end);
-    expect(asked.end).toEqual({ kind: 'failed', message: expect.stringContaining('one call opens one lane') });
-    await expectRefused(node, asked.ticket);
+    const requested = await requestLane(node);
+    requested.call.send({ method: TALK });
+    await until(() => requested.end);
+    expect(requested.end).toEqual({ kind: 'failed', message: expect.stringContaining('one call opens one lane') });
+    await expectRejected(node, requested.ticket);
   });
 
   test('1024 tickets are out at most; beyond them streams stay with gRPC', async () => {
     const node = await Node.start({ streamsMax: 2000 });
     const transport = plainGrpc();
-    const asked = await Promise.all(Array.from({ length: 1030 }, () => ask(node, transport)));
-    expect(new Set(asked.flatMap(({ ticket }) => ticket?.toString('hex') ?? [])).size).toBe(1024);
+    const requested = await Promise.all(Array.from({ length: 1030 }, () => requestLane(node, transport)));
+    expect(new Set(requested.flatMap(({ ticket }) => ticket?.toString('hex') ?? [])).size).toBe(1024);
     const { talk } = client();
     await talk(node).echoed('one');
     node.time.pass(10_000);
@@ -438,10 +441,10 @@ describe('by hand,', () => {
     ['a message behind the end', Buffer.concat([frame(1), frame(0, 'x')]), 'after the end'],
   ])('a frame with %s fails its stream, and the node closes the lane', async (_, bytes, why) => {
     const node = await Node.start();
-    const asked = await ask(node);
-    const lane = knock(node, asked.ticket, bytes, frame(0, 'more'));
-    await until(() => asked.end);
-    expect(asked.end).toEqual({ kind: 'failed', message: expect.stringContaining(why) });
+    const requested = await requestLane(node);
+    const lane = connectLane(node, requested.ticket, bytes, frame(0, 'more'));
+    await until(() => requested.end);
+    expect(requested.end).toEqual({ kind: 'failed', message: expect.stringContaining(why) });
     node.time.pass(1000);
     await until(() => lane.socket.destroyed && node.sides[0]!.end);
     expect(node.sides[0]!.log).toEqual([]);

@@ -13,7 +13,7 @@ afterEach(() => {
   for (const port of ports.splice(0)) port.destroy();
 });
 
-/** Keeps what comes, read into rooms of odd sizes. */
+/** Collects the received bytes, which it reads into buffers of odd sizes. */
 class Keeper implements ByteReceiver {
   readonly closing: Promise<void>;
   closed!: () => void;
@@ -72,9 +72,9 @@ describe.each([true, false])('with direct reads: %s', (isDirect) => {
     expect(keeper.received.equals(all)).toBe(true);
     stream.write([Buffer.from('good'), Buffer.from('bye')]);
     stream.end();
-    let answer = '';
-    for await (const chunk of client) answer += chunk;
-    expect(answer).toBe('goodbye');
+    let response = '';
+    for await (const chunk of client) response += chunk;
+    expect(response).toBe('goodbye');
     await keeper.closing;
   });
 
@@ -84,7 +84,7 @@ describe.each([true, false])('with direct reads: %s', (isDirect) => {
     await keeper.closing;
   });
 
-  test('a client that is sent away and does not take its answers is let go, too', async () => {
+  test('a closing connection is destroyed if the client does not read its responses', async () => {
     const { client, stream, keeper } = await open();
     client.pause();
     const timeouts = vi.spyOn(Socket.prototype, 'setTimeout');
@@ -112,7 +112,7 @@ describe.each([true, false])('with direct reads: %s', (isDirect) => {
     await arrival;
   });
 
-  test.each(['client', 'port'] as const)('the receiver hears when the %s closes', async (who) => {
+  test.each(['client', 'port'] as const)('the receiver is notified when the %s closes', async (who) => {
     const all = await open();
     all.client.on('error', () => {});
     all[who].destroy();

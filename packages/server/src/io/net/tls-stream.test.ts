@@ -51,7 +51,7 @@ test.each([
   },
 );
 
-/** The other side has a turn behind each piece. */
+/** The other side gets to run after each piece. */
 function inPieces(wire: Socket, pieceBytes: number): Duplex {
   const send = (bytes: Buffer, done: () => void): void => {
     if (bytes.length === 0) done();

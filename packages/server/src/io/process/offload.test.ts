@@ -3,7 +3,7 @@ import { SALT_PASSWORD, saltPassword } from '@moldau/security';
 import { expect, test } from 'vitest';
 import { systemOffload } from './offload.ts';
 
-test('passwords are salted apart, and those beyond a thousand that wait are turned away', async () => {
+test('passwords are hashed off the event loop, and at most a thousand are queued', async () => {
   const salting = {
     mechanism: 'SCRAM-SHA-256',
     password: new Secret('a'),

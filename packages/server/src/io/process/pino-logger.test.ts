@@ -7,13 +7,13 @@ import { expect, test } from 'vitest';
 
 const loggerModule = JSON.stringify(new URL('pino-logger.ts', import.meta.url).href);
 
-test('a full disk takes log lines, not the node', () => {
+test('a full disk drops log lines, and does not stop the node', () => {
   const full = openSync('/dev/full', 'w');
   const program = `
     const { pinoLogger } = await import(${loggerModule});
     const logger = await pinoLogger({ level: 'info', pretty: false });
     for (let line = 0; line < 3; line++) {
-      logger.info('nobody will read this');
+      logger.info('this line is dropped');
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
     console.error('alive');`;
@@ -32,7 +32,7 @@ test('no level holds back a line of the audit log', () => {
     for (const level of ['error', 'silent']) {
       const logger = await pinoLogger({ level, pretty: false });
       const audit = new AuditLog('denied', { logger, clock: { now: () => 0, wall: () => 0 } });
-      audit.loginRefused({ user: level, address: '127.0.0.1:1', listener: 'A', mechanism: 'PLAIN', reason: 'wrong' });
+      audit.authenticationFailed({ user: level, address: '127.0.0.1:1', listener: 'A', mechanism: 'PLAIN', reason: 'wrong' });
       logger.info('held back');
     }`;
   const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { timeout: 10_000 });
