@@ -20,7 +20,7 @@ let cluster: TestCluster;
 let root: Cluster;
 let reader: Cluster;
 let webId: TopicId;
-const directory = mkdtempSync(join(tmpdir(), 'moldau-rights-'));
+const directory = mkdtempSync(join(tmpdir(), 'moldau-authorization-'));
 const denials: string[] = [];
 const creations: string[] = [];
 
@@ -79,20 +79,20 @@ async function firstValue(client: Cluster, options: Parameters<Cluster['consumer
 }
 
 describe('a user with Read on one topic can do that and nothing else', () => {
-  test("in Kafka's protocol, and each refusal is one line of the audit log", async () => {
+  test('over the Kafka protocol, and each denial is one line of the audit log', async () => {
     const peer = new Peer('moldau', cluster.bootstrap);
     await peer.ask('saslHandshake', { mechanism: 'PLAIN' });
     await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0reader\0${PASSWORD}`) });
     const { apiKeys } = await peer.ask('apiVersions', {}, 2);
     const allowed: string[] = [];
-    for (const [name, ask] of Object.entries(authorizationRequests)) {
+    for (const [name, buildRequest] of Object.entries(authorizationRequests)) {
       const version = apiKeys.find(({ apiKey }) => apiKey === apis[name as ApiName].key)!.maxVersion;
-      const request = ask({ topic: 'web', topicId: webId, group: 'g', transactionalId: 't' }, version);
+      const request = buildRequest({ topic: 'web', topicId: webId, group: 'g', transactionalId: 't' }, version);
       const before = denials.length;
-      const answer = await peer.ask(name as ApiName, request as never, version);
-      if (!isRefused(answer)) allowed.push(name);
-      const refusals = /^(?:describe|alter|incrementalAlter)Configs$/.test(name) ? 2 : 1; // a topic and a group
-      expect(denials.length - before, name).toBe(isRefused(answer) ? refusals : 0);
+      const response = await peer.ask(name as ApiName, request as never, version);
+      if (!isRefused(response)) allowed.push(name);
+      const rejections = /^(?:describe|alter|incrementalAlter)Configs$/.test(name) ? 2 : 1; // a topic and a group
+      expect(denials.length - before, name).toBe(isRefused(response) ? rejections : 0);
     }
     peer.close();
     expect(allowed).toEqual([
@@ -105,13 +105,13 @@ describe('a user with Read on one topic can do that and nothing else', () => {
     ]);
   });
 
-  test('with the SDK, which names the missing right', async () => {
+  test('with the SDK, which names the missing permission', async () => {
     expect(await firstValue(reader, { topics: ['web'] })).toBe('hello');
     expect((await reader.admin.metadata()).topics).toMatchObject([{ name: 'web' }]);
     await using producer = reader.producer();
     await using careless = reader.producer({ enableIdempotence: false });
     await using transactional = reader.producer({ transactionalId: 't' });
-    const refused = {
+    const rejected = {
       'READ on topic pay': firstValue(reader, { topics: ['pay'] }),
       'READ on topic absent': firstValue(reader, { topics: ['absent'] }),
       'READ on group g': firstValue(reader, { topics: ['web'], group: 'g' }),
@@ -128,25 +128,25 @@ describe('a user with Read on one topic can do that and nothing else', () => {
       'DESCRIBE on the cluster': reader.admin.describeQuorum(),
       'ALTER on the cluster': reader.admin.setUser('friend', 'password'),
     };
-    await Promise.all(Object.entries(refused).map(([right, call]) => expect(call).rejects.toThrow(right)));
+    await Promise.all(Object.entries(rejected).map(([permission, call]) => expect(call).rejects.toThrow(permission)));
   });
 
   test('on the command line', async () => {
     const run = (line: string) =>
       moldau([...line.split(' '), '--config', join(directory, 'reader')], 'a\n', cluster.bootstrap);
     expect(await run('consume web --from-beginning --max-messages 1')).toMatchObject({ code: 0, stdout: 'hello\n' });
-    const refused = {
+    const rejected = {
       'produce web': 'WRITE on topic web',
       'consume pay': 'on topic pay',
       'topics delete web': 'User:reader needs DELETE on topic web',
       'acls grant owner --to User:reader --topic *': 'User:reader needs ALTER on the cluster',
     };
-    for (const [line, right] of Object.entries(refused))
-      expect(await run(line), line).toMatchObject({ code: 1, stderr: expect.stringContaining(right) });
-    expect((await run('doctor')).stdout).toContain('warning: what lies open was not checked on broker');
+    for (const [line, permission] of Object.entries(rejected))
+      expect(await run(line), line).toMatchObject({ code: 1, stderr: expect.stringContaining(permission) });
+    expect((await run('doctor')).stdout).toContain('warning: the security settings of broker');
   });
 
-  test('by http', async () => {
+  test('over HTTP', async () => {
     const http = new HttpClient(cluster.http[1]!, { authorization: `Basic ${btoa(`reader:${PASSWORD}`)}` });
     expect((await http.send('GET topics/web/records/0/0/value')).text).toBe('hello');
     expect((await http.send('GET topics')).text).not.toContain('pay');
@@ -157,11 +157,11 @@ describe('a user with Read on one topic can do that and nothing else', () => {
       'GET cluster',
       'GET /metrics',
     ];
-    const answers = await Promise.all(lines.map((line) => http.send(line)));
-    expect(answers.map(({ status }) => status)).toEqual(lines.map(() => 403));
+    const responses = await Promise.all(lines.map((line) => http.send(line)));
+    expect(responses.map(({ status }) => status)).toEqual(lines.map(() => 403));
   });
 
-  test('and `acls explain` names what decides', async () => {
+  test('and `acls explain` names the deciding ACL', async () => {
     const question = { principal: 'User:reader', resourceType: 'topic', resourceName: 'web' } as const;
     const verdicts = (['describe', 'write'] as const).map((operation) =>
       root.admin.explainAccess({ ...question, operation }),
@@ -173,7 +173,7 @@ describe('a user with Read on one topic can do that and nothing else', () => {
   });
 });
 
-test('the templates suffice for a group and transactions: brokers do the rest for themselves', async () => {
+test('the templates suffice for groups and transactions, because brokers authorize their own internal requests', async () => {
   await root.admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'role.members': 'billing:app' } });
   await grant('reader', { principal: 'Role:billing', topic: 'web', group: 'billing' });
   await grant('writer', { principal: 'Role:billing', topic: 'pay', transactionalId: 'billing-*' });
@@ -194,7 +194,7 @@ test('the templates suffice for a group and transactions: brokers do the rest fo
   expect(await reader.admin.listGroups()).toEqual([]);
 });
 
-test('a topic that many ask for at once is one line of the audit log', async () => {
+test('concurrent requests that create one topic cause one line of the audit log', async () => {
   const peers = Array.from({ length: 30 }, () => new Peer('moldau', cluster.bootstrap));
   for (const peer of peers) {
     await peer.ask('saslHandshake', { mechanism: 'PLAIN' });

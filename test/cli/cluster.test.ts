@@ -1,4 +1,4 @@
-// The command as people use it: real processes, one cluster for all tests, in order.
+// The CLI against real node processes. The tests share one cluster and run in order.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -42,7 +42,7 @@ test('three nodes are three processes, each with a directory of its own', () => 
   for (const { dir } of ready.nodes) expect(existsSync(join(dir, '__cluster_metadata-0'))).toBe(true);
 });
 
-test('what lines go in come out, in order, and can be copied record by record', async () => {
+test('produced lines are consumed in order, and can be copied record by record', async () => {
   expect(await run('topics create web --partitions 1')).toMatchObject({ code: 0 });
   const lines = Array.from({ length: 2000 }, (_, index) => `${index % 7} line ${index}\n`).join('');
   const sent = await run('produce web --header from=test --key-separator :', lines.replaceAll(' line', ':line'));
@@ -61,14 +61,14 @@ test('what lines go in come out, in order, and can be copied record by record', 
   expect((await run('topics list')).stdout).toBe('copy\nweb\n');
 });
 
-test('a record that fails is named by its line, and the rest goes on', async () => {
+test('a failed record is reported with its line number, and the rest are sent', async () => {
   const sent = await run('produce web --key-separator =', 'a=1\nalone\nb=2');
   expect(sent.code).toBe(1);
-  expect(sent.stderr).toMatch(/^line 2: no key separator '='.*\nlongest gap .*\n3 records, 1 failed\n$/);
+  expect(sent.stderr).toMatch(/^line 2: the key separator '=' is missing\nlongest gap .*\n3 records, 1 failed\n$/);
 });
 
-test('refuses in one line before anything is done', async () => {
-  const refusals = await Promise.all([
+test('an invalid command is rejected in one line before it changes anything', async () => {
+  const rejections = await Promise.all([
     run('produce nowhere', 'x\n'),
     run('topics create web'),
     run('topics create wide --replication-factor 9'),
@@ -80,25 +80,25 @@ test('refuses in one line before anything is done', async () => {
     run('produce web --config /nowhere', 'x\n'),
   ]);
   expect(existsSync(`${directory}-other`)).toBe(false);
-  for (const { code, stdout, stderr } of refusals) {
+  for (const { code, stdout, stderr } of rejections) {
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/^moldau: .*\n$/);
   }
-  expect(refusals[0]?.stderr).toContain('moldau topics create nowhere');
+  expect(rejections[0]?.stderr).toContain('moldau topics create nowhere');
 });
 
-test('a killed node comes back, and its pid is kept current', async () => {
+test('a killed node can be restarted, and its pid is kept current', async () => {
   await run('topics create lone --partitions 3 --replication-factor 1');
   expect(await run('consume lone --offset 0 --timeout 300')).toMatchObject({ code: 0, stdout: '', stderr: '' });
   expect(await run(`node kill 2 --dir ${directory}`)).toMatchObject({ code: 0 });
   expect(nodes()[1]?.pid).toBeNull();
   expect(await run('consume lone --offset 0 --timeout 300')).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/^moldau: nobody serves lone-\d, .*\n$/),
+    stderr: expect.stringMatching(/^moldau: no leader is reachable for lone-\d, .*\n$/),
   });
-  const asked = performance.now();
+  const startedAt = performance.now();
   expect((await run('topics describe lone')).stdout).toMatch(/^\d +none /m);
-  expect(performance.now() - asked).toBeLessThan(10_000); // nobody waits for a leader
+  expect(performance.now() - startedAt).toBeLessThan(10_000); // the command does not wait for a leader
   expect(await run(`node start 2 --dir ${directory}`)).toMatchObject({ code: 0, stderr: '' });
   expect(nodes()[1]?.pid).not.toBe(ready.nodes[1]?.pid);
   const { brokers } = JSON.parse((await run('brokers list --json')).stdout) as { brokers: { state: string }[] };
@@ -112,7 +112,7 @@ test('a signal to up stops all nodes', async () => {
   expect(nodes().map(({ pid }) => pid)).toEqual([null, null, null]);
 });
 
-test('a directory of another node or cluster is refused, and left as it is', async () => {
+test('a directory of another node or cluster is rejected and left unchanged', async () => {
   const [one, two] = ready.nodes as readonly [Node, Node];
   const clusterId = JSON.parse(readFileSync(join(directory, 'cluster.json'), 'utf8')).clusterId;
   const serve = (id: number, cluster: string) =>
@@ -129,14 +129,16 @@ test('a directory of another node or cluster is refused, and left as it is', asy
       ].flatMap((set) => ['--set', set]),
     ]);
   const before = filesIn(one.dir);
-  const refusals = [await serve(2, clusterId), await serve(1, 'another-cluster-000000')];
-  for (const { code } of refusals) expect(code).toBe(1);
-  expect(refusals[0]!.stderr).toMatch(/^.* holds the data of node 1, not of node 2; .*\n$/);
-  expect(refusals[1]!.stderr).toMatch(/^.* holds the data of cluster .*, not of cluster another-cluster-000000; .*\n$/);
+  const rejections = [await serve(2, clusterId), await serve(1, 'another-cluster-000000')];
+  for (const { code } of rejections) expect(code).toBe(1);
+  expect(rejections[0]!.stderr).toMatch(/^.* holds the data of node 1, not of node 2; .*\n$/);
+  expect(rejections[1]!.stderr).toMatch(
+    /^.* holds the data of cluster .*, not of cluster another-cluster-000000; .*\n$/,
+  );
   expect(filesIn(one.dir)).toEqual(before);
 });
 
-/** By their paths, but for the one that says who has them open. */
+/** The files by path, except for the lock file. */
 function filesIn(path: string): Map<string, string> {
   const entries = readdirSync(path, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile() && !entry.name.endsWith('-lock'));

@@ -1,4 +1,4 @@
-// Groups of a real cluster as their users see them: with members, without, and set back in every way.
+// The group commands against a real cluster, with active and empty groups.
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ let bootstrap: string;
 
 const run = (line: string, input = ''): Promise<Result> => moldau(line.split(' '), input, bootstrap);
 const json = async (line: string) => JSON.parse((await run(`${line} --json`)).stdout);
-/** What a reset would set, or has set. */
+/** The offsets that a reset plans or has committed. */
 const reset = async (how: string, group = 'billing'): Promise<number[]> => {
   const { partitions } = await json(`groups reset-offsets ${group} ${how}`);
   return (partitions as { offset: number }[]).map(({ offset }) => offset);
@@ -37,7 +37,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 }, 60_000);
 
-test('a group in use is described, and stays as it is', async () => {
+test('an active group can be described, but not changed', async () => {
   const kafka = new Kafka({ brokers: bootstrap.split(','), clientId: 'till', logLevel: logLevel.NOTHING });
   const consumer = kafka.consumer({ groupId: 'till' });
   await consumer.subscribe({ topics: ['web'] });
@@ -54,10 +54,10 @@ test('a group in use is described, and stays as it is', async () => {
   expect(stdout).toMatch(/^till +127\.0\.0\.1 +web:0,1 +- +till-\S+$/m);
   expect(stdout).toMatch(/^web +0 +- +11 +- +- +till at 127\.0\.0\.1$/m);
   expect((await run('groups list --state stable')).stdout).toMatch(/^till +classic +Stable$/m);
-  const refusal = "moldau: group 'till' has members; stop its consumers first (moldau groups describe till --members";
+  const rejection = "moldau: group 'till' has members; stop its consumers first (moldau groups describe till --members";
   for (const line of ['reset-offsets till --topic web --to-latest', 'delete till', 'delete-offsets till --topic web']) {
     const { code, stderr } = await run(`groups ${line}`);
-    expect([code, stderr.slice(0, refusal.length)]).toEqual([2, refusal]);
+    expect([code, stderr.slice(0, rejection.length)]).toEqual([2, rejection]);
   }
   await consumer.disconnect();
 });
@@ -77,7 +77,7 @@ test('a member of a group prints what the group has not read, and leaves when it
   expect(await run(`${read} --partition 1`)).toMatchObject({ code: 64, stdout: '' });
 }, 60_000);
 
-test('a member says that its topic was deleted, and reads the next one of that name', async () => {
+test('a member reports that its topic was deleted, and consumes the recreated topic', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
   const create = async (value: string) => {
@@ -91,12 +91,12 @@ test('a member says that its topic was deleted, and reads the next one of that n
   expect((await lines.next()).value).toBe('first');
   await client.admin.deleteTopics(['brief']);
   const [note] = await once(createInterface({ input: member.stderr! }), 'line');
-  expect(note).toBe("still waiting: topic 'brief' was deleted; moldau topics create brief makes it again");
+  expect(note).toBe("still waiting: topic 'brief' was deleted; recreate it with moldau topics create brief");
   await create('second');
   expect([(await lines.next()).value, await ended]).toEqual(['second', [0, null]]);
 }, 60_000);
 
-test('lines that nobody took are not done for the group', async () => {
+test('records that stdout did not accept are not committed', async () => {
   const member = start('consume web --group head --from-beginning'.split(' '), bootstrap);
   member.stdout!.destroy();
   expect(await once(member, 'exit')).toEqual([0, null]);
@@ -104,14 +104,12 @@ test('lines that nobody took are not done for the group', async () => {
   expect((await run('consume web --group head --from-beginning --max-messages 1')).stdout).toBe('old 0\n');
 }, 60_000);
 
-test('offsets are set in every way of Kafka’s tool, and only with --execute', async () => {
+test("offsets are reset with each option of Kafka's tool, and only with --execute", async () => {
   expect(await reset('--topic web --to-offset 4')).toEqual([4, 0]);
-  expect((await run('groups describe billing')).stderr).toBe(
-    "moldau: no group 'billing'; moldau groups list names all\n",
-  );
+  expect((await run('groups describe billing')).stderr).toBe("moldau: no group 'billing'; see moldau groups list\n");
   const made = await run('groups reset-offsets billing --topic web --to-offset 4 --execute');
   expect(made.stdout).toMatch(/^web +0 +- +4$/m);
-  expect(made.stderr).toBe("there is no group 'billing' yet; it is made\n");
+  expect(made.stderr).toBe("there is no group 'billing' yet; it will be created\n");
 
   const saved = join(directory, 'offsets.csv');
   writeFileSync(saved, '\ufeffweb;0;6\r\n');
@@ -138,20 +136,20 @@ test('offsets are set in every way of Kafka’s tool, and only with --execute', 
   expect(Math.abs((partitions as { lagMs: number }[])[0]!.lagMs - age)).toBeLessThan(60_000);
 }, 180_000);
 
-test('a setting that a group does not have is refused, and not called kept', async () => {
+test('an unknown group setting is rejected, and not reported as stored', async () => {
   const { code, stderr } = await run('configs alter group billing --set session.timeout.ms=50000');
   expect(code).toBe(2);
   expect(stderr).toMatch(/^moldau: group billing \(session.timeout.ms: no such setting.*\n$/);
 });
 
-test('a group forgets a topic, and is forgotten', async () => {
+test("a group's offsets can be deleted, and then the group", async () => {
   await reset('--topic web --to-earliest --execute', 'mail');
   expect((await run('groups delete-offsets mail --topic web:1')).stdout).toBe('deleted the offsets of 1 partitions\n');
   expect((await json('groups describe mail')).partitions).toMatchObject([{ topic: 'web', partition: 0 }]);
   expect(await run('groups delete mail gone')).toEqual({
     code: 1,
     stdout: 'deleted mail\n',
-    stderr: "moldau: no group 'gone'; moldau groups list names all\n",
+    stderr: "moldau: no group 'gone'; see moldau groups list\n",
   });
   expect((await json('groups list')).groups).not.toContainEqual(expect.objectContaining({ group: 'mail' }));
 });
@@ -165,7 +163,7 @@ test('a group has settings of its own', async () => {
   expect((await run('configs describe group slow')).stdout).not.toContain('6000');
 });
 
-test('dead letters go back to where they came from, each once', async () => {
+test('redrive sends each dead letter back to its original topic once', async () => {
   for (const topic of ['orders', 'repair', 'failed']) await run(`topics create ${topic} --partitions 2`);
   const headers = ['a', 'a'].map((name) => [name, null]);
   const letter = (value: string, origin: unknown[][]) =>
@@ -180,7 +178,7 @@ test('dead letters go back to where they came from, each once', async () => {
   );
   const plan = await run('redrive failed');
   expect(plan.stdout).toMatch(/^orders +2 +1$/m);
-  expect(plan.stdout).toMatch(/^nothing was sent; --execute does it$/m);
+  expect(plan.stdout).toMatch(/^nothing was sent; add --execute to send them$/m);
   expect((await json('redrive failed --execute')).sent).toBe(2);
   expect((await json('redrive failed --execute')).sent).toBe(0);
   const { stdout } = await run('consume orders --from-beginning --partition 1 --timeout 300 --format json');
@@ -197,7 +195,7 @@ test('dead letters go back to where they came from, each once', async () => {
   const stray = await run('redrive failed --execute');
   expect([stray.code, stray.stdout]).toEqual([2, '']);
   expect(stray.stderr).toMatch(
-    /^moldau: the record at failed-\d offset \d does not say .*; --to TOPIC sends all of them there\n$/,
+    /^moldau: the record at failed-\d offset \d has no x-original-topic header .*; use --to TOPIC to send all records to one topic\n$/,
   );
   expect((await json('redrive failed --to repair --execute')).sent).toBe(1);
 
@@ -205,7 +203,7 @@ test('dead letters go back to where they came from, each once', async () => {
   const incompressible = randomBytes(300).toString('base64');
   await run('produce failed --partition 0', `one\n${incompressible}\ntwo\n`);
   const tight = await run('redrive failed --to tight --execute');
-  expect([tight.code, tight.stdout]).toEqual([1, expect.stringMatching(/^2 records sent back, 1 refused$/m)]);
-  expect(tight.stderr).toMatch(/^moldau: failed-0 offset \d+ stays: .*MESSAGE_TOO_LARGE/);
+  expect([tight.code, tight.stdout]).toEqual([1, expect.stringMatching(/^2 records sent back, 1 rejected$/m)]);
+  expect(tight.stderr).toMatch(/^moldau: failed-0 offset \d+ was skipped: .*MESSAGE_TOO_LARGE/);
   expect((await json('redrive failed --to tight --execute')).sent).toBe(0);
 }, 60_000);

@@ -1,4 +1,5 @@
-// Three machines of two nodes each, played by three `moldau up` with ports of their own: one cluster for all tests, in order.
+// Three machines of two nodes each, simulated by three `moldau up` processes. The tests share one cluster and run in
+// order.
 import type { ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
@@ -15,9 +16,9 @@ import { moldau, type Result, start } from './moldau.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
 const MACHINES = [0, 1, 2];
-const patience = { timeout: 40_000, interval: 100 };
+const waitOptions = { timeout: 40_000, interval: 100 };
 const ups: ChildProcess[] = [];
-/** Of the first node of each machine. */
+/** The client port of each machine's first node. */
 let firsts: NodeAddresses[];
 
 const dirOf = (machine: number) => join(directory, String(machine));
@@ -37,17 +38,17 @@ async function up(machine: number, options: string): Promise<void> {
   throw new Error(`machine ${machine} did not start: ${await complaints}`);
 }
 
-const upAnew = (machine: number) =>
+const upFromScratch = (machine: number) =>
   up(machine, `--nodes 2 --first-id ${machine * 100 + 1} --voters ${voters()} --restart`);
 
-/** For each partition, on how many machines it is. */
+/** For each partition, the number of machines that have a replica. */
 async function machinesOf(topic: string): Promise<number[]> {
   await using cluster = await connect({ bootstrap: firsts[0]!.client });
   const { topics } = await cluster.admin.metadata({ topics: [topic] });
   return topics[0]!.partitions.map(({ replicas }) => new Set(replicas.map(machineOf)).size);
 }
 
-/** Below the ports that other tests draw from: those of the third machine have to stay free until it comes. */
+/** These ports are below the range of other tests, because the third machine's must stay free until it starts. */
 async function lastingAddresses(): Promise<NodeAddresses[]> {
   const addresses = addressesFrom('127.0.0.1', randomInt(12_000, 19_000), 6);
   return (await takenAddresses(addresses)).length === 0 ? addresses : await lastingAddresses();
@@ -55,7 +56,7 @@ async function lastingAddresses(): Promise<NodeAddresses[]> {
 
 beforeAll(async () => {
   firsts = (await lastingAddresses()).filter((_, index) => index % 2 === 0);
-  await Promise.all([upAnew(0), upAnew(1)]);
+  await Promise.all([upFromScratch(0), upFromScratch(1)]);
 }, 60_000);
 
 afterAll(async () => {
@@ -63,18 +64,18 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 }, 60_000);
 
-test('a machine that would take the ids of another is refused before anything is written', async () => {
-  const refused = await run(`up --dir ${dirOf(2)} --port ${portOf(2)} --nodes 2 --voters ${voters()}`);
-  expect(refused).toMatchObject({
+test("a machine that would reuse another machine's ids is rejected before anything is written", async () => {
+  const rejected = await run(`up --dir ${dirOf(2)} --port ${portOf(2)} --nodes 2 --voters ${voters()}`);
+  expect(rejected).toMatchObject({
     code: 2,
-    stderr: expect.stringMatching(/^moldau: --voters names 1@.*--first-id.*\n$/),
+    stderr: expect.stringMatching(/^moldau: --voters lists 1@.*--first-id.*\n$/),
   });
   expect(existsSync(dirOf(2))).toBe(false);
 });
 
-test('what was placed before the third machine came is found by doctor, and mended by balance', async () => {
+test('doctor finds replicas that were placed before the third machine joined, and balance repairs them', async () => {
   expect(await run('topics create early --partitions 2')).toMatchObject({ code: 0 });
-  await upAnew(2);
+  await upFromScratch(2);
   expect(new Set(MACHINES.map((machine) => clusterOf(machine).clusterId)).size).toBe(1);
   expect(clusterOf(2).nodes).toMatchObject([
     { id: 201, roles: ['broker', 'controller'] },
@@ -89,27 +90,27 @@ test('what was placed before the third machine came is found by doctor, and mend
   expect((await run('doctor')).stdout).not.toContain('rack');
 });
 
-test('new and added partitions are on all machines, and a plan that undoes it says so', async () => {
+test('new partitions span all machines, and a plan that undoes this prints a warning', async () => {
   await run('topics create web --partitions 3');
   await run('topics alter web --partitions 5');
-  await vi.waitFor(async () => expect(await machinesOf('web')).toEqual([3, 3, 3, 3, 3]), patience);
+  await vi.waitFor(async () => expect(await machinesOf('web')).toEqual([3, 3, 3, 3, 3]), waitOptions);
   expect(await run('reassign drain --broker 2')).toMatchObject({ code: 0, stderr: '' });
   expect((await run('reassign topic web --replicas-to 1,2,101')).stderr).toBe(
     'web-0 and 4 more will have two replicas in one rack while another has none\n',
   );
 });
 
-test('a node that ends by itself is started again, one that was told to end is not', async () => {
+test('a crashed node is restarted, and a node that was stopped on purpose is not', async () => {
   const [crashing] = clusterOf(1).nodes;
   expect(await run(`node kill 102 --dir ${dirOf(1)}`)).toMatchObject({ code: 0 });
   process.kill(crashing!.pid!, 'SIGKILL');
-  await vi.waitFor(() => expect([null, crashing!.pid]).not.toContain(clusterOf(1).nodes[0]!.pid), patience);
+  await vi.waitFor(() => expect([null, crashing!.pid]).not.toContain(clusterOf(1).nodes[0]!.pid), waitOptions);
   expect(clusterOf(1).nodes[1]).toMatchObject({ pid: null, dismissed: true });
   expect(await run(`node start 102 --dir ${dirOf(1)}`)).toMatchObject({ code: 0 });
   expect(clusterOf(1).nodes[1]).not.toHaveProperty('dismissed');
 });
 
-test('all partitions outlive a whole machine', async () => {
+test('all partitions survive the loss of a whole machine', async () => {
   await using cluster = await connect({ bootstrap: firsts[0]!.client });
   await using producer = cluster.producer({ acks: 'all' });
   const send = (value: string) =>
@@ -125,10 +126,10 @@ test('all partitions outlive a whole machine', async () => {
   expect(seen.sort()).toEqual([0, 1, 2, 3, 4].flatMap((partition) => [`${partition} after`, `${partition} before`]));
 });
 
-test('a machine comes back as its directory remembers it', async () => {
+test('a machine restarts with the configuration stored in its directory', async () => {
   await up(2, '');
   await using cluster = await connect({ bootstrap: firsts[2]!.client });
   const inSync = async () =>
     (await cluster.admin.metadata({ topics: ['web'] })).topics[0]!.partitions.map(({ isr }) => isr.length);
-  await vi.waitFor(async () => expect(await inSync()).toEqual([3, 3, 3, 3, 3]), patience);
+  await vi.waitFor(async () => expect(await inSync()).toEqual([3, 3, 3, 3, 3]), waitOptions);
 });

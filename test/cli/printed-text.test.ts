@@ -101,7 +101,7 @@ test('a suggested command keeps a directory as one word', () => {
   try {
     const node = { id: 1, pid: null, roles: ['broker'], client: '', peer: '', http: '', dir };
     writeFileSync(join(dir, 'cluster.json'), JSON.stringify({ clusterId: 'c', nodes: [node] }));
-    expect(() => runningNode({ dir, id: '1' })).toThrow(`moldau node start 1 --dir '${dir}' starts it`);
+    expect(() => runningNode({ dir, id: '1' })).toThrow(`start it with moldau node start 1 --dir '${dir}'`);
   } finally {
     rmSync(dir, { recursive: true });
   }

@@ -1,4 +1,4 @@
-// Emptying a broker of a real cluster while records keep coming.
+// Drains a broker of a real cluster while records are being produced.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -47,7 +47,7 @@ test('a drained broker ends empty, and nothing sent meanwhile is lost', async ()
   expect(stdout.trimEnd().split('\n').sort()).toEqual(sent.sort());
 });
 
-/** Sends lines until `end`, which resolves to those acknowledged: all. */
+/** Produces lines until `end` is called. `end` resolves to the acknowledged lines, which must be all of them. */
 function steadyLoad(topic: string): { end(): Promise<string[]> } {
   const producer: ChildProcess = start(['produce', topic], bootstrap);
   const lines: string[] = [];

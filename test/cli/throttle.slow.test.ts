@@ -85,7 +85,7 @@ test("reassign wait, reassign cancel and the console keep an operator's throttle
   await setThrottles(OPERATORS);
   expect(await run('reassign wait')).toEqual({
     code: 0,
-    stdout: 'nothing is being moved\n',
+    stdout: 'no reassignment is in progress\n',
     stderr: expect.stringContaining(`moldau configs alter broker --remove ${LEADER_RATE}`),
   });
   expect(await run('reassign cancel')).toMatchObject({ code: 0 });
@@ -99,7 +99,7 @@ test("the throttle that an earlier release's reassignment left is removed, and p
     web: { [LEADERS]: '0:1', [FOLLOWERS]: '' },
   });
   expect((await run('reassign wait')).stdout).toBe(
-    `removed ${LEADER_RATE} and ${FOLLOWER_RATE} from all brokers\nremoved ${LEADERS} and ${FOLLOWERS} from topic web\nnothing is being moved\n`,
+    `removed ${LEADER_RATE} and ${FOLLOWER_RATE} from all brokers\nremoved ${LEADERS} and ${FOLLOWERS} from topic web\nno reassignment is in progress\n`,
   );
   await expectThrottles({});
 });

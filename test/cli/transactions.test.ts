@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { leaveHanging } from '../kit/leave-hanging.ts';
 import { moldau } from './moldau.ts';
 
-test('an open transaction is listed, described and aborted, and its producer hears of it', async () => {
+test('an open transaction is listed, described and aborted, and its producer is fenced', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const transactions = (...words: string[]) => moldau(['transactions', ...words], '', cluster.bootstrap);
   const client = await cluster.client();
@@ -12,13 +12,13 @@ test('an open transaction is listed, described and aborted, and its producer hea
     await tx.send({ topic: 'orders', value: 'tea' });
     expect((await transactions('list', '--state', 'ongoing')).stdout).toMatch(/^shop-1 +\d+ +Ongoing$/m);
     expect((await transactions('describe', 'shop-1')).stdout).toMatch(/^shop-1 {2}Ongoing for .*\norders:0\n$/);
-    expect((await transactions('abort', 'shop-1')).stdout).toBe('aborted shop-1; its producer is shut out\n');
+    expect((await transactions('abort', 'shop-1')).stdout).toBe('aborted shop-1; its producer is fenced\n');
   });
   await expect(open).rejects.toMatchObject({ error: 'PRODUCER_FENCED' });
-  expect((await transactions('abort', 'shop-2')).stderr).toContain('moldau transactions list names all');
+  expect((await transactions('abort', 'shop-2')).stderr).toContain('see moldau transactions list');
 });
 
-test('a transaction that hangs is found and ended, and readers go on behind it', async () => {
+test('a hanging transaction is found and aborted, which unblocks consumers', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const findHanging = async (...words: string[]) =>
     (await moldau(['transactions', 'find-hanging', ...words], '', cluster.bootstrap)).stdout;
@@ -27,9 +27,9 @@ test('a transaction that hangs is found and ended, and readers go on behind it',
   await client.producer().send({ topic: 'orders', value: 'behind' });
   const [hanging] = await client.admin.openTransactions([{ topic: 'orders', partition: 0 }]);
   await expect(client.admin.abortHangingTransaction({ ...hanging!, producerEpoch: -1 })).rejects.toThrow('look again');
-  expect(await findHanging()).toMatch(/^orders +0 +\d+ +0 +0 .*\n--abort ends them\n$/m);
+  expect(await findHanging()).toMatch(/^orders +0 +\d+ +0 +0 .*\nadd --abort to abort them\n$/m);
   expect(await findHanging('orders', '--abort')).toMatch(/^orders .* aborted$/m);
-  expect(await findHanging('orders')).toBe('none hangs; 0 open in 1 partitions\n');
+  expect(await findHanging('orders')).toBe('no hanging transactions; 0 open in 1 partitions\n');
   const records = await client.consumer({ topics: ['orders'], from: 'beginning' }).poll();
   expect(records.map(({ value }) => String(value))).toEqual(['behind']);
 });

@@ -25,7 +25,7 @@ interface Record {
   readonly headers: unknown[];
 }
 
-/** Those sent since `offset`. */
+/** The records produced since `offset`. */
 async function recordsFrom(offset: number | undefined, count: number): Promise<Record[]> {
   const words = ['consume', 'web', '--offset', String(offset), '--max-messages', String(count), '--timeout', '10s'];
   const { stdout } = await run([...words, '--format', 'json']);
@@ -44,7 +44,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 }, 60_000);
 
-test('records come out as they were meant, however their file was saved', async () => {
+test('records are produced as intended, however their file was saved', async () => {
   const [begin] = await offsets();
   const kcat =
     '{"topic":"a","partition":0,"offset":5,"tstype":"unknown","broker":1,"headers":["a","1"],"key":"k4","payload":"v4"}';
@@ -64,12 +64,12 @@ test('records come out as they were meant, however their file was saved', async 
   expect(records[3]!.headers).toEqual([['a', '1']]);
 });
 
-test('what is wrong with a whole file is told before a topic is made for it', async () => {
+test('input in the wrong format is rejected before a topic is created', async () => {
   const utf16 = await run(['produce', 'new', '--create'], Buffer.from('\ufeffone\ntwo\n', 'utf16le'));
   const array = await run(['produce', 'new', '--create', '--format', 'json'], '[{"value":"a"}]');
   expect([utf16.code, array.code]).toEqual([2, 2]);
-  expect(utf16.stderr).toMatch(/^moldau: the records are in UTF-16; iconv.*\n$/);
-  expect(array.stderr).toMatch(/^moldau: the records stand in a JSON array; .*\n$/);
+  expect(utf16.stderr).toMatch(/^moldau: the records are in UTF-16; convert them with iconv.*\n$/);
+  expect(array.stderr).toMatch(/^moldau: the records are in a JSON array; .*\n$/);
   expect((await run(['topics', 'list'])).stdout).toBe('web\n');
 });
 
@@ -87,7 +87,7 @@ test('the first line of a stream is sent before there is a second', async () => 
   }
 });
 
-test('one time is the same in every command, and seconds are refused', async () => {
+test('a time means the same in every command, and Unix seconds are rejected', async () => {
   const [begin] = await offsets();
   const past = new Date(Math.floor(Date.now() / DAY_MS - 30) * DAY_MS).toISOString();
   const old = await produce('old\n', '--timestamp', past.slice(0, 10));
@@ -110,18 +110,18 @@ test('one time is the same in every command, and seconds are refused', async () 
   expect(await offsets()).toEqual([begin! + 1]);
 });
 
-test('a plan that cannot be carried out is refused in the preview', async () => {
+test('an invalid plan is rejected in the preview', async () => {
   const plan = (...replicas: number[]) =>
     JSON.stringify({ version: 1, partitions: [{ topic: 'web', partition: 0, replicas }] });
-  const refusals: Result[] = [];
+  const rejections: Result[] = [];
   for (const replicas of [
     [1, 7],
     [3, 2, 2],
   ])
-    refusals.push(await run(['reassign', 'apply', '-'], plan(...replicas)));
-  refusals.push(await run(['reassign', 'apply', join(directory, 'nowhere.json')]));
-  for (const { code, stdout } of refusals) expect([code, stdout]).toEqual([2, '']);
-  expect(refusals.map(({ stderr }) => stderr)).toEqual([
+    rejections.push(await run(['reassign', 'apply', '-'], plan(...replicas)));
+  rejections.push(await run(['reassign', 'apply', join(directory, 'nowhere.json')]));
+  for (const { code, stdout } of rejections) expect([code, stdout]).toEqual([2, '']);
+  expect(rejections.map(({ stderr }) => stderr)).toEqual([
     'moldau: web-0: there is no broker 7; the cluster has 1, 2, 3; nothing was moved\n',
     'moldau: web-0: broker 2 is named twice; nothing was moved\n',
     expect.stringMatching(/^moldau: cannot read .*nowhere\.json: there is no such file\n$/),
@@ -130,7 +130,7 @@ test('a plan that cannot be carried out is refused in the preview', async () => 
   expect(JSON.parse(read.stdout).reassignments).toMatchObject([{ topic: 'web', partition: 0, replicas: [1, 2, 3] }]);
 });
 
-test('consume ends when its reader has seen enough, though no further record comes', async () => {
+test('consume exits when its reader closes the pipe, even if no further record arrives', async () => {
   await produce('a\nb\n');
   const reading = start(['consume', 'web', '--from-beginning'], bootstrap);
   await once(reading.stdout!, 'data');
@@ -138,7 +138,7 @@ test('consume ends when its reader has seen enough, though no further record com
   expect(await once(reading, 'exit')).toEqual([0, null]);
 });
 
-test('a topic that a client makes again is told of', async () => {
+test('topics delete reports a topic that a client recreates', async () => {
   const producer = new Kafka({ brokers: bootstrap.split(','), logLevel: logLevel.NOTHING }).producer();
   await producer.connect();
   let writes = true;
@@ -152,5 +152,5 @@ test('a topic that a client makes again is told of', async () => {
   await writing;
   await producer.disconnect();
   expect([code, stdout]).toEqual([0, 'deleted kept\n']);
-  expect(stderr).toMatch(/^kept is there again, with default settings: a client still writes to it/);
+  expect(stderr).toMatch(/^kept was recreated with default settings: a client is still producing to it/);
 });

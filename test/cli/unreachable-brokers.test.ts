@@ -2,7 +2,7 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { moldau } from './moldau.ts';
 
-test('an advertised address that leads nowhere is named, with the setting', async () => {
+test('an unreachable advertised address is reported, with the setting to change', async () => {
   await using cluster = await startCluster({
     brokers: 1,
     settings: { 'advertised.listeners': 'PLAINTEXT://127.0.0.1:1' },
@@ -12,7 +12,7 @@ test('an advertised address that leads nowhere is named, with the setting', asyn
   const lost = {
     code: 1,
     stdout: '',
-    stderr: `moldau: ${cluster.bootstrap} answers, and sends clients on to 127.0.0.1:1, which fails (ECONNREFUSED); set advertised.listeners of each broker to where clients reach it\n`,
+    stderr: `moldau: ${cluster.bootstrap} responds, but the advertised address 127.0.0.1:1 is unreachable (ECONNREFUSED); set each broker's advertised.listeners to an address that clients can reach\n`,
   };
   expect(await run('produce river', 'drop\n')).toEqual(lost);
   expect(await run('consume river')).toEqual(lost);

@@ -22,12 +22,12 @@ async function json(line: string, input = '') {
   return JSON.parse(stdout);
 }
 
-test('users come with a password from a pipe or a generated one, and go with their roles', async () => {
+test('users are created with a piped or generated password, and removed with their roles', async () => {
   const piped = await run('users add alice --role ops --role dev', 'planted\n');
   expect([piped.code, piped.stdout + piped.stderr]).toEqual([0, expect.not.stringContaining('planted')]);
-  expect(piped.stderr).toMatch(/^alice can log in\n/);
+  expect(piped.stderr).toMatch(/^alice can authenticate\n/);
   expect((await run('users add alice', 'another\n')).stderr).toMatch(
-    /^alice was there already: its password is replaced/,
+    /^alice already existed: its password was replaced/,
   );
   const generated = await json('users add bob --generate --role ops');
   expect(generated).toMatchObject({ password: expect.stringMatching(/^[\w-]{32}$/), replaced: false });
@@ -46,7 +46,7 @@ test('users come with a password from a pipe or a generated one, and go with the
   await expect(admin.removeUser('alice')).rejects.toMatchObject({ error: 'RESOURCE_NOT_FOUND' });
 });
 
-test('entries are granted, explained, and changed by the command that the explanation names', async () => {
+test('ACLs are granted, explained, and changed by the command that the explanation suggests', async () => {
   await admin.alterRoles('carol', { add: ['readers'] });
   expect((await json('acls grant reader --to Role:readers --topic web* --group billing')).acls).toHaveLength(3);
   await run('acls add --deny User:carol --operation Read,describe-configs --topic web.secret');
@@ -56,12 +56,12 @@ test('entries are granted, explained, and changed by the command that the explan
     entry: { principal: 'Role:readers', resourceName: 'web', pattern: 'prefixed' },
     principals: ['User:carol', 'Role:readers'],
   });
-  const refused = await run('acls explain --principal User:carol --operation read --topic web.secret');
-  expect([refused.code, refused.stdout.split('\n')[1]]).toEqual([
+  const rejected = await run('acls explain --principal User:carol --operation read --topic web.secret');
+  expect([rejected.code, rejected.stdout.split('\n')[1]]).toEqual([
     1,
-    'because of the entry --deny User:carol --operation read --topic web.secret',
+    'because of the ACL --deny User:carol --operation read --topic web.secret',
   ]);
-  const { acls: removed } = await json(/to change that: moldau (.*)/.exec(refused.stdout)![1]!);
+  const { acls: removed } = await json(/to change that: moldau (.*)/.exec(rejected.stdout)![1]!);
   expect(removed).toMatchObject([{ permission: 'deny', operation: 'read' }]);
   expect((await admin.explainAccess({ ...question, resourceName: 'web.secret' })).allowed).toBe(true);
   const { acls: covering } = await json('acls list --topic web.secret');
@@ -85,13 +85,13 @@ describe('bad input changes nothing', () => {
     ['acls add --allow User:alice --operation wirte --topic web', 'did you mean write?'],
     ['acls add --allow alice --operation write --topic web', 'write it as User:alice'],
     ['acls add --allow User:alice --operation write --topic web*', '--topic web --prefixed'],
-    ['acls remove', 'say which entries'],
+    ['acls remove', 'give either a filter'],
     ['quotas set --for-user alice producer_bytes_rate=1', 'did you mean producer_byte_rate?'],
   ])('%s', async (line, why) => {
     expect(await run(line)).toMatchObject({ code: 64, stdout: '', stderr: expect.stringContaining(why) });
   });
 
-  test('a filter that is misspelt or empty removes nothing', async () => {
+  test('a filter that is misspelled or empty removes nothing', async () => {
     await admin.addAcls([{ principal: 'User:dave', operation: 'describe', resourceType: 'cluster' }]);
     const before = await admin.listAcls();
     await expect(admin.removeAcls([{ principle: 'User:x' } as never])).rejects.toThrow('principal');

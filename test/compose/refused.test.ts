@@ -57,6 +57,6 @@ test('an advertised address that leads nowhere', async () => {
   const { status, stderr } = spawnSync('docker', ['exec', name, 'moldau', 'consume', 'river'], { encoding: 'utf8' });
   expect([status, stderr]).toEqual([
     1,
-    'moldau: 127.0.0.1:9092 answers, and sends clients on to localhost:1, which fails (ECONNREFUSED); set advertised.listeners of each broker to where clients reach it\n',
+    "moldau: 127.0.0.1:9092 responds, but the advertised address localhost:1 is unreachable (ECONNREFUSED); set each broker's advertised.listeners to an address that clients can reach\n",
   ]);
 });

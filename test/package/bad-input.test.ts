@@ -136,7 +136,7 @@ test('doctor reports an unreachable advertised address', async () => {
 test('a port in use is named', async () => {
   const { port, free } = await portInUse();
   expect(stderrOf(moldau('up', '--port', String(port)))).toMatch(
-    /^moldau: 127.0.0.1:\d+ .* in use; choose others with --port/,
+    /^moldau: 127.0.0.1:\d+ .* in use; choose other ports with --port/,
   );
   expect(stderrOf(server('data', `listeners=PLAINTEXT://127.0.0.1:${port}`))).toBe(
     `port 127.0.0.1:${port} is in use by another process; stop what uses it, or set listeners to another one\n`,
@@ -156,7 +156,7 @@ test('an unwritable directory is named, along with the user', () => {
     ),
   );
   expect(stderrOf(moldau('up', '--port', '0', '--dir', directory), noLongerRoot)).toMatch(
-    new RegExp(`^moldau: no cluster can live in ${directory} \\(EACCES.*\\); name another directory with --dir\n$`),
+    new RegExp(`^moldau: cannot write to the cluster directory ${directory} \\(EACCES.*\\); choose another --dir\n$`),
   );
   expect(stderrOf(embedded(''), `${noLongerRoot}; process.env.TMPDIR = '${directory}'`)).toMatch(
     new RegExp(
@@ -183,7 +183,7 @@ test('a data directory of Apache Kafka is left unchanged', () => {
     `${directory} holds the data of Apache Kafka, which Moldau leaves alone; name another directory (log.dirs)\n`,
   );
   expect(stderrOf(moldau('up', '--port', '0', '--dir', directory))).toBe(
-    `moldau: ${directory} is a directory of Apache Kafka; name another one with --dir\n`,
+    `moldau: ${directory} is a log directory of Apache Kafka; choose another --dir\n`,
   );
   expect(readdirSync(directory)).toEqual(['meta.properties', 'orders-0']);
 });

@@ -3,27 +3,33 @@ import { runCommandLine } from './command-line.ts';
 
 const running = (line: string) => expect(runCommandLine(line.split(' ').filter(Boolean)));
 
-test('a mistake on the command line is told with what was probably meant', async () => {
-  await running('topcs list').rejects.toThrow("no command 'topcs'; did you mean topics?");
-  await running('topics creat web').rejects.toThrow("no command 'creat'; did you mean create?");
-  await running('topics create web --partition 3').rejects.toThrow('no option --partition; did you mean --partitions?');
-  await running('topics').rejects.toThrow('which command? One of create, list');
-  await running('topics creat web --partitions 3').rejects.toThrow("no command 'creat'; did you mean create?");
-  await running('topics create').rejects.toThrow('a word is missing: moldau topics create <name>');
-  await running('topics create web 3').rejects.toThrow("'3' is one word too many");
+test('a usage error names the mistake and suggests a correction', async () => {
+  await running('topcs list').rejects.toThrow("unknown command 'topcs'; did you mean topics?");
+  await running('topics creat web').rejects.toThrow("unknown command 'creat'; did you mean create?");
+  await running('topics create web --partition 3').rejects.toThrow(
+    'unknown option --partition; did you mean --partitions?',
+  );
+  await running('topics').rejects.toThrow('a command is missing; expected one of create, list');
+  await running('topics creat web --partitions 3').rejects.toThrow("unknown command 'creat'; did you mean create?");
+  await running('topics create').rejects.toThrow('an argument is missing; usage: moldau topics create <name>');
+  await running('topics create web 3').rejects.toThrow("unexpected argument '3'");
   for (const number of ['many', '1.5', '-3', ''])
-    await running(`topics create web --partitions ${number}`).rejects.toThrow('--partitions: give it a whole number');
-  await running('topics list --bootstrap').rejects.toThrow('--bootstrap: give it a value');
+    await running(`topics create web --partitions ${number}`).rejects.toThrow(
+      '--partitions: expected a non-negative integer',
+    );
+  await running('topics list --bootstrap').rejects.toThrow('--bootstrap requires a value');
   await running('topics alter web').rejects.toThrow('--partitions is missing');
-  await running('produce web --acks 2').rejects.toThrow('--acks 2: give it one of all, 1, 0, -1');
-  await running('topics create web --partitions 1 --partitions 2').rejects.toThrow('--partitions: give it once');
+  await running('produce web --acks 2').rejects.toThrow('--acks 2: expected one of all, 1, 0, -1');
+  await running('topics create web --partitions 1 --partitions 2').rejects.toThrow(
+    '--partitions can be given only once',
+  );
   await running('topics create web --config a').rejects.toThrow('write it as name=value');
 });
 
 test('an empty word is not the number 0', async () => {
   for (const option of [['--to-offset', ''], ['--to-offset', ' '], ['--to-offset=']]) {
     const reset = runCommandLine(['groups', 'reset-offsets', 'billing', ...option, '--bootstrap', 'nowhere']);
-    await expect(reset).rejects.toThrow('--to-offset: give it a whole number');
+    await expect(reset).rejects.toThrow('--to-offset: expected a non-negative integer');
   }
 });
 
@@ -31,28 +37,28 @@ test('offsets are not deleted without a topic', async () => {
   await running('groups delete-offsets billing --bootstrap nowhere').rejects.toThrow('--topic is missing');
 });
 
-test('a comma at the end of a list of states is no state', async () => {
+test('a trailing comma in a list of states is ignored', async () => {
   for (const group of ['groups', 'transactions'])
     await running(`${group} list --state empty, --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
 });
 
-test('a number too wide for its field in the protocol is refused, and not cut to another', async () => {
+test('a number that overflows its protocol field is rejected, not truncated', async () => {
   const create = (option: string) => running(`topics create web --${option}`).rejects;
-  await create('partitions 4294967297').toThrow('--partitions 4294967297: it can be 2147483647 at most');
-  await create('replication-factor 65537').toThrow('--replication-factor 65537: it can be 32767 at most');
-  await running('produce web --partition 4294967296').rejects.toThrow('it can be 2147483647 at most');
+  await create('partitions 4294967297').toThrow('--partitions 4294967297: the maximum is 2147483647');
+  await create('replication-factor 65537').toThrow('--replication-factor 65537: the maximum is 32767');
+  await running('produce web --partition 4294967296').rejects.toThrow('the maximum is 2147483647');
 });
 
 test('the only command of a group need not be named', async () => {
   for (const group of ['quorum', 'brokers'])
     await running(`${group} --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
-  await running('quorum dscribe').rejects.toThrow("no command 'dscribe'; did you mean describe?");
-  await running('log').rejects.toThrow('which command? One of dump');
+  await running('quorum dscribe').rejects.toThrow("unknown command 'dscribe'; did you mean describe?");
+  await running('log').rejects.toThrow('a command is missing; expected one of dump');
 });
 
 test('a value may begin with a dash', async () => {
   await running('topics list --bootstrap ->').rejects.toThrow("--bootstrap '->': write it as HOST:PORT");
-  await running('consume web --format -').rejects.toThrow('--format -: value, json, or a template');
+  await running('consume web --format -').rejects.toThrow('--format -: expected value, json, or a template');
 });
 
 test('options of the old tools lead to --bootstrap', async () => {
@@ -82,5 +88,7 @@ test('a number that can mean only one thing is accepted', async () => {
 });
 
 test('a repeated number is not added to the first', async () => {
-  await running('topics create web --partitions 3 --partitions 1 --bootstrap nowhere').rejects.toThrow('give it once');
+  await running('topics create web --partitions 3 --partitions 1 --bootstrap nowhere').rejects.toThrow(
+    'can be given only once',
+  );
 });

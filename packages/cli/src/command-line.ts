@@ -125,7 +125,8 @@ function checkedValues(values: Readonly<Record<string, unknown>>, options: Optio
   const checked = { ...values };
   for (const [name, option] of Object.entries(options)) {
     const value = values[name];
-    if (Array.isArray(value) && option.type !== 'array') throw new CommandFailure('usage', `--${name}: give it once`);
+    if (Array.isArray(value) && option.type !== 'array')
+      throw new CommandFailure('usage', `--${name} can be given only once`);
     if (option.type !== 'number' || !(name in values)) continue;
     const camelCased = name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
     checked[name] = checked[camelCased] = parseWholeNumber(name, String(value), option.max);

@@ -5,7 +5,7 @@ import { CommandFailure } from './command-failure.ts';
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file',
   EISDIR: 'it is a directory',
-  EACCES: 'its permissions do not allow it',
+  EACCES: 'permission denied',
 };
 
 /** Reads a text file, or stdin for `-`, and detects its encoding. Throws a CommandFailure. */

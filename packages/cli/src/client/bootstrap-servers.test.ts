@@ -10,7 +10,7 @@ test('the option wins over a file, and both over the environment', async () => {
   expect(await bootstrapServers()).toEqual(['c:9092']);
 });
 
-test('an empty variable counts as none, an empty option as a mistake', async () => {
+test('an empty variable is ignored, and an empty option is a usage error', async () => {
   vi.stubEnv('MOLDAU_BOOTSTRAP', '');
   expect(await bootstrapServers()).toEqual(['127.0.0.1:9092']);
   await expect(bootstrapServers('')).rejects.toThrow("--bootstrap '': write it as HOST:PORT");

@@ -51,7 +51,8 @@ function settingsOf(args: SettingsSource, sets: readonly string[]): ClientOption
  */
 function propertiesOf({ config, commandConfig, dir }: SettingsSource): string {
   const files = [commandConfig ?? [], typeof config === 'string' ? config : (config?.filter(isFileName) ?? [])].flat();
-  if (files.length > 1) throw new CommandFailure('usage', `one file of client settings, not ${files.join(' and ')}`);
+  if (files.length > 1)
+    throw new CommandFailure('usage', `only one client settings file is allowed, but got ${files.join(' and ')}`);
   if (dir === undefined) {
     const file = files[0] ?? (process.env.MOLDAU_CONFIG || undefined);
     return file === undefined ? '' : readPropertiesFile(file);

@@ -28,7 +28,11 @@ export async function checkOffset(
   const short = ends.find((end) => end.error === undefined && end.offset < offset);
   if (short === undefined) return;
   const hint =
-    offset >= LIKELY_TIMESTAMP ? '; write a time as a date' : only === undefined ? '; --partition names one' : '';
+    offset >= LIKELY_TIMESTAMP
+      ? '; to start at a time, give a date such as 2026-01-31T12:00'
+      : only === undefined
+        ? '; use --partition to consume one partition'
+        : '';
   throw new CommandFailure('rejected', `partition ${short.partition} of ${name} ends at offset ${short.offset}${hint}`);
 }
 
@@ -37,7 +41,7 @@ export async function findTopic(cluster: Cluster, name: string): Promise<TopicDe
   const { topics } = await cluster.admin.metadata({ topics: [name] });
   const topic = topics.find((topic) => topic.name === name);
   if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION')
-    throw new CommandFailure('rejected', `no topic '${name}'; moldau topics create ${shellWord(name)} makes it`);
+    throw new CommandFailure('rejected', `no topic '${name}'; create it with moldau topics create ${shellWord(name)}`);
   if (topic.error !== undefined) throw topic.error;
   return topic;
 }

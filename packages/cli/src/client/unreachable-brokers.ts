@@ -34,7 +34,7 @@ export async function checkAdvertisedListeners(cluster: Cluster, servers: readon
   const [{ reason }] = lost as [UnreachableBroker];
   throw new CommandFailure(
     'failed',
-    `${servers} answers, and sends clients on to ${lost.map(({ address }) => address)}, which fails (${reason}); set advertised.listeners of each broker to where clients reach it`,
+    `${servers} responds, but the advertised address ${lost.map(({ address }) => address)} is unreachable (${reason}); set each broker's advertised.listeners to an address that clients can reach`,
   );
 }
 
@@ -52,7 +52,7 @@ async function dial(host: string, port: number): Promise<string | undefined> {
       resolve(reason);
     };
     socket.once('connect', () => end());
-    socket.once('timeout', () => end(`no answer within ${CONNECT_TIMEOUT_MS / 1000} s`));
+    socket.once('timeout', () => end(`no response within ${CONNECT_TIMEOUT_MS / 1000} s`));
     socket.once('error', ({ code, message }: NodeJS.ErrnoException) => end(code ?? message));
   });
 }

@@ -20,14 +20,14 @@ export async function userCredentials(username: string, given: ClientOptions): P
 
 /** Falls back to `/dev/tty` if stdin is not a terminal, because stdin may carry records. */
 async function promptOnTerminal(username: string): Promise<string> {
-  const prompt = `password of ${username}: `;
+  const prompt = `password for ${username}: `;
   if (process.stdin.isTTY) return promptPassword(prompt);
   let terminal: ReadStream;
   try {
     terminal = new ReadStream(openSync('/dev/tty', 'r'));
   } catch {
-    const hint = 'set MOLDAU_PASSWORD, or give username and password in the file of --config';
-    throw new CommandFailure('usage', `--user ${username}: there is no terminal to ask for the password; ${hint}`);
+    const hint = 'set MOLDAU_PASSWORD, or put username and password in the --config file';
+    throw new CommandFailure('usage', `--user ${username}: there is no terminal to prompt for the password; ${hint}`);
   }
   return promptPassword(prompt, terminal).finally(() => terminal.destroy());
 }

@@ -14,12 +14,12 @@ const node = (id: number, pid: number | null): ClusterNode => {
   return { id, pid, roles: ['broker'], client: 'h:1', peer: 'h:2', http: 'h:3', dir: `/d/node-${id}` };
 };
 
-test('a directory without a cluster says what to do', () => {
+test('the error for a directory without a cluster has the remedy', () => {
   expect(findCluster(directory)).toBeUndefined();
   expect(() => readCluster(directory)).toThrow('--dir');
 });
 
-test('a pid is changed only if the process meant is still the one noted', () => {
+test('a pid is changed only if the expected pid is still stored', () => {
   changeCluster(directory, () => ({ clusterId: 'x', nodes: [node(1, 10), node(2, 20)] }));
   changePid(directory, 2, null, 19);
   expect(readCluster(directory).nodes.map(({ pid }) => pid)).toEqual([10, 20]);
@@ -28,7 +28,7 @@ test('a pid is changed only if the process meant is still the one noted', () => 
   expect(readCluster(directory).nodes.map(({ pid }) => pid)).toEqual([11, null]);
 });
 
-test('a failed change leaves the file as it was, and free', () => {
+test('a failed change leaves the file unchanged and unlocked', () => {
   changeCluster(directory, () => ({ clusterId: 'x', nodes: [] }));
   const fail = () => {
     throw new Error('no');
@@ -38,7 +38,7 @@ test('a failed change leaves the file as it was, and free', () => {
   expect(readdirSync(directory)).toEqual(['cluster.json']);
 });
 
-test('a lock left by a dead process does not last', () => {
+test('a lock left by a dead process expires', () => {
   const lock = join(directory, 'cluster.json.next');
   writeFileSync(lock, '');
   utimesSync(lock, 0, 0);
@@ -46,7 +46,7 @@ test('a lock left by a dead process does not last', () => {
   expect(readCluster(directory).clusterId).toBe('x');
 });
 
-test('a lock that another command took meanwhile is left to it', () => {
+test('a lock that another command has just acquired is kept', () => {
   const lock = join(directory, 'cluster.json.next');
   writeFileSync(lock, 'held');
   removeStale(lock);

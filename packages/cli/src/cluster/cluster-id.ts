@@ -8,11 +8,14 @@ export async function clusterIdOf(
   voters: Voters | undefined,
 ): Promise<string> {
   if (given !== undefined && !/^[\w-]{22}$/.test(given))
-    throw new CommandFailure('usage', `--cluster-id ${given}: it has 22 characters, as moldau doctor prints them`);
+    throw new CommandFailure(
+      'usage',
+      `--cluster-id ${given}: expected a cluster id of 22 characters, as moldau doctor prints it`,
+    );
   if (given !== undefined && existing !== undefined && given !== existing.clusterId)
     throw new CommandFailure(
       'rejected',
-      `the directory holds nodes of cluster ${existing.clusterId}, not of ${given}; take another --dir`,
+      `the directory belongs to cluster ${existing.clusterId}, not to ${given}; choose another --dir`,
     );
   const known = existing?.clusterId ?? given;
   if (known !== undefined) return known;

@@ -18,7 +18,7 @@ test.each([
   expect(resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets }).configuration[DELAY]).toBe(ms);
 });
 
-test('only the owner can read the settings, also where the file was there before', async () => {
+test('only the owner can read the settings, even if the file already existed', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-settings-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   writeFileSync(join(directory, 'cluster.properties'), '', { mode: 0o644 });

@@ -59,7 +59,7 @@ export async function writeCommonSettings(
     const { message } = error as Error;
     throw new CommandFailure(
       'rejected',
-      `no cluster can live in ${directory} (${message}); name another directory with --dir`,
+      `cannot write to the cluster directory ${directory} (${message}); choose another --dir`,
     );
   }
   const { replicas, minInSync } = plan ?? defaults;

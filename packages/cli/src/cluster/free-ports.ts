@@ -18,7 +18,7 @@ export interface NodeAddresses {
 export function addressesFrom(host: string, base: number, nodes: number): NodeAddresses[] {
   const highest = PORT_MAX - (nodes - 1) * NODE_STEP - 2;
   if (!Number.isInteger(base) || base < 1 || base > highest)
-    throw new CommandFailure('usage', `--port ${base}: give one from 1 to ${highest}, or 0 for free ones`);
+    throw new CommandFailure('usage', `--port ${base}: expected a port from 1 to ${highest}, or 0 for free ports`);
   return Array.from({ length: nodes }, (_, index) => {
     const port = base + index * NODE_STEP;
     return { client: `${host}:${port}`, peer: `${host}:${port + 1}`, http: `${host}:${port + 2}` };
@@ -45,7 +45,9 @@ function isTaken(address: string): Promise<boolean> {
     const server = createServer();
     server.once('error', ({ code, message }: NodeJS.ErrnoException) => {
       if (code === 'EADDRINUSE') return resolve(true);
-      reject(new CommandFailure('rejected', `no node can listen there (${message}); choose another --host or --port`));
+      reject(
+        new CommandFailure('rejected', `cannot listen on that address (${message}); choose another --host or --port`),
+      );
     });
     server.listen({ ...hostAndPort(address), exclusive: true }, () => server.close(() => resolve(false)));
   });

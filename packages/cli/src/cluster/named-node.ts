@@ -17,7 +17,7 @@ export function namedNode({ dir, id }: { readonly dir: string; readonly id: stri
   const node = cluster.nodes.find((node) => String(node.id) === id);
   if (node !== undefined) return { directory, cluster, node };
   const ids = cluster.nodes.map(({ id }) => id).join(', ');
-  throw new CommandFailure('rejected', `no node ${id} in ${directory}; there are ${ids}`);
+  throw new CommandFailure('rejected', `no node ${id} in ${directory}; its nodes are ${ids}`);
 }
 
 /** Like `namedNode`, and throws if the node is not running. */
@@ -26,6 +26,6 @@ export function runningNode(args: { readonly dir: string; readonly id: string })
   if (isRunning(named.node)) return named;
   throw new CommandFailure(
     'rejected',
-    `node ${args.id} does not run; moldau node start ${args.id} --dir ${shellWord(args.dir)} starts it`,
+    `node ${args.id} is not running; start it with moldau node start ${args.id} --dir ${shellWord(args.dir)}`,
   );
 }

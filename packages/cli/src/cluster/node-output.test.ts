@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { formatWarning, NodeOutput } from './node-output.ts';
 
-test('gives whole lines that are new', () => {
+test('returns only new, complete lines', () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-cli-'));
   const file = join(directory, 'node-1.log');
   appendFileSync(file, 'old\n');

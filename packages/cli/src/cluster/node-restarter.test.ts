@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nextAttempt } from './node-restarter.ts';
 
-test('a node that ends again and again is started less and less often, and at once after a long life', () => {
+test('restarts of a crashing node back off, and the back-off resets after a long run', () => {
   const starts: number[] = [];
   let last: ReturnType<typeof nextAttempt>;
   for (let now = 0; now < 200_000; now += 250) {

@@ -10,12 +10,12 @@ function clusterOf(roles: readonly (readonly string[])[]): Cluster {
   return { clusterId: 'x', nodes: roles.map((roles, index) => ({ id: index + 1, pid: null, roles, ...addresses })) };
 }
 
-test('three nodes of both roles unless told otherwise', () => {
+test('the default is three nodes with both roles', () => {
   expect(rolesOf({})).toEqual([both, both, both]);
   expect(rolesOf({ nodes: 1 })).toEqual([both]);
 });
 
-test('brokers and controllers apart, brokers first', () => {
+test('--brokers and --controllers create single-role nodes, brokers first', () => {
   expect(rolesOf({ brokers: 2, controllers: 1 })).toEqual([['broker'], ['broker'], ['controller']]);
   expect(() => rolesOf({ brokers: 2, nodes: 3 })).toThrow('--nodes');
   expect(() => rolesOf({ brokers: 0 })).toThrow('at least 1');
@@ -27,13 +27,13 @@ test('a directory keeps its nodes', () => {
   expect(() => rolesOf({ nodes: 3 }, clusterOf([both]))).toThrow('other nodes');
 });
 
-test('some of the nodes vote: the first ones, or those that the voters of all machines name', () => {
+test('the voters are the first nodes, or those in the voter list', () => {
   expect(rolesOf({ nodes: 4, voters: 3 })).toEqual([both, both, both, ['broker']]);
   expect(nodeRoles({ nodes: 2, firstId: 101, voters: ['1@a:9093', '102@b:9193'] }, undefined)).toEqual([
     { id: 101, roles: ['broker'] },
     { id: 102, roles: both },
   ]);
-  for (const voters of [0, 4]) expect(() => rolesOf({ voters })).toThrow('1 to 3 can vote');
+  for (const voters of [0, 4]) expect(() => rolesOf({ voters })).toThrow('must be from 1 to 3');
   expect(() => rolesOf({ voters: 1, brokers: 2 })).toThrow('--voters');
   for (const firstId of [-1, 1.5]) expect(() => rolesOf({ firstId })).toThrow('whole number');
 });

@@ -23,13 +23,13 @@ const NODES = 3;
 export function nodeRoles(options: NodeOptions, existing: Cluster | undefined): NodeRoles[] {
   const firstId = options.firstId ?? existing?.nodes[0]?.id ?? 1;
   if (!Number.isInteger(firstId) || firstId < 0)
-    throw new CommandFailure('usage', `--first-id ${firstId}: it is a whole number from 0 on`);
+    throw new CommandFailure('usage', `--first-id ${firstId}: expected a non-negative integer`);
   const nodes = rolesOf(options, firstId, existing).map((roles, index) => ({ id: firstId + index, roles }));
   const kept = existing?.nodes.map(({ id, roles }) => ({ id, roles })) ?? nodes;
   if (JSON.stringify(nodes) !== JSON.stringify(kept))
     throw new CommandFailure(
       'rejected',
-      `the directory holds a cluster of ${kept.length} other nodes; start it without a number of nodes, --voters and --first-id, or take another --dir`,
+      `the directory has a cluster of ${kept.length} nodes with other ids or roles; omit the node counts, --voters and --first-id, or choose another --dir`,
     );
   return nodes;
 }
@@ -40,7 +40,7 @@ function rolesOf(options: NodeOptions, firstId: number, existing: Cluster | unde
     if (nodes !== undefined || options.voters !== undefined)
       throw new CommandFailure(
         'usage',
-        `--${nodes === undefined ? 'voters' : 'nodes'} makes nodes of both roles; leave it out with --brokers and --controllers`,
+        `--${nodes === undefined ? 'voters' : 'nodes'} cannot be combined with --brokers or --controllers`,
       );
     return [...repeat(brokers ?? NODES, ['broker']), ...repeat(controllers ?? 1, ['controller'])];
   }
@@ -54,12 +54,15 @@ function rolesOf(options: NodeOptions, firstId: number, existing: Cluster | unde
 function voterIds(voters: Voters, nodes: number, firstId: number): number[] {
   if (typeof voters !== 'number') return voters.map(idOfVoter);
   if (voters < 1 || voters > nodes)
-    throw new CommandFailure('usage', `--voters ${voters}: of ${nodes} nodes 1 to ${nodes} can vote`);
+    throw new CommandFailure(
+      'usage',
+      `--voters ${voters}: with ${nodes} nodes, the number of voters must be from 1 to ${nodes}`,
+    );
   return Array.from({ length: voters }, (_, index) => firstId + index);
 }
 
 function repeat(count: number, roles: readonly string[]): (readonly string[])[] {
   if (!Number.isInteger(count) || count < 1)
-    throw new CommandFailure('usage', `${count} nodes: give at least 1 of each`);
+    throw new CommandFailure('usage', `cannot start ${count} nodes; each node count must be at least 1`);
   return Array.from({ length: count }, () => roles);
 }

@@ -16,12 +16,12 @@ describe.each([
   ['/proc', commandInProc],
   ['ps', commandByPs],
 ])('by %s', (_, commandOf) => {
-  test('a node is known by its directory', () => {
+  test('a node is recognized by its log directory', () => {
     expect(isProcessOf({ pid: node.pid!, dir }, commandOf)).toBe(true);
     expect(isProcessOf({ pid: node.pid!, dir: '/data/of my cluster/node' }, commandOf)).toBe(false);
   });
 
-  test('any other process that has its number is none of ours', () => {
+  test('another process that reuses the pid is not the node', () => {
     expect(isProcessOf({ pid: process.pid, dir }, commandOf)).toBe(false);
     expect(isProcessOf({ pid: 2 ** 30, dir }, commandOf)).toBe(false);
     expect(isProcessOf({ pid: null, dir }, commandOf)).toBe(false);

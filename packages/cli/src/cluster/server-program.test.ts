@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-/** Written at a second of that minute. */
+/** Writes a file whose modification time is the given second. */
 function file(name: string, second: number, text = ''): string {
   const path = join(directory, name);
   writeFileSync(path, text);
@@ -19,10 +19,10 @@ function file(name: string, second: number, text = ''): string {
   return path;
 }
 
-test('a bundle counts until one of its sources is newer or gone', () => {
+test('a bundle is current until one of its sources is newer or deleted', () => {
   const source = file('source.ts', 10);
   const bundle = pathToFileURL(file('main.js', 20));
-  expect(isCurrent(bundle)).toBe(false); // nobody knows what it was made of
+  expect(isCurrent(bundle)).toBe(false); // its sources are unknown
 
   file('inputs.json', 20, '["source.ts"]');
   expect(isCurrent(bundle)).toBe(true);
@@ -34,7 +34,7 @@ test('a bundle counts until one of its sources is newer or gone', () => {
   expect(isCurrent(bundle)).toBe(false);
 });
 
-test('the program of a node is Latin-1: for one other character in a comment V8 keeps all its text at twice the size', () => {
+test('the server bundle is Latin-1, because one other character doubles the memory that V8 uses for its source', () => {
   const program = serverProgram();
   expect(program.pathname).toMatch(/dist\/main\.js$/);
   const lines = readFileSync(program, 'utf8').split('\n');

@@ -8,9 +8,9 @@ import { NodeOutput } from './node-output.ts';
 import { isRunning } from './node-process.ts';
 import { rejectOnExit, startCluster } from './start-cluster.ts';
 
-test('nodes that cannot be noted in the cluster file are ended: no command would find them', async () => {
+test('nodes whose pids cannot be stored in the cluster file are stopped', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-start-'));
-  const obstacle = join(directory, 'cluster.json.next'); // as a full disk would be
+  const obstacle = join(directory, 'cluster.json.next'); // simulates a full disk
   mkdirSync(obstacle);
   utimesSync(obstacle, 0, 0);
   const node = { id: 1, pid: null, roles: ['broker'], client: 'h:1', peer: 'h:2', http: 'h:3', dir: `${directory}/1` };
@@ -28,11 +28,11 @@ test('nodes that cannot be noted in the cluster file are ended: no command would
 });
 
 test.each([
-  ['kill -SEGV $$', 'node 1 was ended by SIGSEGV; see'],
+  ['kill -SEGV $$', 'node 1 was killed by SIGSEGV; see'],
   ['echo "{}"; echo "the disk is full"', 'node 1: the disk is full'],
   [`echo '{"level":50,"msg":"halted: the disk has failed"}'; exit 70`, 'node 1: error: halted: the disk has failed'],
-  ['echo one; echo two', 'node 1 broke down; see'],
-])('a node that ends is named with the reason: %s', async (script, reason) => {
+  ['echo one; echo two', 'node 1 exited during startup; see'],
+])('a node that exits during startup is reported with the cause: %s', async (script, reason) => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-ended-'));
   const log = join(directory, 'log');
   const output = new NodeOutput(log);

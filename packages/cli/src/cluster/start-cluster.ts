@@ -16,7 +16,7 @@ export class NodeFailedToStart extends CommandFailure {
     const [firstLine, ...more] = lines.filter((line) => !line.startsWith('{'));
     const halt = lines.findLast((line) => line.includes('"msg":"halted: '));
     const reason = more.length === 0 ? firstLine : undefined;
-    const end = signal === null ? 'broke down' : `was ended by ${signal}`;
+    const end = signal === null ? 'exited during startup' : `was killed by ${signal}`;
     const cause = reason ?? (halt && formatWarning(halt));
     const kind = exitCode === Exit.rejected ? 'rejected' : 'failed';
     super(kind, cause === undefined ? `node ${node.id} ${end}; see ${logFileOf(node)}` : `node ${node.id}: ${cause}`);
@@ -77,7 +77,7 @@ export function rejectOnExit(
     child.once('error', reject);
     child.once('exit', (exitCode, signal) => {
       if (started?.aborted !== true) reject(new NodeFailedToStart(node, output.take(), signal, exitCode));
-      else if (signal !== null) printNotice(`node ${node.id} was ended by ${signal}`);
+      else if (signal !== null) printNotice(`node ${node.id} was killed by ${signal}`);
     });
   });
 }

@@ -6,13 +6,13 @@ import { expect, test, vi } from 'vitest';
 import { changeCluster, readCluster } from './cluster-file.ts';
 import { becomeSupervisor, superviseCluster } from './supervise-cluster.ts';
 
-test('the end of a node is said once, and noted as soon as that is possible', async () => {
+test("a node's exit is reported once, and stored as soon as the file is writable", async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-attend-'));
   const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const node = { id: 1, pid: 2 ** 30, roles: [], client: 'h:1', peer: 'h:2', http: 'h:3', dir: directory };
   changeCluster(directory, () => ({ clusterId: 'x', nodes: [node] }));
   becomeSupervisor(directory);
-  const obstacle = join(directory, 'cluster.json.next'); // as a full disk would be
+  const obstacle = join(directory, 'cluster.json.next'); // simulates a full disk
   mkdirSync(join(`${obstacle}.${process.pid}`, 'in-the-way'), { recursive: true });
   mkdirSync(obstacle);
   utimesSync(obstacle, 0, 0);

@@ -69,10 +69,10 @@ function trackProcess(directory: string, node: ClusterNode, known: Map<number, b
   const running = isRunning(node);
   const before = known.get(node.id) ?? true;
   known.set(node.id, running);
-  if (running && !before) printNotice(`node ${node.id} runs again, pid ${node.pid}`);
+  if (running && !before) printNotice(`node ${node.id} is running again, pid ${node.pid}`);
   const remedy = willRestart
-    ? 'it is started again'
-    : `moldau node start ${node.id} --dir ${shellWord(directory)} starts it again`;
+    ? 'restarting it'
+    : `restart it with moldau node start ${node.id} --dir ${shellWord(directory)}`;
   if (!running && before) printNotice(`node ${node.id} has stopped; ${remedy}`);
   if (running || node.pid === null) return;
   try {

@@ -15,7 +15,7 @@ export function parseVoters(text: string): Voters {
       `--voters ${text}: give a number, or the voters of all machines as 1@one:9093,101@two:9093,201@three:9093`,
     );
   if (new Set(voters.map(idOfVoter)).size < voters.length)
-    throw new CommandFailure('usage', `--voters ${text} names a node twice; give every voter an id of its own`);
+    throw new CommandFailure('usage', `--voters ${text} lists a node id twice; each voter needs a unique id`);
   return voters;
 }
 
@@ -44,7 +44,7 @@ export function checkVoterAddresses(
     if (node !== undefined)
       throw new CommandFailure(
         'rejected',
-        `--voters names ${voter}, but here is ${node.id}@${node.peer}; give each machine ids of its own with --first-id, and --host and --port as the voters have them`,
+        `--voters lists ${voter}, but this machine has ${node.id}@${node.peer}; give each machine unique ids with --first-id, and make --host and --port match the list`,
       );
   }
 }

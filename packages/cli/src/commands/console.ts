@@ -22,7 +22,8 @@ export async function run({ dir, file }: Arguments<typeof options, { readonly fi
   if (cluster === undefined) return void process.stdout.write(`${await linkTo(settings(file, []), dir)}\n`);
   const common = await readCommonSettings(dir, cluster);
   const running = cluster.nodes.filter(isRunning);
-  if (running.length === 0) throw new CommandFailure('rejected', `no node of ${dir} runs; moldau up starts them`);
+  if (running.length === 0)
+    throw new CommandFailure('rejected', `no node of ${dir} is running; start them with moldau up`);
   for (const node of running)
     process.stdout.write(
       `${await linkTo(settings(common.file, allSetsOf(cluster, node, common), common.environment), dir)}\n`,
@@ -45,10 +46,10 @@ async function linkTo(configuration: Configuration, dir: string): Promise<string
   if (!existsSync(directory))
     throw new CommandFailure(
       'rejected',
-      `no cluster in ${dir}, and no node in ${directory}: name the cluster with --dir, or the file of the node`,
+      `no cluster in ${dir}, and no node in ${directory}: give the cluster's directory with --dir, or the node's .properties file`,
     );
   const access = configuration['console.access'];
-  if (access === 'off') throw new CommandFailure('rejected', 'there is no console: console.access is off');
+  if (access === 'off') throw new CommandFailure('rejected', 'the console is disabled: console.access is off');
   const { http, httpProtocol, clients } = nodeListeners(configuration);
   const host = ['', '0.0.0.0', '::'].includes(http.host)
     ? (configuration['console.hosts'][0] ?? '127.0.0.1')

@@ -68,7 +68,7 @@ export async function run(args: Consume): Promise<number> {
   const from = startingPoint(args);
   const timeoutMs = args.timeout === undefined ? undefined : parseDuration('timeout', args.timeout);
   if (timeoutMs !== undefined && timeoutMs < 1)
-    throw new CommandFailure('usage', `--timeout ${args.timeout}: give 1 ms or more`);
+    throw new CommandFailure('usage', `--timeout ${args.timeout}: expected at least 1 ms`);
   const { groupId, ...settings } = consumerSettings(args, from);
   const group = groupOf(args, groupId ?? undefined);
   await using cluster = await connectToLeaders(args, settings);
@@ -112,7 +112,7 @@ async function printAsMember(
 async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
   await findTopic(cluster, topic).catch((error) => {
     if (!(error instanceof CommandFailure)) return; // a failed request does not prove a deletion
-    printNotice(`still waiting: topic '${topic}' was deleted; moldau topics create ${topic} makes it again`);
+    printNotice(`still waiting: topic '${topic}' was deleted; recreate it with moldau topics create ${topic}`);
   });
 }
 
@@ -130,13 +130,16 @@ function leaveOnBrokenPipe(leave: () => Promise<void>): void {
 function groupOf({ group, partition, offset, topic }: Consume, configured: string | undefined): string | undefined {
   const isPlaced = partition !== undefined || offset !== undefined;
   if (group === undefined) return isPlaced ? undefined : configured;
-  if (group === '') throw new CommandFailure('usage', "--group '': give it a name");
+  if (group === '') throw new CommandFailure('usage', '--group must not be empty');
   if (partition !== undefined)
-    throw new CommandFailure('usage', '--partition with --group: a group shares out all partitions; leave one out');
+    throw new CommandFailure(
+      'usage',
+      '--partition cannot be combined with --group, because the group assigns the partitions',
+    );
   if (offset !== undefined)
     throw new CommandFailure(
       'usage',
-      `--offset with --group: moldau groups reset-offsets ${shellWord(group)} --topic ${shellWord(topic)} sets where a group goes on`,
+      `--offset cannot be combined with --group; use moldau groups reset-offsets ${shellWord(group)} --topic ${shellWord(topic)}`,
     );
   return group;
 }

@@ -67,13 +67,13 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const unseen = reached.filter((_, index) => examined[index] === undefined).map(({ id }) => id);
   if (unseen.length > 0)
     open.push(
-      `what lies open was not checked on broker ${unseen.join(', ')}: that takes an answer, and DescribeConfigs on the cluster`,
+      `the security settings of broker ${unseen.join(', ')} were not checked: it did not respond, or DescribeConfigs on the cluster was denied`,
     );
   const unmatchable = await unmatchableFindings(cluster, examined, TIMEOUT_MS);
   // Only a warning: leaders are imbalanced for a while after every restart, and one sample does not show for how long.
   const { what, command } = leaderImbalanceFinding(survey);
   const warnings = [
-    ...(hasLeaderImbalance(survey) ? [`${what}: ${command} gives them back`] : []),
+    ...(hasLeaderImbalance(survey) ? [`${what}: run ${command}`] : []),
     ...open,
     ...unmatchable,
     ...noEffectFindings(

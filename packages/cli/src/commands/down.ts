@@ -24,7 +24,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   if (stuck.length > 0)
     throw new CommandFailure(
       'failed',
-      `${stuck.map(({ id }) => `node ${id}`).join(', ')} did not stop in time: killed`,
+      `${stuck.map(({ id }) => `node ${id}`).join(', ')} did not stop in time and had to be killed`,
     );
   printLine(`${running.length} nodes stopped`);
 }

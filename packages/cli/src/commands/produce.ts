@@ -73,13 +73,13 @@ const EXIT_INTERRUPTED = 130;
 /** How long to wait for the first lines, so that input in the wrong format is rejected before a topic is created. */
 const FIRST_LINES_MS = 200;
 const CARRIAGE_RETURNS =
-  "the lines end with a carriage return, and so do the records now; tr -d '\\r' in front of it takes them off";
+  "the lines end with a carriage return, which is now part of each record; pipe the input through tr -d '\\r' to remove it";
 
 type Produce = Arguments<typeof options, { readonly topic: string }>;
 
 /** Produces one record for each line of stdin. A line that fails is reported, and the rest are still sent. */
 export async function run(args: Produce): Promise<number> {
-  if (fstatSync(0).isDirectory()) throw new CommandFailure('usage', 'records come from stdin, and that is a directory');
+  if (fstatSync(0).isDirectory()) throw new CommandFailure('usage', 'cannot read records: stdin is a directory');
   const common = commonFields(args);
   const keySeparator = parseKeySeparator(args);
   const settings = producerSettings(args);
@@ -149,10 +149,13 @@ function withCommon(
 
 function parseKeySeparator({ keySeparator, format }: Produce): string | undefined {
   if (keySeparator === undefined) return undefined;
-  if (format === 'json') process.stderr.write('--key-separator changes nothing: JSON names the key\n');
+  if (format === 'json') process.stderr.write('--key-separator has no effect with --format json\n');
   const separator = withoutEscapes(keySeparator);
   if (separator !== '' && !separator.includes('\n')) return separator;
-  throw new CommandFailure('usage', `--key-separator '${keySeparator}': no line can have it between key and value`);
+  throw new CommandFailure(
+    'usage',
+    `--key-separator '${keySeparator}': the separator must not be empty or contain a newline`,
+  );
 }
 
 /** Dedicated options such as `--acks` override `--config` and `--set`. */

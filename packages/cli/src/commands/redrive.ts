@@ -38,7 +38,8 @@ const EXIT_INTERRUPTED = 130;
 
 /** Sends dead letters back to their original topics. A consumer group tracks which ones have been sent. */
 export async function run(args: Redrive): Promise<number> {
-  if (args.to === args.topic) throw new CommandFailure('usage', `--to ${args.to}: there they are already`);
+  if (args.to === args.topic)
+    throw new CommandFailure('usage', `--to ${args.to}: the destination must differ from the dead-letter topic`);
   await using cluster = await connectCluster(args, { isolationLevel: 'read_committed' });
   const source = await findTopic(cluster, args.topic);
   const group = `redrive.${source.name}`;
@@ -67,12 +68,12 @@ function show(
 ): number {
   const destinations = Array.from(found.values(), ({ name, records, again }) => ({ topic: name, records, again }));
   if (json) printJson({ topic, destinations, sent, refused: rejected });
-  else if (destinations.length === 0) printLine(`no record of ${topic} waits to be sent back`);
+  else if (destinations.length === 0) printLine(`${topic} has no records left to send back`);
   else {
     const rows = destinations.map(({ topic, records, again }) => [topic, records, again]);
     printTable([['to', 'records', 'sent back before'], ...rows]);
-    const done = rejected === 0 ? `${sent} records sent back` : `${sent} records sent back, ${rejected} refused`;
-    printLine(`${execute ? done : 'nothing was sent; --execute does it'}`);
+    const done = rejected === 0 ? `${sent} records sent back` : `${sent} records sent back, ${rejected} rejected`;
+    printLine(`${execute ? done : 'nothing was sent; add --execute to send them'}`);
   }
   return 0;
 }
@@ -80,5 +81,5 @@ function show(
 async function checkAlone(cluster: Cluster, group: string): Promise<void> {
   const [described] = await cluster.admin.describeGroups([group]);
   if (described!.members.length > 0)
-    throw new CommandFailure('rejected', `somebody is sending them back right now: group '${group}' has a member`);
+    throw new CommandFailure('rejected', `another redrive of this topic is running: group '${group}' has a member`);
 }

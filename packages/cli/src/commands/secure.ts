@@ -60,7 +60,7 @@ async function checkCanSecure(directory: string, cluster: Cluster): Promise<void
   if (typeof cluster.voters === 'object')
     throw new CommandFailure(
       'rejected',
-      `${directory} is one machine of several; docs/security/tls.md says how to secure them all`,
+      `${directory} is part of a cluster on several machines; secure it as described in docs/security/tls.md`,
     );
   const { file, sets, environment = {} } = await readCommonSettings(directory, cluster);
   const { given } = resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets, environment });
@@ -68,7 +68,7 @@ async function checkCanSecure(directory: string, cluster: Cluster): Promise<void
   if (own.length > 0)
     throw new CommandFailure(
       'rejected',
-      `the cluster sets ${own.join(', ')} itself; start it without, or secure it as docs/security/tls.md says`,
+      `the cluster already sets ${own.join(', ')}; restart it without those settings, or secure it as described in docs/security/tls.md`,
     );
 }
 
@@ -78,7 +78,7 @@ function checkAllRunning(directory: string, nodes: readonly ClusterNode[]): void
   const command = stopped.length === nodes.length ? 'up' : `node start ${stopped[0]!.id}`;
   throw new CommandFailure(
     'rejected',
-    `node ${stopped[0]!.id} does not run; moldau ${command} --dir ${shellWord(directory)} starts it`,
+    `node ${stopped[0]!.id} is not running; start it with moldau ${command} --dir ${shellWord(directory)}`,
   );
 }
 
@@ -91,10 +91,13 @@ async function renew(directory: string, nodes: readonly ClusterNode[], report: (
     const end = performance.now() + RENEW_MS;
     while (isRunning(node) && !(await shownCertificate(hostAndPort(node.http)))?.raw.equals(raw)) {
       if (performance.now() > end)
-        throw new CommandFailure('failed', `node ${node.id} keeps its old certificate; ${node.dir}.log says why`);
+        throw new CommandFailure(
+          'failed',
+          `node ${node.id} still presents its old certificate; see ${node.dir}.log for the cause`,
+        );
       await sleep(POLL_MS);
     }
-    report(`node ${node.id} has a certificate until ${validTo}`);
+    report(`node ${node.id} has a certificate that is valid until ${validTo}`);
   }
 }
 
@@ -109,9 +112,9 @@ function print(directory: string, { nodes }: Cluster, json: boolean): void {
   const blocks = Object.entries(clients).map(
     ([client, lines]) => `${client}:\n${lines.map((line) => `  ${line}\n`).join('')}`,
   );
-  process.stdout.write(`The cluster is secured: clients need TLS and a login. The user admin may do everything.
+  process.stdout.write(`The cluster is secured: clients must use TLS and authenticate. The user admin is a super user.
 
 ${blocks.join('\n')}
-moldau users add NAME makes more users, and moldau acls grant gives them rights.
+Create more users with moldau users add NAME, and give them permissions with moldau acls grant.
 `);
 }

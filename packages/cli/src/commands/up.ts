@@ -145,7 +145,7 @@ function checkNotRunning(directory: string, existing: Cluster | undefined): void
   const which = running.map(({ id, pid }) => `${id} (pid ${pid})`).join(', ');
   throw new CommandFailure(
     'rejected',
-    `nodes of ${directory} run already: ${which}; moldau down --dir ${shellWord(directory)} stops them`,
+    `nodes of ${directory} are already running: ${which}; stop them with moldau down --dir ${shellWord(directory)}`,
   );
 }
 
@@ -154,10 +154,10 @@ function checkNoForeignData(directory: string, firstId: number): void {
   if (existsSync(join(directory, `node-${firstId}`, '__cluster_metadata-0')))
     throw new CommandFailure(
       'rejected',
-      `${directory} holds nodes, but no cluster.json that says how they belong together`,
+      `${directory} contains node data but no cluster.json; restore that file, or choose another --dir`,
     );
   if (existsSync(join(directory, 'meta.properties')))
-    throw new CommandFailure('rejected', `${directory} is a directory of Apache Kafka; name another one with --dir`);
+    throw new CommandFailure('rejected', `${directory} is a log directory of Apache Kafka; choose another --dir`);
 }
 
 /** Throws, before anything is written, if the nodes could not listen or other machines could not reach them. */
@@ -169,7 +169,10 @@ async function checkAddresses(
   const nodes = roles.length;
   if (typeof voters === 'object') {
     if (port === 0)
-      throw new CommandFailure('usage', '--port 0 with a list of --voters: machines need ports that stay');
+      throw new CommandFailure(
+        'usage',
+        '--port 0 cannot be combined with a list of --voters, because other machines need fixed ports',
+      );
     checkVoterAddresses(
       addressesFrom(host, port, nodes).map(({ peer }, index) => ({ id: roles[index]!.id, peer })),
       voters,
@@ -179,7 +182,10 @@ async function checkAddresses(
   const taken = port === 0 ? [] : await takenAddresses(addressesFrom(host, port, nodes));
   if (taken.length === 0) return;
   const others = taken.length > 1 ? ` and ${taken.length - 1} more ports are` : ' is';
-  throw new CommandFailure('rejected', `${taken[0]}${others} in use; choose others with --port, or 0 for free ones`);
+  throw new CommandFailure(
+    'rejected',
+    `${taken[0]}${others} in use; choose other ports with --port, or use --port 0 for free ones`,
+  );
 }
 
 /** With `--port 0`, retries on other ports if another process takes a port before the node binds it. */
@@ -222,7 +228,7 @@ function reportSlowStart(
   let isReported = false;
   return setInterval(() => {
     if (!isReported && typeof voters === 'object')
-      printNotice(`waiting to be taken in: more than half of ${voters.join(',')} have to run`);
+      printNotice(`waiting for a quorum: more than half of ${voters.join(',')} must be running`);
     isReported = true;
     for (const node of nodes) showWarnings(node, outputs.get(node.id), shown);
   }, SLOW_START_MS);

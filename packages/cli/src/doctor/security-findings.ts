@@ -50,15 +50,15 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
     ...certificateEnds.map((end) => expiry(end, now)),
     !hasAuthorizer &&
       listeners.some(({ protocol }) => hasSasl(protocol)) &&
-      'every user may do everything: set authorizer.class.name=moldau',
+      'there is no authorizer, so every user may do everything: set authorizer.class.name=moldau',
     hasAuthorizer &&
       settings.get('allow.everyone.if.no.acl.found') === 'true' &&
-      'everybody may use whatever has no ACL: take allow.everyone.if.no.acl.found out',
+      'every user may access resources that have no ACL: remove allow.everyone.if.no.acl.found',
     hasAuthorizer &&
       !isSecured(settings) &&
-      'whoever reaches the peer port can act as a node, past the authoriser: set security.inter.broker.protocol',
+      'any client of the peer port can act as a node and bypass the authorizer: set security.inter.broker.protocol',
     settings.get('peer.security.migration') === 'true' &&
-      'everybody can act as a node: take peer.security.migration out when all nodes prove themselves',
+      'unauthenticated clients can act as a node: remove peer.security.migration once all nodes authenticate',
   ].filter((finding) => finding !== false);
 }
 
@@ -78,13 +78,15 @@ function isSecured(settings: BrokerSettings): boolean {
 function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasAuthorizer: boolean): string | false {
   const own = (setting: string) => settings.get(listenerKey(name, setting)) ?? settings.get(setting) ?? '';
   if (protocol === 'PLAINTEXT')
-    return `listener ${name} is open to the network, without TLS and without a login: moldau secure or docs/security/README.md closes it`;
+    return `listener ${name} is open to the network without TLS or authentication: run moldau secure, or see docs/security/README.md`;
   if (!hasTls(protocol))
     return words(own('sasl.enabled.mechanisms').toUpperCase()).includes('PLAIN')
-      ? `listener ${name} takes passwords by PLAIN without TLS, for the network to read: make it SASL_SSL`
+      ? `listener ${name} accepts PLAIN without TLS, so passwords cross the network in clear text: make it SASL_SSL`
       : `listener ${name} has no TLS, so the network can read and change records: make it SASL_SSL`;
   const isForAll = protocol === 'SSL' && !hasAuthorizer && own('ssl.client.auth').toLowerCase() !== 'required';
-  return isForAll && `listener ${name} has TLS, and lets everybody do everything: set ssl.client.auth=required`;
+  return (
+    isForAll && `listener ${name} has TLS, but does not authenticate or authorize clients: set ssl.client.auth=required`
+  );
 }
 
 function expiry(end: Date, now: Date): string | false {

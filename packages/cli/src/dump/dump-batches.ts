@@ -27,7 +27,7 @@ export interface DumpOptions {
 export function* dumpBatches(file: string, { records }: DumpOptions): Generator<string> {
   const isMetadata = /__cluster_metadata-0|\.checkpoint$/.test(file);
   for (const { position, batch, fault } of readBatches(file)) {
-    if (fault !== undefined) throw new Error(`damaged at byte ${position}: ${fault}`);
+    if (fault !== undefined) throw new Error(`corrupt batch at byte ${position}: ${fault}`);
     yield describeBatch(position, batch);
     if (isControl(batch, 0)) yield* decodeControlRecords(batch).map((record) => `  ${JSON.stringify(record)}`);
     else if (isMetadata || (records && holdsCredential(batch))) yield* dumpMetadata(batch);

@@ -27,7 +27,7 @@ function batch(baseOffset: number, value: string): Buffer {
   return encodeBatch({ records: [{ timestamp, key: null, value: Buffer.from(value) }], ...place });
 }
 
-test('a segment is a line for each batch, and for each record when asked', () => {
+test('a segment has a line for each batch, and with --records for each record', () => {
   const segment = Buffer.concat([batch(5, 'one'), batch(6, 'two')]);
   const lines = dump('web-0/00000000000000000005.log', segment);
   expect(lines).toHaveLength(2);
@@ -35,12 +35,12 @@ test('a segment is a line for each batch, and for each record when asked', () =>
   expect(dump('web-0/00000000000000000005.log', segment, true)[3]).toContain('"value":"two"');
 });
 
-test('damage is named by its place', () => {
+test('a corrupt batch is reported with its byte position', () => {
   const first = batch(0, 'one');
   const segment = Buffer.concat([first, batch(1, 'two')]);
   segment[segment.length - 1]! ^= 1;
-  expect(() => dump('00000000000000000000.log', segment)).toThrow(`damaged at byte ${first.length}`);
-  expect(() => dump('00000000000000000000.log', first.subarray(0, 30))).toThrow('damaged at byte 0');
+  expect(() => dump('00000000000000000000.log', segment)).toThrow(`corrupt batch at byte ${first.length}`);
+  expect(() => dump('00000000000000000000.log', first.subarray(0, 30))).toThrow('corrupt batch at byte 0');
 });
 
 test('a credential shows its user and mechanism, and neither salt nor keys (W14)', () => {
@@ -61,12 +61,12 @@ test('a credential shows its user and mechanism, and neither salt nor keys (W14)
   expect(dump('copied/00000000000000000000.log', bytes, true).slice(1)).toEqual([line]);
 });
 
-test('control records say what they are', () => {
+test('control records show their type', () => {
   const marker = encodeControlBatch({ type: 'commit', coordinatorEpoch: 3, timestamp });
   expect(dump('00000000000000000000.log', marker)[1]).toContain('"type":"commit"');
 });
 
-test('a metadata record shows its fields, and one that only marks the time none', () => {
+test('a metadata record shows its fields, and an empty NoOpRecord shows none', () => {
   const requestId = 'AAECAwQFBgcICQoLDA0ODw' as Uuid;
   const carriedOut = { type: 'NoOpRecord', requestId, responseVersion: 7, response: Buffer.from('abc') } as const;
   const passing = { ...carriedOut, requestId: ZERO_UUID, responseVersion: 0, response: Buffer.alloc(0) };
@@ -90,7 +90,7 @@ test('indexes are read relative to the offset in their name', () => {
   ]);
 });
 
-test('an aborted transaction says whose it was and where it stands', () => {
+test('an aborted transaction shows its producer and offsets', () => {
   const entry = Buffer.alloc(34);
   for (const [i, number] of [7, 500, 501, 502].entries()) entry.writeBigInt64BE(BigInt(number), 2 + 8 * i);
   expect(dump('00000000000000000390.txnindex', entry)).toEqual([

@@ -10,7 +10,11 @@ import { GlassWriter } from './glass-writer.ts';
 import { processState } from './process-state.ts';
 
 const MARKS_MAX = 100;
-const CUT_WORDS = { both: 'cut off', out: 'cannot call the others', in: 'cannot be called' } as const;
+const CUT_WORDS = {
+  both: 'cut off',
+  out: 'cannot connect to its peers',
+  in: 'cannot be reached by its peers',
+} as const;
 
 /** Injects the faults that the Glass offers into the nodes of one local cluster. */
 export class ClusterFaults {
@@ -93,7 +97,7 @@ export class ClusterFaults {
 
   #resume(node: ClusterNode): void {
     this.#endPause(node.id);
-    if (processState(node) === 'paused') this.#mark('fault', `node ${node.id} goes on`);
+    if (processState(node) === 'paused') this.#mark('fault', `node ${node.id} resumed`);
     signalNode(node, 'SIGCONT');
   }
 
@@ -109,7 +113,7 @@ export class ClusterFaults {
     const node = cluster.nodes.find((each) => each.id === id)!;
     const { pid } = node;
     if (processState(node) !== 'stopped')
-      throw new HttpError(409, 'NODE_RUNS', `node ${id} runs already`, `it has pid ${pid}`, '');
+      throw new HttpError(409, 'NODE_RUNS', `node ${id} is already running`, `it has pid ${pid}`, '');
     const child = startNode(cluster, node, common);
     child.on('error', ({ message }) => this.#mark('seen', `node ${id} cannot be started: ${message}`));
     try {
@@ -154,7 +158,7 @@ export class ClusterFaults {
   #running(id: number): ClusterNode {
     const node = this.#named(id);
     if (processState(node) !== 'stopped') return node;
-    throw new HttpError(409, 'NODE_STOPPED', `node ${id} does not run`, '', 'start it first');
+    throw new HttpError(409, 'NODE_STOPPED', `node ${id} is not running`, '', 'start it first');
   }
 
   #mark(source: Mark['source'], text: string): void {

@@ -112,7 +112,7 @@ export class ConsoleServer {
     if (method === 'POST') {
       await this.#faults.cause(readFault(await bodyOf(request, FAULT_BYTES_MAX)));
       this.#node.checkReads();
-    } else if (method !== 'GET') throw new HttpError(405, 'METHOD_NOT_ALLOWED', 'faults takes GET and POST');
+    } else if (method !== 'GET') throw new HttpError(405, 'METHOD_NOT_ALLOWED', 'faults accepts only GET and POST');
     send(response, 200, 'application/json', JSON.stringify(this.#faults.state));
   }
 
@@ -133,8 +133,8 @@ export class ConsoleServer {
     return new HttpError(
       503,
       'NO_NODE',
-      'no node answers',
-      'all have ended or are paused',
+      'no node responds',
+      'all nodes are stopped or paused',
       `start one: moldau node start ${id}`,
     );
   }
@@ -166,7 +166,8 @@ async function bodyOf(request: IncomingMessage, bytesMax: number): Promise<strin
 function sendError(request: IncomingMessage, response: ServerResponse, error: unknown): void {
   if (response.headersSent) return void response.destroy();
   const { status, failure, message } =
-    toHttpError(error) ?? new HttpError(500, 'FAILED', 'moldau up could not do it', (error as Error).message);
+    toHttpError(error) ??
+    new HttpError(500, 'FAILED', 'moldau up failed to handle the request', (error as Error).message);
   if (!request.complete) response.setHeader('connection', 'close');
   if (request.url?.startsWith('/api/')) send(response, status, 'application/json', JSON.stringify({ error: failure }));
   else send(response, status, 'text/plain; charset=utf-8', `${message}\n`);

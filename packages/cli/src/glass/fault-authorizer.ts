@@ -45,8 +45,8 @@ export class FaultAuthorizer {
       throw new HttpError(
         503,
         'NO_NODE',
-        'no node can tell who you are',
-        'none answers',
+        'your permissions cannot be checked',
+        'no node responds',
         'start one with moldau node start',
       );
     }
@@ -54,8 +54,7 @@ export class FaultAuthorizer {
     const { status, body } = response;
     if (body.error !== undefined)
       throw new HttpError(status, body.error.code, body.error.what, body.error.why, body.error.do);
-    if (body.readOnly)
-      throw new HttpError(403, 'READ_ONLY', 'this console causes no faults', 'console.read.only is set');
+    if (body.readOnly) throw new HttpError(403, 'READ_ONLY', 'fault injection is disabled', 'console.read.only is set');
     if (!mayCauseFaults(body))
       throw new HttpError(403, 'CLUSTER_AUTHORIZATION_FAILED', 'you need Alter on the cluster to cause faults');
     this.#granted.set(key, this.#now());

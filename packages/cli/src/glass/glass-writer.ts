@@ -94,7 +94,7 @@ export class GlassWriter {
       this.#acknowledged.push({ number, offset });
     };
     const failed = ({ message }: Error) => {
-      if (this.#writing !== undefined) this.#seen(`writing ends: ${message}`);
+      if (this.#writing !== undefined) this.#seen(`writing stopped: ${message}`);
       this.stop();
     };
     const send = async () => producer.send({ ...PARTITION, key: KEY, value: `${this.#run} ${number}` });
@@ -112,9 +112,9 @@ export class GlassWriter {
       throw new HttpError(
         409,
         'TOPIC_IN_USE',
-        `nothing is written to the topic ${GLASS_TOPIC}`,
-        'it has records of somebody else',
-        'write with a client of your own, or delete that topic',
+        `the Glass cannot write to topic ${GLASS_TOPIC}`,
+        'it contains records from another producer',
+        'produce with your own client, or delete that topic',
       );
     const id = (await client.admin.metadata({ topics: [GLASS_TOPIC] })).topics[0]?.id;
     if (id !== this.#topicId) this.#acknowledged = []; // the earlier records were deleted with their topic
@@ -141,7 +141,7 @@ async function readFrom(client: Cluster, first: (end: number) => number): Promis
         503,
         'LEADER_NOT_AVAILABLE',
         `${GLASS_TOPIC}-0 cannot be read`,
-        'no leader answers',
+        'its leader does not respond',
         'start or heal its nodes',
       );
     for (const record of await consumer.poll({ timeoutMs: EVERY_MS })) records.push(record);

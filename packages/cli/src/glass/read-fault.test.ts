@@ -10,14 +10,14 @@ test.each([
 });
 
 test.each([
-  ['kill', 'it is no JSON object'],
-  ['[]', 'it is no JSON object'],
-  ['{"fault":"constructor"}', 'give as fault one of kill, pause'],
+  ['kill', 'the body is not a JSON object'],
+  ['[]', 'the body is not a JSON object'],
+  ['{"fault":"constructor"}', 'set fault to one of kill, pause'],
   ['{"fault":"kill","node":"1"}', 'kill needs the id of a node'],
   ['{"fault":"heal","node":1}', 'heal takes nothing; leave out node'],
   ['{"fault":"cut","node":1,"ways":"up"}', 'give both, out or in'],
   ['{"fault":"pause","node":1,"forMs":1e99}', 'give 1 to 600000'],
-  ['{"fault":"write","on":"no"}', 'neither true nor false'],
-])('%s is refused', (body, why) => {
+  ['{"fault":"write","on":"no"}', 'on is not a boolean'],
+])('%s is rejected', (body, why) => {
   expect(() => readFault(body)).toThrow(why);
 });

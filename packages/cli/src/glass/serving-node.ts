@@ -139,8 +139,8 @@ function noResponse({ id }: ClusterNode): HttpError {
   return new HttpError(
     504,
     'NO_ANSWER',
-    `node ${id} ended before it answered`,
-    'it may have been done',
-    'look before you try again',
+    `the connection to node ${id} closed before it responded`,
+    'the request may have been applied',
+    'check the result before you retry',
   );
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SharedLogins } from './shared-logins.ts';
 
-test('one cookie stands for the sessions of all nodes, tells none of them, and ends for all at once', () => {
+test('one cookie maps to the sessions of all nodes, reveals none of them, and is invalidated for all at once', () => {
   const logins = new SharedLogins();
   const line = logins.open(new Map([1, 2].map((id) => [id, `moldau-9095=of.node.${id}; HttpOnly; SameSite=Strict`])));
   expect(line).toMatch(/^moldau-9095=[\w-]{43}; HttpOnly; SameSite=Strict$/);

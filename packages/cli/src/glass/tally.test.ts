@@ -12,7 +12,7 @@ test.each([
   expect(tally(log(1, 2, 3), read)).toEqual({ acknowledged: 3, found, disordered });
 });
 
-test('a record that was acknowledged without an offset may stand anywhere', () => {
+test('a record that was acknowledged without an offset may be at any offset', () => {
   const acknowledged = [2, 7].map((number) => ({ number, offset: -1 }));
   expect(tally(acknowledged, log(1, 2)).found).toBe(1);
 });

@@ -6,7 +6,7 @@ import { CommandFailure } from '../command-failure.ts';
 export function explainGroupError(group: string, { error, message }: Pick<MoldauError, 'error' | 'message'>): string {
   switch (error) {
     case 'GROUP_ID_NOT_FOUND':
-      return `no group '${group}'; moldau groups list names all`;
+      return `no group '${group}'; see moldau groups list`;
     case 'NON_EMPTY_GROUP':
     case 'GROUP_SUBSCRIBED_TO_TOPIC':
     case 'UNKNOWN_MEMBER_ID':
@@ -14,7 +14,7 @@ export function explainGroupError(group: string, { error, message }: Pick<Moldau
     case 'COORDINATOR_LOAD_IN_PROGRESS':
     case 'COORDINATOR_NOT_AVAILABLE':
     case 'NOT_COORDINATOR':
-      return `nobody coordinates group '${group}' at the moment; moldau doctor tells which brokers are missing`;
+      return `the coordinator of group '${group}' is not available; run moldau doctor`;
     default:
       return message;
   }

@@ -47,13 +47,13 @@ test.each([
   ['web,0,42\nweb,1,1,000', 'saved: line 2 has a number behind its offset'],
   ['topic,partition,offset\nweb,1,1,000', 'saved: line 2 has a number behind its offset'],
   ['web,0,4.2E+10', 'saved: line 1 is not web,0,42'],
-  ['web,0,42\nweb,0,43', 'saved: web-0 is there twice'],
+  ['web,0,42\nweb,0,43', 'saved: web-0 is listed twice'],
   ['topic,partition,lag\nweb,0,1', 'saved: no column is called offset, only topic, partition, lag'],
   ['mail,web,0,1', "saved: it has no offsets of group 'billing'"],
   ['', "saved: it has no offsets of group 'billing'"],
   ['{"partitions":[{"topic":"web"}]}', 'saved: entry 1 is not { "topic": "web", "partition": 0, "offset": 42 }'],
   ['{', 'saved: invalid JSON: '],
-])('%j is refused with its reason', (text, reason) => expect(() => parse(text)).toThrow(reason));
+])('%j is rejected with its reason', (text, reason) => expect(() => parse(text)).toThrow(reason));
 
 test('what `describe --json` prints calls the offset currentOffset', () => {
   const partitions = [42, null].map((currentOffset, partition) => ({ topic: 'web', partition, currentOffset }));

@@ -44,7 +44,7 @@ export function parseOffsets(
   const seen = new Set<string>();
   for (const { topic, partition } of offsets) {
     const name = `${topic}-${partition}`;
-    if (seen.has(name)) throw file.fail(`${name} is there twice`);
+    if (seen.has(name)) throw file.fail(`${name} is listed twice`);
     seen.add(name);
   }
   return offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));

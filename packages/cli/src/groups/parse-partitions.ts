@@ -18,7 +18,7 @@ interface Named {
 /** Parses `web` or `web:0,1`, the syntax of `kafka-consumer-groups.sh`. */
 export function parseTopic(text: string): Named {
   const [, topic, numbers] = /^([^:\s]+)(?::(\d+(?:,\d+)*))?$/.exec(text) ?? [];
-  if (topic === undefined) throw new CommandFailure('usage', `--topic ${text}: write it as web, or as web:0,1`);
+  if (topic === undefined) throw new CommandFailure('usage', `--topic ${text}: expected TOPIC or TOPIC:0,1`);
   return { topic, partitions: numbers === undefined ? undefined : [...new Set(numbers.split(',').map(Number))] };
 }
 

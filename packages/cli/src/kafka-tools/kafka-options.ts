@@ -35,9 +35,9 @@ export class KafkaOptions {
         this.#given.push({ name, value: undefined });
       } else if (known.values.includes(name)) {
         const value = inline ?? left.shift();
-        if (value === undefined) throw usage(`${tool} ${word}: give it a value`);
+        if (value === undefined) throw usage(`${tool} ${word} requires a value`);
         this.#given.push({ name, value });
-      } else if (known.flags.includes(name)) throw usage(`${tool} --${name}: it takes no value`);
+      } else if (known.flags.includes(name)) throw usage(`${tool} --${name} takes no value`);
       else throw unknown(tool, word.replace(/(?<=.)=.*/s, ''), known); // the value may be a password
     }
   }
@@ -59,7 +59,7 @@ export class KafkaOptions {
   /** Throws a CommandFailure if the option has several different values, as Kafka's tools do. */
   value(name: string): string | undefined {
     const [value, ...others] = new Set(this.all(name));
-    if (others.length > 0) throw usage(`--${name}: give it once`);
+    if (others.length > 0) throw usage(`--${name} can be given only once`);
     return value;
   }
 
@@ -81,7 +81,7 @@ export class KafkaOptions {
     const names = Object.keys(actions) as Action[];
     const [action, ...others] = names.filter((name) => this.has(name));
     if (action === undefined || others.length > 0)
-      throw usage(`what to do? Give one of ${names.map((name) => `--${name}`).join(' ')}`);
+      throw usage(`give exactly one action: ${names.map((name) => `--${name}`).join(' ')}`);
     const applicable = [action, ...actions[action], ...CONNECTION_OPTIONS];
     for (const name of harmless?.[action] ?? []) if (!applicable.includes(name)) this.drop(name, action);
     const stray = this.#given.find(({ name }) => !applicable.includes(name));
@@ -129,5 +129,5 @@ export function contradiction(one: string, other: string): CommandFailure {
 
 function unknown(tool: string, word: string, { flags, values }: KnownOptions): CommandFailure {
   const names = [...flags, ...values].map((name) => `--${name}`).join(' ');
-  return usage(`${tool} ${word}: not known here; there are ${names}`);
+  return usage(`${tool} ${word}: unsupported option; the supported options are ${names}`);
 }

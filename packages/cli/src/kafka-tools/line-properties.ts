@@ -39,11 +39,14 @@ export function consumeFormat(properties: LineProperties): string {
 function isOn(properties: LineProperties, name: string, usual: boolean): boolean {
   const value = properties.get(name) ?? String(usual);
   if (/^(?:true|false|no|off|0|)$/i.test(value.trim())) return value.trim().toLowerCase() === 'true';
-  throw new CommandFailure('usage', `--property ${name}=${value}: give it true or false`);
+  throw new CommandFailure('usage', `--property ${name}=${value}: expected true or false`);
 }
 
 function rejectUnknown(properties: LineProperties, known: readonly string[]): void {
   const other = [...properties.keys()].find((name) => !known.includes(name));
   if (other !== undefined)
-    throw new CommandFailure('usage', `--property ${other}: not known here; there are ${known.join(' ')}`);
+    throw new CommandFailure(
+      'usage',
+      `--property ${other}: unsupported property; the supported properties are ${known.join(' ')}`,
+    );
 }

@@ -31,30 +31,30 @@ test.each([
 
 // biome-ignore format: what was typed, what is said
 test.each([
-  ['kafka-topics.sh --list --zookeeper z:1', /^kafka-topics.sh --zookeeper: not known here; there are --create .* --bootstrap-server/],
-  ['kafka-topics.sh --topic', /^kafka-topics.sh --topic: give it a value$/],
+  ['kafka-topics.sh --list --zookeeper z:1', /^kafka-topics.sh --zookeeper: unsupported option; the supported options are --create .* --bootstrap-server/],
+  ['kafka-topics.sh --topic', /^kafka-topics.sh --topic requires a value$/],
   ['kafka-topics.sh --create', /^--topic is missing$/],
-  ['kafka-topics.sh --list --create', /^what to do\? Give one of --create /],
-  ['kafka-console-producer.sh --topic a --property schema.registry.url=x', /^--property schema.registry.url: not known here/],
+  ['kafka-topics.sh --list --create', /^give exactly one action: --create /],
+  ['kafka-console-producer.sh --topic a --property schema.registry.url=x', /^--property schema.registry.url: unsupported property/],
   ['kafka-consumer-groups.sh --reset-offsets --group a --all-topics --to-earliest --dry-run --execute', /^--dry-run and --execute contradict/],
   ['kafka-consumer-groups.sh --delete --group a --dry-run', /^--dry-run does not apply to --delete$/],
   ['kafka-consumer-groups.sh --delete --group a --topic web', /^--topic does not apply to --delete$/],
   ['kafka-consumer-groups.sh --delete-offsets --group a --topic web --dry-run', /^--dry-run does not apply to --delete-offsets$/],
-  ['kafka-consumer-groups.sh --delete-offsets --group a --group b --topic web', /^--group: give it once$/],
-  ['kafka-topics.sh --delete --topic a --topic b', /^--topic: give it once$/],
-  ['kafka-topics.sh --create --topic a --topic b', /^--topic: give it once$/],
+  ['kafka-consumer-groups.sh --delete-offsets --group a --group b --topic web', /^--group can be given only once$/],
+  ['kafka-topics.sh --delete --topic a --topic b', /^--topic can be given only once$/],
+  ['kafka-topics.sh --create --topic a --topic b', /^--topic can be given only once$/],
   ['kafka-topics.sh --alter --topic a --partitions 2 --config a=b', /^--config does not apply to --alter$/],
   ['kafka-topics.sh --list --bootstrap-server a:1 --broker-list b:1', /^--bootstrap-server and --broker-list contradict/],
-  ['kafka-console-producer.sh --topic a --topic b', /^--topic: give it once$/],
-  ['kafka-console-producer.sh --topic a --property parse.key=yes', /^--property parse.key=yes: give it true or false$/],
-  ['kafka-console-consumer.sh --topic a --topic b', /^--topic: give it once$/],
+  ['kafka-console-producer.sh --topic a --topic b', /^--topic can be given only once$/],
+  ['kafka-console-producer.sh --topic a --property parse.key=yes', /^--property parse.key=yes: expected true or false$/],
+  ['kafka-console-consumer.sh --topic a --topic b', /^--topic can be given only once$/],
   ['kafka-console-consumer.sh --topic a --group a --consumer-property group.id=b', /^--group a and group.id=b contradict/],
   ['kafka-configs.sh --alter --entity-type brokers --entity-name 1 --entity-default --add-config a=b', /one --entity-name or --entity-default for each --entity-type/],
   ['kafka-configs.sh --alter --entity-type brokers --entity-name= --add-config a=b', /^--entity-name is empty/],
   ['kafka-configs.sh --alter --entity-type topics --entity-name a --entity-type groups --entity-name b --add-config a=b', /^only users and clients can be combined/],
   ['kafka-configs.sh --describe --topic a --add-config a=b', /^--add-config does not apply to --describe$/],
-  ['kafka-configs.sh --alter --user a --add-confg=SCRAM-SHA-512=[password=a-secret]', /^kafka-configs.sh --add-confg: not known here/],
-  ['kafka-dump-log.sh --files a', /^no kafka-dump-log.sh here; there are kafka-topics.sh /],
-])('%s is refused in one line', (typed, said) => {
+  ['kafka-configs.sh --alter --user a --add-confg=SCRAM-SHA-512=[password=a-secret]', /^kafka-configs.sh --add-confg: unsupported option/],
+  ['kafka-dump-log.sh --files a', /^kafka-dump-log.sh is not supported; the supported tools are kafka-topics.sh /],
+])('%s is rejected in one line', (typed, said) => {
   expect(() => translate(typed.split(' '))).toThrow(said);
 });

@@ -20,7 +20,8 @@ const tools: Readonly<Record<string, Tool>> = {
 /** Translates a command line of Kafka's, whose first word is the tool. Throws a CommandFailure. */
 export function translate([name = '', ...words]: readonly string[]): Translation {
   const tool = tools[name];
-  if (tool === undefined) throw usage(`no ${name} here; there are ${Object.keys(tools).join(' ')}`);
+  if (tool === undefined)
+    throw usage(`${name} is not supported; the supported tools are ${Object.keys(tools).join(' ')}`);
   const given = new KafkaOptions(name, { ...tool, values: [...tool.values, ...CONNECTION_OPTIONS] }, words);
   given.rejectTogether('bootstrap-server', 'broker-list');
   const bootstrap = given.value('bootstrap-server') ?? given.value('broker-list');

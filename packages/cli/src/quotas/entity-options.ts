@@ -47,7 +47,9 @@ export function requiredEntity(args: Arguments<typeof entityOptions>): QuotaEnti
   const entity = entityIn(args);
   const parts = entityParts(entity);
   const fault =
-    parts.length === 0 ? 'for whom? Give --for-user, --for-client, --for-ip or a default' : entityFault(parts);
+    parts.length === 0
+      ? 'an entity is missing; give --for-user, --for-client, --for-ip or one of the --default options'
+      : entityFault(parts);
   if (fault !== undefined) throw new CommandFailure('usage', fault);
   return entity;
 }

@@ -18,15 +18,16 @@ export function parseLimits(entity: QuotaEntity, texts: readonly string[]): Quot
 
 function parseLimit(text: string): [key: string, limit: number] {
   const [, key, amount = ''] = /^([^=]+)=(.+?)(?:\/s| ?%)?$/.exec(text) ?? [];
-  if (key === undefined) throw new CommandFailure('usage', `${text}: write a limit as producer_byte_rate=10MB`);
+  if (key === undefined)
+    throw new CommandFailure('usage', `${text}: expected name=limit, such as producer_byte_rate=10MB`);
   const fault = quotaKeyFault(key);
   if (fault !== undefined) throw new CommandFailure('usage', fault);
   if (countsBytes(key) || key === 'connection_creation_rate') rejectThousandsSeparator(text, amount);
   try {
     if (countsBytes(key)) return [key, parseByteSize(key, amount)];
   } catch {
-    throw new CommandFailure('usage', `${text}: write bytes a second as 20MB, 20MiB or a number`);
+    throw new CommandFailure('usage', `${text}: expected bytes per second, such as 20MB or 20MiB`);
   }
-  if (Number.isNaN(Number(amount))) throw new CommandFailure('usage', `${text}: give it a number`);
+  if (Number.isNaN(Number(amount))) throw new CommandFailure('usage', `${text}: expected a number`);
   return [key, Number(amount)];
 }

@@ -29,7 +29,7 @@ export async function awaitReassignments(cluster: Cluster, moves: readonly Reass
     lost = open.some(isListed) ? 0 : lost + 1;
     if (lost < UNLISTED_POLLS_MAX) continue;
     const names = open.map(({ topic, partition }) => `${topic}-${partition}`).join(', ');
-    throw new CommandFailure('failed', `no longer on the way: ${names}; somebody called it off or moved it elsewhere`);
+    throw new CommandFailure('failed', `the reassignment of ${names} was canceled or replaced by another client`);
   }
 }
 

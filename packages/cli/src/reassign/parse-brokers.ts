@@ -4,6 +4,6 @@ import { CommandFailure } from '../command-failure.ts';
 export function parseBrokers(option: string, text: string): number[] {
   const ids = text.split(',').map((part) => (/^\d+$/.test(part.trim()) ? Number(part) : Number.NaN));
   if (ids.includes(Number.NaN) || new Set(ids).size < ids.length)
-    throw new CommandFailure('usage', `--${option} ${text}: name each broker once, by its id: 1,2,3`);
+    throw new CommandFailure('usage', `--${option} ${text}: expected distinct broker ids, such as 1,2,3`);
   return ids;
 }

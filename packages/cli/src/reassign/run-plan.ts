@@ -41,15 +41,14 @@ export async function runPlan(
   args: ReassignArguments,
 ): Promise<number> {
   const rate = parseRate(args.throttle);
-  if (args.wait && !args.execute)
-    throw new CommandFailure('usage', '--wait without --execute: there is nothing to wait for');
+  if (args.wait && !args.execute) throw new CommandFailure('usage', '--wait requires --execute');
   for (const note of await validateReassignments(cluster, moves)) printNotice(note);
   const say = (line: string) => void (args.json || printLine(line));
   const planned = await plannedRows(cluster, moves);
   const size = sizeOf(planned);
   if (moves.length === 0 || !args.execute) {
     printReassignments(planned, args);
-    say(moves.length === 0 ? 'nothing to move' : `${size} to copy; --execute does it`);
+    say(moves.length === 0 ? 'nothing to move' : `${size} to copy; add --execute to start`);
     return 0;
   }
   const applied = rate === undefined ? undefined : await throttle(cluster, moves, rate);
@@ -64,7 +63,9 @@ export async function runPlan(
   const shown = planned.filter((_, index) => begun.includes(moves[index]!));
   if (!args.wait) {
     printReassignments(shown, args);
-    say(`under way; moldau reassign wait shows how far${rate === undefined ? '' : ', and lifts the throttle'}`);
+    say(
+      `started; moldau reassign wait shows the progress${rate === undefined ? '' : ' and removes the throttle at the end'}`,
+    );
     return exitCode;
   }
   const start = performance.now();
@@ -82,7 +83,10 @@ export async function runPlan(
 function parseRate(throttle: string | undefined): number | undefined {
   const rate = throttle === undefined ? undefined : parseByteSize('throttle', throttle);
   if (rate === undefined || rate >= MIN_THROTTLE_RATE) return rate;
-  throw new CommandFailure('usage', `--throttle ${throttle}: these are bytes a second; write 20MB for twenty million`);
+  throw new CommandFailure(
+    'usage',
+    `--throttle ${throttle} is too low: the unit is bytes per second; use a value such as 20MB`,
+  );
 }
 
 function sizeOf(moves: readonly ReassignmentRow[]): string {

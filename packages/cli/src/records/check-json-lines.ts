@@ -25,16 +25,17 @@ function holdRecords(lines: readonly Buffer[]): boolean {
   const at = lines.findIndex((line) => !isBlank(line));
   const first = lines[at]?.toString().trim();
   if (first === undefined) return false;
-  if (first.startsWith('[')) throw formatError("stand in a JSON array; one a line is read, as jq -c '.[]' prints them");
+  if (first.startsWith('['))
+    throw formatError("are in a JSON array; convert it to one record per line with jq -c '.[]'");
   const record = parse(first);
   const { timestamp, ts = timestamp } = (record ?? {}) as Record<string, unknown>;
   const mistake = typeof ts === 'number' ? mistakenTime(ts, Date.now()) : undefined;
-  if (mistake !== undefined) throw formatError(`have times in another unit than ms: ${mistake}`);
+  if (mistake !== undefined) throw formatError(`have timestamps that are not in ms: ${mistake}`);
   if (record !== undefined || !first.startsWith('{')) return true;
   const second = lines.slice(at + 1).find((line) => !isBlank(line));
   if (second === undefined) return false;
   if (parse(second.toString()) === undefined)
-    throw formatError('take several lines each; one a line is read, as jq -c . prints them');
+    throw formatError('span several lines each; convert them to one record per line with jq -c .');
   return true;
 }
 

@@ -22,7 +22,7 @@ export class ExpiredRecords {
     if (this.#count === 0) return undefined;
     const days = this.#retentionMs / DAY_MS;
     const kept = `retention.ms=${this.#retentionMs}${days >= 1 ? ` (${Math.round(days)} days)` : ''}`;
-    const advice = 'message.timestamp.type=LogAppendTime keeps them by arrival';
+    const advice = 'set message.timestamp.type=LogAppendTime to retain them from their arrival';
     return `${this.#count} records are older than ${kept} and will soon be deleted; ${advice}`;
   }
 }

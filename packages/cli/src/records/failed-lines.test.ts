@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FailedLines } from './failed-lines.ts';
 
-test('names every line that failed: a new reason at once, the others together at the end', () => {
+test('reports every failed line: a new reason at once, and the other lines together at the end', () => {
   let written = '';
   const failed = new FailedLines((text) => {
     written += text;

@@ -7,7 +7,7 @@ function split(chunks: readonly string[]): string[] {
   return [...lines, ...splitter.end()].map(String);
 }
 
-test('a record is what stands before each newline, wherever the chunks end', () => {
+test('lines are split at each newline, regardless of chunk boundaries', () => {
   const text = 'one\n\ntwo\r\nthree';
   const lines = ['one', '', 'two\r', 'three'];
   expect(split([text])).toEqual(lines);
@@ -15,7 +15,7 @@ test('a record is what stands before each newline, wherever the chunks end', () 
   for (let cut = 1; cut < text.length; cut++) expect(split([text.slice(0, cut), text.slice(cut)])).toEqual(lines);
 });
 
-test('a newline at the end begins no further line', () => {
+test('a trailing newline does not start another line', () => {
   expect(split(['one\n'])).toEqual(['one']);
   expect(split(['one', '\n'])).toEqual(['one']);
   expect(split([])).toEqual([]);

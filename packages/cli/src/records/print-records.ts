@@ -43,7 +43,7 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
       if (!Number.isFinite(left)) return [];
       throw new CommandFailure(
         'failed',
-        `${maxMessages - left} of ${maxMessages} records came, then none for ${timeoutMs} ms`,
+        `${maxMessages - left} of ${maxMessages} records arrived, then none for ${timeoutMs} ms`,
       );
     }
     unservedSince = undefined;
@@ -78,7 +78,7 @@ function unserved(consumer: Consumer): CommandFailure {
   const names = consumer.unserved.map(({ topic, partition }) => `${topic}-${partition}`).join(', ');
   return new CommandFailure(
     'failed',
-    `nobody serves ${names || 'the topic'}, so there may be more records; moldau doctor tells which brokers are missing`,
+    `no leader is reachable for ${names || 'the topic'}, so the output may be incomplete; run moldau doctor`,
   );
 }
 

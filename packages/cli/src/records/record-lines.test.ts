@@ -14,15 +14,15 @@ async function read(format: 'text' | 'json', ...chunks: readonly (string | Buffe
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 const utf16be = (text: string) => Buffer.from(text, 'utf16le').swap16();
 
-test('the mark of a file is no part of its first line, wherever the chunks end', async () => {
+test('a byte order mark is stripped, regardless of chunk boundaries', async () => {
   const file = Buffer.from('\ufeffk1\tv1\n\ufeffk2\tv2');
   for (let cut = 0; cut <= file.length; cut++)
     expect(await read('text', file.subarray(0, cut), file.subarray(cut))).toEqual(['k1\tv1', '\ufeffk2\tv2']);
   expect(await read('text', '\ufeff')).toEqual([]);
 });
 
-test('text in UTF-16 is refused before its first line', async () => {
-  const marked = 'the records are in UTF-16; iconv -f UTF-16 -t UTF-8 makes them plain';
+test('UTF-16 input is rejected before its first line', async () => {
+  const marked = 'the records are in UTF-16; convert them with iconv -f UTF-16 -t UTF-8';
   for (const file of [utf16('\ufeffřeka\nVltava\n'), utf16be('\ufeffa'), Buffer.from([0xff, 0xfe])]) {
     await expect(read('text', file)).rejects.toThrow(marked);
     await expect(read('json', file)).rejects.toThrow(marked);
@@ -49,21 +49,21 @@ describe('JSON', () => {
   test.each([
     [
       '[{"value":"a"},{"value":"b"}]',
-      "the records stand in a JSON array; one a line is read, as jq -c '.[]' prints them",
+      "the records are in a JSON array; convert it to one record per line with jq -c '.[]'",
     ],
     ['\n[\n{"value":"a"}\n]\n', 'a JSON array'],
-    ['{\n  "value": "a"\n}\n', 'the records take several lines each; one a line is read, as jq -c . prints them'],
-    ['{"value":"a",\n"key":"b"}', 'take several lines each'],
+    ['{\n  "value": "a"\n}\n', 'the records span several lines each; convert them to one record per line with jq -c .'],
+    ['{"value":"a",\n"key":"b"}', 'span several lines each'],
     [
       '{"value":"a","timestamp":1700000000}\n',
-      'in another unit than ms: 1700000000 ms are in the year 1970; 1700000000000 is',
+      'timestamps that are not in ms: 1700000000 ms are in the year 1970; 1700000000000 is',
     ],
-  ])('%j is refused as a whole', async (text, reason) => {
+  ])('%j is rejected as a whole', async (text, reason) => {
     await expect(read('json', text)).rejects.toThrow(reason);
     await expect(read('json', ...text)).rejects.toThrow(reason);
   });
 
-  test('a cause in one line stays with that line', async () => {
+  test('an error in one line does not reject the whole input', async () => {
     for (const lines of [['{"value":"cut of', '{"value":"b"}'], ['user,age', '7,5'], ['{"value":"a"}', '{'], ['{']])
       expect(await read('json', lines.join('\n'))).toEqual(lines);
   });
@@ -72,7 +72,7 @@ describe('JSON', () => {
 test.each([
   ['text', 'one'],
   ['json', '{"value":"one"}'],
-] as const)('a first line of %s that arrives alone is given at once', async (format, line) => {
+] as const)('a first line of %s that arrives alone is yielded at once', async (format, line) => {
   const { promise: never, resolve } = Promise.withResolvers<void>();
   async function* slow(): AsyncGenerator<Buffer> {
     yield Buffer.from(`${line}\n`);

@@ -49,7 +49,7 @@ function byteOrderMarkLength(head: Buffer): number {
   const isUtf16 = encoding.startsWith('utf-16') && (hadMark || isPlainText(text, end >= 0));
   if (!isUtf16) return hadMark ? 3 : 0;
   const name = hadMark ? 'UTF-16' : encoding.toUpperCase();
-  throw new CommandFailure('rejected', `the records are in UTF-16; iconv -f ${name} -t UTF-8 makes them plain`);
+  throw new CommandFailure('rejected', `the records are in UTF-16; convert them with iconv -f ${name} -t UTF-8`);
 }
 
 /** Binary records, such as small integers, can look like UTF-16 without a byte order mark. */

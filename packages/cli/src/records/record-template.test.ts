@@ -23,6 +23,6 @@ test('a template names fields as kcat does and makes one line', () => {
   expect(() => recordTemplate('%q')).toThrow('no %q');
 });
 
-test('values come as they are, each with a newline after it', () => {
+test('values are printed unchanged, each followed by a newline', () => {
   expect(valueLines([record, { ...record, value: null }, record]).toString('latin1')).toBe('\xffA\n\n\xffA\n');
 });

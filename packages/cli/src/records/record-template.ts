@@ -19,14 +19,17 @@ const fields: Readonly<Record<string, (record: ConsumerRecord) => string | numbe
 /** Compiles a template such as `%k %s` to a record formatter. Throws a CommandFailure for an unknown letter. */
 export function recordTemplate(template: string): (record: ConsumerRecord) => Buffer {
   if (!template.includes('%'))
-    throw new CommandFailure('usage', `--format ${template}: value, json, or a template as %k %s`);
+    throw new CommandFailure('usage', `--format ${template}: expected value, json, or a template such as '%k %s'`);
   const parts = [...template.replace(/\\n$/, '').matchAll(/%(.?)|\\(x[0-7][\da-f]|.)|[^%\\]+|\\$/gis)].map(
     ([text, letter, escaped]) => {
       if (escaped !== undefined) return () => escapedCharacter(escaped) ?? escaped;
       if (letter === undefined) return () => text;
       const field = fields[letter];
       if (field !== undefined) return field;
-      throw new CommandFailure('usage', `--format: no %${letter}; there are %${Object.keys(fields).join(' %')}`);
+      throw new CommandFailure(
+        'usage',
+        `--format: unknown field %${letter}; the fields are %${Object.keys(fields).join(' %')}`,
+      );
     },
   );
   return (record) => Buffer.concat([...parts.map((part) => bytesOf(part(record))), Buffer.from('\n')]);

@@ -14,7 +14,7 @@ async function fromWindows(...lines: readonly string[]): Promise<boolean> {
   return (await sendLines(producer, { lines: input(), toRecord, failed, expired: new ExpiredRecords(1) })).fromWindows;
 }
 
-test('tells files whose every line ends with a carriage return', async () => {
+test('detects files in which every line ends with a carriage return', async () => {
   expect(await fromWindows('a\r', 'b\r')).toBe(true);
   expect(await fromWindows('a\r', 'b')).toBe(true); // without a newline at the end
   expect(await fromWindows('a\r', 'b', 'c\r')).toBe(false);
@@ -22,7 +22,7 @@ test('tells files whose every line ends with a carriage return', async () => {
   expect(await fromWindows()).toBe(false);
 });
 
-test('counts the records that are past their time', () => {
+test('counts the records that are older than the retention', () => {
   const expired = new ExpiredRecords(7 * 86_400_000);
   expired.observe(Date.now());
   expired.observe(-1);

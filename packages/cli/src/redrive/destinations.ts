@@ -40,8 +40,8 @@ export async function findDestinations(
   await consumer.close();
   if (stray !== undefined) {
     const position = `${topic}-${stray.partition} offset ${stray.offset}`;
-    const what = `the record at ${position} does not say which other topic it came from (x-original-topic)`;
-    throw new CommandFailure('rejected', `${what}; --to TOPIC sends all of them there`);
+    const what = `the record at ${position} has no x-original-topic header that names another topic`;
+    throw new CommandFailure('rejected', `${what}; use --to TOPIC to send all records to one topic`);
   }
   const found = Array.from(counts, async ([name, count]) => {
     return [name!, { ...(await findTopic(cluster, name!)), ...count }] as const;

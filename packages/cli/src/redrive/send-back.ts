@@ -53,7 +53,7 @@ export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outco
       const failures = new Map<ConsumerRecord, MoldauError>();
       const whole = records.filter((record) => {
         const omission = describeOmission(record);
-        if (omission !== undefined) printNotice(`moldau: ${positionOf(record)} stays: ${omission}`);
+        if (omission !== undefined) printNotice(`moldau: ${positionOf(record)} was skipped: ${omission}`);
         return omission === undefined;
       });
       outcome.rejected += records.length - whole.length;
@@ -65,7 +65,7 @@ export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outco
       outcome.sent += whole.length - failures.size;
       for (const [record, { retriable, message }] of failures) {
         if (retriable) continue;
-        printNotice(`moldau: ${positionOf(record)} stays: ${message}`);
+        printNotice(`moldau: ${positionOf(record)} was skipped: ${message}`);
         outcome.rejected++;
         failures.delete(record);
       }
@@ -118,7 +118,9 @@ function offsetsToCommit(records: readonly ConsumerRecord[], failures: Failures)
 function stopped(records: readonly ConsumerRecord[], failures: Failures): CommandFailure {
   const first = records.find((record) => failures.has(record))!;
   const behind = records.filter(({ partition, offset }) => partition === first.partition && offset > first.offset);
-  const again = behind.some((record) => !failures.has(record)) ? '; the next time some records behind it go twice' : '';
+  const again = behind.some((record) => !failures.has(record))
+    ? '; the next run will send some later records a second time'
+    : '';
   return new CommandFailure('failed', `${positionOf(first)}: ${failures.get(first)!.message}${again}`);
 }
 

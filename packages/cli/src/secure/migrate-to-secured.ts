@@ -24,7 +24,7 @@ export async function migrateToSecured(directory: string, report: (line: string)
     writeStage(directory, 'migrating');
   }
   if (securityStage(directory) === 'migrating') {
-    await restartEach(directory, ({ id }) => report(`node ${id} proves itself to the others`));
+    await restartEach(directory, ({ id }) => report(`node ${id} authenticates to its peers`));
     await using client = await connectTo(directory, broker);
     for (const user of [ADMIN, PROMETHEUS]) await client.admin.setUser(user, passwordOf(directory, user));
     writeClientFiles(directory);
@@ -66,7 +66,7 @@ async function untilInSync(directory: string, node: ClusterNode): Promise<void> 
   }
   throw new CommandFailure(
     'failed',
-    `node ${node.id} is not in sync after ${IN_SYNC_MS / 1000} s; when it is, moldau secure --dir ${shellWord(directory)} goes on`,
+    `node ${node.id} is not in sync after ${IN_SYNC_MS / 1000} s; once it is, continue with moldau secure --dir ${shellWord(directory)}`,
   );
 }
 

@@ -68,7 +68,7 @@ function authorityOf(directory: string, nodes: readonly ClusterNode[]): KeyAndCe
   if (nodes.some(({ id }) => existsSync(keystore(id))))
     throw new CommandFailure(
       'rejected',
-      `${missing} is gone; put it back, or stop the cluster, remove ${folder}/*.pem and give --renew for a new authority`,
+      `${missing} is missing; restore it, or stop the cluster, remove ${folder}/*.pem and run moldau secure --renew to create a new CA`,
     );
   const made = newAuthority({ name: `Moldau ${randomBytes(4).toString('hex')}`, days: AUTHORITY_DAYS });
   replace(authorityKey, made.key, OWNER_ONLY);

@@ -11,8 +11,8 @@ test.each([
   expect(parseByteSize('throttle', text)).toBe(bytes);
 });
 
-test.each(['', 'MB', '-1', '20 MB', '5iB', '3 apples'])("'%s' is refused", (text) => {
-  expect(() => parseByteSize('throttle', text)).toThrow('write a size as 20MB');
+test.each(['', 'MB', '-1', '20 MB', '5iB', '3 apples'])("'%s' is rejected", (text) => {
+  expect(() => parseByteSize('throttle', text)).toThrow('expected a size such as 20MB');
 });
 
 test('sizes are shown in the unit that fits', () => {

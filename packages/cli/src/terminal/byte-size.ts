@@ -12,6 +12,9 @@ export function parseByteSize(option: string, text: string): number {
   const [, number, unit = '', binary] = /^(\d+(?:\.\d+)?)(?:([kmgt]?)(i)?b?)$/i.exec(text) ?? [];
   const factor = (binary === undefined ? UNITS : BINARY_UNITS)[unit.toLowerCase()];
   if (number === undefined || factor === undefined)
-    throw new CommandFailure('usage', `--${option} ${text}: write a size as 20MB, 20MiB or in bytes`);
+    throw new CommandFailure(
+      'usage',
+      `--${option} ${text}: expected a size such as 20MB or 20MiB, or a number of bytes`,
+    );
   return Math.round(Number(number) * factor);
 }

@@ -5,6 +5,6 @@ import { printNotice } from './print.ts';
 export function noteWithoutEffect(settings: Readonly<Record<string, string>>): void {
   for (const [name, value] of Object.entries(settings)) {
     const reason = reasonWithoutEffect(name);
-    if (reason !== undefined) printNotice(`${name}=${value} changes nothing so far: ${reason}`);
+    if (reason !== undefined) printNotice(`${name}=${value} has no effect: ${reason}`);
   }
 }

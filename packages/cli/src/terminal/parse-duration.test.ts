@@ -13,8 +13,8 @@ test.each([
   expect(parseDuration('timeout', text)).toBe(ms);
 });
 
-test.each(['', 's', '5 s', '-1s', '3w', 'P', 'P1M', 'PT', 'P1D2H'])("'%s' is refused", (text) => {
-  expect(() => parseDuration('timeout', text)).toThrow('write a time as');
+test.each(['', 's', '5 s', '-1s', '3w', 'P', 'P1M', 'PT', 'P1D2H'])("'%s' is rejected", (text) => {
+  expect(() => parseDuration('timeout', text)).toThrow('expected a duration such as');
 });
 
 test('durations are shown in the unit that fits', () => {

@@ -8,6 +8,7 @@ export { formatDuration } from '@moldau/operations';
 export function parseDuration(option: string, text: string): number {
   rejectThousandsSeparator(`--${option} ${text}`, text);
   const ms = durationOf(text);
-  if (ms === undefined) throw new CommandFailure('usage', `--${option} ${text}: write a time as 500ms, 15s or 2m`);
+  if (ms === undefined)
+    throw new CommandFailure('usage', `--${option} ${text}: expected a duration such as 500ms, 15s or 2m`);
   return ms;
 }

@@ -14,7 +14,7 @@ export function parseWholeNumber(option: string, text: string, max = Number.MAX_
   // An unset shell variable leaves an empty word, which is not 0.
   const value = text.trim() === '' ? Number.NaN : Number(text);
   if (!Number.isSafeInteger(value) || value < 0)
-    throw new CommandFailure('usage', `--${option}: give it a whole number`);
-  if (value > max) throw new CommandFailure('usage', `--${option} ${value}: it can be ${max} at most`);
+    throw new CommandFailure('usage', `--${option}: expected a non-negative integer`);
+  if (value > max) throw new CommandFailure('usage', `--${option} ${value}: the maximum is ${max}`);
   return value;
 }

@@ -13,6 +13,6 @@ export function parsePosition(option: string, text: string): 'beginning' | 'end'
   const position = positions[text];
   if (position !== undefined) return position;
   if (/^\d/.test(text)) return { timestamp: parseTime(option, text) };
-  const forms = 'give beginning, end, a number, or a time as 2026-01-31T12:00 in UTC';
+  const forms = 'expected beginning, end, a number, or a UTC time such as 2026-01-31T12:00';
   throw new CommandFailure('usage', `--${option} ${text}: ${forms}`);
 }

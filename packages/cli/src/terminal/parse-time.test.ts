@@ -17,11 +17,11 @@ test.each([
 ])('%s is the same time on every machine', (text, time) => expect(parseTime('at', text)).toBe(time));
 
 test.each(['-1', 'foo 3', '12:00', '2026-13-40', '2026-01-31T25:00', '31.1.2026', '2026-1-31', ''])(
-  "'%s' is none",
+  "'%s' is rejected",
   (text) => expect(() => parseTime('at', text)).toThrow(`--at ${text}: give a time as`),
 );
 
-test('days that do not exist are refused', () => {
+test('days that do not exist are rejected', () => {
   for (const text of ['2026-02-30', '2026-02-29T12:00Z'])
     expect(() => timeOf(text, Date.now())).toThrow('2026-02 has 28 days');
   expect(() => timeOf('2026-04-31', Date.now())).toThrow('2026-04 has 30 days');

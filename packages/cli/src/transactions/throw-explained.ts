@@ -6,14 +6,11 @@ export function throwExplained(transactionalId: string): (error: unknown) => nev
   return (error) => {
     if (!(error instanceof MoldauError)) throw error;
     if (error.error === 'TRANSACTIONAL_ID_NOT_FOUND')
-      throw new CommandFailure(
-        'rejected',
-        `no transactional id '${transactionalId}'; moldau transactions list names all`,
-      );
+      throw new CommandFailure('rejected', `no transactional id '${transactionalId}'; see moldau transactions list`);
     if (error.error === 'COORDINATOR_NOT_AVAILABLE')
       throw new CommandFailure(
         'failed',
-        `nobody coordinates '${transactionalId}' at the moment; moldau doctor tells which brokers are missing`,
+        `the transaction coordinator of '${transactionalId}' is not available; run moldau doctor`,
       );
     throw error;
   };

@@ -26,13 +26,17 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const acls = aclCombinations(args).map((acl) => {
     const { principal, operation, resourceType, resourceName = '' } = acl;
-    if (principal === undefined) throwUsage('for whom? Give --allow or --deny, as --allow User:alice');
-    if (operation === undefined) throwUsage('to do what? Give --operation, as --operation read');
-    if (resourceType === undefined) throwUsage('on what? Give --topic, --group, --transactional-id or --cluster');
+    if (principal === undefined)
+      throwUsage('a principal is missing; give --allow or --deny, such as --allow User:alice');
+    if (operation === undefined) throwUsage('an operation is missing; give --operation, such as --operation read');
+    if (resourceType === undefined)
+      throwUsage('a resource is missing; give --topic, --group, --transactional-id or --cluster');
     if (args.prefixed && (resourceName === '*' || resourceType === 'cluster'))
-      throwUsage('--prefixed is for the beginning of a name, not for * or the cluster');
+      throwUsage('--prefixed cannot be used with * or --cluster');
     if (resourceType === 'topic' && /.\*$/.test(resourceName))
-      throwUsage(`no topic has a * in its name; write --topic ${shellWord(resourceName.slice(0, -1))} --prefixed`);
+      throwUsage(
+        `a topic name cannot contain *; for a prefix, use --topic ${shellWord(resourceName.slice(0, -1))} --prefixed`,
+      );
     return aclInWords(aclFromWords(acl as NewAcl));
   });
   checkNewAcls(acls);

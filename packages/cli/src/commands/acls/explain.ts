@@ -29,7 +29,7 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<number> {
   const [resource, ...more] = resourcesOf(args);
   if (resource === undefined || more.length > 0)
-    throw new CommandFailure('usage', 'about what? Give one of --topic, --group, --transactional-id and --cluster');
+    throw new CommandFailure('usage', 'give exactly one resource: --topic, --group, --transactional-id or --cluster');
   const principal = parsePrincipal('principal', args.principal);
   const query = { principal, operation: parseOperation(args.operation), ...resource, host: args.host };
   await using cluster = await connectCluster(args);
@@ -43,21 +43,21 @@ function printExplanation(explanation: ExplainedAccess, request: Acl, change: st
   const { allowed, rule, entry, covering, principals } = explanation;
   const what = request.resourceType === 'cluster' ? 'the cluster' : `${request.resourceType} ${request.resourceName}`;
   const reasons = {
-    NoAuthorizer: 'this cluster checks no rights: authorizer.class.name is not set',
-    SuperUser: 'it is one of super.users',
-    MatchingAcl: `of the entry ${entry && aclAsOptions(entry)}`,
-    DefaultAllow: 'no entry covers the name, and allow.everyone.if.no.acl.found is true',
-    DefaultDeny: 'no entry allows it',
+    NoAuthorizer: 'this cluster has no authorizer: authorizer.class.name is not set',
+    SuperUser: 'the principal is in super.users',
+    MatchingAcl: `of the ACL ${entry && aclAsOptions(entry)}`,
+    DefaultAllow: 'no ACL covers the resource, and allow.everyone.if.no.acl.found is true',
+    DefaultDeny: 'no ACL allows it',
   };
   const lines = [
-    `${allowed ? 'allowed' : 'refused'}: ${request.operation} on ${what} for ${principals.join(' with ')}`,
+    `${allowed ? 'allowed' : 'denied'}: ${request.operation} on ${what} for ${principals.join(' with ')}`,
     `because ${reasons[rule]}`,
     ...(request.host === '*' && covering.some(({ host }) => host !== '*')
-      ? ['entries for single hosts count only with --host']
+      ? ['ACLs for specific hosts are considered only with --host']
       : []),
     ...(explanation.warning === undefined ? [] : [`warning: ${explanation.warning}`]),
     ...(change === null ? [] : [`to change that: ${change}`]),
-    ...(covering.length === 0 ? [] : ['', `entries that cover ${what}:`]),
+    ...(covering.length === 0 ? [] : ['', `ACLs that cover ${what}:`]),
   ];
   for (const line of lines) printLine(line);
   printAcls(covering, { json: false });

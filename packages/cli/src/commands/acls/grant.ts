@@ -47,13 +47,13 @@ export async function run(args: Arguments<typeof options, { readonly template: s
   await using cluster = await connectCluster(args);
   await cluster.admin.addAcls(acls);
   printAcls(acls, args);
-  if (reassignments) printNotice(`moldau: with alter on the cluster ${principal} can also change ACLs and users`);
+  if (reassignments) printNotice(`moldau: with Alter on the cluster, ${principal} can also change ACLs and users`);
 }
 
 function parseTemplate(text: string): TemplateName {
   if (Object.hasOwn(TEMPLATES, text)) return text as TemplateName;
   const names = Object.keys(TEMPLATES);
   const nearest = nearestName(text, names);
-  const help = nearest ? `did you mean ${nearest}?` : `there are ${names.join(', ')}`;
+  const help = nearest ? `did you mean ${nearest}?` : `the templates are ${names.join(', ')}`;
   throw new CommandFailure('usage', `there is no template '${text}'; ${help}`);
 }

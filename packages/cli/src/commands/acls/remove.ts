@@ -20,13 +20,13 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const given = aclCombinations(args, storedPrincipal);
   const isEverything = Object.keys(given[0]!).length === 0;
   if (isEverything !== args.all)
-    throw new CommandFailure('usage', 'say which entries, as --principal User:alice; or --all and nothing else');
+    throw new CommandFailure('usage', 'give either a filter, such as --principal User:alice, or --all alone');
   const filters = given.map((filter) =>
     filter.resourceName === undefined ? filter : { pattern: 'literal', ...filter },
   );
   await using cluster = await connectCluster(args);
   const removed = await cluster.admin.removeAcls(filters);
   if (removed.length === 0) aclCombinations(args); // throws for a mistyped principal
-  if (removed.length === 0 && !args.json) process.stderr.write('moldau: no entry fits; see moldau acls list\n');
+  if (removed.length === 0 && !args.json) process.stderr.write('moldau: no ACL matches; see moldau acls list\n');
   printAcls(removed, args);
 }

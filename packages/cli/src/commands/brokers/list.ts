@@ -22,7 +22,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     cluster.admin.metadata({ internal: true }),
     hasQuorum(cluster, QUORUM_MS),
   ]);
-  if (!hasActiveController) process.stderr.write('no active controller: brokers may have another state by now\n');
+  if (!hasActiveController) process.stderr.write('no active controller: the broker states may be out of date\n');
   const loads = new BrokerLoads();
   for (const { partitions } of topics) for (const partition of partitions) loads.add(partition);
   const brokers = loads.rows(known);

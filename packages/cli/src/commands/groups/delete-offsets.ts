@@ -29,6 +29,10 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   const deleted = results.filter(
     (entry) => entry.error === undefined && committed.has(topicPartitionName(entry)),
   ).length;
-  printLine(deleted === 0 ? `group '${group}' had no offsets there` : `deleted the offsets of ${deleted} partitions`);
+  printLine(
+    deleted === 0
+      ? `group '${group}' had no offsets for these partitions`
+      : `deleted the offsets of ${deleted} partitions`,
+  );
   return failed.length === 0 ? 0 : Exit.failed;
 }

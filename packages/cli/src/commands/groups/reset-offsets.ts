@@ -76,16 +76,19 @@ interface GroupPlan {
 /** Resets the offsets of groups that have no members. No group is changed unless the plans of all of them are valid. */
 export async function run(args: Reset): Promise<number> {
   const groups = [...new Set([args.group, ...args.andGroup])];
-  if (groups.includes('')) throw new CommandFailure('usage', "group '': give it a name");
+  if (groups.includes('')) throw new CommandFailure('usage', 'the group id must not be empty');
   const targetOf = parseTarget(args);
   const targets = groups.map((group) => ({ group, target: targetOf(group) }));
   if (args.topic.map(parseTopic).length === 0 && args.fromFile === undefined && !args.allTopics)
-    throw new CommandFailure('usage', 'which partitions? Give --topic TOPIC, --topic TOPIC:0,1, or --all-topics');
+    throw new CommandFailure(
+      'usage',
+      'no partitions are selected; give --topic TOPIC, --topic TOPIC:0,1, or --all-topics',
+    );
   await using cluster = await connectCluster(args);
   const plans: GroupPlan[] = [];
   for (const { group, target } of targets) plans.push({ group, planned: await plan(cluster, group, target, args) });
   if (args.execute) return await execute(cluster, plans, args);
-  show(plans, args, 'nothing was changed; --execute does it');
+  show(plans, args, 'nothing was changed; add --execute to apply the plan');
   return 0;
 }
 
@@ -100,11 +103,11 @@ async function plan(cluster: Cluster, group: string, target: ResetTarget, args: 
   if (partitions.length === 0)
     throw new CommandFailure(
       'rejected',
-      `group '${group}' has no offsets there yet; --topic TOPIC names where to begin`,
+      `group '${group}' has no offsets for the selected partitions; select a topic with --topic TOPIC`,
     );
   const before = new Map(Array.from(committed, ([name, { offset }]) => [name, offset]));
   const planned = await planReset(cluster, partitions, before, target);
-  if (isNew) printNotice(`there is no group '${group}' yet${args.execute ? '; it is made' : ''}`);
+  if (isNew) printNotice(`there is no group '${group}' yet${args.execute ? '; it will be created' : ''}`);
   return planned;
 }
 
@@ -182,7 +185,7 @@ function parseTarget(args: Reset): (group: string) => ResetTarget {
   if (target !== undefined && others.length === 0) return target;
   const ways =
     '--to-earliest, --to-latest, --to-current, --to-offset, --shift-by, --to-datetime, --by-duration, --from-file';
-  throw new CommandFailure('usage', `where to? Give one of ${ways}`);
+  throw new CommandFailure('usage', `give exactly one of ${ways}`);
 }
 
 /** The file may be a pipe, so it is read once for all groups. */
@@ -202,5 +205,5 @@ function after(timestamp: number): ResetTarget {
 function parseShift(text: string): number {
   const by = /^[+-]?\d+$/.test(text) ? Number(text) : Number.NaN;
   if (Number.isSafeInteger(by)) return by;
-  throw new CommandFailure('usage', `--shift-by ${text}: give a whole number, as 100 or -100`);
+  throw new CommandFailure('usage', `--shift-by ${text}: expected an integer, such as 100 or -100`);
 }

@@ -66,7 +66,7 @@ function parseRequest(line: string, names: ReadonlySet<string>, method: string):
   try {
     request = Object(JSON.parse(line)) as object;
   } catch {
-    throw new CommandFailure('usage', `the request is no JSON: ${line}`);
+    throw new CommandFailure('usage', `the request is not valid JSON: ${line}`);
   }
   const unknown = Object.keys(request).find((name) => !names.has(name));
   if (unknown === undefined) return request;

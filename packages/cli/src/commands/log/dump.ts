@@ -32,7 +32,7 @@ export async function run(args: Arguments<typeof options, { readonly path: strin
 /** Returns the file itself, or the printable files in a replica's directory. */
 function filesOf(path: string): string[] {
   if (!existsSync(path))
-    throw new CommandFailure('rejected', `no ${path}; name a segment or the directory of a replica`);
+    throw new CommandFailure('rejected', `${path} does not exist; give a segment file or the directory of a replica`);
   const files = statSync(path).isDirectory()
     ? readdirSync(path)
         .sort()
@@ -40,5 +40,5 @@ function filesOf(path: string): string[] {
     : [path];
   const known = files.filter((file) => dumpOf(file) !== undefined);
   if (known.length > 0) return known;
-  throw new CommandFailure('rejected', `${path} holds no log; a replica's directory is named like web-0`);
+  throw new CommandFailure('rejected', `${path} contains no log files; a replica's directory has a name such as web-0`);
 }

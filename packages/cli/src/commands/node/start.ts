@@ -16,6 +16,6 @@ export const help: Help = {
 /** Returns when the node is unfenced. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, cluster, node } = namedNode(args);
-  if (isRunning(node)) throw new CommandFailure('rejected', `node ${node.id} runs already, pid ${node.pid}`);
+  if (isRunning(node)) throw new CommandFailure('rejected', `node ${node.id} is already running, pid ${node.pid}`);
   for (const warning of await restartNode(directory, cluster, node)) printNotice(`warning: ${warning}`);
 }

@@ -27,6 +27,6 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
   if (present === undefined) rejectTypedUser(args);
   const gone = Object.entries(present?.limits ?? {}).filter(([key]) => names.length === 0 || names.includes(key));
   if (gone.length > 0) await cluster.admin.alterQuotas(entity, { remove: gone.map(([key]) => key as QuotaKey) });
-  else if (!args.json) process.stderr.write('moldau: no such limit is set; see moldau quotas list\n');
+  else if (!args.json) process.stderr.write('moldau: no such quota is set; see moldau quotas list\n');
   printQuotas(gone.length === 0 ? [] : [{ entity, limits: Object.fromEntries(gone) }], args);
 }

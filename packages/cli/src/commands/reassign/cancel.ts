@@ -20,13 +20,13 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
     name === move.topic || name === `${move.topic}-${move.partition}`;
   const idle = names.find((name) => !moves.some(isNamed(name)));
   if (idle !== undefined)
-    throw new CommandFailure('rejected', `${idle} is not being moved; moldau reassign list shows what is`);
+    throw new CommandFailure('rejected', `${idle} has no reassignment in progress; see moldau reassign list`);
   const called = names.length === 0 ? moves : moves.filter((move) => names.some((name) => isNamed(name)(move)));
   const wanted = called.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
   const results = wanted.length === 0 ? [] : await cluster.admin.alterPartitionReassignments(wanted);
   const failed = results.filter(({ error }) => error !== undefined);
   for (const { error } of failed) printNotice(`moldau: ${error?.message}`);
   await removeThrottle(cluster);
-  printLine(`${results.length - failed.length} moves called off`);
+  printLine(`${results.length - failed.length} reassignments canceled`);
   return failed.length === 0 ? 0 : Exit.failed;
 }

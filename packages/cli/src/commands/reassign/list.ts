@@ -23,7 +23,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   );
   if (moves.length === 0) {
     if (args.json) printReassignments([], args);
-    else process.stdout.write('nothing is being moved\n');
+    else process.stdout.write('no reassignment is in progress\n');
     return;
   }
   const before = await copyProgress(cluster, moves);

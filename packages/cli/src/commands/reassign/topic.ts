@@ -22,9 +22,9 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<number> {
   const { name, replicasTo, replicationFactor } = args;
   if (replicasTo === undefined && replicationFactor === undefined)
-    throw new CommandFailure('usage', 'what shall change? Give --replicas-to 1,2,3 or --replication-factor N');
+    throw new CommandFailure('usage', 'nothing to change; give --replicas-to 1,2,3 or --replication-factor N');
   if (replicationFactor !== undefined && !(Number.isInteger(replicationFactor) && replicationFactor > 0))
-    throw new CommandFailure('usage', `--replication-factor ${replicationFactor}: it is a whole number from 1 on`);
+    throw new CommandFailure('usage', `--replication-factor ${replicationFactor}: expected an integer of at least 1`);
   await using cluster = await connectCluster(args);
   await findTopic(cluster, name);
   const brokers = replicasTo === undefined ? undefined : parseBrokers('replicas-to', replicasTo);

@@ -18,5 +18,5 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   }));
   await awaitReassignments(cluster, moves);
   await finish(cluster, moves);
-  process.stdout.write(moves.length === 0 ? 'nothing is being moved\n' : `moved ${moves.length} partitions\n`);
+  process.stdout.write(moves.length === 0 ? 'no reassignment is in progress\n' : `moved ${moves.length} partitions\n`);
 }

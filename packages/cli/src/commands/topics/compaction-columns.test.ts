@@ -3,7 +3,7 @@ import { compactionColumns, compactionFailures } from './compaction-columns.ts';
 
 const never = { dirtyBytes: 0, cleanBytes: 0, lastCompactedMs: -1, savedBytes: 0, error: '' };
 
-test('shows what is left to do, when it was done last, and what that saved', () => {
+test('shows the dirty ratio, the time of the last compaction and the bytes saved', () => {
   const state = { dirtyBytes: 250, cleanBytes: 750, lastCompactedMs: 0, savedBytes: 2_500_000, error: '' };
   expect(compactionColumns(state)).toEqual(['25 %', '1970-01-01T00:00:00.000Z', '2.5 MB']);
   expect(compactionColumns(never)).toEqual(['-', 'never', '0 B']);

@@ -15,7 +15,7 @@ export const help: Help = {
   examples: [['Delete a topic', 'moldau topics delete customers']],
 };
 
-const WHY = 'a client still writes to it, and auto.create.topics.enable lets it make the topic; stop the client first';
+const WHY = 'a client is still producing to it, and auto.create.topics.enable is true; stop the client first';
 
 export async function run(args: Arguments<typeof options, { readonly names: readonly string[] }>): Promise<number> {
   await using cluster = await connectCluster(args);
@@ -23,12 +23,12 @@ export async function run(args: Arguments<typeof options, { readonly names: read
   const results = await cluster.admin.deleteTopics(args.names);
   for (const { name, error } of results) {
     if (error === undefined) printLine(`deleted ${name}`);
-    else if (isUnknown(error)) printNotice(`moldau: no topic '${name}'; moldau topics list names all`);
+    else if (isUnknown(error)) printNotice(`moldau: no topic '${name}'; see moldau topics list`);
     else printNotice(`moldau: ${error.message}`);
   }
   const gone = inUse.filter((topic) => results.some(({ name, error }) => name === topic.name && error === undefined));
   for (const name of await recreatedTopics(cluster, gone))
-    printNotice(`${name} is there again, with default settings: ${WHY}`);
+    printNotice(`${name} was recreated with default settings: ${WHY}`);
   const failed = results.filter(({ error }) => error !== undefined && !(args.ifExists && isUnknown(error)));
   if (failed.length === 0) return 0;
   return results.every(({ error }) => isUnknown(error)) ? Exit.rejected : Exit.failed;

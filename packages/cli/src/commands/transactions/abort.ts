@@ -17,5 +17,5 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   const [before] = await cluster.admin.describeTransactions([args.id]).catch(explain);
   await cluster.admin.abortTransaction(args.id).catch(explain);
   const wasOpen = before!.state === 'Ongoing';
-  printLine(`${wasOpen ? 'aborted' : 'nothing was open in'} ${args.id}; its producer is shut out`);
+  printLine(`${wasOpen ? 'aborted' : 'no transaction was open for'} ${args.id}; its producer is fenced`);
 }

@@ -43,7 +43,7 @@ export async function run(args: Arguments<typeof options, { readonly topic?: str
   if (args.abort) for (const each of hanging) await cluster.admin.abortHangingTransaction(each);
   if (args.json) return printJson({ transactions: hanging });
   if (hanging.length === 0) {
-    printLine(`none hangs; ${open.length} open in ${topicPartitions.length} partitions`);
+    printLine(`no hanging transactions; ${open.length} open in ${topicPartitions.length} partitions`);
     return;
   }
   printTable([
@@ -58,5 +58,5 @@ export async function run(args: Arguments<typeof options, { readonly topic?: str
       args.abort ? 'aborted' : '',
     ]),
   ]);
-  if (!args.abort) process.stdout.write('--abort ends them\n');
+  if (!args.abort) process.stdout.write('add --abort to abort them\n');
 }

@@ -43,7 +43,6 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
 function parseState(text: string): string {
   const letters = (state: string) => state.replace(/\W|_/g, '').toLowerCase();
   const state = STATES.find((each) => letters(each) === letters(text));
-  if (state === undefined)
-    throw new CommandFailure('usage', `--state ${text}: a transaction can be ${STATES.join(', ')}`);
+  if (state === undefined) throw new CommandFailure('usage', `--state ${text}: expected one of ${STATES.join(', ')}`);
   return state;
 }

@@ -49,8 +49,8 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   if (!args.json && generated !== undefined) process.stdout.write(`${generated}\n`);
   await cluster.admin.alterRoles(name, { add: roles });
   if (args.json) return printJson({ name, roles, replaced, ...(generated !== undefined && { password: generated }) });
-  if (replaced) printNotice(`${name} was there already: its password is replaced, and its connections are closed`);
-  else if (!args.keepPassword) printNotice(`${name} can log in`);
+  if (replaced) printNotice(`${name} already existed: its password was replaced, and its connections were closed`);
+  else if (!args.keepPassword) printNotice(`${name} can authenticate`);
   if (roles.length > 0) printNotice(`${name} is a member of ${roles.join(', ')}`);
 }
 
@@ -70,10 +70,10 @@ function faultIn(args: Arguments<typeof options, { readonly name: string }>): st
   if (mistyped !== undefined) return mistyped;
   if (name.startsWith('User:')) return `a user is named without its type: moldau users add ${shellWord(name.slice(5))}`;
   const odd = roles.find((role) => !/^(?:Role:)?[^\s:,]+$/.test(role));
-  if (odd !== undefined) return `--role '${odd}': a role is one word, as ops`;
-  if (roles.length > 0 && name.includes(',')) return 'a member of a role has no comma in its name';
+  if (odd !== undefined) return `--role '${odd}': a role name is one word, such as ops`;
+  if (roles.length > 0 && name.includes(',')) return 'a user whose name contains a comma cannot have a role';
   if (args.keepPassword && (args.generate || roles.length === 0))
-    return '--keep-password needs --role, and no --generate';
+    return '--keep-password requires --role, and cannot be combined with --generate';
   return iterationsFault(args.iterations);
 }
 
@@ -83,12 +83,12 @@ async function givenPassword(name: string): Promise<string> {
   const password = isTTY
     ? await promptPassword(`password for ${name}: `)
     : decodeText(await buffer(process.stdin)).text.replace(/\r?\n$/, '');
-  if (isTTY && !isSameSecret(password, await promptPassword('once more: ')))
+  if (isTTY && !isSameSecret(password, await promptPassword('repeat the password: ')))
     throw new CommandFailure('rejected', 'the passwords differ');
   if (password === '' || /[\r\n]/.test(password))
     throw new CommandFailure(
       'rejected',
-      'a password is one line that is not empty: type it, pipe it in, or use --generate',
+      'the password must be one non-empty line; type it, pipe it in, or use --generate',
     );
   const garbled = passwordFault(password);
   if (garbled !== undefined) throw new CommandFailure('rejected', `${garbled}; give it as UTF-8`);

@@ -30,5 +30,5 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await admin.alterRoles(name, { remove: roles });
   if (args.json) return printJson({ name, removed: isWhole, roles });
   if (isWhole) printLine(`removed ${name}; its ACLs and quotas stay`);
-  if (roles.length > 0) printLine(`${name} is no member of ${roles.join(', ')} any more`);
+  if (roles.length > 0) printLine(`${name} is no longer a member of ${roles.join(', ')}`);
 }
