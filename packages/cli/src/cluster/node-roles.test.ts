@@ -24,7 +24,7 @@ test('--brokers and --controllers create single-role nodes, brokers first', () =
 test('a directory keeps its nodes', () => {
   expect(rolesOf({}, clusterOf([both]))).toEqual([both]);
   expect(rolesOf({ nodes: 1 }, clusterOf([both]))).toEqual([both]);
-  expect(() => rolesOf({ nodes: 3 }, clusterOf([both]))).toThrow('other nodes');
+  expect(() => rolesOf({ nodes: 3 }, clusterOf([both]))).toThrow('with other ids or roles');
 });
 
 test('the voters are the first nodes, or those in the voter list', () => {
@@ -35,11 +35,12 @@ test('the voters are the first nodes, or those in the voter list', () => {
   ]);
   for (const voters of [0, 4]) expect(() => rolesOf({ voters })).toThrow('must be from 1 to 3');
   expect(() => rolesOf({ voters: 1, brokers: 2 })).toThrow('--voters');
-  for (const firstId of [-1, 1.5]) expect(() => rolesOf({ firstId })).toThrow('whole number');
+  for (const firstId of [-1, 1.5]) expect(() => rolesOf({ firstId })).toThrow('non-negative integer');
 });
 
 test('a directory keeps its voters and its ids', () => {
   const existing = { ...clusterOf([both, ['broker']]), voters: 1 };
   for (const same of [{}, { nodes: 2 }, { voters: 1 }]) expect(rolesOf(same, existing)).toEqual([both, ['broker']]);
-  for (const other of [{ voters: 2 }, { firstId: 5 }]) expect(() => rolesOf(other, existing)).toThrow('other nodes');
+  for (const other of [{ voters: 2 }, { firstId: 5 }])
+    expect(() => rolesOf(other, existing)).toThrow('with other ids or roles');
 });

@@ -20,7 +20,7 @@ test('a template names fields as kcat does and makes one line', () => {
   expect(line('%t-%p@%o %k|%K|%S\\t%h %%')).toBe('web-1@42 |-1|2\ta=b %\n');
   expect(line('%s')).toBe('\xffA\n');
   expect(line('%s\\n')).toBe('\xffA\n');
-  expect(() => recordTemplate('%q')).toThrow('no %q');
+  expect(() => recordTemplate('%q')).toThrow('unknown field %q');
 });
 
 test('values are printed unchanged, each followed by a newline', () => {
