@@ -139,7 +139,7 @@ test('a port in use is named', async () => {
     /^moldau: 127.0.0.1:\d+ .* in use; choose other ports with --port/,
   );
   expect(stderrOf(server('data', `listeners=PLAINTEXT://127.0.0.1:${port}`))).toBe(
-    `port 127.0.0.1:${port} is in use by another process; stop what uses it, or set listeners to another one\n`,
+    `port 127.0.0.1:${port} is in use by another process; stop what uses it, or set listeners to another port\n`,
   );
   free();
 });
@@ -171,7 +171,7 @@ test('a data directory of another node is rejected', async () => {
   node.kill();
   await once(node, 'exit');
   expect(stderrOf(server('first', 'node.id=2'))).toBe(
-    `${join(project, 'first')} holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its former id\n`,
+    `${join(project, 'first')} holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its previous id\n`,
   );
 });
 
@@ -180,7 +180,7 @@ test('a data directory of Apache Kafka is left unchanged', () => {
   mkdirSync(join(directory, 'orders-0'), { recursive: true });
   writeFileSync(join(directory, 'meta.properties'), 'version=1\nnode.id=1\n');
   expect(stderrOf(server(directory))).toBe(
-    `${directory} holds the data of Apache Kafka, which Moldau leaves alone; name another directory (log.dirs)\n`,
+    `${directory} holds the data of Apache Kafka, which Moldau cannot use; name another directory (log.dirs)\n`,
   );
   expect(stderrOf(moldau('up', '--port', '0', '--dir', directory))).toBe(
     `moldau: ${directory} is a log directory of Apache Kafka; choose another --dir\n`,
