@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
+import { Skipped } from '../kit/skipped.ts';
 import { Machines } from './kit/machines.ts';
 import { RealCluster } from './kit/real-cluster.ts';
-import { type Scenario, Skipped, type Stage, Unknown } from './scenario.ts';
+import { type Scenario, type Stage, Unknown } from './scenario.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'];
 const EXIT_INTERRUPTED = 130;

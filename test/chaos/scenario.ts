@@ -30,8 +30,5 @@ export interface Scenario {
   run(stage: Stage): Promise<string>;
 }
 
-/** Thrown by a scenario that this machine cannot play. */
-export class Skipped extends Error {}
-
 /** Thrown by a scenario that ran and proved nothing. */
 export class Unknown extends Error {}

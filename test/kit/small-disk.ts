@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, renameSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Skipped } from '../chaos/scenario.ts';
+import { Skipped } from './skipped.ts';
 
 const SHRINK_ATTEMPTS = 20;
 

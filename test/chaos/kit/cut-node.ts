@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { Skipped } from '../scenario.ts';
+import { Skipped } from '../../kit/skipped.ts';
 import type { RealCluster, RealNode } from './real-cluster.ts';
 
 /** Nobody else should have it. */

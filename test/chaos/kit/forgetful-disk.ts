@@ -13,7 +13,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { Skipped } from '../scenario.ts';
+import { Skipped } from '../../kit/skipped.ts';
 import { type Piece, piecesToUndo } from './unflushed.ts';
 
 const source = join(import.meta.dirname, 'forgetful-disk.c');

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { Skipped } from '../scenario.ts';
+import { Skipped } from '../../kit/skipped.ts';
 
 /** 198.18.0.0/15 is set aside for tests like these. */
 const subnet = (number: number) => `198.18.${number}`;

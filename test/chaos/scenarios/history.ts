@@ -1,9 +1,10 @@
 import { javaOptions } from '../../conformance/clients/java.ts';
+import { Skipped } from '../../kit/skipped.ts';
 import { playHistory } from '../history/play-history.ts';
 import type { Layout } from '../kit/machine.ts';
 import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
 import type { Verdict } from '../rounds/verdict.ts';
-import { type Scenario, Skipped, type Stage, Unknown } from '../scenario.ts';
+import { type Scenario, type Stage, Unknown } from '../scenario.ts';
 
 /** More brokers than replicas. The controllers are separate nodes, so a firewall can delay a broker's metadata and nothing else. */
 const layout: Layout = { brokers: [1, 2, 3, 4, 5], controllers: [6, 7, 8] };

@@ -1,7 +1,8 @@
+import { Skipped } from '../../kit/skipped.ts';
 import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
 import { describeEffects } from '../rounds/faults.ts';
 import { playRound, type RoundOptions, type RoundResult } from '../rounds/play-round.ts';
-import { type Scenario, Skipped, type Stage, Unknown } from '../scenario.ts';
+import { type Scenario, type Stage, Unknown } from '../scenario.ts';
 
 /** Two cores carry two clusters that sleep most of the time. */
 const AT_ONCE = 2;

@@ -6,12 +6,13 @@ import { Errors } from '@moldau/core';
 import { batchBytes, checkBatch, decodeBatch } from '@moldau/records';
 import { KafkaConversation } from '../../kit/kafka-conversation.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
+import { Skipped } from '../../kit/skipped.ts';
 import { until } from '../../kit/until.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { metricOf } from '../kit/metric-of.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealCluster, RealNode } from '../kit/real-cluster.ts';
-import { type Scenario, Skipped, type Stage, Unknown } from '../scenario.ts';
+import { type Scenario, type Stage, Unknown } from '../scenario.ts';
 
 const VALUE_BYTES = 1000;
 const MB = 1_000_000;
