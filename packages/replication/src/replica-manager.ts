@@ -35,6 +35,7 @@ import { ReplicaFetchers } from './follower/replica-fetchers.ts';
 import { awaitAcknowledged } from './leader/await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './leader/delayed-append.ts';
 import { DelayedFetch, type FetchRequest, type PartitionFetchResult } from './leader/delayed-fetch.ts';
+import { FinalRejections } from './leader/final-rejections.ts';
 import { type IsrController, IsrProposals } from './leader/isr-proposals.ts';
 import type { Leadership } from './leader/leadership.ts';
 import { LeadershipChecks } from './leader/leadership-checks.ts';
@@ -102,6 +103,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly peers: PeerBrokers;
   readonly sessions = new Map<NodeId, FollowerStream>();
   readonly rejectedBatches: RejectedBatches;
+  readonly finalRejections = new FinalRejections();
   readonly throttle: ReplicationThrottle;
   /** Serves `/moldau.peer.v1.Replication/Fetch` on the peer listener. */
   readonly acceptFollower: StreamAcceptor;

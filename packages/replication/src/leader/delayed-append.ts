@@ -3,6 +3,7 @@ import { type ErrorCode, Errors, errorInfo, type Instant, type Timestamp, type T
 import type { BatchInspection } from '@moldau/storage';
 import { type Partition, rejectedAppend } from '../partition.ts';
 import type { LeaderAppend } from '../replica-log.ts';
+import type { FinalRejections } from './final-rejections.ts';
 import type { Acks, AppendWaiter } from './parked-appends.ts';
 import { isIdempotent, type RejectedBatches, type TopicIdPartition } from './rejected-batches.ts';
 
@@ -12,6 +13,8 @@ export interface AppendRequest {
   readonly timeoutMs: number;
   /** The client's transaction protocol version, or 0 where it does not matter. */
   readonly transactionVersion?: number;
+  /** True for the SDK, which never retries a batch that failed validation. A Kafka client may reuse its sequence number. */
+  readonly rejectionsAreFinal?: boolean;
   readonly partitions: readonly (TopicIdPartition & {
     readonly batches: Buffer;
     readonly inspection?: BatchInspection | undefined;
@@ -20,11 +23,14 @@ export interface AppendRequest {
 
 export interface AppendTarget {
   readonly rejectedBatches: RejectedBatches;
+  readonly finalRejections: FinalRejections;
   /** Returns undefined if this broker has no replica of the partition. */
   partition(topicId: TopicId, partition: number): Partition | undefined;
   /** Calls `done` with true if this broker still leads the partition. */
   confirmLeadership(partition: Partition, done: (leads: boolean) => void): void;
 }
+
+const ALREADY_REJECTED = 'another attempt of this batch has failed validation';
 
 /** A Produce request that waits until each of its appends has satisfied `acks` or failed, or until it times out. */
 export class DelayedAppend implements AppendWaiter, Expiring {
@@ -50,14 +56,19 @@ export class DelayedAppend implements AppendWaiter, Expiring {
 
   start(request: AppendRequest, target: AppendTarget, wall: Timestamp): void {
     const { acks, partitions, timeoutMs, transactionVersion } = request;
+    const finalRejections = request.rejectionsAreFinal ? target.finalRejections : undefined;
     this.#open += partitions.length;
     for (const [slot, entry] of partitions.entries()) {
       const partition = target.partition(entry.topicId, entry.partition);
       // The client may learn of a new partition before this broker does.
       if (partition === undefined) target.rejectedBatches.add(entry.batches, entry);
-      const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, entry.inspection);
+      // The log treats the earlier rejection like a failed validation, so it still recognizes a duplicate.
+      const earlier = finalRejections?.errorOf(entry.batches, entry);
+      const inspection = earlier === undefined ? entry.inspection : { error: earlier, message: ALREADY_REJECTED };
+      const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, inspection);
       this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
       const { error } = this.#results[slot];
+      finalRejections?.add(entry.batches, entry, error);
       // An idempotent producer takes a final rejection as proof that the batch is not in the log, and may send its
       // records again with a new epoch.
       // A deposed leader cannot know that: its successor may have appended the batch (I1). Nor can a new leader, while

@@ -96,4 +96,10 @@ export const producerMutants: readonly Mutant[] = [
     edits: [{ file: 'replication/src/leader/delayed-append.ts', from: ' && hasConverged(partition!)', to: '' }],
     test: 'broker/src/api/records/deposed-leader.test.ts',
   },
+  {
+    id: 126,
+    name: 'a delayed first attempt is appended after its retry was rejected',
+    edits: [{ file: 'broker/src/api/records/produce.ts', from: "context.requester.protocol === 'grpc'", to: 'false' }],
+    test: 'broker/src/api/records/data-service.test.ts',
+  },
 ];

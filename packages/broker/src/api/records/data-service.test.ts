@@ -1,5 +1,5 @@
-import { Errors, type TopicId, uuidToBytes } from '@moldau/core';
-import { decodeBatch } from '@moldau/records';
+import { Errors, type ProducerId, type Timestamp, type TopicId, uuidToBytes } from '@moldau/core';
+import { decodeBatch, encodeBatch } from '@moldau/records';
 import { ScenarioNode } from '@moldau/replication/testing';
 import { type Method, messages, methods, openStream } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
@@ -56,6 +56,28 @@ describe('Data over gRPC', () => {
     cluster.run(10);
     expect(fetched.responses).toMatchObject([{ correlation: 8, partitions: [{ error: 0, highWatermark: 1 }] }]);
     expect(decodeBatch(fetched.responses[0]!.partitions[0]!.records).map(({ value }) => String(value))).toEqual(['a']);
+  });
+
+  test('rejects a delayed first attempt of a batch whose retry was rejected, although the limit was raised', () => {
+    const cluster = clusterWithTopic(2);
+    const log = cluster.broker(1).log(WEB);
+    const send = (producerEpoch: number, ...values: string[]) => {
+      const { stream, responses } = open(cluster, Data.Produce);
+      const records = encodeBatch({
+        records: values.map((value) => ({ timestamp: 0 as Timestamp, value: Buffer.from(value) })),
+        producerId: 7 as ProducerId,
+        producerEpoch,
+        baseSequence: 0,
+      });
+      stream.send({ ...produce(1, ''), partitions: [{ topicId: uuidToBytes(WEB), partition: 0, records }] });
+      cluster.run(200);
+      return responses[0]!.partitions[0]!.error;
+    };
+    log.rejection = { error: Errors.MESSAGE_TOO_LARGE };
+    expect(send(0, 'a', 'b')).toBe(Errors.MESSAGE_TOO_LARGE);
+    log.rejection = undefined;
+    expect(send(0, 'a', 'b')).toBe(Errors.MESSAGE_TOO_LARGE);
+    expect([send(1, 'a'), log.endOffset]).toEqual([Errors.NONE, 1]);
   });
 
   test('names the new leader', () => {

@@ -93,7 +93,14 @@ function appendBatches(
   const withoutFault = () => partitions.filter((_, slot) => faults[slot] === undefined);
   const append = () => {
     const transactionVersion = transactionVersionOf(context.apiVersion);
-    const request = { acks: acks as Acks, timeoutMs, transactionVersion, partitions: withoutFault() };
+    const rejectionsAreFinal = context.requester.protocol === 'grpc';
+    const request = {
+      acks: acks as Acks,
+      timeoutMs,
+      transactionVersion,
+      rejectionsAreFinal,
+      partitions: withoutFault(),
+    };
     broker.replicas.append(request, broker.clock.wall(), done);
   };
   inspectBatches(broker, withoutFault(), context, () => {
