@@ -55,10 +55,10 @@ async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClu
     const warn = (text: string) => (logger === silent ? process.emitWarning(text, 'MoldauWarning') : logger.warn(text));
     const ports = await freePorts(portsFor(brokers));
     const configurations = nodeConfigurations(brokers, ports, directory, settings, advertised, warn);
-    const neighbours: InProcessRegistry = new Map();
+    const inProcess: InProcessRegistry = new Map();
     pushAll(
       nodes,
-      configurations.map((configuration) => new TestNode(configuration, logger, neighbours)),
+      configurations.map((configuration) => new TestNode(configuration, logger, inProcess)),
     );
     const started = await Promise.allSettled(nodes.map((node) => node.start()));
     for (const result of started) if (result.status === 'rejected') throw result.reason;

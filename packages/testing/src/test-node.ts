@@ -9,13 +9,13 @@ export class TestNode {
   readonly id: number;
   readonly #configuration: Configuration;
   readonly #logger: Logger;
-  readonly #neighbours: InProcessRegistry | undefined;
+  readonly #inProcess: InProcessRegistry | undefined;
   #server: Server | undefined;
 
-  constructor(configuration: Configuration, logger: Logger, neighbours?: InProcessRegistry) {
+  constructor(configuration: Configuration, logger: Logger, inProcess?: InProcessRegistry) {
     this.id = configuration['node.id'];
     this.#configuration = configuration;
-    this.#neighbours = neighbours;
+    this.#inProcess = inProcess;
     this.#logger = logger.child({ node: this.id });
   }
 
@@ -24,7 +24,7 @@ export class TestNode {
     this.#server = await Server.start({
       configuration: this.#configuration,
       logger: this.#logger,
-      neighbours: this.#neighbours,
+      inProcess: this.#inProcess,
       halt: (reason) => {
         throw new Error(`node ${this.id} halted: ${reason}`);
       },

@@ -54,7 +54,7 @@ export interface ServerOptions {
   /** Called when an invariant is violated. By default it exits the process. */
   readonly halt?: Halt;
   /** Set if the whole cluster runs in this process. Quorum and controller requests then use no sockets. */
-  readonly neighbours?: InProcessRegistry | undefined;
+  readonly inProcess?: InProcessRegistry | undefined;
   /** Set for a node of `moldau up`. See `followCuts`. */
   readonly cutFile?: string | undefined;
   readonly timeouts?: SecurityTimeouts;
@@ -137,7 +137,7 @@ interface Opened {
 
 /** Opens the parts of a node in order, and adds a cleanup function for each to `undo`. */
 async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Opened> {
-  const { configuration, logger, halt, neighbours } = options;
+  const { configuration, logger, halt, inProcess } = options;
   const listeners = await checkedListeners(configuration, logger);
   const directory = onlyDirectory(configuration);
   const metrics = new ProcessMetrics();
@@ -164,7 +164,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const files = await useNativeCalls(options, directory, security, [http, peers, ...clients]);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
-  const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, neighbours);
+  const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
   const ports = systemPorts({ state, files, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
@@ -180,7 +180,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const forRpc = { ...time, frames, logger, metrics };
   undo.push(serve(node, listeners, peerPort(peers, security, shares, logger), secured, forRpc, idleMs, authentication));
   if (security.hasCertificates) followSettings(security, node);
-  transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
+  transport.serveInProcess(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   warnOfPeerPort(configuration, listeners, logger);
   warnIfOpen(options, listeners);
   warnOfNodeVersion(logger);

@@ -14,7 +14,7 @@ interface PortSecurityOptions {
   readonly configuration: Configuration;
   readonly logger: Logger;
   /** Set if all nodes of the cluster run in this process. */
-  readonly neighbours?: unknown;
+  readonly inProcess?: unknown;
   readonly timeouts?: SecurityTimeouts;
 }
 
@@ -29,13 +29,13 @@ const noSecurity: PortSecurity = {
 
 /** Sets up TLS and peer authentication, or a pass-through for a node without security. Throws for invalid settings. */
 export async function openPortSecurity(
-  { configuration, logger, neighbours, timeouts = {} }: PortSecurityOptions,
+  { configuration, logger, inProcess, timeouts = {} }: PortSecurityOptions,
   listeners: Listeners,
   metrics: Metrics,
 ): Promise<PortSecurity> {
   if (!isSecured(listeners)) return noSecurity;
   const { SecuredPorts } = await import('./secured-ports.ts');
-  const isWholeCluster = neighbours !== undefined || isOnlyNode(configuration);
+  const isWholeCluster = inProcess !== undefined || isOnlyNode(configuration);
   return new SecuredPorts({ configuration, listeners, logger, metrics, isWholeCluster, timeouts });
 }
 

@@ -59,7 +59,7 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
     response.once('close', () => over.abort());
     const { method = '', url = '', headers, socket } = request;
     const remoteHost = socket.remoteAddress ?? '';
-    const answer = await api.handle({
+    const reply = await api.handle({
       ...{ method, url, headers, remoteHost, certificate },
       remoteAddress: `${remoteHost.replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]')}:${socket.remotePort}`,
       isEncrypted: 'encrypted' in socket,
@@ -68,8 +68,8 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
     });
     if (!hasResponded) await nextIteration(); // the first request runs cold code, which is much slower
     hasResponded = true;
-    if (answer === undefined && (await serveConsoleFile(request, response, SECURITY_HEADERS))) return;
-    await write(answer ?? NO_PAGE, request, response, over.signal);
+    if (reply === undefined && (await serveConsoleFile(request, response, SECURITY_HEADERS))) return;
+    await write(reply ?? NO_PAGE, request, response, over.signal);
   };
 }
 
@@ -91,13 +91,13 @@ function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
 
 /** Compression runs in the thread pool. A response that fails midway is aborted, so that it does not look complete. */
 async function write(
-  answer: HttpResponse,
+  reply: HttpResponse,
   request: IncomingMessage,
   response: ServerResponse,
   over: AbortSignal,
 ): Promise<void> {
-  const { status, body } = answer;
-  const headers = { 'cache-control': 'no-store', ...answer.headers, ...SECURITY_HEADERS };
+  const { status, body } = reply;
+  const headers = { 'cache-control': 'no-store', ...reply.headers, ...SECURITY_HEADERS };
   const isShort = typeof body === 'string' && body.length < COMPRESSED_FROM_BYTES;
   const isCompressed =
     !isShort &&

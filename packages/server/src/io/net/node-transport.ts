@@ -23,7 +23,7 @@ export class NodeTransport implements Transport {
   readonly #network: NetworkTransport;
   readonly #memory: MemoryTransport | undefined;
 
-  constructor(options: NodeTransportOptions, neighbours: InProcessRegistry | undefined) {
+  constructor(options: NodeTransportOptions, inProcess: InProcessRegistry | undefined) {
     const logged = new Map<string, string>(); // the node keeps retrying, so each reason is logged once
     const onUnauthenticated = (address: string, why: string) => {
       if (logged.get(address) !== why) options.logger.warn(`${address} rejects this node: ${why}`);
@@ -36,7 +36,7 @@ export class NodeTransport implements Transport {
       setupTimeoutMaxMs: options.configuration['socket.connection.setup.timeout.max.ms'],
       setupFailed: setupLogger(options),
     });
-    this.#memory = neighbours && new MemoryTransport(neighbours, options);
+    this.#memory = inProcess && new MemoryTransport(inProcess, options);
   }
 
   open(address: string, method: string, traffic: Traffic): MessageStream {
@@ -48,7 +48,7 @@ export class NodeTransport implements Transport {
     this.#network.cut(...rule);
   }
 
-  serveNeighbours(address: string, services: Services): void {
+  serveInProcess(address: string, services: Services): void {
     this.#memory?.serve(address, services);
   }
 
