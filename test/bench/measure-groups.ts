@@ -52,7 +52,7 @@ async function restart(cluster: ScratchCluster): Promise<number> {
 async function coordinatorPort(cluster: ScratchCluster): Promise<number> {
   const any = await KafkaConversation.open(Number(cluster.nodes[0]!.client.split(':')[1]));
   const found = await until('the group has a coordinator', async () => {
-    const { coordinators } = await any.ask('findCoordinator', { keyType: 0, coordinatorKeys: [GROUP] });
+    const { coordinators } = await any.request('findCoordinator', { keyType: 0, coordinatorKeys: [GROUP] });
     return coordinators[0]?.errorCode === Errors.NONE && coordinators[0];
   });
   any.close();
@@ -94,7 +94,7 @@ async function commit(member: KafkaConversation, committedOffset: number, partit
       committedMetadata: null,
     })),
   };
-  const { topics } = await member.ask(
+  const { topics } = await member.request(
     'offsetCommit',
     { groupId: GROUP, memberId: '', topics: [topic] },
     NEWEST_WITH_NAMES,

@@ -52,12 +52,16 @@ async function commitAll({ nodes }: ScratchCluster, topics: readonly string[]): 
   }));
   for (const [index, groupId] of coordinatorKeys.entries())
     await until(`${groupId} has committed`, async () => {
-      const { coordinators } = await conversations[0]!.ask('findCoordinator', {
+      const { coordinators } = await conversations[0]!.request('findCoordinator', {
         keyType: 0,
         coordinatorKeys: [groupId],
       });
       const request = { groupId, memberId: '', topics: [{ name: topics[index]!, partitions }] };
-      const answer = await conversations[coordinators[0]!.nodeId - 1]?.ask('offsetCommit', request, NEWEST_WITH_NAMES);
+      const answer = await conversations[coordinators[0]!.nodeId - 1]?.request(
+        'offsetCommit',
+        request,
+        NEWEST_WITH_NAMES,
+      );
       return answer?.topics[0]?.partitions.every(({ errorCode }) => errorCode === Errors.NONE);
     });
   for (const conversation of conversations) conversation.close();

@@ -64,16 +64,16 @@ async function commitPartition(coordinator: KafkaConversation, producer: NamedPr
     v3AndBelowTopics: [{ name: TOPIC, partitions: [partition] }],
   };
   await accepted(async () => {
-    const answer = await coordinator.ask('addPartitionsToTxn', announcement, ANNOUNCING.addPartitionsToTxn);
+    const answer = await coordinator.request('addPartitionsToTxn', announcement, ANNOUNCING.addPartitionsToTxn);
     return { errorCode: answer.resultsByTopicV3AndBelow[0]!.resultsByPartition[0]!.partitionErrorCode };
   });
-  await accepted(() => coordinator.ask('endTxn', { ...producer, committed: true }, ANNOUNCING.endTxn));
+  await accepted(() => coordinator.request('endTxn', { ...producer, committed: true }, ANNOUNCING.endTxn));
 }
 
 /** One record of the coordinator, which raises the epoch. */
 async function commitNothing(coordinator: KafkaConversation, producer: NamedProducer): Promise<NamedProducer> {
   const { producerId, producerEpoch } = await accepted(() =>
-    coordinator.ask('endTxn', { ...producer, committed: true }),
+    coordinator.request('endTxn', { ...producer, committed: true }),
   );
   return { ...producer, producerId, producerEpoch };
 }

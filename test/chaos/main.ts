@@ -1,5 +1,5 @@
 // Real processes, killed, paused, cut off and robbed of what they had not flushed: nothing acknowledged may be lost.
-import { commandLine, refuse } from '../kit/command-line.ts';
+import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { debianPackage } from '../kit/installation.ts';
 import { type Outcome, play } from './play.ts';
 import { scenarios } from './scenarios.ts';
@@ -19,7 +19,8 @@ const { only, quick, rounds, seconds, seed, port } = commandLine('chaos', {
   port: { type: 'number', default: 22_000, describe: 'the first of those that the nodes use' },
 });
 const unknown = only?.find((name) => !scenarios.some((scenario) => scenario.name === name));
-if (unknown !== undefined) refuse(`no scenario ${unknown}; there are ${scenarios.map(({ name }) => name).join(', ')}`);
+if (unknown !== undefined)
+  exitWithUsageError(`no scenario ${unknown}; there are ${scenarios.map(({ name }) => name).join(', ')}`);
 const chosen = scenarios.filter((scenario) => only?.includes(scenario.name) ?? (!quick || scenario.quick === true));
 // What cannot be installed is missed by the scenarios that need it, and they say so.
 await Promise.allSettled([debianPackage('iptables', 'iptables', '--version'), debianPackage('iproute2', 'ip', '-V')]);

@@ -8,8 +8,8 @@ import { aclInWords, type Grant, type TemplateName, templateEntries } from '@mol
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { authorizationRequests } from '../../packages/broker/src/testing/authorization-requests.ts';
+import { isDenied } from '../differential/authorization/decisions.ts';
 import { Peer } from '../differential/peer.ts';
-import { isRefused } from '../differential/rights/verdicts.ts';
 import { HttpClient } from '../http/http-client.ts';
 import { moldau } from './moldau.ts';
 
@@ -81,18 +81,18 @@ async function firstValue(client: Cluster, options: Parameters<Cluster['consumer
 describe('a user with Read on one topic can do that and nothing else', () => {
   test('over the Kafka protocol, and each denial is one line of the audit log', async () => {
     const peer = new Peer('moldau', cluster.bootstrap);
-    await peer.ask('saslHandshake', { mechanism: 'PLAIN' });
-    await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0reader\0${PASSWORD}`) });
-    const { apiKeys } = await peer.ask('apiVersions', {}, 2);
+    await peer.request('saslHandshake', { mechanism: 'PLAIN' });
+    await peer.request('saslAuthenticate', { authBytes: Buffer.from(`\0reader\0${PASSWORD}`) });
+    const { apiKeys } = await peer.request('apiVersions', {}, 2);
     const allowed: string[] = [];
     for (const [name, buildRequest] of Object.entries(authorizationRequests)) {
       const version = apiKeys.find(({ apiKey }) => apiKey === apis[name as ApiName].key)!.maxVersion;
       const request = buildRequest({ topic: 'web', topicId: webId, group: 'g', transactionalId: 't' }, version);
       const before = denials.length;
-      const response = await peer.ask(name as ApiName, request as never, version);
-      if (!isRefused(response)) allowed.push(name);
+      const response = await peer.request(name as ApiName, request as never, version);
+      if (!isDenied(response)) allowed.push(name);
       const rejections = /^(?:describe|alter|incrementalAlter)Configs$/.test(name) ? 2 : 1; // a topic and a group
-      expect(denials.length - before, name).toBe(isRefused(response) ? rejections : 0);
+      expect(denials.length - before, name).toBe(isDenied(response) ? rejections : 0);
     }
     peer.close();
     expect(allowed).toEqual([
@@ -197,12 +197,12 @@ test('the templates suffice for groups and transactions, because brokers authori
 test('concurrent requests that create one topic cause one line of the audit log', async () => {
   const peers = Array.from({ length: 30 }, () => new Peer('moldau', cluster.bootstrap));
   for (const peer of peers) {
-    await peer.ask('saslHandshake', { mechanism: 'PLAIN' });
-    await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0root\0${PASSWORD}`) });
+    await peer.request('saslHandshake', { mechanism: 'PLAIN' });
+    await peer.request('saslAuthenticate', { authBytes: Buffer.from(`\0root\0${PASSWORD}`) });
   }
   const before = creations.length;
   const request = { topics: [{ name: 'wanted' }], allowAutoTopicCreation: true };
-  await Promise.all(peers.map((peer) => peer.ask('metadata', request as never, 9)));
+  await Promise.all(peers.map((peer) => peer.request('metadata', request as never, 9)));
   for (const peer of peers) peer.close();
   expect(creations.slice(before)).toEqual([expect.stringMatching(/result = NONE: create topic wanted$/)]);
 });

@@ -7,13 +7,13 @@ test('UpdateFeatures accepts every level that ApiVersions offers, and none besid
   await using cluster = await startCluster({ brokers: 1 });
   const peer = new Peer('moldau', cluster.bootstrap);
   const client = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
-  const { supportedFeatures, finalizedFeatures } = await peer.ask('apiVersions', client);
+  const { supportedFeatures, finalizedFeatures } = await peer.request('apiVersions', client);
   expect(supportedFeatures.map(({ name }) => name)).toEqual(
     expect.arrayContaining(finalizedFeatures.map(({ name }) => name)),
   );
   const accepts = async (feature: string, maxVersionLevel: number) => {
     const featureUpdates = [{ feature, maxVersionLevel, upgradeType: 2 }];
-    const { errorCode } = await peer.ask('updateFeatures', { featureUpdates, validateOnly: true });
+    const { errorCode } = await peer.request('updateFeatures', { featureUpdates, validateOnly: true });
     return errorCode === 0;
   };
   for (const { name, minVersion, maxVersion } of supportedFeatures) {
@@ -34,9 +34,12 @@ test('doctor warns of finalized features and dynamic settings that have no effec
     { feature: 'share.version', maxVersionLevel: 2, upgradeType: 1 },
     { feature: 'streams.version', maxVersionLevel: 1, upgradeType: 1 },
   ];
-  expect((await peer.ask('updateFeatures', { featureUpdates, validateOnly: false })).errorCode).toBe(0);
+  expect((await peer.request('updateFeatures', { featureUpdates, validateOnly: false })).errorCode).toBe(0);
   const configs = [{ name: 'sasl.kerberos.service.name', value: 'kafka' }];
-  await peer.ask('alterConfigs', { resources: [{ resourceType: 4, resourceName: '1', configs }], validateOnly: false });
+  await peer.request('alterConfigs', {
+    resources: [{ resourceType: 4, resourceName: '1', configs }],
+    validateOnly: false,
+  });
   peer.close();
   const { code, stdout } = await doctor();
   expect(stdout.split('\n').filter((line) => line.startsWith('warning'))).toEqual([

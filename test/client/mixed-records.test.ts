@@ -101,7 +101,7 @@ test('transactions whose first halves are deleted keep their outcomes', async ()
   const { brokers } = await client.admin.metadata();
   const leader = await KafkaConversation.open(brokers[0]!.port);
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 2 }] }];
-  const deleted = await leader.ask('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => leader.close());
+  const deleted = await leader.request('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => leader.close());
   expect(deleted.topics[0]!.partitions).toMatchObject([{ errorCode: 0, lowWatermark: 2 }]);
   await expectFrom(2, ['plain', 'kept 2']);
 });

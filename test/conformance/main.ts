@@ -1,6 +1,6 @@
 // Foreign clients against three real nodes: what they write, read and ask must come out as with Apache Kafka.
 import { join } from 'node:path';
-import { commandLine, refuse } from '../kit/command-line.ts';
+import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { aclTools } from './acl-tools.ts';
 import { clientTrial } from './client-trial.ts';
@@ -94,10 +94,11 @@ const suites = {
   timed,
   ecosystem,
 };
-if (isSecured && suite !== undefined && suite !== 'faults') refuse('--secure runs only the suite faults');
+if (isSecured && suite !== undefined && suite !== 'faults') exitWithUsageError('--secure runs only the suite faults');
 const trials = isSecured ? disturbed : suite === undefined ? all : suites[suite];
 const unknown = client?.filter((name) => !trials.some((trial) => trial.name === name)) ?? [];
-if (unknown.length > 0) refuse(`no client ${unknown.join()}; there are ${trials.map(({ name }) => name).join(', ')}`);
+if (unknown.length > 0)
+  exitWithUsageError(`no client ${unknown.join()}; there are ${trials.map(({ name }) => name).join(', ')}`);
 const omitted = installOnly && suite === undefined ? ecosystem : [];
 const chosen = trials.filter((trial) => client?.includes(trial.name) ?? !omitted.includes(trial));
 const rows: Row[] = [];

@@ -32,7 +32,7 @@ export class CountedTopic {
   async produce(value: Buffer): Promise<Offset> {
     const records = encodeBatch({ records: [{ timestamp: Date.now() as Timestamp, value }] });
     const topicData = [{ topicId: this.#topicId, partitionData: [{ index: 0, records }] }];
-    const { responses } = await this.#peer.ask('produce', { acks: -1, timeoutMs: WAIT_MS, topicData });
+    const { responses } = await this.#peer.request('produce', { acks: -1, timeoutMs: WAIT_MS, topicData });
     const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
     expect(errorCode).toBe(Errors.NONE);
     return baseOffset as Offset;
@@ -44,7 +44,7 @@ export class CountedTopic {
       { topicId: this.#topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 2 ** 20 }] },
     ];
     const asked = { maxWaitMs: WAIT_MS, minBytes: 1, topics, forgottenTopicsData: [] };
-    const { responses } = await this.#peer.ask('fetch', asked);
+    const { responses } = await this.#peer.request('fetch', asked);
     return decodeBatch(responses[0]!.partitions[0]!.records!).map(({ value }) => value);
   }
 }

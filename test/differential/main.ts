@@ -6,7 +6,7 @@ import { type ApiName, apis } from '@moldau/kafka-protocol';
 import { startKafka } from '../bench/systems/start-kafka.ts';
 import { startMoldau } from '../bench/systems/start-moldau.ts';
 import { java } from '../conformance/clients/java.ts';
-import { commandLine, refuse } from '../kit/command-line.ts';
+import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { until } from '../kit/until.ts';
 import { type Comparison, compareApi } from './compare-api.ts';
 import { Peer } from './peer.ts';
@@ -39,10 +39,10 @@ const { api, json, authorizer } = commandLine('differential', {
 const wanted = api?.map((name) => name.toLowerCase());
 const chosen = scenarios.filter(({ name }) => wanted?.includes(name.toLowerCase()) ?? true);
 if (chosen.length === 0 || chosen.length < (wanted?.length ?? 0)) {
-  refuse(`--api: one of ${scenarios.map(({ name }) => apis[name].name).join(', ')}`);
+  exitWithUsageError(`--api: one of ${scenarios.map(({ name }) => apis[name].name).join(', ')}`);
 }
 
-if (authorizer && wanted === undefined) refuse('--authorizer: name the APIs, as --api CreateAcls');
+if (authorizer && wanted === undefined) exitWithUsageError('--authorizer: name the APIs, as --api CreateAcls');
 
 const given = { ...settings, ...(authorizer && guarded) };
 const kafkaVersion = await java.install();
@@ -90,10 +90,10 @@ process.exit(failed.length > 0 || unexplained.length > 0 || isTooMuch ? 1 : 0);
 /** Waits for a broker that has just been started. */
 async function servedBy(peer: Peer): Promise<Served> {
   const client = { clientSoftwareName: 'differential', clientSoftwareVersion: '1' };
-  const producer = () => peer.ask('initProducerId', { transactionalId: null, transactionTimeoutMs: 1000 }, 5);
+  const producer = () => peer.request('initProducerId', { transactionalId: null, transactionTimeoutMs: 1000 }, 5);
   await until(`${peer.name} has producer ids`, async () => (await producer()).errorCode === Errors.NONE);
-  await until(`the other broker of ${peer.name} answers`, () => peer.other!.ask('apiVersions', client, 4));
-  const { apiKeys } = await until(`${peer.name} answers`, () => peer.ask('apiVersions', client, 4));
+  await until(`the other broker of ${peer.name} answers`, () => peer.other!.request('apiVersions', client, 4));
+  const { apiKeys } = await until(`${peer.name} answers`, () => peer.request('apiVersions', client, 4));
   return new Map(apiKeys.map(({ apiKey, ...range }) => [apiKey, range]));
 }
 

@@ -40,7 +40,7 @@ export class Peer {
   }
 
   /** For what only prepares: the newest version both know, and an answer there must be. */
-  async ask<Name extends ApiName>(
+  async request<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
     version = apis[name].versions.max,
@@ -57,7 +57,7 @@ export class Peer {
 
   /** Undefined while the broker does not know the topic. */
   async topicId(topic: string): Promise<TopicId | undefined> {
-    const { topics } = await this.ask('metadata', { topics: [{ name: topic }], allowAutoTopicCreation: false });
+    const { topics } = await this.request('metadata', { topics: [{ name: topic }], allowAutoTopicCreation: false });
     return topics[0]!.errorCode === Errors.NONE ? topics[0]!.topicId : undefined;
   }
 

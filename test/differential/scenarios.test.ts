@@ -10,7 +10,10 @@ const QUESTIONS_MIN = 20;
 test('every API that a broker serves has its scenario', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const conversation = await KafkaConversation.open(Number(cluster.bootstrap.split(':')[1]));
-  const { apiKeys } = await conversation.ask('apiVersions', { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
+  const { apiKeys } = await conversation.request('apiVersions', {
+    clientSoftwareName: 'test',
+    clientSoftwareVersion: '1',
+  });
   conversation.close();
   const asked = scenarios.map(({ name }) => apis[name].key);
   expect(new Set(asked)).toEqual(new Set(apiKeys.map(({ apiKey }) => apiKey)));

@@ -74,7 +74,7 @@ async function createTopic(peer: Peer, name: string, places: readonly (readonly 
   const assignments = places.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const configs = [{ name: 'retention.ms', value: '-1' }]; // the records are old
   const created = { name, numPartitions: -1, replicationFactor: -1, assignments, configs };
-  await peer.ask('createTopics', { topics: [created], timeoutMs: TIMEOUT_MS });
+  await peer.request('createTopics', { topics: [created], timeoutMs: TIMEOUT_MS });
   const topicId = await until(`${peer.name} knows ${name}`, () => peer.topicId(name));
   await until(`${peer.name} leads ${name}`, () => leads(peer, name, places.length));
   return topicId;
@@ -84,7 +84,7 @@ async function write(peer: Peer, topicId: TopicId, values: readonly string[], wr
   const records = batchOf(values, STAGE_TIME + 1000 * written);
   const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
   await until(`${peer.name} takes records`, async () => {
-    const { responses } = await peer.ask('produce', { acks: -1, timeoutMs: TIMEOUT_MS, topicData });
+    const { responses } = await peer.request('produce', { acks: -1, timeoutMs: TIMEOUT_MS, topicData });
     return responses[0]!.partitionResponses[0]!.errorCode === Errors.NONE; // a new leader may be named before it serves
   });
   return written + values.length;
@@ -102,7 +102,10 @@ async function moveAndWrite(peer: Peer, topic: string): Promise<MovedTopic> {
   }
   await until(`the follower of ${peer.name} has all of ${topic}`, async () => {
     const partitions = [{ partitionIndex: 0, timestamp: -1 }];
-    const { topics } = await peer.other!.ask('listOffsets', { replicaId: -2, topics: [{ name: topic, partitions }] });
+    const { topics } = await peer.other!.request('listOffsets', {
+      replicaId: -2,
+      topics: [{ name: topic, partitions }],
+    });
     return topics[0]!.partitions[0]!.offset === written;
   });
   return { topic, topicId, epochs: epochs as unknown as MovedTopic['epochs'] };
@@ -111,17 +114,17 @@ async function moveAndWrite(peer: Peer, topic: string): Promise<MovedTopic> {
 /** Gives the partition to the first of `replicas`. Resolves to the new leader epoch. */
 async function lead(peer: Peer, topic: string, replicas: readonly number[]): Promise<number> {
   const partitions = [{ partitionIndex: 0, replicas }];
-  await peer.ask('alterPartitionReassignments', { timeoutMs: TIMEOUT_MS, topics: [{ name: topic, partitions }] });
+  await peer.request('alterPartitionReassignments', { timeoutMs: TIMEOUT_MS, topics: [{ name: topic, partitions }] });
   const topicPartitions = [{ topic, partitions: [0] }];
   return await until(`broker ${replicas[0]} of ${peer.name} leads ${topic}`, async () => {
-    await peer.ask('electLeaders', { electionType: 0, topicPartitions, timeoutMs: TIMEOUT_MS });
+    await peer.request('electLeaders', { electionType: 0, topicPartitions, timeoutMs: TIMEOUT_MS });
     return 1 + (await leaderEpoch(peer, topic, replicas[0]!));
   }).then((epoch) => epoch - 1);
 }
 
 /** -1 while another broker leads. */
 async function leaderEpoch(peer: Peer, name: string, leader: number): Promise<number> {
-  const { topics } = await peer.ask('metadata', { topics: [{ name }], allowAutoTopicCreation: false });
+  const { topics } = await peer.request('metadata', { topics: [{ name }], allowAutoTopicCreation: false });
   const partition = topics[0]!.partitions[0];
   return partition?.leaderId === leader && partition.isrNodes.length === 2 ? partition.leaderEpoch : -1;
 }
@@ -132,25 +135,25 @@ export async function changeBroker(peer: Peer): Promise<void> {
     const configs = [{ name: 'log.index.interval.bytes', configOperation: 0, value }];
     return { resourceType: 4, resourceName, configs };
   };
-  await peer.ask('incrementalAlterConfigs', {
+  await peer.request('incrementalAlterConfigs', {
     resources: [change('1', '5000'), change('', '6000')],
     validateOnly: false,
   });
   // Each broker of Kafka takes its own settings only.
-  await peer.other!.ask('incrementalAlterConfigs', { resources: [change('2', '5000')], validateOnly: false });
+  await peer.other!.request('incrementalAlterConfigs', { resources: [change('2', '5000')], validateOnly: false });
 }
 
 /** After a restart of both brokers. */
 export async function awaitLeaders(peer: Peer, { topic }: Stage): Promise<void> {
   await until(`${peer.name} leads ${topic} again`, () => leads(peer, topic, PARTITIONS).catch(() => false));
-  const ask = () => peer.other!.ask('metadata', { topics: [], allowAutoTopicCreation: false });
+  const ask = () => peer.other!.request('metadata', { topics: [], allowAutoTopicCreation: false });
   await until(`both brokers of ${peer.name} answer`, () => ask().catch(() => false));
 }
 
 /** Whether every partition answers: Kafka names leaders a little before they serve. */
 async function leads(peer: Peer, name: string, count: number): Promise<boolean> {
   const partitions = Array.from({ length: count }, (_, partitionIndex) => ({ partitionIndex, timestamp: -1 }));
-  const { topics } = await peer.ask('listOffsets', { replicaId: -1, topics: [{ name, partitions }] });
+  const { topics } = await peer.request('listOffsets', { replicaId: -1, topics: [{ name, partitions }] });
   return topics[0]!.partitions.every(({ errorCode }) => errorCode === Errors.NONE);
 }
 
@@ -158,9 +161,9 @@ async function leads(peer: Peer, name: string, count: number): Promise<boolean> 
 export async function clearStage(peer: Peer): Promise<void> {
   await clearGroups(peer);
   await until(`${peer.name} has forgotten its topics`, async () => {
-    const { topics: all } = await peer.ask('metadata', { topics: null, allowAutoTopicCreation: false });
+    const { topics: all } = await peer.request('metadata', { topics: null, allowAutoTopicCreation: false });
     const topics = all.filter(({ isInternal }) => !isInternal).map(({ name }) => ({ name, topicId: ZERO_UUID }));
-    if (topics.length > 0) await peer.ask('deleteTopics', { topics, timeoutMs: TIMEOUT_MS });
+    if (topics.length > 0) await peer.request('deleteTopics', { topics, timeoutMs: TIMEOUT_MS });
     return topics.length === 0;
   });
 }

@@ -35,9 +35,9 @@ export async function createOffsetsTopic(peer: Peer): Promise<void> {
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
   const configs = [{ name: 'cleanup.policy', value: 'compact' }];
   const topic = { name: OFFSETS_TOPIC, numPartitions: -1, replicationFactor: -1, assignments, configs };
-  await peer.ask('createTopics', { topics: [topic], timeoutMs: SESSION_MS });
+  await peer.request('createTopics', { topics: [topic], timeoutMs: SESSION_MS });
   await until(`${peer.name} coordinates groups`, async () => {
-    const { groups } = await peer.ask('describeGroups', { groups: ['any'], includeAuthorizedOperations: false });
+    const { groups } = await peer.request('describeGroups', { groups: ['any'], includeAuthorizedOperations: false });
     return groups[0]!.errorCode === Errors.GROUP_ID_NOT_FOUND;
   });
 }
@@ -66,12 +66,12 @@ async function bereave(peer: Peer, groupId: string, stage: Stage, kind: GroupKin
   const name = lostTopic(stage);
   const create = async () => {
     const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
-    await peer.ask('createTopics', { topics: [topic], timeoutMs: SESSION_MS });
+    await peer.request('createTopics', { topics: [topic], timeoutMs: SESSION_MS });
     return await until(`${peer.name} knows ${name}`, () => peer.topicId(name));
   };
   const topicId = await create();
   await commitStaged(peer, groupId, { ...stage, topic: name, topicId });
-  await peer.ask('deleteTopics', { topics: [{ name, topicId: ZERO_UUID }], timeoutMs: SESSION_MS });
+  await peer.request('deleteTopics', { topics: [{ name, topicId: ZERO_UUID }], timeoutMs: SESSION_MS });
   await until(`${peer.name} has forgotten ${name}`, async () => (await peer.topicId(name)) === undefined);
   if (kind === 'renewed') await create();
   return { ...noGroup, groupId };
@@ -80,7 +80,7 @@ async function bereave(peer: Peer, groupId: string, stage: Stage, kind: GroupKin
 async function commitStaged(peer: Peer, groupId: string, { topic, topicId }: Stage): Promise<void> {
   const partitions = [{ partitionIndex: 0, ...STAGED_OFFSET }];
   const commit = { groupId, memberId: '', topics: [{ name: topic, topicId, partitions }] };
-  const { topics } = await peer.ask('offsetCommit', commit);
+  const { topics } = await peer.request('offsetCommit', commit);
   expectNone(peer, 'commit', topics[0]!.partitions[0]!.errorCode);
 }
 
@@ -90,13 +90,13 @@ async function classicMember(peer: Peer, groupId: string, { topic }: Stage, kind
   const protocols = [{ name: 'range', metadata: writeSubscription({ topics: [topic] }, 3) }];
   const member = { groupId, groupInstanceId, protocolType: 'consumer', protocols };
   const request = { ...member, sessionTimeoutMs: SESSION_MS, rebalanceTimeoutMs: SESSION_MS };
-  let joined = await peer.ask('joinGroup', { ...request, memberId: '' });
+  let joined = await peer.request('joinGroup', { ...request, memberId: '' });
   if (joined.errorCode === Errors.MEMBER_ID_REQUIRED)
-    joined = await peer.ask('joinGroup', { ...request, memberId: joined.memberId });
+    joined = await peer.request('joinGroup', { ...request, memberId: joined.memberId });
   expectNone(peer, 'join', joined.errorCode);
   const { memberId, generationId } = joined;
   const assignment = writeAssignment({ assignedPartitions: [{ topic, partitions: PARTITIONS }] }, 3);
-  const synced = await peer.ask('syncGroup', {
+  const synced = await peer.request('syncGroup', {
     groupId,
     generationId,
     memberId,
@@ -112,7 +112,7 @@ async function classicMember(peer: Peer, groupId: string, { topic }: Stage, kind
 /** Has all partitions of the topic. Its group has lived before: no epoch around that of the member means anything else. */
 async function consumerMember(peer: Peer, groupId: string, stage: Stage): Promise<StagedGroup> {
   const { memberId } = await consumerInTime(peer, groupId, stage);
-  await peer.ask('consumerGroupHeartbeat', { groupId, memberId, memberEpoch: LEAVING });
+  await peer.request('consumerGroupHeartbeat', { groupId, memberId, memberEpoch: LEAVING });
   return consumerInTime(peer, groupId, stage);
 }
 
@@ -151,7 +151,7 @@ class StagedMember implements StagedGroup {
   /** Takes and gives up what it is told. True with so many partitions. */
   async beat(wanted: number): Promise<boolean> {
     const joining = { rebalanceTimeoutMs: SESSION_MS, subscribedTopicNames: [this.#topic] };
-    const answer = await this.#peer.ask('consumerGroupHeartbeat', {
+    const answer = await this.#peer.request('consumerGroupHeartbeat', {
       groupId: this.groupId,
       memberId: this.memberId,
       memberEpoch: this.epoch,
@@ -167,22 +167,22 @@ class StagedMember implements StagedGroup {
 
 /** Ends all members and forgets all groups. */
 export async function clearGroups(peer: Peer): Promise<void> {
-  const { groups } = await peer.ask('listGroups', { statesFilter: [], typesFilter: [] });
+  const { groups } = await peer.request('listGroups', { statesFilter: [], typesFilter: [] });
   const names = groups.map(({ groupId }) => groupId);
   if (names.length === 0) return;
   const includeAuthorizedOperations = false;
-  const { groups: classic } = await peer.ask('describeGroups', { groups: names, includeAuthorizedOperations });
+  const { groups: classic } = await peer.request('describeGroups', { groups: names, includeAuthorizedOperations });
   for (const { groupId, members } of classic)
     if (members.length > 0)
-      await peer.ask('leaveGroup', { groupId, members: members.map(({ memberId }) => ({ memberId })) });
-  const { groups: consumer } = await peer.ask('consumerGroupDescribe', {
+      await peer.request('leaveGroup', { groupId, members: members.map(({ memberId }) => ({ memberId })) });
+  const { groups: consumer } = await peer.request('consumerGroupDescribe', {
     groupIds: names,
     includeAuthorizedOperations,
   });
   for (const { groupId, members } of consumer)
     for (const { memberId } of members)
-      await peer.ask('consumerGroupHeartbeat', { groupId, memberId, memberEpoch: LEAVING });
-  await peer.ask('deleteGroups', { groupsNames: names });
+      await peer.request('consumerGroupHeartbeat', { groupId, memberId, memberEpoch: LEAVING });
+  await peer.request('deleteGroups', { groupsNames: names });
 }
 
 function expectNone(peer: Peer, what: string, errorCode: number): void {

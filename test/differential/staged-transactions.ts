@@ -32,7 +32,7 @@ export async function createTransactionsTopic(peer: Peer): Promise<void> {
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
   const configs = [{ name: 'cleanup.policy', value: 'compact' }];
   const topic = { name: '__transaction_state', numPartitions: -1, replicationFactor: -1, assignments, configs };
-  await peer.ask('createTopics', { topics: [topic], timeoutMs: TIMEOUT_MS });
+  await peer.request('createTopics', { topics: [topic], timeoutMs: TIMEOUT_MS });
   await until(`${peer.name} coordinates transactions`, async () => {
     return (await described(peer, 'any')).errorCode === Errors.TRANSACTIONAL_ID_NOT_FOUND;
   });
@@ -48,12 +48,12 @@ export async function stageTransaction(
   const producer = await succeed(peer, transactionalId);
   if (kind === 'fenced') await succeed(peer, transactionalId);
   if (kind === 'empty' || kind === 'fenced') return producer;
-  if (kind === 'with offsets') await peer.ask('addOffsetsToTxn', { ...producer, groupId: group.groupId || 'any' });
-  else await peer.ask('addPartitionsToTxn', announcement(producer, topic, [0]), ANNOUNCING.addPartitionsToTxn);
+  if (kind === 'with offsets') await peer.request('addOffsetsToTxn', { ...producer, groupId: group.groupId || 'any' });
+  else await peer.request('addPartitionsToTxn', announcement(producer, topic, [0]), ANNOUNCING.addPartitionsToTxn);
   await untilState(peer, transactionalId, 'Ongoing');
   if (kind === 'open' || kind === 'with offsets') return producer;
   const committed = kind !== 'aborted';
-  await peer.ask('endTxn', { ...producer, committed }, kind === 'committed anew' ? undefined : ANNOUNCING.endTxn);
+  await peer.request('endTxn', { ...producer, committed }, kind === 'committed anew' ? undefined : ANNOUNCING.endTxn);
   await untilState(peer, transactionalId, committed ? 'CompleteCommit' : 'CompleteAbort');
   return producer;
 }
@@ -62,7 +62,7 @@ export async function stageTransaction(
 export function succeed(peer: Peer, transactionalId: string): Promise<NamedProducer> {
   return until(`${peer.name} has a producer named ${transactionalId}`, async () => {
     const request = { transactionalId, transactionTimeoutMs: TIMEOUT_MS };
-    const { errorCode, producerId, producerEpoch } = await peer.ask('initProducerId', request, INIT_VERSION);
+    const { errorCode, producerId, producerEpoch } = await peer.request('initProducerId', request, INIT_VERSION);
     return errorCode === Errors.NONE && { transactionalId, producerId, producerEpoch };
   });
 }
@@ -83,5 +83,5 @@ async function untilState(peer: Peer, transactionalId: string, state: string): P
 }
 
 async function described(peer: Peer, transactionalId: string) {
-  return (await peer.ask('describeTransactions', { transactionalIds: [transactionalId] })).transactionStates[0]!;
+  return (await peer.request('describeTransactions', { transactionalIds: [transactionalId] })).transactionStates[0]!;
 }

@@ -44,7 +44,7 @@ export async function fuzzBeforeLogin(node: WatchedNode, attempts: number, seed:
       }
   };
   await round(attempts); // what runs often is compiled, which takes memory too
-  const [before, bytesBefore] = [await node.ask('forget'), tally.bytes];
+  const [before, bytesBefore] = [await node.measure('reset'), tally.bytes];
   await round(attempts);
   const received = tally.bytes - bytesBefore;
   const growth =

@@ -54,10 +54,13 @@ export async function prepare(port: number, { wide = 0 } = {}): Promise<{ topics
     assignments: [],
     configs: [],
   }));
-  await conversation.ask('createTopics', { topics: wanted });
+  await conversation.request('createTopics', { topics: wanted });
   const asked = { topics: wanted.map(({ name }) => ({ name })), allowAutoTopicCreation: false };
-  const { topics } = await conversation.ask('metadata', asked);
-  const { apiKeys } = await conversation.ask('apiVersions', { clientSoftwareName: 'fuzz', clientSoftwareVersion: '1' });
+  const { topics } = await conversation.request('metadata', asked);
+  const { apiKeys } = await conversation.request('apiVersions', {
+    clientSoftwareName: 'fuzz',
+    clientSoftwareVersion: '1',
+  });
   conversation.close();
   return { topics: topics.map(({ name, topicId }) => ({ name: name!, topicId })), served: [...apiKeys] };
 }

@@ -52,7 +52,7 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
 
   const after = await settled(node, before.heapBytes + GROWTH_MAX * received);
   const growth = (after.heapBytes - before.heapBytes) / received;
-  await checkLongestTurn(node, after.turn, { frames, seed }, check);
+  await checkLongestTurn(node, after.iteration, { frames, seed }, check);
   check(growth < GROWTH_MAX, `the heap grew by ${growth.toFixed(2)} bytes for each of ${received} received`);
 
   const sealed = await sendSealedNonsense(node.port, new SeededRandom(`${seed}/sealed`), SEALED);
@@ -68,13 +68,13 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
   );
 
   const heavy = heavyRequests(await prepare(node.port, { wide: WIDE }));
-  await node.ask('forget');
+  await node.measure('reset');
   let worst = { what: '', ms: 0 };
   for (const { what, frame } of heavy) {
     await exchange(node.port, frame);
     if (node.hasExited) return check(false, `the node ended at ${what}, or at the request before`);
-    const { turn } = await node.ask('glance');
-    if (turn.ms > worst.ms) worst = { what, ms: turn.ms };
+    const { iteration } = await node.measure('peek');
+    if (iteration.ms > worst.ms) worst = { what, ms: iteration.ms };
   }
   check(
     worst.ms < HEAVY_TURN_MS_MAX,
@@ -93,7 +93,7 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
 async function sendDamagedFrames(node: WatchedNode, { frames, seed }: Frames) {
   const honest = await HonestClient.start(node.port);
   await bombard(node, { frames: WARM_UP, seed: `${seed}/warm-up` });
-  const before = await node.ask('forget');
+  const before = await node.measure('reset');
   const sentBefore = honest.bytesSent;
   const tally = await bombard(node, { frames, seed });
   const metadata = requestFrame(apis.metadata, { apiVersion: 13, correlationId: 1, clientId: null }, { topics: [] });
@@ -107,14 +107,19 @@ async function sendDamagedFrames(node: WatchedNode, { frames, seed }: Frames) {
  * A virtual machine also charges a thread for the time in which its host did not run it. A turn that the frames cause is as long
  * on a second node, which gets the same frames and has the same code still to compile.
  */
-async function checkLongestTurn(node: WatchedNode, first: Answer['turn'], frames: Frames, check: Check): Promise<void> {
+async function checkLongestTurn(
+  node: WatchedNode,
+  first: Answer['iteration'],
+  frames: Frames,
+  check: Check,
+): Promise<void> {
   const turns = [first];
   if (first.ms >= TURN_MS_MAX) {
     const second = await WatchedNode.start(node.port + PORTS_PER_NODE, node.sets);
     try {
       await sendDamagedFrames(second, frames);
       if (second.hasExited) return check(false, `a second node ended: ${second.complaints.join('\n')}`);
-      turns.push((await second.ask('glance')).turn);
+      turns.push((await second.measure('peek')).iteration);
     } finally {
       await second.stop({ keep: false });
     }
@@ -131,10 +136,10 @@ async function checkLongestTurn(node: WatchedNode, first: Answer['turn'], frames
 
 /** What just closed is in memory for a moment longer. */
 export async function settled(node: WatchedNode, heapBytesMax: number): Promise<Answer> {
-  let answer = await node.ask('tell');
+  let answer = await node.measure('collect');
   for (let left = 20; left > 0 && answer.heapBytes >= heapBytesMax; left--) {
     await sleep(250);
-    answer = await node.ask('tell');
+    answer = await node.measure('collect');
   }
   return answer;
 }

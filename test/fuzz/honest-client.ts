@@ -22,7 +22,7 @@ export class HonestClient {
   static async start(port: number): Promise<HonestClient> {
     const conversation = await KafkaConversation.open(port);
     const topics = [{ name: TOPIC, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
-    const created = await conversation.ask('createTopics', { topics });
+    const created = await conversation.request('createTopics', { topics });
     expectNone(created.topics[0]!.errorCode);
     return new HonestClient(conversation, created.topics[0]!.topicId as TopicId);
   }
@@ -58,7 +58,7 @@ export class HonestClient {
     const timestamp = Date.now() as Timestamp;
     const records = encodeBatch({ records: values.map((value) => ({ timestamp, value: Buffer.from(value) })) });
     const topicData = [{ topicId: this.#topicId, partitionData: [{ index: 0, records }] }];
-    const { responses } = await this.#conversation.ask('produce', { acks: -1, timeoutMs: 30_000, topicData });
+    const { responses } = await this.#conversation.request('produce', { acks: -1, timeoutMs: 30_000, topicData });
     const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
     expectNone(errorCode);
     if (baseOffset !== this.#records) throw new Error(`record ${this.#records} was given offset ${baseOffset}`);
@@ -68,7 +68,7 @@ export class HonestClient {
     const partitions = [{ partition: 0, fetchOffset: this.#records as Offset, partitionMaxBytes: 1_000_000 }];
     const topics = [{ topicId: this.#topicId, partitions }];
     const asked = { maxWaitMs: 30_000, minBytes: 1, topics, forgottenTopicsData: [] };
-    const { errorCode, responses } = await this.#conversation.ask('fetch', asked);
+    const { errorCode, responses } = await this.#conversation.request('fetch', asked);
     expectNone(errorCode);
     const partition = responses[0]!.partitions[0]!;
     expectNone(partition.errorCode);

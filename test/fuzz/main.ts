@@ -1,5 +1,5 @@
 // Damaged Kafka requests at a live node, by the thousand, with an honest client beside them that must not notice.
-import { commandLine, refuse } from '../kit/command-line.ts';
+import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { fuzzBeforeLogin, LOGIN_SETTINGS } from './before-login.ts';
 import { type Check, fuzz } from './fuzz.ts';
 import { WatchedNode } from './watched-node.ts';
@@ -15,7 +15,7 @@ const { frames, seed, port, onlyLogins } = commandLine('fuzz', {
   port: { type: 'number', default: 27_000, describe: 'the first of six for the nodes' },
   'only-logins': { type: 'boolean', default: false, describe: 'only what comes before a login' },
 });
-if (!Number.isInteger(frames) || frames < 1) refuse('--frames: a number of frames is wanted');
+if (!Number.isInteger(frames) || frames < 1) exitWithUsageError('--frames: a number of frames is wanted');
 
 let passed = 0;
 let failed = 0;

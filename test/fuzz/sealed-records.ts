@@ -23,11 +23,11 @@ export interface Sealed {
 export async function sendSealedNonsense(port: number, random: SeededRandom, batches: number): Promise<Sealed> {
   const conversation = await KafkaConversation.open(port);
   const topics = [{ name: TOPIC, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
-  const created = await conversation.ask('createTopics', { topics });
+  const created = await conversation.request('createTopics', { topics });
   const topicId = created.topics[0]!.topicId as TopicId;
   const produce = async (records: Buffer): Promise<number> => {
     const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
-    const { responses } = await conversation.ask('produce', { acks: -1, timeoutMs: 30_000, topicData });
+    const { responses } = await conversation.request('produce', { acks: -1, timeoutMs: 30_000, topicData });
     return responses[0]!.partitionResponses[0]!.errorCode;
   };
   let acknowledged = 0;

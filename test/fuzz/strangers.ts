@@ -42,7 +42,7 @@ export async function announceLargeFrames(node: WatchedNode, connections = 100, 
   const before = await atRest(node);
   const sockets = Array.from({ length: connections }, () => saying(node.port, start));
   await until('the frames have begun to arrive', async () => {
-    const { received } = await node.ask('tell');
+    const { received } = await node.measure('collect');
     return received.filter((bytes) => bytes === start.length).length === connections;
   });
   const holding = await atRest(node);
@@ -52,11 +52,11 @@ export async function announceLargeFrames(node: WatchedNode, connections = 100, 
 
 /** What requests have left behind goes in its own time, and would hide what comes meanwhile. */
 async function atRest(node: WatchedNode): Promise<Answer> {
-  let former = await node.ask('tell');
+  let former = await node.measure('collect');
   return await until('memory is at rest', async () => {
     await sleep(REST_MS);
     const before = former;
-    former = await node.ask('tell');
+    former = await node.measure('collect');
     return Math.abs(former.heapBytes - before.heapBytes) < MiB && former;
   });
 }

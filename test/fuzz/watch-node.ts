@@ -47,17 +47,17 @@ subscribe('net.server.socket', (message) => {
 
 process.on('message', (question: Question) => {
   sample();
-  if (question !== 'glance') gc!(); // not the node's own doing, so not counted
+  if (question !== 'peek') gc!(); // not the node's own doing, so not counted
   used = process.threadCpuUsage();
   usedAt = performance.now();
   const { heapUsed, external } = process.memoryUsage();
   const received = Array.from(handles, ({ bytesRead }) => bytesRead);
   const { ms, kernelMs } = longest;
-  const turn = { ms, kernelMs, collectingMs: collecting };
+  const iteration = { ms, kernelMs, collectingMs: collecting };
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   const usage = { cpuMs: (userCPUTime + systemCPUTime) / 1000, peakBytes: maxRSS * 1024 };
-  process.send!({ heapBytes: heapUsed + external, ...usage, received, turn } satisfies Answer);
-  if (question !== 'forget') return;
+  process.send!({ heapBytes: heapUsed + external, ...usage, received, iteration } satisfies Answer);
+  if (question !== 'reset') return;
   longest = none;
   collecting = 0;
 });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { until } from '../kit/until.ts';
 
 /** `forget`: the longest turn is counted anew from here. `glance`: no garbage is collected first. */
-export type Question = 'tell' | 'forget' | 'glance';
+export type Question = 'collect' | 'reset' | 'peek';
 
 export interface Answer {
   /** What is alive after a full collection. */
@@ -18,7 +18,7 @@ export interface Answer {
   /** Bytes that have come through each open connection. */
   readonly received: readonly number[];
   /** The longest turn of the loop: CPU time of its thread alone, so what others on this machine do does not count. */
-  readonly turn: {
+  readonly iteration: {
     readonly ms: number;
     /** Of it in the kernel. */
     readonly kernelMs: number;
@@ -87,7 +87,7 @@ export class WatchedNode {
     return this.#process.exitCode !== null || this.#process.signalCode !== null;
   }
 
-  async ask(question: Question): Promise<Answer> {
+  async measure(question: Question): Promise<Answer> {
     this.#process.send(question);
     const [answer] = await once(this.#process, 'message');
     return answer;

@@ -221,7 +221,7 @@ describe('the cluster', () => {
 
   test("a client of Kafka's protocol is listed with its library, until it leaves", async () => {
     const conversation = await KafkaConversation.open(Number(cluster.bootstrap.split(':').at(-1)));
-    await conversation.ask('apiVersions', { clientSoftwareName: 'kettle', clientSoftwareVersion: '1.2' }, 3);
+    await conversation.request('apiVersions', { clientSoftwareName: 'kettle', clientSoftwareVersion: '1.2' }, 3);
     const listed = async () =>
       (await api.json('GET clients?broker=3')).clients.filter(({ protocol }: ClientRow) => protocol === 'kafka');
     expect(await listed()).toMatchObject([{ broker: 3, clientId: 'honest', software: 'kettle 1.2', requests: 1 }]);

@@ -24,12 +24,12 @@ export function commandLine<const Named extends Readonly<Record<string, Options>
       if (wrong !== undefined) throw new Error(`--${wrong}: a number is wanted`);
       return true;
     })
-    .fail((message) => refuse(`${message}; npm run ${command} -- --help tells what there is`))
+    .fail((message) => exitWithUsageError(`${message}; npm run ${command} -- --help tells what there is`))
     .parseSync();
 }
 
 /** Ends the command: its user has to say something else. */
-export function refuse(what: string): never {
+export function exitWithUsageError(what: string): never {
   process.stderr.write(`${what}\n`);
   process.exit(EXIT_USAGE);
 }

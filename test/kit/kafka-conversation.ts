@@ -32,7 +32,7 @@ export class KafkaConversation {
   }
 
   /** Rejects when the connection is closed instead of an answer. `meanwhile`: done when the answer has begun, and is not read. */
-  async ask<Name extends ApiName>(
+  async request<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
     version = apis[name].versions.max,

@@ -18,13 +18,13 @@ export async function kafkaProducerId(
 ): Promise<{ readonly coordinator: KafkaConversation; readonly producer: NamedProducer }> {
   const any = await KafkaConversation.open(port);
   const found = await until('the transactional id has a coordinator', async () => {
-    const { coordinators } = await any.ask('findCoordinator', { keyType: 1, coordinatorKeys: [transactionalId] });
+    const { coordinators } = await any.request('findCoordinator', { keyType: 1, coordinatorKeys: [transactionalId] });
     return coordinators[0]?.errorCode === Errors.NONE && coordinators[0];
   }).finally(() => any.close());
   const coordinator = await KafkaConversation.open(found.port);
   const { producerId, producerEpoch } = await until('the producer has an id', async () => {
     const request = { transactionalId, transactionTimeoutMs: 60_000 };
-    const answer = await coordinator.ask('initProducerId', request, NEWEST_SERVED);
+    const answer = await coordinator.request('initProducerId', request, NEWEST_SERVED);
     return answer.errorCode === Errors.NONE && answer;
   });
   return { coordinator, producer: { transactionalId, producerId, producerEpoch } };

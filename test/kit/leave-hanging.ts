@@ -35,7 +35,7 @@ export async function leaveHanging(bootstrap: string, topic: string): Promise<vo
   try {
     await changeVerification(leader, SET);
     await until('the leader takes a record that nobody announced', async () => {
-      const { responses } = await leader.ask('produce', request, ANNOUNCING);
+      const { responses } = await leader.request('produce', request, ANNOUNCING);
       return responses[0]!.partitionResponses[0]!.errorCode === Errors.NONE;
     });
     await changeVerification(leader, DELETE);
@@ -47,6 +47,6 @@ export async function leaveHanging(bootstrap: string, topic: string): Promise<vo
 async function changeVerification(node: KafkaConversation, configOperation: number): Promise<void> {
   const configs = [{ name: 'transaction.partition.verification.enable', configOperation, value: 'false' }];
   const resources = [{ resourceType: BROKER, resourceName: '', configs }];
-  const { responses } = await node.ask('incrementalAlterConfigs', { resources, validateOnly: false });
+  const { responses } = await node.request('incrementalAlterConfigs', { resources, validateOnly: false });
   if (responses[0]!.errorCode !== Errors.NONE) throw new Error(`verification stays: ${responses[0]!.errorMessage}`);
 }

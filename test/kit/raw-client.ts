@@ -47,7 +47,7 @@ export class RawClient implements Disposable {
     return frame;
   }
 
-  async answer<Name extends ApiName>(
+  async response<Name extends ApiName>(
     name: Name,
     version = apis[name].versions.max,
   ): Promise<ResponseOf<Name> | 'closed'> {
@@ -57,17 +57,17 @@ export class RawClient implements Disposable {
     return decodeResponse(api, version, frame, readResponseHeader(api, version, frame, 0).bodyAt) as ResponseOf<Name>;
   }
 
-  async ask<Name extends ApiName>(name: Name, request: RequestInputOf<Name>, version = apis[name].versions.max) {
+  async request<Name extends ApiName>(name: Name, request: RequestInputOf<Name>, version = apis[name].versions.max) {
     await this.send(frameOf(name, request, version));
-    return this.answer(name, version);
+    return this.response(name, version);
   }
 
   /** Resolves to the last answer. */
   async logIn(exchange: ClientExchange) {
-    const handshake = await this.ask('saslHandshake', { mechanism: exchange.mechanism });
+    const handshake = await this.request('saslHandshake', { mechanism: exchange.mechanism });
     if (handshake === 'closed' || handshake.errorCode !== 0) return handshake;
     for (let token = exchange.first; ; ) {
-      const answer = await this.ask('saslAuthenticate', { authBytes: token });
+      const answer = await this.request('saslAuthenticate', { authBytes: token });
       const next = answer === 'closed' || answer.errorCode !== 0 ? undefined : exchange.next(answer.authBytes);
       if (next === undefined) return answer;
       token = next;
@@ -76,7 +76,7 @@ export class RawClient implements Disposable {
 
   /** The topics that its user may see. */
   async topics(): Promise<(string | null)[] | 'closed'> {
-    const answer = await this.ask('metadata', ALL_TOPICS);
+    const answer = await this.request('metadata', ALL_TOPICS);
     return answer === 'closed' ? answer : answer.topics.map(({ name }) => name);
   }
 

@@ -73,10 +73,10 @@ function writeRequest(topicId: TopicId, partitions = 1, bytes = 10) {
 }
 
 async function measure(node: WatchedNode, send: () => Promise<string>) {
-  const before = await node.ask('forget');
+  const before = await node.measure('reset');
   const outcome = await send();
-  const { cpuMs, turn, peakBytes } = await node.ask('glance');
-  return { outcome, cpuMs: cpuMs - before.cpuMs, stallMs: turn.ms, peakBytes };
+  const { cpuMs, iteration, peakBytes } = await node.measure('peek');
+  return { outcome, cpuMs: cpuMs - before.cpuMs, stallMs: iteration.ms, peakBytes };
 }
 
 /** Another client writes for as long as `work` lasts, and every write must succeed. */
@@ -192,7 +192,7 @@ describe('with ulimit -n 512', () => {
       }
       // Sooner than the deadlines for silence would close them.
       await until('the surplus connections are closed', () => openOnes(strangers) <= kept, 9000);
-      const { responses } = await writer.ask('produce', writeRequest(topicId, 20));
+      const { responses } = await writer.request('produce', writeRequest(topicId, 20));
       expect(responses[0]!.partitionResponses.filter(({ errorCode }) => errorCode !== 0)).toEqual([]);
       expect(await http(port + 2, '/readyz')).toBe('200');
       expect(await grpc(port + 1, methods.Broker.Ping.path, Buffer.alloc(0))).toBe('OK');

@@ -30,7 +30,7 @@ export async function responseTo<Name extends ApiName>(
 ): Promise<ResponseOf<Name>> {
   const conversation = await KafkaConversation.open(port);
   try {
-    return await conversation.ask(name, request);
+    return await conversation.request(name, request);
   } finally {
     conversation.close();
   }

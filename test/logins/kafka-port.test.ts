@@ -31,7 +31,7 @@ afterAll(() => node[Symbol.asyncDispose]());
 describe.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mechanism) => {
   test('a user logs in, and requests act for that user (W9)', async () => {
     using client = open();
-    expect(await client.ask('apiVersions', NAMED)).toMatchObject({ errorCode: 0 });
+    expect(await client.request('apiVersions', NAMED)).toMatchObject({ errorCode: 0 });
     expect(await client.logIn(password(mechanism, 'alice'))).toMatchObject({ errorCode: 0, sessionLifetimeMs: 0 });
     expect(await client.topics()).toEqual(['alice']);
   });
@@ -58,7 +58,7 @@ describe.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mecha
     ] as const) {
       using client = open();
       const exchange = password(mechanism, 'alice', text);
-      await client.ask('saslHandshake', { mechanism }, 0);
+      await client.request('saslHandshake', { mechanism }, 0);
       for (let token: Buffer | undefined = exchange.first; token !== undefined; ) {
         await client.send(sized(token));
         const answer = await client.frame();
@@ -93,26 +93,26 @@ describe('before the login', () => {
     using stranger = open();
     expect(await stranger.topics()).toBe('closed');
     using client = open();
-    expect(await client.ask('apiVersions', { ...NAMED, clientSoftwareName: '?' })).toMatchObject({ errorCode: 42 });
+    expect(await client.request('apiVersions', { ...NAMED, clientSoftwareName: '?' })).toMatchObject({ errorCode: 42 });
     await client.send(sized(Buffer.from([0, 18, 0, 99, 0, 0, 0, 1, 0, 0, 0])));
-    expect(await client.answer('apiVersions', 0)).toMatchObject({ errorCode: 35 });
-    expect(await client.ask('apiVersions', NAMED)).toMatchObject({ errorCode: 0 });
-    expect(await client.ask('apiVersions', NAMED)).toBe('closed');
+    expect(await client.response('apiVersions', 0)).toMatchObject({ errorCode: 35 });
+    expect(await client.request('apiVersions', NAMED)).toMatchObject({ errorCode: 0 });
+    expect(await client.request('apiVersions', NAMED)).toBe('closed');
     using hasty = open();
-    expect(await hasty.ask('saslAuthenticate', { authBytes: password('PLAIN', 'paul').first })).toBe('closed');
+    expect(await hasty.request('saslAuthenticate', { authBytes: password('PLAIN', 'paul').first })).toBe('closed');
   });
 
   test('a mechanism that is not offered is answered with those that are', async () => {
     using client = open();
     const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'];
-    expect(await client.ask('saslHandshake', { mechanism: 'GSSAPI' })).toEqual({ errorCode: 33, mechanisms });
+    expect(await client.request('saslHandshake', { mechanism: 'GSSAPI' })).toEqual({ errorCode: 33, mechanisms });
     await client.closed;
   });
 
   test('a request among the tokens is refused in its own form', async () => {
     using client = open();
-    await client.ask('saslHandshake', { mechanism: 'PLAIN' });
-    const answer = await client.ask('listGroups', { statesFilter: [], typesFilter: [] });
+    await client.request('saslHandshake', { mechanism: 'PLAIN' });
+    const answer = await client.request('listGroups', { statesFilter: [], typesFilter: [] });
     expect(answer).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE, groups: [] });
     await client.closed;
   });
@@ -127,9 +127,9 @@ describe('before the login', () => {
       frameOf('saslAuthenticate', { authBytes: password('PLAIN', 'alice', text).first }),
       frameOf('metadata', ALL_TOPICS),
     );
-    await client.answer('saslHandshake');
-    expect(await client.answer('saslAuthenticate')).toMatchObject({ errorCode });
-    expect(await client.answer('metadata')).toEqual(
+    await client.response('saslHandshake');
+    expect(await client.response('saslAuthenticate')).toMatchObject({ errorCode });
+    expect(await client.response('metadata')).toEqual(
       answer ? expect.objectContaining({ topics: [expect.objectContaining(answer.topics[0])] }) : 'closed',
     );
   });
@@ -141,9 +141,9 @@ describe('before the login', () => {
     await node.nodes.logged('(read as 524289 bytes)');
     using client = open();
     await client.logIn(password('PLAIN', 'paul'));
-    const answer = await client.ask('saslAuthenticate', { authBytes: Buffer.alloc(1 << 20) });
+    const answer = await client.request('saslAuthenticate', { authBytes: Buffer.alloc(1 << 20) });
     expect(answer).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
-    expect(await client.ask('saslHandshake', { mechanism: 'PLAIN' })).toMatchObject({
+    expect(await client.request('saslHandshake', { mechanism: 'PLAIN' })).toMatchObject({
       errorCode: Errors.ILLEGAL_SASL_STATE,
     });
     expect(await client.topics()).toEqual([]);
@@ -199,10 +199,10 @@ describe('OAUTHBEARER', () => {
     ['is malformed', () => PLANTED],
   ])('a token is refused after its status: %s', async (reason, token) => {
     using client = open();
-    await client.ask('saslHandshake', { mechanism: 'OAUTHBEARER' });
-    const told = await client.ask('saslAuthenticate', { authBytes: bearer(token()).first });
+    await client.request('saslHandshake', { mechanism: 'OAUTHBEARER' });
+    const told = await client.request('saslAuthenticate', { authBytes: bearer(token()).first });
     expect(told).toMatchObject({ errorCode: 0, authBytes: Buffer.from('{"status":"invalid_token"}') });
-    expect(await client.ask('saslAuthenticate', { authBytes: Buffer.from([1]) })).toMatchObject({ errorCode: 58 });
+    expect(await client.request('saslAuthenticate', { authBytes: Buffer.from([1]) })).toMatchObject({ errorCode: 58 });
     await node.nodes.logged('mechanism = OAUTHBEARER', reason);
   });
 
@@ -248,7 +248,7 @@ describe('a session', () => {
     const again = frameOf('saslHandshake', { mechanism: 'SCRAM-SHA-256' });
     await prolonging.logIn(password('SCRAM-SHA-256', 'alice'));
     await prolonging.send(again);
-    expect(await prolonging.answer('saslHandshake')).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
+    expect(await prolonging.response('saslHandshake')).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
     expect(await other.logIn(password('SCRAM-SHA-256', 'bob'))).toMatchObject({ errorCode: 58 });
     expect(await turncoat.logIn(password('PLAIN', 'alice'))).toMatchObject({ errorCode: 58 });
     await expect.poll(() => prolonging.topics(), { timeout: 20_000 }).toBe('closed');

@@ -68,7 +68,7 @@ async function fetchAll(port: number): Promise<Buffer> {
   try {
     const topics = [{ topic: 'web', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 2 * LOG_BYTES }] }];
     const request = { maxWaitMs: 0, minBytes: 1, maxBytes: 2 * LOG_BYTES, topics, forgottenTopicsData: [] };
-    const { responses } = await conversation.ask('fetch', request as never, FETCH_VERSION);
+    const { responses } = await conversation.request('fetch', request as never, FETCH_VERSION);
     const { records, errorCode } = responses[0]!.partitions[0]!;
     expect(errorCode).toBe(Errors.NONE);
     return records as Buffer;

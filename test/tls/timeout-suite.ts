@@ -46,7 +46,7 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
 
   test.concurrent('a connection that does not finish authenticating is closed', async () => {
     using client = new RawClient(nodes.placeOf(2).client);
-    await client.ask('saslHandshake', { mechanism: 'SCRAM-SHA-512' });
+    await client.request('saslHandshake', { mechanism: 'SCRAM-SHA-512' });
     await client.closed;
     await nodes.logged(`did not log in within ${deadlineMs / 1000} s`);
   });

@@ -3,7 +3,7 @@
 import { accessSync, constants } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { java } from '../../conformance/clients/java.ts';
-import { commandLine, refuse } from '../../kit/command-line.ts';
+import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { calibrate, machine, watchSteal } from '../calibration.ts';
 import { calibrationLine } from '../report.ts';
 import { besideBest } from './compare-peers.ts';
@@ -40,12 +40,12 @@ else await measure(chosen(), plan());
 function report(): void {
   const rows = earlierRows();
   if (rows.length === 0)
-    refuse('report: --json must name a file with figures; npm run bench:peers -- --json FILE makes one');
+    exitWithUsageError('report: --json must name a file with figures; npm run bench:peers -- --json FILE makes one');
   const page = options.page ?? join(import.meta.dirname, '../../../docs/reference/benchmarks.md');
   try {
     writePage(page, rows);
   } catch (error) {
-    refuse(`${page}: ${(error as Error).message}`);
+    exitWithUsageError(`${page}: ${(error as Error).message}`);
   }
   print(rows);
 }
@@ -55,7 +55,9 @@ function earlierRows(): Row[] {
     if (json !== undefined) accessSync(dirname(json), constants.W_OK);
     return json === undefined ? [] : readRows(json);
   } catch (error) {
-    return refuse(`--json ${json} is no place for figures (${(error as Error).message}); name another file`);
+    return exitWithUsageError(
+      `--json ${json} is no place for figures (${(error as Error).message}); name another file`,
+    );
   }
 }
 
@@ -65,16 +67,17 @@ function chosen(): PeerWorkload[] {
   const isNamed = ({ id }: PeerWorkload, name: string) => `${id}-`.toLowerCase().startsWith(`${name}-`.toLowerCase());
   if (names === undefined) return all.filter(({ onRequest }) => !onRequest);
   if (names.length === 0 || !names.every((name) => all.some((workload) => isNamed(workload, name))))
-    refuse(`--only: some of ${all.map(({ id }) => id).join(', ')}`);
+    exitWithUsageError(`--only: some of ${all.map(({ id }) => id).join(', ')}`);
   return all.filter((workload) => names.some((name) => isNamed(workload, name)));
 }
 
 function plan(): Plan {
   const { partitions, minutes, kafka } = options;
-  for (const [name, value] of Object.entries({ seconds, minutes })) if (!(value > 0)) refuse(`--${name}: more than 0`);
+  for (const [name, value] of Object.entries({ seconds, minutes }))
+    if (!(value > 0)) exitWithUsageError(`--${name}: more than 0`);
   for (const [name, value] of Object.entries({ runs, partitions }))
-    if (!Number.isInteger(value) || value < 1) refuse(`--${name}: a whole number, 1 or more`);
-  if (!(warm >= 0)) refuse('--warm: 0 or more');
+    if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name}: a whole number, 1 or more`);
+  if (!(warm >= 0)) exitWithUsageError('--warm: 0 or more');
   const kafkas = Object.entries(KAFKAS).flatMap(([settings, name]) => ([settings, 'both'].includes(kafka) ? name : []));
   return { seconds, runs, longRuns: options.runs ?? (quick ? 1 : runs), warmSeconds: warm, kafkas };
 }

@@ -97,7 +97,7 @@ export class Admin {
     for (const port of id === undefined ? this.#ports : [this.#ports[id - 1]!]) {
       const conversation = await KafkaConversation.open(port, this.#system.authority).catch(() => undefined);
       if (conversation !== undefined)
-        return await conversation.ask(name, request, VERSIONS[name]).finally(() => conversation.close());
+        return await conversation.request(name, request, VERSIONS[name]).finally(() => conversation.close());
     }
     throw new Error(`${id === undefined ? 'no node is' : `node ${id} is not`} there`);
   }

@@ -57,7 +57,7 @@ export const deletedUnderSendfile: Scenario = {
     const records = await fetchSlowly(node, 'web', 0, async () => {
       const operator = await KafkaConversation.open(portOf(node));
       const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset: RECORDS - 1 }] }];
-      await operator.ask('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => operator.close());
+      await operator.request('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => operator.close());
       await until('the segment is gone', () => !existsSync(path) && !existsSync(`${path}.deleted`));
       if (!holdsDeletedSegment(node)) throw new Unknown('the answer had left before its segment did');
     });
@@ -158,7 +158,7 @@ async function fetchOnce(
 ) {
   const topics = [{ topic, partitions: [{ partition: 0, fetchOffset: offset, partitionMaxBytes: bytes }] }];
   const request = { maxWaitMs: 0, minBytes: 1, maxBytes: bytes, topics, forgottenTopicsData: [] };
-  const { responses } = await conversation.ask('fetch', request as never, FETCH_VERSION, meanwhile);
+  const { responses } = await conversation.request('fetch', request as never, FETCH_VERSION, meanwhile);
   const { records, errorCode } = responses[0]!.partitions[0]!;
   let next = offset;
   for (let at = 0; at < records!.length; at += batchBytes(records!, at)) {

@@ -84,12 +84,12 @@ async function commit({ nodes }: ScratchCluster, groupId: string): Promise<boole
   };
   const any = Number(nodes[0]!.client.split(':')[1]);
   const { coordinators } = await ask(any, (node) =>
-    node.ask('findCoordinator', { keyType: 0, coordinatorKeys: [groupId] }),
+    node.request('findCoordinator', { keyType: 0, coordinatorKeys: [groupId] }),
   );
   if (coordinators[0]?.errorCode !== Errors.NONE) return false;
   const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 0, committedMetadata: null }] }];
   const answer = await ask(coordinators[0].port, (node) =>
-    node.ask('offsetCommit', { groupId, memberId: '', topics }, NEWEST_WITH_NAMES),
+    node.request('offsetCommit', { groupId, memberId: '', topics }, NEWEST_WITH_NAMES),
   );
   return answer.topics[0]?.partitions[0]?.errorCode === Errors.NONE;
 }

@@ -5,19 +5,19 @@ import { startCluster } from '@moldau/testing';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { startKafka } from '../../bench/systems/start-kafka.ts';
 import { java } from '../../conformance/clients/java.ts';
-import { commandLine, refuse } from '../../kit/command-line.ts';
+import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
+import { type Question, questions } from './cases.ts';
+import { differenceOf, isDenied } from './decisions.ts';
 import { knownDifference } from './known-differences.ts';
-import { type Question, questions } from './questions.ts';
 import { absent, PASSWORD, ROOT, Side } from './side.ts';
 import { PLAIN_USERS, users } from './users.ts';
-import { differenceOf, isRefused } from './verdicts.ts';
 
 const { api } = commandLine('differential:rights', {
   api: { type: 'string', array: true, describe: 'only this API, such as Fetch; may be given several times' },
 });
 const chosen = questions.filter(({ name }) => api?.some((one) => one.toLowerCase() === name.toLowerCase()) ?? true);
 if (chosen.length === 0)
-  refuse(`--api: one of ${[...new Set(questions.map(({ name }) => apis[name].name))].join(', ')}`);
+  exitWithUsageError(`--api: one of ${[...new Set(questions.map(({ name }) => apis[name].name))].join(', ')}`);
 
 const logins = [ROOT, ...users].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
 const jaas = `org.apache.kafka.common.security.plain.PlainLoginModule required ${logins};`;
@@ -90,12 +90,12 @@ async function compare(question: Question, version: number, user: string, isTher
   const [kafka, moldau] = await Promise.all(
     sides.map(async (side) => {
       const request = ask(isThere ? await side.present(name) : nothing, version);
-      const answer = await (await side.as(user)).ask(name, request as never, version);
-      if (name === 'deleteTopics' && isThere && !isRefused(answer)) await side.deleted();
+      const answer = await (await side.as(user)).request(name, request as never, version);
+      if (name === 'deleteTopics' && isThere && !isDenied(answer)) await side.deleted();
       return answer;
     }),
   );
-  if (isRefused(kafka)) counts.refused++;
+  if (isDenied(kafka)) counts.refused++;
   const found = differenceOf(name, kafka, moldau, onlyRefusals !== undefined)?.replaceAll(nothing.topic, 'absent');
   if (found === undefined) return;
   const reason = knownDifference(name, found);

@@ -34,8 +34,8 @@ export class Side {
     const known = this.#peers.get(user);
     if (known !== undefined) return known;
     const peer = new Peer(this.#name, this.#address);
-    await peer.ask('saslHandshake', { mechanism: 'PLAIN' });
-    const { errorCode } = await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0${user}\0${PASSWORD}`) });
+    await peer.request('saslHandshake', { mechanism: 'PLAIN' });
+    const { errorCode } = await peer.request('saslAuthenticate', { authBytes: Buffer.from(`\0${user}\0${PASSWORD}`) });
     if (errorCode !== Errors.NONE) throw new Error(`${this.#name} does not let ${user} in: error ${errorCode}`);
     this.#peers.set(user, peer);
     return peer;
@@ -46,20 +46,20 @@ export class Side {
     const root = await until(`${this.#name} lets a user in`, () => this.as(ROOT));
     const creations = entries.map((entry) => ({ ...entry, resourcePatternType: entry.patternType }));
     await until(`${this.#name} takes entries`, async () => {
-      const { results } = await root.ask('createAcls', { creations });
+      const { results } = await root.request('createAcls', { creations });
       return results.every(({ errorCode }) => errorCode === Errors.NONE);
     });
     await this.#create(HIDDEN_TOPIC);
     const topicId = await this.#create(PRESENT);
     for (const keyType of [0, 1])
       await until(`${this.#name} has coordinators`, async () => {
-        const { coordinators } = await root.ask('findCoordinator', { keyType, coordinatorKeys: [PRESENT] });
+        const { coordinators } = await root.request('findCoordinator', { keyType, coordinatorKeys: [PRESENT] });
         return coordinators[0]!.errorCode === Errors.NONE;
       });
     this.#present = { topic: PRESENT, topicId, group: PRESENT, transactionalId: PRESENT };
     await until(`${this.#name} has a group`, () => stageGroup(root, 'consumer', PRESENT, this.#stage));
     await stageTransaction(root, 'open', PRESENT, this.#stage);
-    const { apiKeys } = await root.ask('apiVersions', {}, 2);
+    const { apiKeys } = await root.request('apiVersions', {}, 2);
     return new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, Math.min(maxVersion, newest(apiKey))]));
   }
 
@@ -92,7 +92,7 @@ export class Side {
   async #create(name: string): Promise<TopicId> {
     const root = await this.as(ROOT);
     const numPartitions = name === PRESENT ? 3 : 1;
-    await root.ask('createTopics', {
+    await root.request('createTopics', {
       topics: [{ name, numPartitions, replicationFactor: 1, assignments: [], configs: [] }],
     });
     return await until(`${this.#name} knows ${name}`, () => root.topicId(name));

@@ -26,7 +26,7 @@ function verdictsIn(part: unknown, path = ''): string[] {
 
 const codeOf = (verdict: string) => Number(/rrorCode=(-?\d+)$/.exec(verdict)?.[1] ?? 0);
 
-export function isRefused(answer: unknown): boolean {
+export function isDenied(answer: unknown): boolean {
   return verdictsIn(answer).map(codeOf).some(isDenial);
 }
 
@@ -46,6 +46,6 @@ export function differenceOf(api: ApiName, kafka: unknown, moldau: unknown, only
   const codes = verdictsIn(kafka)
     .filter((verdict) => /^\S+ \w*[eE]rrorCode=/.test(verdict))
     .map(codeOf);
-  const [first] = isRefused(kafka) && codes.every(isDenial) ? compareAnswers(api, kafka, moldau) : [];
+  const [first] = isDenied(kafka) && codes.every(isDenial) ? compareAnswers(api, kafka, moldau) : [];
   return first && `${first.path}: Kafka ${JSON.stringify(first.kafka)}, Moldau ${JSON.stringify(first.moldau)}`;
 }
