@@ -40,7 +40,7 @@ export function metricsPage(): string {
     '## Deprecated metrics',
     '',
     "These names or types break Prometheus' conventions. A node still exports them with their released types, units and labels.",
-    'The label `protocol` has the value of `door`, and `transport` has the value of `way`.',
+    'In the replacements, the label `door` is named `protocol`, and `way` is named `transport`.',
     '',
     ...table('Replacement', metricSections.deprecated),
   ].join('\n');

@@ -15,7 +15,7 @@ export function* withReplacements(families: Iterable<Family>): Generator<Family>
     const samples = [...family.samples];
     const divisor = /_ms(_|$)/.test(family.name) ? MS_PER_SECOND : 1;
     yield { name: replacement, samples: samples.map((sample) => converted(sample, divisor)) };
-    yield { name: family.name, samples: samples.map(withCurrentLabels) };
+    yield { name: family.name, samples };
   }
 }
 
@@ -26,12 +26,4 @@ function converted([value, labels = {}, suffix = '']: Sample, divisor: number): 
     label === 'le' && typeof text === 'number' ? text / divisor : text,
   ]);
   return [suffix === '' || suffix === '_sum' ? value / divisor : value, Object.fromEntries(renamed), suffix];
-}
-
-/** Keeps the released labels, and adds the current name of each one that was renamed. */
-function withCurrentLabels([value, labels = {}, suffix = '']: Sample): Sample {
-  const all = { ...labels };
-  for (const [released, current] of Object.entries(RENAMED_LABELS))
-    if (released in labels) all[current] = labels[released]!;
-  return [value, all, suffix];
 }

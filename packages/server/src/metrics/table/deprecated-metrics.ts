@@ -4,7 +4,7 @@ import type { MetricDefinition } from './definition.ts';
 import { replicationMetrics, requestMetrics, storageMetrics } from './moldau-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 
-/** Released label name to current name. A deprecated metric has both labels, and its replacement only the current one. */
+/** Maps a label of a deprecated metric to its name in the replacement. */
 export const RENAMED_LABELS: Readonly<Record<string, string>> = { door: 'protocol', way: 'transport' };
 
 const replacements = { ...requestMetrics, ...replicationMetrics, ...storageMetrics, ...processMetrics };
@@ -43,6 +43,6 @@ export const deprecatedMetrics = {
 
 function deprecated(type: MetricDefinition['type'], replacedBy: keyof typeof replacements): MetricDefinition {
   const { labels } = replacements[replacedBy];
-  const released = Object.keys(RENAMED_LABELS).filter((label) => labels.includes(RENAMED_LABELS[label]!));
-  return { type, help: `Deprecated: use ${replacedBy}`, labels: [...labels, ...released], replacedBy };
+  const released = (label: string) => Object.keys(RENAMED_LABELS).find((old) => RENAMED_LABELS[old] === label) ?? label;
+  return { type, help: `Deprecated: use ${replacedBy}`, labels: labels.map(released), replacedBy };
 }
