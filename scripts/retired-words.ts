@@ -33,31 +33,62 @@ const retired: readonly (readonly [word: string, instead: string])[] = [
   ],
 ];
 
-/** Released names, which must keep working, and terms that others have defined. They are removed before the search. */
-const allowed: readonly RegExp[] = [/\bECONNREFUSED\b/g, /\bconnections? (?:is |are |was )?refused\b/gi];
+/**
+ * Released names, which must keep working, and terms that others have defined. They are removed from a line before the
+ * search, either everywhere or only in the paths that the second pattern matches.
+ */
+const allowed: readonly (readonly [name: RegExp, paths?: RegExp])[] = [
+  // Terms of POSIX, the visitor pattern, and other projects' files.
+  [/\bECONNREFUSED\b|\bconnections? (?:is |are |was )?refused\b/gi],
+  [/Visitor\b/g, /^packages\/(?:records|storage)\//],
+  [/LICENCE/g, /third-party-licenses/],
+  [/authoriser\.class/g, /setting-names\.test/],
+  // Exports, and types that the SDK's API reaches.
+  [/StartRefused|start-refused/g],
+  [/\brefusal\b|['`]rights['`]/g, /^packages\/(?:core\/src\/ports|rpc\/|client\/src\/cluster\/any-broker)/],
+  // Protos.
+  [/OffsetAnswer|\bAsk(?:Request|Response)\b|(?:Broker\.|rpc )Ask\b/g],
+  // Metrics, labels, alerts and log fields.
+  [/(?:handshakes|lanes)_refused|WritesRefused|NobodySpeaksForTheCluster|formerSeats/g],
+  [/\bdoor[:=`]|\.door\b/g],
+  // JSON fields and values, routes, and the format of recordings.
+  [/\banswers:|\brefused:|writes-refused|NO_ANSWER|'ask'|security\/ask\b|film-(?:\d|')/g],
+  // Scripts, flags and files in the image.
+  [/(?:bench|differential):rights|--film\b|ask-readiness/g],
+  [/\bfilm\b/g, /simulator\/src\/run\/command-line/],
+  // The simulator's JSON output, and the names that seed its random streams.
+  [
+    /name[ :=]+'[A-Z]\d+ [^']*'|'lost answers'|\bneighbours\b|fork\('rights'\)|ID = 'nobody'/g,
+    /^packages\/simulator\//,
+  ],
+];
 
 /** Released programs and data, other people's files, generated code, and this check itself. */
 const exempt =
   /^(?:test\/(?:released|fixtures)\/|LICENSE$|scripts\/retired-words\.)|\/generated\/|lock\.|\.(?:png|gz|tgz|p12|jks|sum)$/;
 
 const patterns = retired.map(([word, instead]) => ({ word: new RegExp(`^(?:${word})$`), instead }));
-const anyRetired = new RegExp(`^(?:${retired.map(([word]) => word).join('|')})$`);
+const mayHaveRetired = new RegExp(retired.map(([word]) => word).join('|'), 'i');
 
 /** Returns one finding per retired word. A word inside an identifier, such as `judgeAnswer`, counts too. */
 export function findRetiredWords(files: Iterable<SourceFile>): Finding[] {
   return [...files].flatMap(({ path, text }) => [
-    ...problemsIn(path).map((problem) => `${path}: the path ${problem}`),
-    ...text.split('\n').flatMap((line, index) => problemsIn(line).map((found) => `${path}:${index + 1}: ${found}`)),
+    ...problemsIn(path, path).map((problem) => `${path}: the path ${problem}`),
+    ...text
+      .split('\n')
+      .flatMap((line, index) => problemsIn(line, path).map((found) => `${path}:${index + 1}: ${found}`)),
   ]);
 }
 
-function problemsIn(line: string): string[] {
-  const searched = allowed.reduce((rest, name) => rest.replace(name, ' '), line);
-  const words = searched.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g) ?? [];
-  return words
-    .map((word) => word.toLowerCase())
-    .filter((word) => anyRetired.test(word))
-    .map((word) => `has '${word}'; use ${patterns.find((each) => each.word.test(word))!.instead}`);
+function problemsIn(line: string, path: string): string[] {
+  if (!mayHaveRetired.test(line)) return [];
+  let searched = line;
+  for (const [name, paths] of allowed) if (paths?.test(path) ?? true) searched = searched.replace(name, ' ');
+  return (searched.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g) ?? []).flatMap((found) => {
+    const word = found.toLowerCase();
+    const instead = patterns.find((each) => each.word.test(word))?.instead;
+    return instead === undefined ? [] : `has '${word}'; use ${instead}`;
+  });
 }
 
 /** The text files below `paths` that git tracks or would track. */

@@ -13,7 +13,7 @@ import { Peer } from '../differential/peer.ts';
 import { HttpClient } from '../http/http-client.ts';
 import { moldau } from './moldau.ts';
 
-const PASSWORD = 'planted';
+const PASSWORD = 'hunter2';
 const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
 
 let cluster: TestCluster;

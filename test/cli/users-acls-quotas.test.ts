@@ -23,8 +23,8 @@ async function json(line: string, input = '') {
 }
 
 test('users are created with a piped or generated password, and removed with their roles', async () => {
-  const piped = await run('users add alice --role ops --role dev', 'planted\n');
-  expect([piped.code, piped.stdout + piped.stderr]).toEqual([0, expect.not.stringContaining('planted')]);
+  const piped = await run('users add alice --role ops --role dev', 'hunter2\n');
+  expect([piped.code, piped.stdout + piped.stderr]).toEqual([0, expect.not.stringContaining('hunter2')]);
   expect(piped.stderr).toMatch(/^alice can authenticate\n/);
   expect((await run('users add alice', 'another\n')).stderr).toMatch(
     /^alice already existed: its password was replaced/,

@@ -86,9 +86,9 @@ test('a worker on 16 concurrent keys is killed five times: it keeps the order, a
   const { code } = await moldau(['redrive', 'failed-orders', '--execute'], '', cluster.bootstrap);
   expect(code).toBe(0);
   const all = (await cluster.records('orders')).length; // A record that failed in two runs was redriven twice.
-  const mended = () => last.lines.map((line) => Number(line.split(' ')[2])).filter(fails);
-  await until([last], () => mended().length === all - written.length);
-  expect(new Set(mended()).size).toBe(failing.size);
+  const redriven = () => last.lines.map((line) => Number(line.split(' ')[2])).filter(fails);
+  await until([last], () => redriven().length === all - written.length);
+  expect(new Set(redriven()).size).toBe(failing.size);
   expect(await last.end('SIGTERM')).toBe(0);
   expect(sum(await committed())).toBe(all);
 });

@@ -17,4 +17,4 @@ const reader = client.consumer(
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => client.close());
 
 console.log('reading');
-for await (const { value } of reader) console.log(`${name ?? 'somebody'} reads: ${value}`);
+for await (const { value } of reader) console.log(`${name ?? 'a reader'} reads: ${value}`);

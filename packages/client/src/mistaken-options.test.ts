@@ -16,7 +16,7 @@ describe('a mistake in the options is rejected with a suggestion', () => {
     [() => admin.createTopic({ name: 'river', config: {} } as Anything), "'config'.* did you mean configs?"],
     [() => admin.createTopic({ name: 'river', numPartitions: 3 } as Anything), 'did you mean partitions?'],
     [
-      () => admin.createTopic({ name: 'river', colour: 3 } as Anything),
+      () => admin.createTopic({ name: 'river', color: 3 } as Anything),
       'the options are name, partitions, replicationFactor',
     ],
     [() => admin.createTopic('river' as Anything), "'river' for options.* write { name, partitions"],

@@ -14,7 +14,7 @@ const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: ()
 /** More than fits in a node's cache. */
 const ROUND = 40;
 
-const filmOf = (number: number) => Buffer.alloc(900_000, number);
+const videoOf = (number: number) => Buffer.alloc(900_000, number);
 
 async function freshFrames(httpPort: number): Promise<number> {
   const page = await (await fetch(`http://127.0.0.1:${httpPort}/metrics`)).text();
@@ -30,15 +30,15 @@ test('once their caches are full, leader and follower reuse memory for large rec
   await Promise.all(nodes.map((node) => node.start()));
   await Promise.all(nodes.map((node) => node.ready()));
   const client = await cluster.client();
-  await client.admin.createTopic({ name: 'films', partitions: 1 });
+  await client.admin.createTopic({ name: 'videos', partitions: 1 });
   const producer = client.producer();
   let sent = 0;
   const round = async () => {
-    for (const end = sent + ROUND; sent < end; sent++) await producer.send({ topic: 'films', value: filmOf(sent) });
+    for (const end = sent + ROUND; sent < end; sent++) await producer.send({ topic: 'videos', value: videoOf(sent) });
     return await Promise.all([ports[2]!, ports[5]!].map(freshFrames));
   };
   const [before, after] = [await round(), await round()];
   for (const [node, fresh] of after.entries()) expect(fresh - before[node]!).toBeLessThanOrEqual(ROUND / 5);
-  const records = await cluster.records('films');
-  expect(records.map(({ value }, number) => filmOf(number).equals(value!))).toEqual(Array(sent).fill(true));
+  const records = await cluster.records('videos');
+  expect(records.map(({ value }, number) => videoOf(number).equals(value!))).toEqual(Array(sent).fill(true));
 });

@@ -44,7 +44,7 @@ test('a corrupt batch is reported with its byte position', () => {
 });
 
 test('a credential shows its user and mechanism, and neither salt nor keys (W14)', () => {
-  const secret = Buffer.from('planted');
+  const secret = Buffer.from('hunter2');
   const credential = {
     name: 'alice',
     mechanism: 2,

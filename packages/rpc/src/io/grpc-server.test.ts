@@ -8,11 +8,11 @@ import { GrpcServer } from './grpc-server.ts';
 const PATH = '/test.Identity/Get';
 
 test('W9: two connections from one address and port keep their own users', async () => {
-  const tellUser: StreamAcceptor = (stream, { identity }) => {
+  const reportUser: StreamAcceptor = (stream, { identity }) => {
     stream.receive({ message() {}, closed() {} });
     stream.send(Buffer.from(identity?.principal ?? 'anonymous'));
   };
-  const server = new GrpcServer(new Map([[PATH, tellUser]]));
+  const server = new GrpcServer(new Map([[PATH, reportUser]]));
   onTestFinished(() => server.close(0));
   const connectAs = async (principal: string, localPort?: number) => {
     const port = createServer((socket) => server.accept(socket, { principal, roles: [] })).listen(0, '127.0.0.1');

@@ -100,8 +100,8 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
   }
   const page = await (await fetch(`http://127.0.0.1:${ports.http}/metrics`)).text();
   expect(page.match(/^moldau_record_streams.*/gm)).toEqual([
-    `moldau_record_streams_total{method="${Fetch.path}"} 1`,
-    `moldau_record_streams_total{method="${Fetch.path}"} 2`,
+    `moldau_record_streams_total{method="${Fetch.path}",transport="lane"} 1`,
+    `moldau_record_streams_total{method="${Fetch.path}",transport="grpc"} 2`,
     `moldau_record_streams{method="${Fetch.path}",way="lane"} 1`,
     `moldau_record_streams{method="${Fetch.path}",way="grpc"} 2`,
   ]);

@@ -144,15 +144,15 @@ export class SimulatedNetwork {
     const unreachable = (message: string, waitMs: number) =>
       client.closeAt(Math.max(arrival, this.#scheduler.now) + waitMs, { kind: 'unreachable', message });
     if (listener === undefined) {
-      if (there.whole && back.whole) unreachable(`${address} refused the connection`, back.delay());
-      else unreachable(`${address} does not answer`, this.#options.silenceMs[0]);
+      if (there.whole && back.whole) unreachable(`${address}: connection refused`, back.delay());
+      else unreachable(`${address} does not respond`, this.#options.silenceMs[0]);
       return client;
     }
     streams?.add(client);
     const accept = () => {
       if (client.closed) return;
       if (there.cutAt <= arrival || !back.whole)
-        return unreachable(`${address} does not answer`, this.#options.silenceMs[0]);
+        return unreachable(`${address} does not respond`, this.#options.silenceMs[0]);
       const acceptor = listener.services.get(method);
       if (acceptor === undefined) {
         client.closeAt(this.#scheduler.now + back.delay(), { kind: 'unimplemented', message: method });
