@@ -286,7 +286,7 @@ describe('groups', () => {
       allowed: expect.arrayContaining(['read']),
     });
     await api.json('DELETE groups/copy');
-    expect(await errorOf('GET groups/copy')).toBe("404 no group 'copy'; moldau groups list shows all groups");
+    expect(await errorOf('GET groups/copy')).toBe("404 no group 'copy'; see moldau groups list");
   });
 
   test('one that is in use is not reset, and its members are named', async () => {

@@ -203,5 +203,5 @@ function inUse(group: string, members: readonly GroupMember[] = []): HttpError {
 function explained(group: string, error: MoldauError): Error {
   if (error.error === 'NON_EMPTY_GROUP' || error.error === 'UNKNOWN_MEMBER_ID') return inUse(group);
   if (error.error !== 'GROUP_ID_NOT_FOUND') return error;
-  return new HttpError(404, error.error, `no group '${group}'`, '', 'moldau groups list shows all groups');
+  return new HttpError(404, error.error, `no group '${group}'`, '', 'see moldau groups list');
 }

@@ -91,7 +91,7 @@ export function noTopic(name: string): HttpError {
     'UNKNOWN_TOPIC_OR_PARTITION',
     `no topic '${name}'`,
     '',
-    `moldau topics create ${shellWord(name)} creates it`,
+    `create it with moldau topics create ${shellWord(name)}`,
   );
 }
 
