@@ -30,7 +30,7 @@ test('errors of group operations come with a remedy', async () => {
     expect.stringMatching(/NON_EMPTY_GROUP.*stop its consumers first/),
     expect.stringMatching(/GROUP_SUBSCRIBED_TO_TOPIC.*stop the consumers that read it/),
     expect.stringMatching(/OFFSET_METADATA_TOO_LARGE.*offset.metadata.max.bytes/),
-    expect.stringMatching(/UNKNOWN_TOPIC_OR_PARTITION.*check the name and the number/),
+    expect.stringMatching(/UNKNOWN_TOPIC_OR_PARTITION.*check the topic name and the partition number/),
   ]);
 });
 

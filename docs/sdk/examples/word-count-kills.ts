@@ -137,7 +137,7 @@ class KillRun {
         process.kill(this.#pidOf(paused), 'SIGCONT');
       }
       await this.#restart(coordinator);
-      return `node ${coordinator}, while node ${paused} stood still`;
+      return `node ${coordinator}, while node ${paused} was suspended`;
     }
   }
 

@@ -43,6 +43,6 @@ test('the initial rebalance delay is 0 unless it is set', () => {
 });
 
 test('a failed start names its cause', async () => {
-  await expect(startCluster({ brokers: 0 })).rejects.toThrow('one broker or more');
+  await expect(startCluster({ brokers: 0 })).rejects.toThrow('at least one broker');
   await expect(startCluster({ settings: { 'min.insync.replicaz': 1 } })).rejects.toThrow('min.insync.replicas?');
 });

@@ -36,7 +36,7 @@ const ATTEMPTS = 3;
  * ```
  */
 export async function startCluster(options: TestClusterOptions = {}): Promise<TestCluster> {
-  if ((options.brokers ?? 3) < 1) throw new RangeError('a cluster has one broker or more');
+  if ((options.brokers ?? 3) < 1) throw new RangeError('startCluster needs at least one broker');
   for (let attempt = 1; ; attempt++) {
     try {
       return await tryToStart(options);

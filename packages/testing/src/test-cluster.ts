@@ -72,7 +72,7 @@ export class TestCluster implements AsyncDisposable {
 
   #node(id: number): ClusterNode {
     const node = this.#nodes[id - 1];
-    if (node === undefined) throw new RangeError(`there is no node ${id}; there are 1 to ${this.#nodes.length}`);
+    if (node === undefined) throw new RangeError(`there is no node ${id}; the node ids are 1 to ${this.#nodes.length}`);
     return node;
   }
 }

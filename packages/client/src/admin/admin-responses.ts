@@ -51,7 +51,8 @@ export function topicResult(result: messages.client.TopicResult, alreadyDone: Er
 
 /** Returns the result of a request for one topic, or throws its error. */
 export function singleResult([result]: readonly TopicResult[]): TopicResult {
-  if (result === undefined) throw new MoldauError('UNKNOWN_SERVER_ERROR', 'the broker answered nothing');
+  if (result === undefined)
+    throw new MoldauError('UNKNOWN_SERVER_ERROR', 'the response of the broker contains no topic');
   if (result.error !== undefined) throw result.error;
   return result;
 }
@@ -88,7 +89,10 @@ export function newTopic(topic: NewTopic): Sendable<messages.client.NewTopic> {
   if (partitions === 0) throw new MoldauError('INVALID_PARTITIONS', `topic ${name} without partitions`);
   if (replicationFactor === 0) throw new MoldauError('INVALID_REPLICATION_FACTOR', `topic ${name} without replicas`);
   if (replicationFactor > REPLICAS_MAX)
-    throw new MoldauError('INVALID_REPLICATION_FACTOR', `topic ${name}: ${replicationFactor}, at most ${REPLICAS_MAX}`);
+    throw new MoldauError(
+      'INVALID_REPLICATION_FACTOR',
+      `topic ${name}: replication factor ${replicationFactor} exceeds ${REPLICAS_MAX}`,
+    );
   return {
     name,
     partitions,

@@ -179,7 +179,7 @@ export class GroupAdmin {
 /** Throws if the offset is not an integer, because the request would encode it as 0. */
 function newOffset({ topic, partition, offset, metadata = '' }: NewGroupOffset): Required<NewGroupOffset> {
   if (/^-?\d+$/.test(String(offset))) return { topic, partition, offset, metadata };
-  const hint = 'give that of the next record to read';
+  const hint = 'pass the offset of the next record to read';
   throw invalidCall(`offset ${offset} of ${topic}-${partition} is not valid`, { hint });
 }
 

@@ -1,16 +1,17 @@
 import { Errors, errorInfo, MoldauError } from '@moldau/core';
 import { type AuthorizationDetail, permissionHint } from '../required-permission.ts';
 
-const IN_USE = 'the group has members: stop its consumers first; describeGroups names them';
-const UNKNOWN_PARTITION = 'check the name and the number; admin.metadata() names all topics and their partitions';
+const IN_USE = 'the group has members: stop its consumers first; admin.describeGroups() lists them';
+const UNKNOWN_PARTITION =
+  'check the topic name and the partition number; admin.metadata() lists all topics and their partitions';
 
 /** The hints address an administrator, not a member of the group. */
 const hints: Readonly<Record<number, string>> = {
   [Errors.UNKNOWN_MEMBER_ID]: IN_USE,
   [Errors.NON_EMPTY_GROUP]: IN_USE,
-  [Errors.GROUP_SUBSCRIBED_TO_TOPIC]: 'stop the consumers that read it first; describeGroups names them',
-  [Errors.GROUP_ID_NOT_FOUND]: 'listGroups names all',
-  [Errors.OFFSET_METADATA_TOO_LARGE]: 'shorten it, or set offset.metadata.max.bytes higher on the brokers',
+  [Errors.GROUP_SUBSCRIBED_TO_TOPIC]: 'stop the consumers that read it first; admin.describeGroups() lists them',
+  [Errors.GROUP_ID_NOT_FOUND]: 'admin.listGroups() lists all groups',
+  [Errors.OFFSET_METADATA_TOO_LARGE]: 'shorten the metadata, or increase offset.metadata.max.bytes on the brokers',
   [Errors.UNKNOWN_TOPIC_ID]: UNKNOWN_PARTITION,
   [Errors.UNKNOWN_TOPIC_OR_PARTITION]: UNKNOWN_PARTITION,
 };

@@ -26,9 +26,10 @@ export async function queryAllCoordinators<Item>(
   let failure: MoldauError | undefined;
   const queryOne = async (address: string | undefined, timeoutMs: number) => {
     try {
-      if (address === undefined) throw new MoldauError('COORDINATOR_NOT_AVAILABLE', `a part of ${topic}`);
+      if (address === undefined)
+        throw new MoldauError('COORDINATOR_NOT_AVAILABLE', `a partition of ${topic} has no leader`);
       const { error, items } = await query({ ...options, address, timeoutMs });
-      failure ??= errorOf(error, `a part of ${topic}, by ${address}`);
+      failure ??= errorOf(error, `the coordinator for ${topic} at ${address}`);
       return items;
     } catch (error) {
       if (!isUnreachable(error) && !(error instanceof MoldauError && error.error === 'COORDINATOR_NOT_AVAILABLE'))

@@ -38,7 +38,7 @@ export function alteredReassignments(
   { error, message, partitions }: Altered,
   client: Authenticated,
 ): ReassignmentResult[] {
-  const failure = errorOf(error, 'moving partitions', message);
+  const failure = errorOf(error, 'reassigning partitions', message);
   if (failure !== undefined) throw failure;
   return partitions.map(({ message, ...result }) => ({
     topic: result.topic,
@@ -52,7 +52,7 @@ export function listedReassignments({
   message,
   partitions,
 }: messages.client.ListPartitionReassignmentsResponse): Reassignment[] {
-  const failure = errorOf(error, 'the moves under way', message);
+  const failure = errorOf(error, 'listing reassignments', message);
   if (failure !== undefined) throw failure;
   return partitions;
 }

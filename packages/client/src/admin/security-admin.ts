@@ -206,7 +206,7 @@ export class SecurityAdmin {
       validateOnly: options.validateOnly ?? false,
     };
     const { response } = await this.#send(methods.Admin.AlterQuotas, request, options, asOnlyResult);
-    throwFirstError([response], `the quotas of ${entityText(entity) || 'nobody'}`);
+    throwFirstError([response], `the quotas of ${entityText(entity) || 'an empty entity'}`);
   }
 
   async quotaUse(options: CallOptions): Promise<QuotaUse[]> {
@@ -222,7 +222,7 @@ export class SecurityAdmin {
           if (!(error instanceof MoldauError)) throw error; // Skip a broker that is unreachable or too old.
         },
       );
-      throwFirstError(result ? [result.response] : [], 'the use of quotas');
+      throwFirstError(result ? [result.response] : [], 'describing quota usage');
       return (result?.response.accounts ?? []).map(({ key, entity, limit, rate, throttleMs }) => {
         const numbers = { limit: Number(limit), rate: Number(rate), throttleMs };
         return { broker, key: key as QuotaKey, entity: entityFromParts(entity), ...numbers };

@@ -145,7 +145,7 @@ export class TransactionAdmin {
     const error = partitionError(result!, this.#parts.brokers);
     if (error === undefined) return;
     if (error.error !== 'TRANSACTION_COORDINATOR_FENCED' && error.error !== 'INVALID_PRODUCER_EPOCH') throw error;
-    const hint = 'the partition has heard of this producer since: look again for what hangs';
+    const hint = 'the state of this producer has changed in the partition; look again for hanging transactions';
     throw new MoldauError(error.error, `${topic}-${partition}`, { hint });
   }
 
