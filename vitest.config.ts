@@ -44,7 +44,7 @@ const slowFiles = [
   'packages/simulator/src/models/{models,replication/high-watermark-moments}.test.ts',
   'test/cli/{machines,reassign,unreachable-brokers}.test.ts',
   'test/client/{blocked-worker,delivery,examples,killed-worker,regions,word-count}.test.ts',
-  'test/logins/grpc-port.test.ts',
+  'test/authentication/grpc-port.test.ts',
   'test/released/former-version.test.ts',
   'test/simulation/{failing-disk,forgotten-producer,recording}.test.ts',
 ];

@@ -25,7 +25,7 @@ async function proxy(rejections: number, keystore?: string): Promise<string> {
       .on('error', () => {})
       .once('data', (first: Buffer) => {
         if (first.toString('latin1', 0, 4) === 'PRI ' && rejections-- > 0) return near.destroy();
-        const far = connectTcp(nodes.placeOf(1).client, '127.0.0.1').on('error', () => {});
+        const far = connectTcp(nodes.portsOf(1).client, '127.0.0.1').on('error', () => {});
         far.write(first);
         near.pipe(far).pipe(near);
         return near.once('close', () => far.destroy());
@@ -56,7 +56,7 @@ test('a Moldau broker that closes one connection, or follows a Kafka broker in t
 test('a client certificate that the broker does not trust is named as the likely cause', async () => {
   await using secured = await SecuredNodes.plan(1);
   const listener = { 'listener.security.protocol.map': 'CLIENTS:SSL', 'ssl.client.auth': 'required' };
-  await secured.start(1, { ...secured.certified(1), ...listener });
+  await secured.start(1, { ...secured.tlsSettings(1), ...listener });
   await secured.ready(1);
   const options = {
     bootstrap: secured.bootstrap(),
@@ -72,7 +72,7 @@ test('a client certificate that the broker does not trust is named as the likely
 
 test('a TLS broker without a quorum is not reported as a certificate problem alone', async () => {
   await using secured = await SecuredNodes.plan(2, [1, 2]);
-  await secured.start(1, { ...secured.certified(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
+  await secured.start(1, { ...secured.tlsSettings(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
   const failure = (options: ClientOptions) =>
     connect({
       bootstrap: secured.bootstrap(),

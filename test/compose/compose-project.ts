@@ -1,14 +1,14 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 
-/** Compose is a plugin of Docker today, and was a program of its own. */
+/** Compose is either a Docker plugin or, in older installations, the program `docker-compose`. */
 const isPlugin = spawnSync('docker', ['compose', 'version']).status === 0;
 
-export function docker(...words: string[]): string {
-  return execFileSync('docker', words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim();
+export function docker(...args: string[]): string {
+  return execFileSync('docker', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim();
 }
 
-/** The containers of one compose file, under a name of their own. */
+/** The containers of one Compose file, under a unique project name. */
 export class ComposeProject {
   readonly #name = `moldau-${randomUUID()}`;
   readonly #file: string;
@@ -21,7 +21,7 @@ export class ComposeProject {
     return `${this.#name}_default`;
   }
 
-  /** Returns when all are started, and those are healthy that others wait for. */
+  /** Returns when all containers have started and their dependencies are healthy. */
   up(): void {
     this.#compose('up', '--detach');
   }
@@ -30,13 +30,13 @@ export class ComposeProject {
     this.#compose('down', '--volumes', '--timeout', '0');
   }
 
-  /** The id of its container. */
+  /** Returns the id of the service's container. */
   container(service: string): string {
     return this.#compose('ps', '--all', '--quiet', service).trim();
   }
 
-  #compose(...words: string[]): string {
-    const all = ['--project-name', this.#name, '--file', this.#file, ...words];
+  #compose(...args: string[]): string {
+    const all = ['--project-name', this.#name, '--file', this.#file, ...args];
     const [program, ...first] = isPlugin ? ['docker', 'compose'] : ['docker-compose'];
     return execFileSync(program!, [...first, ...all], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
   }

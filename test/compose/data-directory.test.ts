@@ -4,9 +4,9 @@ import { afterAll, expect, test, vi } from 'vitest';
 
 const name = `moldau-${randomUUID()}`;
 
-function docker(words: readonly string[], input = ''): string {
-  const { status, stdout, stderr } = spawnSync('docker', words, { input, encoding: 'utf8' });
-  if (status !== 0) throw new Error(`docker ${words.join(' ')}: ${stderr}`);
+function docker(args: readonly string[], input = ''): string {
+  const { status, stdout, stderr } = spawnSync('docker', args, { input, encoding: 'utf8' });
+  if (status !== 0) throw new Error(`docker ${args.join(' ')}: ${stderr}`);
   return stdout;
 }
 
@@ -15,11 +15,11 @@ const moldau = (line: string, input?: string) => docker(['exec', '-i', name, 'mo
 async function start(): Promise<void> {
   const data = ['--volume', `${name}:/data`, '--env', 'KAFKA_LOG_DIRS=/data'];
   docker(['run', '--detach', '--name', name, ...data, 'moldau/moldau:dev']);
-  const ask = ['exec', name, 'node', '/opt/moldau/packages/server/src/io/ask-readiness.ts'];
-  await vi.waitUntil(() => spawnSync('docker', ask).status === 0, { timeout: 60_000, interval: 500 });
+  const healthCheck = ['exec', name, 'node', '/opt/moldau/packages/server/src/io/ask-readiness.ts'];
+  await vi.waitUntil(() => spawnSync('docker', healthCheck).status === 0, { timeout: 60_000, interval: 500 });
 }
 
-/** With the volumes that have no name. */
+/** Removes the container and its anonymous volumes. */
 const remove = () => docker(['rm', '--force', '--volumes', name]);
 
 afterAll(() => {
@@ -27,7 +27,7 @@ afterAll(() => {
   docker(['volume', 'rm', name]);
 });
 
-test('records outlive their container where its user says: the image has defaults, no settings', async () => {
+test('KAFKA_LOG_DIRS overrides the image default, so records in that volume survive the container', async () => {
   await start();
   moldau('topics create river');
   moldau('produce river', 'drop\n');

@@ -17,16 +17,16 @@ beforeAll(async () => {
 });
 afterAll(() => project.down());
 
-/** The same program in a container of the network: it finds all that is installed here. */
-function kcatInside(input: string, ...words: string[]): string {
+/** Runs the host's kcat in a container on the Compose network, by mounting the host's /usr. */
+function kcatInside(input: string, ...args: string[]): string {
   const all = ['run', '--rm', '--interactive', '--network', project.network, '--volume', '/usr:/usr:ro'];
-  return execFileSync('docker', [...all, 'node:24-bookworm-slim', 'kcat', ...words], { input, encoding: 'utf8' });
+  return execFileSync('docker', [...all, 'node:24-bookworm-slim', 'kcat', ...args], { input, encoding: 'utf8' });
 }
 
 const readAll = ['-C', '-e', '-q', '-o', 'beginning'];
-const kcat = (input: string, ...words: string[]) => execFileSync('kcat', words, { input, encoding: 'utf8' });
+const kcat = (input: string, ...args: string[]) => execFileSync('kcat', args, { input, encoding: 'utf8' });
 
-test('brokers are healthy within ten seconds by the check of Kafka, and the topics are made', () => {
+test('brokers pass Kafka-style health checks within ten seconds, and the topics are created', () => {
   for (const broker of brokers) {
     const { StartedAt, Health } = JSON.parse(
       docker('inspect', '--format', '{{json .State}}', project.container(broker)),
@@ -40,7 +40,7 @@ test('brokers are healthy within ten seconds by the check of Kafka, and the topi
   );
 });
 
-test('kcat writes and reads, here and in a container', () => {
+test('kcat produces and consumes from the host and from a container', () => {
   kcat('from here\n', '-P', '-b', bootstrap, '-t', 'bills');
   kcatInside('from there\n', '-P', '-b', 'broker-2:19092', '-t', 'bills');
   expect(kcat('', ...readAll, '-t', 'bills', '-b', bootstrap)).toBe('from here\nfrom there\n');

@@ -4,13 +4,13 @@ import { freeAddresses } from '../../packages/cli/src/cluster/free-ports.ts';
 import { ComposeProject, docker } from './compose-project.ts';
 
 const project = new ComposeProject('deploy/compose/large-machine.yml');
-const patience = { timeout: 60_000, interval: 250 };
+const POLLING = { timeout: 60_000, interval: 250 };
 let bootstrap: string;
 let container: string;
 
 const nodes = (): { pid: number | null; roles: string[] }[] =>
   JSON.parse(docker('exec', container, 'cat', '/var/lib/moldau/cluster.json')).nodes;
-const readyTimes = () => docker('logs', container).match(/^ready in/gm)?.length;
+const readyCount = () => docker('logs', container).match(/^ready in/gm)?.length;
 
 beforeAll(async () => {
   bootstrap = (await freeAddresses('127.0.0.1', 4))[0]!.client;
@@ -18,21 +18,21 @@ beforeAll(async () => {
   vi.stubEnv('MACHINE_PORT', bootstrap.split(':')[1]);
   project.up();
   container = project.container('moldau');
-  await vi.waitFor(() => expect(readyTimes()).toBe(1), patience);
+  await vi.waitFor(() => expect(readyCount()).toBe(1), POLLING);
 });
 
 afterAll(() => project.down());
 
-test('one container holds four brokers in one rack, three of them vote, and it is healthy', async () => {
+test('one healthy container runs four brokers in one rack, three of which are voters', async () => {
   await using cluster = await connect({ bootstrap });
   const { brokers } = await cluster.admin.metadata();
   expect(brokers.map(({ rack }) => rack)).toEqual(Array(4).fill('127.0.0.1'));
   expect(nodes().filter(({ roles }) => roles.includes('controller'))).toHaveLength(3);
   const health = () => docker('inspect', '--format', '{{.State.Health.Status}}', container);
-  await vi.waitFor(() => expect(health()).toBe('healthy'), patience);
+  await vi.waitFor(() => expect(health()).toBe('healthy'), POLLING);
 });
 
-test('records outlive a node that crashes, and the restart of the container', async () => {
+test('records survive a node crash and a container restart', async () => {
   const values = Array.from({ length: 100 }, (_, i) => `drop ${i}`);
   {
     await using cluster = await connect({ bootstrap });
@@ -42,9 +42,9 @@ test('records outlive a node that crashes, and the restart of the container', as
   }
   const { pid } = nodes()[0]!;
   docker('exec', container, 'bash', '-c', `kill -KILL ${pid}`);
-  await vi.waitFor(() => expect([null, pid]).not.toContain(nodes()[0]!.pid), patience);
+  await vi.waitFor(() => expect([null, pid]).not.toContain(nodes()[0]!.pid), POLLING);
   docker('restart', '--time', '20', container);
-  await vi.waitFor(() => expect(readyTimes()).toBe(2), patience);
+  await vi.waitFor(() => expect(readyCount()).toBe(2), POLLING);
 
   const seen: string[] = [];
   await using cluster = await connect({ bootstrap });

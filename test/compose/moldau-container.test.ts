@@ -4,11 +4,11 @@ import { Kafka, logLevel } from 'kafkajs';
 import { Network } from 'testcontainers';
 import { expect, test } from 'vitest';
 
-test('a container serves the test, and other containers of its network', async () => {
+test('a container serves the host and other containers on its network', async () => {
   await using network = await new Network().start();
   await using moldau = await new MoldauContainer()
     .withNetwork(network)
-    .withNetworkAliases('river-house')
+    .withNetworkAliases('broker')
     .withEnvironment({ KAFKA_NUM_PARTITIONS: '3' })
     .start();
 
@@ -24,11 +24,11 @@ test('a container serves the test, and other containers of its network', async (
   expect(brokers).toMatchObject([{ host: moldau.getHost(), port: moldau.getMappedPort(9093) }]);
 
   await using reader = await new MoldauContainer().withNetwork(network).start();
-  const words = 'consume river --bootstrap river-house:9092 --from-beginning --max-messages 1';
-  expect(await reader.exec(['moldau', ...words.split(' ')])).toMatchObject({ exitCode: 0, stdout: 'drop\n' });
+  const command = 'consume river --bootstrap broker:9092 --from-beginning --max-messages 1';
+  expect(await reader.exec(['moldau', ...command.split(' ')])).toMatchObject({ exitCode: 0, stdout: 'drop\n' });
 });
 
-test('it goes on with its data after a restart, at another port', async () => {
+test('a container keeps its data across a restart, which maps another port', async () => {
   await using moldau = await new MoldauContainer().start();
   const send = async (value: string) => {
     await using client = await connect({ bootstrap: moldau.getBootstrapServers() });

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 const nodes = ['moldau-1', 'moldau-2', 'moldau-3'];
 const bootstrap = '127.0.0.1:9092,127.0.0.1:9192,127.0.0.1:9292';
 
-/** Compose is a plugin of Docker today, and was a program of its own. */
+/** Compose is either a Docker plugin or, in older installations, the program `docker-compose`. */
 const isPlugin = spawnSync('docker', ['compose', 'version']).status === 0;
 
 let compose: StartedDockerComposeEnvironment;
@@ -21,7 +21,7 @@ beforeAll(async () => {
 
 afterAll(() => compose?.down({ removeVolumes: true }));
 
-test('a record sent from the host outlives the container that led its partition', async () => {
+test('records produced from the host survive the loss of the leader container', async () => {
   await using cluster = await connect({ bootstrap });
   await cluster.admin.createTopic({ name: 'river', partitions: 1, replicationFactor: 3 });
   await using producer = cluster.producer({ acks: 'all' });

@@ -5,7 +5,7 @@ import { debianPackage } from '../kit/installation.ts';
 import { docker } from './compose-project.ts';
 
 const name = `moldau-${randomUUID()}`;
-/** For which testcontainers and others wait in the log of Kafka. */
+/** Testcontainers and other tools wait for this line in Kafka's log. */
 const STARTED = 'Transitioning from RECOVERY to RUNNING';
 const bootstrap = '127.0.0.1:31392';
 
@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => docker('rm', '--force', '--volumes', name));
 
-test('one node that was told nothing, on a root file system that is read-only, serves a consumer group', async () => {
+test('a node with default settings and a read-only root file system serves a consumer group', async () => {
   await vi.waitUntil(() => docker('logs', name).includes(STARTED), 60_000);
   expect(docker('exec', name, 'id', '-un')).toBe('node');
   docker('exec', name, '/opt/kafka/bin/kafka-topics.sh', '--create', '--topic', 'river');

@@ -3,7 +3,7 @@ import type { Cluster } from '@moldau/client';
 import type { Logger } from '@moldau/core';
 import { startCluster } from '@moldau/testing';
 import { readTopic } from '../../packages/testing/src/read-topic.ts';
-import { endingIn, Issuer } from '../logins/issuer.ts';
+import { endingIn, Issuer } from '../authentication/issuer.ts';
 import { java } from './clients/java.ts';
 import { type Attempt, type Where, type Writer, writers } from './logins/writers.ts';
 import type { Step, Trial } from './trial.ts';

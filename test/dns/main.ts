@@ -8,11 +8,11 @@ const TIMEOUT_MS = 300_000;
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-dns-'));
 writeFileSync(join(directory, 'resolv.conf'), 'nameserver 127.0.0.1\noptions timeout:15 attempts:1\n');
-// The PID namespace ends every node with the test.
+// The PID namespace kills every node when the test exits.
 const namespaces = ['--net', '--mount', '--propagation=private', '--pid', '--mount-proc', '--kill-child'];
 const script = 'ip link set lo up && mount --bind "$1/resolv.conf" /etc/resolv.conf && exec "$2" "$3" "$1"';
-const words = [directory, process.execPath, join(import.meta.dirname, 'slow-dns.ts')];
-const { status, error } = spawnSync('unshare', [...namespaces, 'sh', '-c', script, 'sh', ...words], {
+const args = [directory, process.execPath, join(import.meta.dirname, 'slow-dns.ts')];
+const { status, error } = spawnSync('unshare', [...namespaces, 'sh', '-c', script, 'sh', ...args], {
   stdio: 'inherit',
   timeout: TIMEOUT_MS,
   killSignal: 'SIGKILL',

@@ -7,8 +7,8 @@ const TYPE_A = 1;
 /** A name server on 127.0.0.1:53 that resolves every name to 127.0.0.1, after a delay. */
 export class NameServer implements Disposable {
   delayMs = 0;
-  /** The most queries for the IPv4 address of one name that have waited at the same time. */
-  mostConcurrent = 0;
+  /** The highest number of concurrent A queries for one name. */
+  maxConcurrent = 0;
   readonly #socket = createSocket('udp4');
   readonly #waiting = new Map<NodeJS.Timeout, string>();
 
@@ -38,6 +38,6 @@ export class NameServer implements Disposable {
     const key = question.toString('hex');
     this.#waiting.set(timer, key);
     const concurrent = [...this.#waiting.values()].filter((other) => other === key).length;
-    if (isA) this.mostConcurrent = Math.max(this.mostConcurrent, concurrent);
+    if (isA) this.maxConcurrent = Math.max(this.maxConcurrent, concurrent);
   }
 }

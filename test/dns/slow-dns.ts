@@ -1,4 +1,4 @@
-// Three nodes that know each other by name, and a name server that responds after 5 s. main.ts sets up the namespaces.
+// Three nodes that reach each other by host name, and a name server that responds after 5 s. main.ts sets up the namespaces.
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -23,8 +23,8 @@ interface Process {
   readonly output: () => string;
 }
 
-function run(words: readonly string[]): Process {
-  const child = spawn(launcher, words, { stdio: ['ignore', 'pipe', 'pipe'] });
+function run(args: readonly string[]): Process {
+  const child = spawn(launcher, args, { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk) => {
@@ -96,11 +96,11 @@ try {
   assert.match(nodes[2].output(), /the DNS lookup for node-\d\.test:\d+ did not finish within 2000 ms/);
 
   await step('the command line consumes', async () => {
-    const words = ['consume', 'orders', '--from-beginning', '--max-messages', '6', '--bootstrap', clientAddress(3)];
-    const { child, output } = run(words);
+    const args = ['consume', 'orders', '--from-beginning', '--max-messages', '6', '--bootstrap', clientAddress(3)];
+    const { child, output } = run(args);
     assert.deepEqual([(await once(child, 'close'))[0], output()], [0, 'tea\n'.repeat(6)]);
   });
-  assert(nameServer.mostConcurrent <= PROCESSES, `${nameServer.mostConcurrent} lookups of one name ran at once`);
+  assert(nameServer.maxConcurrent <= PROCESSES, `${nameServer.maxConcurrent} lookups of one name ran at once`);
 } finally {
   for (const { child } of nodes) child.kill('SIGKILL');
 }

@@ -9,7 +9,7 @@ function statuses(nodes: SecuredNodes, login?: string): Promise<number[]> {
   const headers = login === undefined ? {} : { authorization: `Basic ${btoa(login)}` };
   return Promise.all(
     PAGES.map(async (page) => {
-      const response = await fetch(`http://127.0.0.1:${nodes.placeOf(1).http}${page}`, { headers });
+      const response = await fetch(`http://127.0.0.1:${nodes.portsOf(1).http}${page}`, { headers });
       await response.text();
       return response.status;
     }),
@@ -31,7 +31,7 @@ test('with only an authorizer a user has the permissions of ANONYMOUS, and the n
 test('console users need certificates too, whatever the case of ssl.client.auth', async () => {
   await using nodes = await SecuredNodes.plan(1);
   const map = { 'listener.security.protocol.map': 'CLIENTS:SSL' };
-  await nodes.start(1, { ...nodes.certified(1), ...map, 'ssl.client.auth': 'REQUIRED' });
+  await nodes.start(1, { ...nodes.tlsSettings(1), ...map, 'ssl.client.auth': 'REQUIRED' });
   await nodes.ready(1);
   expect(await statuses(nodes)).toEqual([401, 401, 401]);
 });
@@ -40,10 +40,10 @@ test('a controller without a client listener requires a cluster user, and ends i
   await using nodes = await SecuredNodes.plan(2);
   const principals = { 'peer.principals': 'User:CN=node-1;User:CN=node-2' };
   await nodes.start(1, {
-    ...nodes.certified(1),
+    ...nodes.tlsSettings(1),
     ...principals,
     'process.roles': 'controller',
-    listeners: `CONTROLLER://127.0.0.1:${nodes.placeOf(1).peer}`,
+    listeners: `CONTROLLER://127.0.0.1:${nodes.portsOf(1).peer}`,
     'controller.listener.names': 'CONTROLLER',
     'listener.security.protocol.map': 'CONTROLLER:SSL',
     'add.scram': 'SCRAM-SHA-512=[name=alice,password=secret]',
@@ -52,14 +52,14 @@ test('a controller without a client listener requires a cluster user, and ends i
     'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT',
     'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
   };
-  await nodes.start(2, { ...nodes.certified(2), ...principals, ...logins });
+  await nodes.start(2, { ...nodes.tlsSettings(2), ...principals, ...logins });
   await nodes.ready(1, 2);
   await expect.poll(() => statuses(nodes)).toEqual([401, 401, 401]);
   expect(await statuses(nodes, 'alice:wrong')).toEqual([401, 401, 401]);
   expect(await statuses(nodes, 'alice:secret')).toEqual([200, 200, 200]);
 
   const headers = { authorization: `Basic ${btoa('alice:secret')}` };
-  const stream = await fetch(`http://127.0.0.1:${nodes.placeOf(1).http}/api/v1/live?views=brokers`, { headers });
+  const stream = await fetch(`http://127.0.0.1:${nodes.portsOf(1).http}/api/v1/live?views=brokers`, { headers });
   const login = { securityProtocol: 'SASL_PLAINTEXT', username: 'alice', password: 'secret' } as const;
   await using client = await connect({ bootstrap: nodes.bootstrap(2), ...login });
   await client.admin.removeUser('alice');

@@ -1,4 +1,5 @@
-// docs/reference/limits.md on real node processes. All times are CPU time of the node, so other work on the machine does not count.
+// Checks docs/reference/limits.md against real node processes. All measurements are CPU time of the node, so other
+// load on the machine does not affect them.
 
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -22,17 +23,18 @@ const REJECTION_MS_MAX = 1000;
 /** The longest that another client may wait for the event loop. */
 const STALL_MS_MAX = 500;
 const COST_RATIO_MAX = 15;
-/** A garbage collection or a compilation can fall into any one measurement, and only ever adds to it. */
+/** Garbage collection or JIT compilation can inflate any single measurement, so the best attempt counts. */
 const ATTEMPTS = 5;
-const PATIENCE_MS = 180_000;
+const TIMEOUT_MS = 180_000;
 
 const SETTINGS = [
   'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users=User:ANONYMOUS',
-  // These run by the clock, and a busy machine stretches an event-loop iteration tenfold. STALL_MS_MAX checks it in CPU time.
+  // These timeouts use wall-clock time, and a busy machine can stretch an event-loop iteration tenfold.
+  // STALL_MS_MAX bounds the iteration in CPU time instead.
   'broker.session.timeout.ms=60000',
   'controller.quorum.fetch.timeout.ms=60000',
-  'log.cleaner.enable=false', // its work would count as that of a request
+  'log.cleaner.enable=false', // The cleaner's CPU time would be attributed to a request.
 ];
 
 interface Started extends Target {
@@ -40,7 +42,7 @@ interface Started extends Target {
   readonly others: TopicId;
 }
 
-/** A node for the tests of the enclosing `describe`. */
+/** Starts a node for the tests of the enclosing `describe`. */
 function useNode(limits: ProcessLimits): () => Started {
   let started: Started;
   beforeAll(async () => {
@@ -49,9 +51,9 @@ function useNode(limits: ProcessLimits): () => Started {
     const compacted = await createTopic(port, 'compacted', 1, [{ name: 'cleanup.policy', value: 'compact' }]);
     const [plain, others] = [await createTopic(port, 'plain', 1), await createTopic(port, 'others', 1)];
     started = { node, port, plain, compacted, others };
-    await http(port + 2, '/api/v1/cluster'); // the first request loads the console
+    await http(port + 2, '/api/v1/cluster'); // The first request loads the console.
     return () => node.stop({ keep: false });
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
   afterAll(() => expect(started.node.complaints).toEqual([]));
   return () => started;
 }
@@ -66,7 +68,7 @@ async function createTopic(
   return (await responseTo(port, 'createTopics', { topics })).topics[0]!.topicId as TopicId;
 }
 
-function writeRequest(topicId: TopicId, partitions = 1, bytes = 10) {
+function produceRequest(topicId: TopicId, partitions = 1, bytes = 10) {
   const records = encodeBatch({ records: [{ timestamp: Date.now() as Timestamp, value: Buffer.alloc(bytes) }] });
   const partitionData = Array.from({ length: partitions }, (_, index) => ({ index, records }));
   return { acks: -1, timeoutMs: 60_000, topicData: [{ topicId, partitionData }] };
@@ -79,12 +81,12 @@ async function measure(node: WatchedNode, send: () => Promise<string>) {
   return { outcome, cpuMs: cpuMs - before.cpuMs, stallMs: iteration.ms, peakBytes };
 }
 
-/** Another client writes for as long as `work` lasts, and every write must succeed. */
-async function besideAnotherClient<Result>({ port, others }: Started, work: () => Promise<Result>): Promise<Result> {
+/** Runs `work` while another client produces. Every Produce request must succeed. */
+async function withConcurrentProducer<Result>({ port, others }: Started, work: () => Promise<Result>): Promise<Result> {
   let isOver = false;
   const write = async () => {
     do {
-      expect(await kafka(port, 'produce', writeRequest(others))).toBe('NONE');
+      expect(await kafka(port, 'produce', produceRequest(others))).toBe('NONE');
       await sleep(100);
     } while (!isOver);
   };
@@ -96,7 +98,7 @@ describe('beyond a limit, the request is rejected within a second and 512 MB whi
   const started = useNode({ heapMegabytes: 256 });
   const rows = requestLimits.flatMap((limit) => limit.beyond.map((size) => [limit.name, size, limit] as const));
 
-  test.each(rows)('%s: %i', { timeout: PATIENCE_MS }, async (_name, size, { prepare, rejected }) => {
+  test.each(rows)('%s: %i', { timeout: TIMEOUT_MS }, async (_name, size, { prepare, rejected }) => {
     const send = prepare(size);
     const attempt = async (work: () => Promise<string>) => {
       const run = await measure(started().node, work);
@@ -105,7 +107,7 @@ describe('beyond a limit, the request is rejected within a second and 512 MB whi
       expect(run.peakBytes).toBeLessThan(MEMORY_CAP_BYTES);
       return run;
     };
-    let { cpuMs, stallMs } = await attempt(() => besideAnotherClient(started(), () => send(started())));
+    let { cpuMs, stallMs } = await attempt(() => withConcurrentProducer(started(), () => send(started())));
     // On a busy machine the other client writes for longer, and its cost counts too.
     for (let left = ATTEMPTS; left > 0 && (cpuMs >= REJECTION_MS_MAX || stallMs >= STALL_MS_MAX); left--) {
       const alone = await attempt(() => send(started()));
@@ -119,7 +121,7 @@ describe('beyond a limit, the request is rejected within a second and 512 MB whi
 describe('within a limit, ten times the input costs at most 15 times the CPU', () => {
   const started = useNode({});
 
-  test.each(requestLimits)('$name', { timeout: PATIENCE_MS }, async ({ prepare, within, accepted }) => {
+  test.each(requestLimits)('$name', { timeout: TIMEOUT_MS }, async ({ prepare, within, accepted }) => {
     const [small, large] = [prepare(Math.ceil(within / 10)), prepare(within)];
     const cpuOf = async (send: typeof small, count: number) => {
       const { cpuMs } = await measure(started().node, async () => {
@@ -128,22 +130,22 @@ describe('within a limit, ten times the input costs at most 15 times the CPU', (
       });
       return cpuMs / count;
     };
-    await small(started()); // compiles the code, which would otherwise inflate the cost of the small request
+    await small(started()); // Warm up the JIT, which would otherwise inflate the cost of the small request.
     let ratio = Number.POSITIVE_INFINITY;
     for (let left = ATTEMPTS; left > 0 && ratio > COST_RATIO_MAX; left--) {
-      // Ten of them make as much garbage as the large one.
+      // Ten small requests create as much garbage as the large one.
       const smallMs = await cpuOf(small, 10);
       ratio = (await cpuOf(large, 1)) / smallMs;
     }
     expect(ratio).toBeLessThanOrEqual(COST_RATIO_MAX);
   });
 
-  test('a Fetch response ends at fetch.max.bytes, whatever the client allows', { timeout: PATIENCE_MS }, async () => {
+  test('a Fetch response ends at fetch.max.bytes, whatever the client allows', { timeout: TIMEOUT_MS }, async () => {
     const { port } = started();
     const topicId = await createTopic(port, 'large', 60);
     await until(
       'it is written',
-      async () => (await kafka(port, 'produce', writeRequest(topicId, 60, MiB - 100))) === 'NONE',
+      async () => (await kafka(port, 'produce', produceRequest(topicId, 60, MiB - 100))) === 'NONE',
     );
     const partitions = Array.from({ length: 60 }, (_, partition) => ({
       partition,
@@ -160,39 +162,39 @@ describe('within a limit, ten times the input costs at most 15 times the CPU', (
 
 describe('with ulimit -n 512', () => {
   const started = useNode({ descriptors: 512 });
-  const openOnes = (sockets: readonly Socket[]) => sockets.filter(({ destroyed }) => !destroyed).length;
+  const countOpen = (sockets: readonly Socket[]) => sockets.filter(({ destroyed }) => !destroyed).length;
 
   test.each([
-    { port: 'client', offset: 0, says: '', kept: 287 }, // and the writer's connection
-    { port: 'peer', offset: 1, says: '', kept: 64 },
-    { port: 'peer', offset: 1, says: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', kept: 64 },
-    { port: 'HTTP', offset: 2, says: 'GET /livez HTTP/1.1\r\n', kept: 32 },
-    { port: 'HTTP', offset: 2, says: unfinishedBody(), kept: 32 },
+    { port: 'client', offset: 0, sends: '', kept: 287 }, // The writer holds one more connection.
+    { port: 'peer', offset: 1, sends: '', kept: 64 },
+    { port: 'peer', offset: 1, sends: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', kept: 64 },
+    { port: 'HTTP', offset: 2, sends: 'GET /livez HTTP/1.1\r\n', kept: 32 },
+    { port: 'HTTP', offset: 2, sends: unfinishedBody(), kept: 32 },
   ])(
     '600 idle connections to the $port port stop neither writes nor peers nor health checks (%#)',
-    { timeout: PATIENCE_MS },
-    async ({ offset, says, kept }) => {
+    { timeout: TIMEOUT_MS },
+    async ({ offset, sends, kept }) => {
       const { node, port } = started();
-      const topicId = await createTopic(port, `unused-${offset}-${says.length}`, 20);
+      const topicId = await createTopic(port, `unused-${offset}-${sends.length}`, 20);
       const writer = await KafkaConversation.open(port);
-      const peer = await watchingPeer(port + 1);
-      const strangers: Socket[] = [];
+      const peer = await connectAsPeer(port + 1);
+      const idleSockets: Socket[] = [];
       onTestFinished(async () => {
         writer.close();
         peer.close();
-        for (const socket of strangers) socket.destroy();
+        for (const socket of idleSockets) socket.destroy();
         await until(
           'clients are accepted again',
           async () => (await kafka(port, 'metadata', { topics: [] })) === 'NONE',
         );
       });
       for (let i = 0; i < 600; i++) {
-        strangers.push((await open(port + offset)).resume());
-        strangers[i]!.write(says);
+        idleSockets.push((await open(port + offset)).resume());
+        idleSockets[i]!.write(sends);
       }
-      // Sooner than the deadlines for silence would close them.
-      await until('the surplus connections are closed', () => openOnes(strangers) <= kept, 9000);
-      const { responses } = await writer.request('produce', writeRequest(topicId, 20));
+      // The wait is shorter than the idle timeouts, so only the connection limit can close them.
+      await until('the surplus connections are closed', () => countOpen(idleSockets) <= kept, 9000);
+      const { responses } = await writer.request('produce', produceRequest(topicId, 20));
       expect(responses[0]!.partitionResponses.filter(({ errorCode }) => errorCode !== 0)).toEqual([]);
       expect(await http(port + 2, '/readyz')).toBe('200');
       expect(await grpc(port + 1, methods.Broker.Ping.path, Buffer.alloc(0))).toBe('OK');
@@ -201,7 +203,7 @@ describe('with ulimit -n 512', () => {
     },
   );
 
-  test('an HTTP request whose head takes more than 10 s gets status 408', { timeout: PATIENCE_MS }, async () => {
+  test('an HTTP request whose head takes more than 10 s gets status 408', { timeout: TIMEOUT_MS }, async () => {
     const socket = await open(started().port + 2);
     let response = '';
     socket.on('data', (chunk) => (response += chunk)).write('GET /livez HTTP/1.1\r\nX-Slow: ');
@@ -216,8 +218,8 @@ function unfinishedBody(): string {
   return 'POST /api/v1/topics HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 9\r\n\r\n';
 }
 
-/** Like another node, keeps a gRPC stream and a lane open. `ends` gets what breaks. */
-async function watchingPeer(port: number): Promise<{ readonly ends: unknown[]; close(): void }> {
+/** Keeps a gRPC stream and a lane open, as a follower does. `ends` records why the stream closed. */
+async function connectAsPeer(port: number): Promise<{ readonly ends: unknown[]; close(): void }> {
   const transport = new NetworkTransport({ clock: systemClock, timers: new SystemTimers(systemClock) });
   const ends: unknown[] = [];
   const { Fetch } = methods.Replication;

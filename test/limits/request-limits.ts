@@ -65,7 +65,7 @@ function grpcMetadata(message: Buffer, encoding?: 'gzip') {
   return ({ port }: Target) => grpc(port, Metadata.path, message, encoding);
 }
 
-/** A message of exactly this size, all of it one field that the node does not know. */
+/** A message of exactly this size, consisting of one unknown field. */
 function padding(bytes: number): Buffer {
   const message = Buffer.alloc(bytes);
   message[0] = (15 << 3) | 2;

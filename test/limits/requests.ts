@@ -1,4 +1,4 @@
-// Sends one request on each protocol, and reduces what comes back to a few words that a table can state.
+// Sends a request over Kafka's protocol, gRPC or HTTP, and summarizes the response as a short string.
 import { once } from 'node:events';
 import { connect as connectHttp2, type OutgoingHttpHeaders } from 'node:http2';
 import { connect, type Socket } from 'node:net';
@@ -8,7 +8,7 @@ import { KafkaConversation } from '../kit/kafka-conversation.ts';
 
 export const CLOSED = 'connection closed';
 
-/** Returns the names of the error codes in the response, each once; or CLOSED. */
+/** Returns the distinct error names in the response, or CLOSED. */
 export async function kafka<Name extends ApiName>(
   port: number,
   name: Name,
@@ -53,10 +53,10 @@ export async function grpc(port: number, path: string, message: Buffer, encoding
   const stream = session.request({ ...headers, 'grpc-encoding': encoding ?? 'identity' });
   try {
     return await new Promise((resolve, reject) => {
-      const take = ({ 'grpc-status': status, 'grpc-message': text }: OutgoingHttpHeaders) => {
+      const onHeaders = ({ 'grpc-status': status, 'grpc-message': text }: OutgoingHttpHeaders) => {
         if (status !== undefined) resolve(status === '0' ? 'OK' : `status ${status}: ${decodeURI(String(text))}`);
       };
-      stream.on('response', take).on('trailers', take).on('error', reject);
+      stream.on('response', onHeaders).on('trailers', onHeaders).on('error', reject);
       stream.on('close', () => resolve(CLOSED)).resume();
       stream.write(prefix);
       stream.end(message);
@@ -66,14 +66,14 @@ export async function grpc(port: number, path: string, message: Buffer, encoding
   }
 }
 
-/** Returns the status. */
+/** Returns the HTTP status code. */
 export async function http(port: number, path: string, init: RequestInit = {}): Promise<string> {
   const response = await fetch(`http://127.0.0.1:${port}${path}`, init);
   await response.arrayBuffer();
   return String(response.status);
 }
 
-/** Sends the requests in one write. Returns `200` if all succeed; or CLOSED. */
+/** Sends the requests in one write. Returns `200` if all succeed, or CLOSED. */
 export async function pipelined(port: number, count: number): Promise<string> {
   const socket = await open(port);
   socket.write('GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n'.repeat(count));
@@ -92,5 +92,5 @@ export async function pipelined(port: number, count: number): Promise<string> {
 export async function open(port: number): Promise<Socket> {
   const socket = connect(port, '127.0.0.1');
   await once(socket, 'connect');
-  return socket.on('error', () => {}); // the tests look at whether it is closed
+  return socket.on('error', () => {}); // The tests check only whether the socket is closed.
 }

@@ -16,7 +16,7 @@ const NODE = join(import.meta.dirname, '../../packages/server/dist/main.js');
 const VALUE = Buffer.alloc(10_000, 'x');
 const RECORDS = 200;
 const LOG_BYTES = RECORDS * VALUE.length;
-/** The last version that names topics. */
+/** The last Fetch version that identifies topics by name. */
 const FETCH_VERSION = 12;
 
 interface LogLine {

@@ -1,4 +1,4 @@
-// Keys and certificates as people have them. test/fixtures/keys/README.md says how each file was made.
+// Keystores and truststores made by common tools. test/fixtures/keys/README.md says how each file was made.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,8 +7,9 @@ import { distinguishedName, TlsFault, tlsContext } from '@moldau/security/tls';
 import { afterAll, expect, test } from 'vitest';
 import { makeAuthority } from '../kit/certificates.ts';
 
-const PASSWORD = 'planted-password';
 const fixture = (name: string) => join(import.meta.dirname, '../fixtures/keys', name);
+const PASSWORD = readFileSync(fixture('password.txt'), 'utf8').trimEnd();
+const WRONG_PASSWORD = `${PASSWORD}-wrong`;
 const directory = mkdtempSync(join(tmpdir(), 'moldau-keys-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -27,7 +28,7 @@ const truststore = (name: string, password = PASSWORD) => ({
 });
 
 test.each(['openssl.p12', 'triple-des.p12', 'keytool.p12', 'locked.pem'])(
-  '%s is a keystore, and its subject is as Java writes it',
+  '%s is a keystore, and its subject is formatted as in Java',
   (name) => {
     const context = contextOf(keystore(name));
     expect(distinguishedName(context.keystore!.chain[0].raw)).toBe(
@@ -37,11 +38,11 @@ test.each(['openssl.p12', 'triple-des.p12', 'keytool.p12', 'locked.pem'])(
   },
 );
 
-test('the truststore of keytool is read', () => {
+test('a truststore made by keytool is read', () => {
   expect(contextOf(truststore('trust.p12')).truststore).toHaveLength(1);
 });
 
-test('PEM text may stand in the settings, on one line', () => {
+test('a setting may contain PEM text on a single line', () => {
   const { key, certificate } = makeAuthority(directory).issue({ name: 'inline' });
   const [sslKeystoreKey, chain] = [key, certificate].map((file) =>
     readFileSync(file, 'utf8').replaceAll('\n', ' '),
@@ -52,7 +53,7 @@ test('PEM text may stand in the settings, on one line', () => {
   expect(() => contextOf({ sslKeystoreKey, sslKeystoreCertificateChain: other })).toThrow('the key does not match');
 });
 
-test("Java's names of cipher suites also decide the versions", () => {
+test('Java cipher suite names also determine the TLS versions', () => {
   const sslCipherSuites = ['TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384', 'TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256'];
   expect(contextOf({ sslCipherSuites }).options).toMatchObject({
     ciphers: 'ECDHE-RSA-AES256-GCM-SHA384:ECDHE-ECDSA-CHACHA20-POLY1305',
@@ -62,8 +63,8 @@ test("Java's names of cipher suites also decide the versions", () => {
 });
 
 test.each<[ClientOptions, string]>([
-  [keystore('openssl.p12', 'planted-wrong'), 'wrong password; set ssl.keystore.password'],
-  [keystore('locked.pem', 'planted-wrong'), 'wrong password for its key; set ssl.key.password'],
+  [keystore('openssl.p12', WRONG_PASSWORD), 'wrong password; set ssl.keystore.password'],
+  [keystore('locked.pem', WRONG_PASSWORD), 'wrong password for its key; set ssl.key.password'],
   [keystore('locked.pem', ''), 'its key is encrypted; set ssl.key.password'],
   [truststore('trust.p12', ''), 'it is password-protected; set ssl.truststore.password'],
   [keystore('trust.p12'), 'holds 0 private keys and 1 certificates'],
@@ -75,16 +76,16 @@ test.each<[ClientOptions, string]>([
   [{ sslKeystoreType: 'PKCS11' }, 'use PEM or PKCS12'],
   [{ sslEnabledProtocols: ['TLSv1.2', 'TLSv1.1'] }, 'holds TLSv1.1; write TLSv1.2,TLSv1.3'],
   [{ sslCipherSuites: ['TLS_RSA_WITH_RC4_128_MD5'] }, 'unknown or too weak'],
-])('refusal %#: %j', (options, why) => {
-  expect(() => contextOf(options)).toThrow(why);
-  expect(() => contextOf(options)).not.toThrow('planted');
+])('invalid options are rejected without leaking the password (%#): %j', (options, cause) => {
+  expect(() => contextOf(options)).toThrow(cause);
+  expect(() => contextOf(options)).not.toThrow(PASSWORD);
 });
 
-test('a damaged PKCS12 file is refused or read, whatever it claims', () => {
-  const whole = readFileSync(fixture('triple-des.p12'));
-  const file = join(directory, 'damaged.p12');
-  for (let at = 0; at < whole.length; at += at < 80 || at > whole.length - 60 ? 1 : 37) {
-    for (const bytes of [whole.subarray(0, at), Buffer.from(whole).fill(0x84, at, at + 1)]) {
+test('a corrupt or truncated PKCS12 file is either read or rejected with a TlsFault', () => {
+  const valid = readFileSync(fixture('triple-des.p12'));
+  const file = join(directory, 'corrupt.p12');
+  for (let at = 0; at < valid.length; at += at < 80 || at > valid.length - 60 ? 1 : 37) {
+    for (const bytes of [valid.subarray(0, at), Buffer.from(valid).fill(0x84, at, at + 1)]) {
       writeFileSync(file, bytes);
       try {
         contextOf({ sslKeystoreLocation: file, sslKeystorePassword: PASSWORD });

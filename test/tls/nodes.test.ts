@@ -1,4 +1,4 @@
-// W13: the peer port serves proven nodes only.
+// W13: the peer port serves only authenticated nodes.
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect as connectPlain } from 'node:net';
@@ -10,28 +10,28 @@ import { GrpcTransport, type Secure } from '@moldau/rpc/grpc';
 import { clientTls } from '@moldau/security/tls';
 import { expect, test, vi } from 'vitest';
 import { makeAuthority } from '../kit/certificates.ts';
-import { type Given, SecuredNodes } from './secured-nodes.ts';
+import { type Overrides, SecuredNodes } from './secured-nodes.ts';
 
 const principals = { 'peer.principals': 'User:CN=node-1;User:CN=node-2;User:CN=node-3' };
 
-/** How a call of each method of the peer port ends. */
-async function endsOfCalls(nodes: SecuredNodes, secure?: Secure): Promise<Set<string>> {
-  const ends = new Set<string>();
+/** Calls every method of the peer port and returns the distinct outcomes. */
+async function callOutcomes(nodes: SecuredNodes, secure?: Secure): Promise<Set<string>> {
+  const outcomes = new Set<string>();
   for (const method of [...nodes.servers.get(1)!.node.peerServices.keys(), '/moldau.lane.v1.Lanes/Open']) {
     const transport = new GrpcTransport({ secure });
-    const stream = transport.open(`127.0.0.1:${nodes.placeOf(1).peer}`, method, 'control');
-    const end = await new Promise<StreamEnd | 'answered'>((resolve) => {
-      stream.receive({ message: () => resolve('answered'), closed: resolve });
+    const stream = transport.open(`127.0.0.1:${nodes.portsOf(1).peer}`, method, 'control');
+    const end = await new Promise<StreamEnd | 'responded'>((resolve) => {
+      stream.receive({ message: () => resolve('responded'), closed: resolve });
       stream.send(Buffer.alloc(0));
     });
-    ends.add(end === 'answered' ? end : end.kind === 'failed' ? end.message : end.kind);
+    outcomes.add(end === 'responded' ? end : end.kind === 'failed' ? end.message : end.kind);
     transport.close();
   }
-  return ends;
+  return outcomes;
 }
 
-/** Writes to a topic that all these nodes hold, and resolves when each has the records. */
-async function copyAmong(nodes: SecuredNodes, topic: string, replicationFactor: number): Promise<void> {
+/** Creates a topic and produces to each partition. Resolves when every replica has the records. */
+async function replicate(nodes: SecuredNodes, topic: string, replicationFactor: number): Promise<void> {
   await using client = await connect({ bootstrap: nodes.bootstrap() });
   const configs = { 'min.insync.replicas': String(replicationFactor) };
   const { error } = await client.admin.createTopic({
@@ -49,27 +49,27 @@ async function copyAmong(nodes: SecuredNodes, topic: string, replicationFactor: 
   expect(await client.producer().sendMany(records)).toHaveLength(replicationFactor);
 }
 
-test('W13: a node without a certificate cannot join, vote or copy', async () => {
+test('W13: a node without a certificate cannot join, vote or replicate', async () => {
   await using nodes = await SecuredNodes.plan(3, [1, 2, 3]);
-  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.certified(id), ...principals })));
+  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...principals })));
   await nodes.ready(1, 2);
-  await copyAmong(nodes, 'proven', 2);
+  await replicate(nodes, 'authenticated', 2);
 
-  const shown = (sslKeystoreLocation: string | null) =>
+  const presenting = (sslKeystoreLocation: string | null) =>
     clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file, sslKeystoreLocation }));
   const foreign = makeAuthority(join(nodes.directory, 'foreign')).issue({ name: 'node-3' });
-  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('did not authenticate with TLS')]);
-  expect([...(await endsOfCalls(nodes, shown(null)))]).toEqual(['unreachable']);
-  expect([...(await endsOfCalls(nodes, shown(foreign.keystore)))]).toEqual(['unreachable']);
-  const alice = shown(nodes.authority.issue({ name: 'alice' }).keystore);
-  expect([...(await endsOfCalls(nodes, alice))]).toEqual([
+  expect([...(await callOutcomes(nodes))]).toEqual([expect.stringContaining('did not authenticate with TLS')]);
+  expect([...(await callOutcomes(nodes, presenting(null)))]).toEqual(['unreachable']);
+  expect([...(await callOutcomes(nodes, presenting(foreign.keystore)))]).toEqual(['unreachable']);
+  const alice = presenting(nodes.authority.issue({ name: 'alice' }).keystore);
+  expect([...(await callOutcomes(nodes, alice))]).toEqual([
     expect.stringContaining('is User:CN=alice, not in peer.principals'),
   ]);
   await nodes.logged('peer 127.0.0.1 presented a certificate that is not trusted');
 
   const third = await nodes.start(3, {});
   await nodes.logged('rejects this node: peer 127.0.0.1 did not authenticate');
-  await nodes.kill(2); // the vote of the third would make a majority
+  await nodes.kill(2); // Node 1 now needs the vote of node 3 for a majority.
   await expect.poll(() => nodes.servers.get(1)!.node.quorum.status().leader, { timeout: 30_000 }).toBeLessThan(0);
   expect([third.isReady, third.node.quorum.status().leader, third.node.loader.image.brokers.size]).toEqual([
     false,
@@ -77,55 +77,55 @@ test('W13: a node without a certificate cannot join, vote or copy', async () => 
     0,
   ]);
 
-  await Promise.all([2, 3].map((id) => nodes.start(id, { ...nodes.certified(id), ...principals })));
+  await Promise.all([2, 3].map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...principals })));
   await nodes.ready(3);
 });
 
-test('nodes log in with the passwords of their files, which show nowhere', async () => {
+test('nodes authenticate with the passwords in their JAAS configuration, and never log them', async () => {
   await using nodes = await SecuredNodes.plan(2);
-  const loggingIn = (user: string, password: string, more: Given = {}): Given => ({
+  const saslSettings = (user: string, password: string, more: Overrides = {}): Overrides => ({
     'security.inter.broker.protocol': 'SASL_PLAINTEXT',
     'sasl.mechanism.inter.broker.protocol': 'PLAIN',
-    'listener.name.sasl_plaintext.plain.sasl.jaas.config': `org.apache.kafka.common.security.plain.PlainLoginModule required username="${user}" password="${password}" user_one="planted-1" user_two="planted-2" user_guest="planted-3";`,
+    'listener.name.sasl_plaintext.plain.sasl.jaas.config': `org.apache.kafka.common.security.plain.PlainLoginModule required username="${user}" password="${password}" user_one="canary-1" user_two="canary-2" user_other="canary-3";`,
     ...more,
   });
   const both = { 'peer.principals': 'User:one; User:two' };
-  await nodes.start(1, loggingIn('one', 'planted-1', both));
-  await nodes.start(2, loggingIn('two', 'planted-wrong'));
+  await nodes.start(1, saslSettings('one', 'canary-1', both));
+  await nodes.start(2, saslSettings('two', 'canary-wrong'));
   await nodes.logged('1 peer 127.0.0.1 failed SASL authentication: wrong password');
   await nodes.logged('2 cannot connect to another node', 'rejected the authentication of User:two');
-  await nodes.start(2, loggingIn('guest', 'planted-3'));
-  await nodes.logged('is User:guest, not in peer.principals');
-  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('did not authenticate with SASL')]);
-  const claiming = connectPlain(nodes.placeOf(1).peer, '127.0.0.1');
-  claiming.write(Buffer.from('MLS1\xff\xff', 'latin1'));
-  await once(claiming.resume(), 'close');
-  await nodes.start(2, loggingIn('two', 'planted-2', both));
+  await nodes.start(2, saslSettings('other', 'canary-3'));
+  await nodes.logged('is User:other, not in peer.principals');
+  expect([...(await callOutcomes(nodes))]).toEqual([expect.stringContaining('did not authenticate with SASL')]);
+  const oversized = connectPlain(nodes.portsOf(1).peer, '127.0.0.1');
+  oversized.write(Buffer.from('MLS1\xff\xff', 'latin1'));
+  await once(oversized.resume(), 'close');
+  await nodes.start(2, saslSettings('two', 'canary-2', both));
   await nodes.ready(1, 2);
-  await copyAmong(nodes, 'logged-in', 2);
-  expect(nodes.log.join()).not.toContain('planted');
+  await replicate(nodes, 'authenticated', 2);
+  expect(nodes.log.join()).not.toContain('canary');
 });
 
-test('with SASL_SSL they show a certificate as servers, and log in', async () => {
+test('with SASL_SSL, nodes present a server certificate and authenticate with SASL', async () => {
   await using nodes = await SecuredNodes.plan(2);
-  const login = {
+  const sasl = {
     'listener.security.protocol.map': 'CLIENTS:PLAINTEXT,PEER:SASL_SSL',
     'listener.name.peer.scram-sha-512.sasl.jaas.config':
-      'org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=planted;',
+      'org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=canary;',
   };
-  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.certified(id), ...login })));
+  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...sasl })));
   await nodes.ready(1, 2);
-  await copyAmong(nodes, 'both', 2);
+  await replicate(nodes, 'both', 2);
   const trusting = clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file }));
-  expect([...(await endsOfCalls(nodes, trusting))]).toEqual([
+  expect([...(await callOutcomes(nodes, trusting))]).toEqual([
     expect.stringContaining('did not authenticate with SASL'),
   ]);
 });
 
-test('a node that is alone tells another why it cannot join', async () => {
+test('a standalone node reports to another node why it cannot join', async () => {
   await using nodes = await SecuredNodes.plan(2);
-  const logins = { 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', 'sasl.enabled.mechanisms': 'PLAIN' };
-  await nodes.start(1, { ...logins, 'controller.quorum.voters': '' });
+  const sasl = { 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', 'sasl.enabled.mechanisms': 'PLAIN' };
+  await nodes.start(1, { ...sasl, 'controller.quorum.voters': '' });
   await nodes.start(2, {});
   await nodes.logged(
     'rejects this node',
@@ -133,25 +133,25 @@ test('a node that is alone tells another why it cannot join', async () => {
   );
 });
 
-test('a cluster changes over node by node', async () => {
+test('a cluster migrates to TLS one node at a time', async () => {
   await using nodes = await SecuredNodes.plan(2);
-  const migrating = (id: number) => ({ ...nodes.certified(id), ...principals, 'peer.security.migration': true });
+  const migrating = (id: number) => ({ ...nodes.tlsSettings(id), ...principals, 'peer.security.migration': true });
   await Promise.all([nodes.start(1, {}), nodes.start(2, migrating(2))]);
   await nodes.ready(1, 2);
-  await copyAmong(nodes, 'half', 2);
+  await replicate(nodes, 'half', 2);
   await nodes.logged('2 peer.security.migration allows unauthenticated connections');
   await nodes.servers.get(1)!.stop();
   nodes.servers.delete(1);
-  await nodes.start(1, { ...nodes.certified(1), ...principals });
+  await nodes.start(1, { ...nodes.tlsSettings(1), ...principals });
   await nodes.ready(1, 2);
-  await copyAmong(nodes, 'nearly', 2);
+  await replicate(nodes, 'nearly', 2);
 });
 
-test('W12: what cannot be honoured stops the start, with the line that mends it', async () => {
+test('W12: a node fails to start with a security setting that it cannot apply, and names the fix', async () => {
   await using nodes = await SecuredNodes.plan(1);
-  const good = nodes.certified(1);
-  const twoVoters = `1@127.0.0.1:${nodes.placeOf(1).peer},2@127.0.0.1:${nodes.placeOf(1).http}`;
-  const cases: readonly (readonly [Given, string])[] = [
+  const good = nodes.tlsSettings(1);
+  const twoVoters = `1@127.0.0.1:${nodes.portsOf(1).peer},2@127.0.0.1:${nodes.portsOf(1).http}`;
+  const cases: readonly (readonly [Overrides, string])[] = [
     [
       { 'security.inter.broker.protocol': 'PLAINTEXT', 'controller.quorum.voters': twoVoters },
       'set security.inter.broker.protocol to SSL',
@@ -169,21 +169,21 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
     [{ 'peer.principals': 'User:CN=node-2' }, "peer.principals does not include this node's principal, User:CN=node-1"],
     [{ 'listener.security.protocol.map': 'OTHER:SSL' }, 'listener CLIENTS has no protocol'],
   ];
-  for (const [given, why] of cases)
+  for (const [overrides, why] of cases)
     await expect(
-      nodes.start(1, { ...good, 'listener.security.protocol.map': 'CLIENTS:SSL', ...given }),
+      nodes.start(1, { ...good, 'listener.security.protocol.map': 'CLIENTS:SSL', ...overrides }),
     ).rejects.toThrow(why);
-  await expect(text(connectPlain(nodes.placeOf(1).peer, '127.0.0.1'))).rejects.toThrow('ECONNREFUSED');
+  await expect(text(connectPlain(nodes.portsOf(1).peer, '127.0.0.1'))).rejects.toThrow('ECONNREFUSED');
 });
 
-test('a node warns of an old Node, and of a certificate that has expired since its start', async () => {
+test('a node warns about an old Node.js version, and about a certificate that has expired since its start', async () => {
   await using nodes = await SecuredNodes.plan(1);
-  const given = nodes.certified(1);
+  const overrides = nodes.tlsSettings(1);
   nodes.authority.issue({ name: 'node-1', days: -1 });
   const real = Object.getOwnPropertyDescriptor(process.versions, 'node')!;
   Object.defineProperty(process.versions, 'node', { value: '24.9.0', configurable: true });
-  vi.setSystemTime(Date.now() - 2 * 86_400_000); // OpenSSL keeps the real time
-  await nodes.start(1, given).finally(() => {
+  vi.setSystemTime(Date.now() - 2 * 86_400_000); // OpenSSL still uses the real time.
+  await nodes.start(1, overrides).finally(() => {
     vi.useRealTimers();
     Object.defineProperty(process.versions, 'node', real);
   });
@@ -191,7 +191,7 @@ test('a node warns of an old Node, and of a certificate that has expired since i
   await nodes.logged('cannot connect to another node', 'certificate has expired');
 });
 
-test('no grpc-js is installed that a single message can end', () => {
+test('the lockfile has no grpc-js version that a single message can crash', () => {
   const lock = readFileSync(new URL('../../pnpm-lock.yaml', import.meta.url), 'utf8');
   const versions = [...lock.matchAll(/@grpc\/grpc-js@([\d.]+)/g)].map(([, version]) => version!);
   expect(versions).not.toEqual([]);

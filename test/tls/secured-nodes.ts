@@ -7,19 +7,19 @@ import type { SecurityTimeouts } from '../../packages/server/src/io/authenticati
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
 import { type Authority, makeAuthority } from '../kit/certificates.ts';
 
-export type Given = Readonly<Record<string, string | number | boolean>>;
+export type Overrides = Readonly<Record<string, string | number | boolean>>;
 
-export interface Place {
+export interface NodePorts {
   readonly client: number;
   readonly peer: number;
   readonly http: number;
 }
 
-/** Nodes in this process that reach each other by sockets only, with an authority of their own. */
+/** In-process nodes that communicate only over sockets, with their own certificate authority. */
 export class SecuredNodes implements AsyncDisposable {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-tls-'));
   readonly authority: Authority = makeAuthority(this.directory);
-  /** All that they have logged, each line behind the id of its node. */
+  /** The log lines of all nodes, each prefixed with its node id. */
   readonly log: string[] = [];
   readonly servers = new Map<number, Server>();
   readonly #ports: readonly number[];
@@ -30,22 +30,22 @@ export class SecuredNodes implements AsyncDisposable {
     this.#voters = voters;
   }
 
-  /** Places for nodes 1 to `count`; none runs yet. */
+  /** Picks free ports for nodes 1 to `count`, without starting them. */
   static async plan(count: number, voters: readonly number[] = [1]): Promise<SecuredNodes> {
     return new SecuredNodes(await freePorts(3 * count), voters);
   }
 
-  placeOf(id: number): Place {
+  portsOf(id: number): NodePorts {
     const [client, peer, http] = this.#ports.slice(3 * (id - 1)) as [number, number, number];
     return { client, peer, http };
   }
 
   bootstrap(id = 1): string {
-    return `127.0.0.1:${this.placeOf(id).client}`;
+    return `127.0.0.1:${this.portsOf(id).client}`;
   }
 
-  /** TLS among nodes, with a new certificate for this one. */
-  certified(id: number): Given {
+  /** Issues a new certificate for the node and returns the settings for inter-broker TLS. */
+  tlsSettings(id: number): Overrides {
     return {
       'security.inter.broker.protocol': 'SSL',
       'ssl.keystore.location': this.authority.issue({ name: `node-${id}` }).keystore,
@@ -53,28 +53,28 @@ export class SecuredNodes implements AsyncDisposable {
     };
   }
 
-  /** Ends it first if it runs. Throws what refuses its start. */
-  async start(id: number, given: Given, timeouts: SecurityTimeouts = {}): Promise<Server> {
+  /** Starts the node, killing it first if it is running. Throws the error that prevents it from starting. */
+  async start(id: number, overrides: Overrides, timeouts: SecurityTimeouts = {}): Promise<Server> {
     await this.kill(id);
-    const { client, peer, http } = this.placeOf(id);
+    const { client, peer, http } = this.portsOf(id);
     const settings = {
       'node.id': id,
       'cluster.id': 'MkU3OEVBNTcwNTJENDM2Qg',
       'process.roles': this.#voters.includes(id) ? 'broker,controller' : 'broker',
-      'controller.quorum.voters': this.#voters.map((voter) => `${voter}@127.0.0.1:${this.placeOf(voter).peer}`).join(),
+      'controller.quorum.voters': this.#voters.map((voter) => `${voter}@127.0.0.1:${this.portsOf(voter).peer}`).join(),
       listeners: `CLIENTS://127.0.0.1:${client}`,
       'listener.security.protocol.map': 'CLIENTS:PLAINTEXT',
       'peer.listener': `127.0.0.1:${peer}`,
       'http.listener': `127.0.0.1:${http}`,
       'log.dirs': join(this.directory, String(id)),
-      ...given,
+      ...overrides,
     };
     const { configuration, errors } = resolveConfiguration({
       sets: Object.entries(settings).map((pair) => pair.join('=')),
     });
     if (errors.length > 0) throw new Error(errors.join('\n'));
-    const say = (message: string, fields = {}) => void this.log.push(`${id} ${message} ${JSON.stringify(fields)}`);
-    const logger: Logger = { debug: say, info: say, warn: say, error: say, child: () => logger };
+    const record = (message: string, fields = {}) => void this.log.push(`${id} ${message} ${JSON.stringify(fields)}`);
+    const logger: Logger = { debug: record, info: record, warn: record, error: record, child: () => logger };
     const halt = (reason: string) => {
       throw new Error(`node ${id} halted: ${reason}`);
     };
@@ -92,11 +92,11 @@ export class SecuredNodes implements AsyncDisposable {
     await this.#until(() => ids.every((id) => this.servers.get(id)?.isReady), `nodes ${ids} are ready`);
   }
 
-  /** Resolves when a line of the log has all these words. */
-  async logged(...words: readonly string[]): Promise<void> {
+  /** Resolves when one log line contains all of `fragments`. */
+  async logged(...fragments: readonly string[]): Promise<void> {
     await this.#until(
-      () => this.log.some((line) => words.every((word) => line.includes(word))),
-      `a node logs ${words}`,
+      () => this.log.some((line) => fragments.every((word) => line.includes(word))),
+      `a node logs ${fragments}`,
     );
   }
 
@@ -105,9 +105,9 @@ export class SecuredNodes implements AsyncDisposable {
     rmSync(this.directory, { recursive: true, force: true });
   }
 
-  async #until(holds: () => boolean, what: string): Promise<void> {
-    for (const end = performance.now() + 30_000; !holds(); await new Promise((resolve) => setTimeout(resolve, 5)))
+  async #until(condition: () => boolean, what: string): Promise<void> {
+    for (const end = performance.now() + 30_000; !condition(); await new Promise((resolve) => setTimeout(resolve, 5)))
       if (performance.now() > end)
-        throw new Error(`not so: ${what}; the log ends with\n${this.log.slice(-12).join('\n')}`);
+        throw new Error(`timed out waiting until ${what}; the log ends with\n${this.log.slice(-12).join('\n')}`);
   }
 }

@@ -8,7 +8,7 @@ import type { SecurityTimeouts } from '../../packages/server/src/io/authenticati
 import { RawClient } from '../kit/raw-client.ts';
 import { SecuredNodes } from './secured-nodes.ts';
 
-/** ApiVersions 0, with its length. */
+/** An ApiVersions v0 request with its size prefix. */
 const REQUEST = Buffer.from('0000000a0012000000000001ffff', 'hex');
 /** A timer may fire this much early, because the event loop reads the clock once per iteration. */
 const EARLY_MS = 1000;
@@ -30,7 +30,7 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
   test.concurrent('unfinished TLS handshakes block no other client, and time out', async ({ expect }) => {
     const started = performance.now();
     const stalled = Array.from({ length: 300 }, (_, index) => {
-      const socket = connectPlain(nodes.placeOf(1).client, '127.0.0.1').on('error', () => {});
+      const socket = connectPlain(nodes.portsOf(1).client, '127.0.0.1').on('error', () => {});
       if (index % 2 === 0) socket.write(Buffer.from('16030103ff01', 'hex'));
       return socket.resume();
     });
@@ -45,7 +45,7 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
   });
 
   test.concurrent('a connection that does not finish authenticating is closed', async () => {
-    using client = new RawClient(nodes.placeOf(2).client);
+    using client = new RawClient(nodes.portsOf(2).client);
     await client.request('saslHandshake', { mechanism: 'SCRAM-SHA-512' });
     await client.closed;
     await nodes.logged(`did not log in within ${deadlineMs / 1000} s`);
@@ -56,7 +56,7 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
 async function startNode(timeouts: SecurityTimeouts): Promise<SecuredNodes> {
   const nodes = await SecuredNodes.plan(2);
   const settings = {
-    ...nodes.certified(1),
+    ...nodes.tlsSettings(1),
     listeners: `CLIENTS://${nodes.bootstrap(1)},SASL://${nodes.bootstrap(2)}`,
     'listener.security.protocol.map': 'CLIENTS:SSL,SASL:SASL_PLAINTEXT',
     'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
@@ -68,7 +68,7 @@ async function startNode(timeouts: SecurityTimeouts): Promise<SecuredNodes> {
 
 async function dial(nodes: SecuredNodes): Promise<TLSSocket> {
   const ca = readFileSync(nodes.authority.file);
-  const socket = connectTls({ host: '127.0.0.1', port: nodes.placeOf(1).client, ca });
+  const socket = connectTls({ host: '127.0.0.1', port: nodes.portsOf(1).client, ca });
   await once(socket, 'secureConnect');
   return socket.on('error', () => {});
 }

@@ -7,16 +7,16 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { moldau } from '../cli/moldau.ts';
 import { makeAuthority } from '../kit/certificates.ts';
-import { LoginNode, PLANTED, passwordOf } from './login-node.ts';
+import { CANARY, passwordOf, SaslNode } from './sasl-node.ts';
 
 const SCRAM = 'org.apache.kafka.common.security.scram.ScramLoginModule';
 const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule';
 const SASL = 'security.protocol=SASL_PLAINTEXT\n';
 const ADMIN = `${SASL}username=admin\npassword=${passwordOf('admin')}\n`;
-let node: LoginNode;
+let node: SaslNode;
 
 beforeAll(async () => {
-  node = await LoginNode.start();
+  node = await SaslNode.start();
 }, 60_000);
 afterAll(() => node[Symbol.asyncDispose]());
 
@@ -42,7 +42,7 @@ test.each([
 ])('the user %j with the password %j is not stored', async (name, password, cause) => {
   expect((await run(['users', 'add', name], ADMIN, password)).stderr).toContain(cause);
   const response = await fetch(
-    `http://127.0.0.1:${node.nodes.placeOf(1).http}/api/v1/users/${encodeURIComponent(name)}`,
+    `http://127.0.0.1:${node.nodes.portsOf(1).http}/api/v1/users/${encodeURIComponent(name)}`,
     {
       method: 'PUT',
       headers: { authorization: `Basic ${btoa(`admin:${passwordOf('admin')}`)}`, 'content-type': 'application/json' },
@@ -53,13 +53,13 @@ test.each([
   expect((await node.admin.admin.listUsers()).map((user) => user.name)).not.toContain(name);
 });
 
-test('the command line takes a librdkafka file', async () => {
+test('the CLI accepts a librdkafka file', async () => {
   const properties = `security.protocol=sasl_ssl\nsasl.mechanisms=scram-sha-512\nsasl.username=admin
 sasl.password=${passwordOf('admin')}\nssl.ca.location=${node.nodes.authority.file}\n`;
-  expect(await run(['users', 'list'], properties, '', node.ports.SEALED)).toMatchObject({ code: 0, stderr: '' });
+  expect(await run(['users', 'list'], properties, '', node.ports.SECURE)).toMatchObject({ code: 0, stderr: '' });
 });
 
-test('the command line takes the KafkaClient section of the JAAS file in KAFKA_OPTS', async () => {
+test('the CLI reads the KafkaClient section of the JAAS file in KAFKA_OPTS', async () => {
   const section = (name: string) => `${name} { ${SCRAM} required username="admin" password="\${PW}"; };`;
   const path = file('client.conf', utf16(section('KafkaClient')));
   vi.stubEnv('KAFKA_OPTS', `"-Djava.security.auth.login.config=file:${path} -DPW=${passwordOf('admin')}"`);
@@ -70,16 +70,16 @@ test('the command line takes the KafkaClient section of the JAAS file in KAFKA_O
 });
 
 test.each([
-  [`${SCRAM} required \\ \n username="a" \\\n password="${PLANTED}";`, /ends at line 2.*a space follows the backslash/],
-  [`${SCRAM} required\n username="a"\n password="${PLANTED}";`, /ends at line 2.*end each line but the last with \\/],
-  [`${SCRAM} required username="a" password=\u201c${PLANTED}\u201d;`, /typographic quote/],
+  [`${SCRAM} required \\ \n username="a" \\\n password="${CANARY}";`, /ends at line 2.*a space follows the backslash/],
+  [`${SCRAM} required\n username="a"\n password="${CANARY}";`, /ends at line 2.*end each line but the last with \\/],
+  [`${SCRAM} required username="a" password=\u201c${CANARY}\u201d;`, /typographic quote/],
 ])('a broken sasl.jaas.config in a file is explained: %#', async (text, cause) => {
   const { code, stderr } = await run(['users', 'list'], `${SASL}sasl.jaas.config=${text}\n`);
   expect([code, stderr]).toEqual([2, expect.stringMatching(cause)]);
-  expect(stderr).not.toContain(PLANTED);
+  expect(stderr).not.toContain(CANARY);
 });
 
-test('a node reads a JAAS file by its URL, and the keys of tokens from behind a private CA', async () => {
+test('a node reads a JAAS file by its URL, and a JWKS from an endpoint with a private CA', async () => {
   const authority = makeAuthority(join(node.nodes.directory, 'issuer'));
   const pem = readFileSync(authority.issue({ name: 'issuer' }).keystore);
   const server = createServer({ key: pem, cert: pem }, (_, response) => response.end(node.issuer.keySet));
@@ -101,5 +101,5 @@ test('a node reads a JAAS file by its URL, and the keys of tokens from behind a 
   );
   await (await node.connect({ token: node.issuer.token(), timeoutMs: 20_000 })).close();
   expect([...versions]).toEqual(['TLSv1.2']);
-  await (await node.connect({ username: 'cy', password: 'pw', saslMechanism: 'PLAIN' }, 'BRIEF')).close();
+  await (await node.connect({ username: 'cy', password: 'pw', saslMechanism: 'PLAIN' }, 'SHORT')).close();
 }, 60_000);

@@ -3,29 +3,29 @@ import { join } from 'node:path';
 import { connect } from '@moldau/client';
 import { nodeSettings, type Settings } from '@moldau/core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Given, SecuredNodes } from '../tls/secured-nodes.ts';
+import { type Overrides, SecuredNodes } from '../tls/secured-nodes.ts';
 import { Issuer } from './issuer.ts';
-import { PLANTED } from './login-node.ts';
+import { CANARY } from './sasl-node.ts';
 
 let nodes: SecuredNodes;
 let issuer: Issuer;
-let certified: Given;
+let tlsSettings: Overrides;
 const JAAS = 'listener.name.clients.plain.sasl.jaas.config';
 const KEYS = 'sasl.oauthbearer.jwks.endpoint.url';
 const PLAIN = { 'sasl.enabled.mechanisms': 'PLAIN' };
-const tokens = (more: Given) => ({ 'sasl.enabled.mechanisms': 'OAUTHBEARER', ...issuer.settings, ...more });
-const start = (given: Given) =>
-  nodes.start(1, { ...certified, 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', ...given });
+const tokens = (more: Overrides) => ({ 'sasl.enabled.mechanisms': 'OAUTHBEARER', ...issuer.settings, ...more });
+const start = (overrides: Overrides) =>
+  nodes.start(1, { ...tlsSettings, 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', ...overrides });
 const client = (options: object) =>
   connect({ bootstrap: nodes.bootstrap(), securityProtocol: 'SASL_PLAINTEXT', ...options });
 
 beforeAll(async () => {
   [nodes, issuer] = await Promise.all([SecuredNodes.plan(1), Issuer.start()]);
-  certified = nodes.certified(1);
+  tlsSettings = nodes.tlsSettings(1);
 });
 afterAll(() => Promise.all([nodes[Symbol.asyncDispose](), issuer[Symbol.asyncDispose]()]));
 
-test.each<[string, () => Given]>([
+test.each<[string, () => Overrides]>([
   ['(GSSAPI is not supported); set sasl.enabled.mechanisms=SCRAM-SHA-512', () => ({})],
   [
     'sasl.enabled.mechanisms names the unsupported mechanism SCRAM-SHA-1; use any of PLAIN',
@@ -35,7 +35,7 @@ test.each<[string, () => Given]>([
     `${JAAS} names the class com.sun.security.auth.module.JndiLoginModule`,
     () => ({ ...PLAIN, [JAAS]: 'com.sun.security.auth.module.JndiLoginModule required;' }),
   ],
-  [`${JAAS}: an option or ';' is missing at the end`, () => ({ ...PLAIN, [JAAS]: `a.B required user_a=${PLANTED}` })],
+  [`${JAAS}: an option or ';' is missing at the end`, () => ({ ...PLAIN, [JAAS]: `a.B required user_a=${CANARY}` })],
   [
     'java.security.auth.login.config=/none cannot be read (ENOENT)',
     () => ({ ...PLAIN, 'java.security.auth.login.config': '/none' }),
@@ -50,16 +50,16 @@ test.each<[string, () => Given]>([
   [`${KEYS} is not a secure URL for signing keys`, () => tokens({ [KEYS]: 'keys.json' })],
   [
     `${KEYS} is not a secure URL for signing keys`,
-    () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${PLANTED}@`) }),
+    () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${CANARY}@`) }),
   ],
   ['is not a JSON Web Key Set', () => tokens({ [KEYS]: `file://${nodes.authority.file}` })],
-])('the start is refused (W12): %s', async (words, given) => {
-  const error = await start(given()).catch((thrown) => thrown);
-  expect(error).toMatchObject({ name: 'StartRefused', message: expect.stringContaining(words) });
-  expect(error.message).not.toContain(PLANTED);
+])('the node fails to start (W12): %s', async (expected, overrides) => {
+  const error = await start(overrides()).catch((thrown) => thrown);
+  expect(error).toMatchObject({ name: 'StartRefused', message: expect.stringContaining(expected) });
+  expect(error.message).not.toContain(CANARY);
 });
 
-test("users come from the listener's section of a JAAS file, keys from a file, and no file, URL, class or secret is set from afar", async () => {
+test("a node reads users from its listener's JAAS section and keys from a file, and no file, URL, class or secret is dynamic", async () => {
   const [jaas, keys] = [join(nodes.directory, 'jaas.conf'), join(nodes.directory, 'keys.json')];
   const module = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
   writeFileSync(jaas, `KafkaServer { ${module} user_a=a; };\nclients.KafkaServer { ${module} user_b=" b "; };`);
@@ -75,9 +75,11 @@ test("users come from the listener's section of a JAAS file, keys from a file, a
   await expect(client({ saslMechanism: 'PLAIN', username: 'a', password: 'a' })).rejects.toThrow('password is wrong');
   await (await client({ token: issuer.token() })).close();
   await using b = await client({ saslMechanism: 'PLAIN', username: 'b', password: ' b ' });
-  const loads =
+  const staticNames =
     /(?:location|url|class|classes|class\.name|config|file|dirs|providers)$|^(?:super\.users|sasl\.|peer\.)/;
-  const guarded = Object.entries(nodeSettings as Settings).filter(([name, row]) => row.sensitive || loads.test(name));
+  const guarded = Object.entries(nodeSettings as Settings).filter(
+    ([name, row]) => row.sensitive || staticNames.test(name),
+  );
   const names = guarded.flatMap(([name, { per, reloads }]) => [
     name,
     ...(per === undefined || reloads ? [] : [`listener.name.clients.${name}`]),
@@ -85,7 +87,7 @@ test("users come from the listener's section of a JAAS file, keys from a file, a
   ]);
   expect(names).toEqual(expect.arrayContaining([JAAS, KEYS, 'java.security.auth.login.config', 'ssl.key.password']));
   for (const name of names) {
-    const changed = b.admin.alterConfigs({ type: 'broker', name: '1' }, { set: { [name]: PLANTED } });
+    const changed = b.admin.alterConfigs({ type: 'broker', name: '1' }, { set: { [name]: CANARY } });
     expect(await changed.catch(({ message }) => message), name).toContain('cannot be changed at run time');
   }
 });
@@ -94,20 +96,20 @@ test.each([
   ['it responds with status 302', { status: 302, body: '' }],
   ['it is larger than 1 MiB', { status: 200, body: ' '.repeat(2 << 20) }],
 ])(
-  'without keys a node starts and takes no token, and keys once read outlast their endpoint: %s',
-  async (words, broken) => {
+  'a node starts without a JWKS and accepts no token, and keeps its keys when the endpoint fails later: %s',
+  async (expected, broken) => {
     issuer.broken = broken;
     nodes.log.length = 0;
     await start(tokens({ 'sasl.oauthbearer.jwks.endpoint.refresh.ms': 1000 }));
     await nodes.ready(1);
-    await nodes.logged(words, 'all tokens are rejected until then');
-    const logIn = async () => (await client({ token: issuer.token() })).close();
-    const waiting = logIn(); // it is not told that its token is bad, so it tries on
+    await nodes.logged(expected, 'all tokens are rejected until then');
+    const authenticate = async () => (await client({ token: issuer.token() })).close();
+    const waiting = authenticate(); // The node does not report the token as invalid, so the client keeps retrying.
     await nodes.logged('the keys of the issuer could not be read yet');
     issuer.broken = undefined;
     await waiting;
     issuer.broken = broken;
-    await nodes.logged(words, 'the previous keys stay in use');
-    await logIn();
+    await nodes.logged(expected, 'the previous keys stay in use');
+    await authenticate();
   },
 );

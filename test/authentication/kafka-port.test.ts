@@ -5,13 +5,13 @@ import { bearerClient, plainClient, scramClient } from '@moldau/security';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ALL_TOPICS, frameOf, RawClient, sized } from '../kit/raw-client.ts';
 import { endingIn } from './issuer.ts';
-import { BRIEF_MS, LoginNode, PLANTED, passwordOf } from './login-node.ts';
+import { CANARY, passwordOf, SaslNode, SHORT_SESSION_MS } from './sasl-node.ts';
 
-let node: LoginNode;
-const NAMED = { clientSoftwareName: 'raw', clientSoftwareVersion: '1' };
-const WRONG = 'Authentication failed: the user is unknown or the password is wrong';
+let node: SaslNode;
+const SOFTWARE = { clientSoftwareName: 'raw', clientSoftwareVersion: '1' };
+const INVALID_CREDENTIALS = 'Authentication failed: the user is unknown or the password is wrong';
 
-const open = (listener: keyof LoginNode['ports'] = 'CLIENTS') => new RawClient(node.ports[listener]);
+const open = (listener: keyof SaslNode['ports'] = 'CLIENTS') => new RawClient(node.ports[listener]);
 const bearer = (token: string) => bearerClient(new Secret(token));
 
 function password(mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512', user: string, text = passwordOf(user)) {
@@ -22,58 +22,60 @@ function password(mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512', user: 
 }
 
 beforeAll(async () => {
-  node = await LoginNode.start();
+  node = await SaslNode.start();
   for (const user of ['alice', 'bob', 'carol']) await node.addOwner(user);
   await node.addOwner('ops', 'Role:ops');
 });
 afterAll(() => node[Symbol.asyncDispose]());
 
 describe.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mechanism) => {
-  test('a user logs in, and requests act for that user (W9)', async () => {
+  test('a user authenticates, and later requests run as that user (W9)', async () => {
     using client = open();
-    expect(await client.request('apiVersions', NAMED)).toMatchObject({ errorCode: 0 });
+    expect(await client.request('apiVersions', SOFTWARE)).toMatchObject({ errorCode: 0 });
     expect(await client.logIn(password(mechanism, 'alice'))).toMatchObject({ errorCode: 0, sessionLifetimeMs: 0 });
     expect(await client.topics()).toEqual(['alice']);
   });
 
-  test('a wrong password and an unknown user hear the same, and only the audit log tells them apart', async () => {
+  test('a wrong password and an unknown user get the same error, and only the audit log distinguishes them', async () => {
     for (const [user, reason] of [
       ['alice', 'wrong password'],
-      ['nobody', 'no such user'],
+      ['unknown', 'no such user'],
     ] as const) {
       using client = open();
-      expect(await client.logIn(password(mechanism, user, PLANTED))).toMatchObject({
+      expect(await client.logIn(password(mechanism, user, CANARY))).toMatchObject({
         errorCode: 58,
-        errorMessage: WRONG,
+        errorMessage: INVALID_CREDENTIALS,
       });
       await client.closed;
-      expect(node.refusalsOf(user)[0]!.text).toContain(`listener = CLIENTS with mechanism = ${mechanism}: ${reason}`);
+      expect(node.failedAuthenticationsOf(user)[0]!.text).toContain(
+        `listener = CLIENTS with mechanism = ${mechanism}: ${reason}`,
+      );
     }
   });
 
-  test('after a handshake of version 0 tokens travel bare, and a refusal only closes', async () => {
+  test('after SaslHandshake v0, tokens have no request header and a failure just closes the connection', async () => {
     for (const [text, topics] of [
       [passwordOf('alice'), ['alice']],
-      [PLANTED, 'closed'],
+      [CANARY, 'closed'],
     ] as const) {
       using client = open();
       const exchange = password(mechanism, 'alice', text);
       await client.request('saslHandshake', { mechanism }, 0);
       for (let token: Buffer | undefined = exchange.first; token !== undefined; ) {
         await client.send(sized(token));
-        const answer = await client.frame();
-        token = answer === 'closed' ? undefined : exchange.next(answer);
+        const response = await client.frame();
+        token = response === 'closed' ? undefined : exchange.next(response);
       }
       expect(await client.topics()).toEqual(topics);
     }
   });
 });
 
-test('PLAIN takes the users of the JAAS text at their own listener only', async () => {
-  using here = open();
-  using there = open('BRIEF');
-  expect(await here.logIn(password('PLAIN', 'paul'))).toMatchObject({ errorCode: 0 });
-  expect(await there.logIn(password('PLAIN', 'paul'))).toMatchObject({ errorCode: 58 });
+test('PLAIN accepts the users of a JAAS configuration only on its own listener', async () => {
+  using configured = open();
+  using other = open('SHORT');
+  expect(await configured.logIn(password('PLAIN', 'paul'))).toMatchObject({ errorCode: 0 });
+  expect(await other.logIn(password('PLAIN', 'paul'))).toMatchObject({ errorCode: 58 });
 });
 
 test.each([
@@ -83,44 +85,48 @@ test.each([
   [`\0paul\0${passwordOf('paul').slice(0, -1)}`, 58],
   ['\0paul\0', 58],
   ['', 58],
-])('PLAIN answers %j with %i', async (message, errorCode) => {
+])('PLAIN responds to %j with error code %i', async (message, errorCode) => {
   using client = open();
   expect(await client.logIn({ ...password('PLAIN', ''), first: Buffer.from(message) })).toMatchObject({ errorCode });
 });
 
-describe('before the login', () => {
-  test('nothing is answered but one good ApiVersions', async () => {
-    using stranger = open();
-    expect(await stranger.topics()).toBe('closed');
+describe('before authentication', () => {
+  test('the broker serves ApiVersions until one succeeds, and closes the connection on other requests', async () => {
+    using unauthenticated = open();
+    expect(await unauthenticated.topics()).toBe('closed');
     using client = open();
-    expect(await client.request('apiVersions', { ...NAMED, clientSoftwareName: '?' })).toMatchObject({ errorCode: 42 });
+    expect(await client.request('apiVersions', { ...SOFTWARE, clientSoftwareName: '?' })).toMatchObject({
+      errorCode: 42,
+    });
     await client.send(sized(Buffer.from([0, 18, 0, 99, 0, 0, 0, 1, 0, 0, 0])));
     expect(await client.response('apiVersions', 0)).toMatchObject({ errorCode: 35 });
-    expect(await client.request('apiVersions', NAMED)).toMatchObject({ errorCode: 0 });
-    expect(await client.request('apiVersions', NAMED)).toBe('closed');
-    using hasty = open();
-    expect(await hasty.request('saslAuthenticate', { authBytes: password('PLAIN', 'paul').first })).toBe('closed');
+    expect(await client.request('apiVersions', SOFTWARE)).toMatchObject({ errorCode: 0 });
+    expect(await client.request('apiVersions', SOFTWARE)).toBe('closed');
+    using withoutHandshake = open();
+    expect(await withoutHandshake.request('saslAuthenticate', { authBytes: password('PLAIN', 'paul').first })).toBe(
+      'closed',
+    );
   });
 
-  test('a mechanism that is not offered is answered with those that are', async () => {
+  test('the response to an unsupported mechanism lists the enabled mechanisms', async () => {
     using client = open();
     const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'];
     expect(await client.request('saslHandshake', { mechanism: 'GSSAPI' })).toEqual({ errorCode: 33, mechanisms });
     await client.closed;
   });
 
-  test('a request among the tokens is refused in its own form', async () => {
+  test('a request during the SASL exchange gets ILLEGAL_SASL_STATE in its own response schema', async () => {
     using client = open();
     await client.request('saslHandshake', { mechanism: 'PLAIN' });
-    const answer = await client.request('listGroups', { statesFilter: [], typesFilter: [] });
-    expect(answer).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE, groups: [] });
+    const response = await client.request('listGroups', { statesFilter: [], typesFilter: [] });
+    expect(response).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE, groups: [] });
     await client.closed;
   });
 
   test.each([
     [passwordOf('alice'), 0, { topics: [{ name: 'alice' }] }],
-    [PLANTED, 58, undefined],
-  ])('a request behind the last token waits for the verdict (%#)', async (text, errorCode, answer) => {
+    [CANARY, 58, undefined],
+  ])('a request pipelined after the last token waits for the result (%#)', async (text, errorCode, expected) => {
     using client = open();
     await client.send(
       frameOf('saslHandshake', { mechanism: 'PLAIN' }),
@@ -130,40 +136,40 @@ describe('before the login', () => {
     await client.response('saslHandshake');
     expect(await client.response('saslAuthenticate')).toMatchObject({ errorCode });
     expect(await client.response('metadata')).toEqual(
-      answer ? expect.objectContaining({ topics: [expect.objectContaining(answer.topics[0])] }) : 'closed',
+      expected ? expect.objectContaining({ topics: [expect.objectContaining(expected.topics[0])] }) : 'closed',
     );
   });
 
-  test('a frame that claims more than 512 KiB closes the connection; after the login it is read', async () => {
-    using stranger = open();
-    await stranger.send(sized(Buffer.alloc(8), 512 * 1024 + 1));
-    await stranger.closed;
+  test('a frame larger than 512 KiB closes the connection, but is accepted after authentication', async () => {
+    using unauthenticated = open();
+    await unauthenticated.send(sized(Buffer.alloc(8), 512 * 1024 + 1));
+    await unauthenticated.closed;
     await node.nodes.logged('(read as 524289 bytes)');
     using client = open();
     await client.logIn(password('PLAIN', 'paul'));
-    const answer = await client.request('saslAuthenticate', { authBytes: Buffer.alloc(1 << 20) });
-    expect(answer).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
+    const response = await client.request('saslAuthenticate', { authBytes: Buffer.alloc(1 << 20) });
+    expect(response).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
     expect(await client.request('saslHandshake', { mechanism: 'PLAIN' })).toMatchObject({
       errorCode: Errors.ILLEGAL_SASL_STATE,
     });
     expect(await client.topics()).toEqual([]);
   });
 
-  test('damaged logins get nobody in, and break nothing', async () => {
-    const whole = Buffer.concat([
-      frameOf('apiVersions', NAMED),
+  test('corrupt SASL exchanges authenticate no client and cause no internal error', async () => {
+    const valid = Buffer.concat([
+      frameOf('apiVersions', SOFTWARE),
       frameOf('saslHandshake', { mechanism: 'SCRAM-SHA-256' }),
       frameOf('saslAuthenticate', { authBytes: password('SCRAM-SHA-256', 'alice').first }),
       frameOf('saslAuthenticate', { authBytes: Buffer.from('c=biws,r=a,p=AAAA') }),
     ]);
-    const damaged = [...whole.keys()].flatMap((at) =>
-      [0x00, 0x7f, 0xff].map((byte) => Buffer.from(whole).fill(byte, at, at + 1)),
+    const corrupt = [...valid.keys()].flatMap((at) =>
+      [0x00, 0x7f, 0xff].map((byte) => Buffer.from(valid).fill(byte, at, at + 1)),
     );
-    for (let begin = 0; begin < damaged.length; begin += 50)
+    for (let begin = 0; begin < corrupt.length; begin += 50)
       await Promise.all(
-        damaged.slice(begin, begin + 50).map(async (bytes) => {
+        corrupt.slice(begin, begin + 50).map(async (bytes) => {
           using client = open();
-          // The filling completes a frame that has become longer; then the size -1 ends what is still open.
+          // The padding completes a frame whose size has grown. Its remaining bytes read as size -1, which is invalid.
           await client.send(bytes, frameOf('metadata', ALL_TOPICS), Buffer.alloc(512, 0xff));
           void sleep(300, client).then((late) => late[Symbol.dispose]());
           for (let frame = await client.frame(); frame !== 'closed'; frame = await client.frame())
@@ -175,10 +181,10 @@ describe('before the login', () => {
 });
 
 describe('OAUTHBEARER', () => {
-  test('a token names the user and the roles, and ends the session with it', async () => {
+  test('a token determines the user, the roles and the session lifetime', async () => {
     using client = open();
-    const answer = await client.logIn(bearer(node.issuer.token({ realm: { roles: ['ops'] } })));
-    expect(answer).toMatchObject({ errorCode: 0, sessionLifetimeMs: expect.closeTo(3_600_000, -5) });
+    const response = await client.logIn(bearer(node.issuer.token({ realm: { roles: ['ops'] } })));
+    expect(response).toMatchObject({ errorCode: 0, sessionLifetimeMs: expect.closeTo(3_600_000, -5) });
     expect([...(await client.topics())].sort()).toEqual(['carol', 'ops']);
   });
 
@@ -196,17 +202,17 @@ describe('OAUTHBEARER', () => {
     ],
     ['is for another audience than sasl.oauthbearer.expected.audience', () => node.issuer.token({ aud: 'other' })],
     ["names no user in 'sub'", () => node.issuer.token({ sub: undefined })],
-    ['is malformed', () => PLANTED],
-  ])('a token is refused after its status: %s', async (reason, token) => {
+    ['is malformed', () => CANARY],
+  ])('an invalid token gets an invalid_token challenge and is then rejected: %s', async (reason, token) => {
     using client = open();
     await client.request('saslHandshake', { mechanism: 'OAUTHBEARER' });
-    const told = await client.request('saslAuthenticate', { authBytes: bearer(token()).first });
-    expect(told).toMatchObject({ errorCode: 0, authBytes: Buffer.from('{"status":"invalid_token"}') });
+    const challenge = await client.request('saslAuthenticate', { authBytes: bearer(token()).first });
+    expect(challenge).toMatchObject({ errorCode: 0, authBytes: Buffer.from('{"status":"invalid_token"}') });
     expect(await client.request('saslAuthenticate', { authBytes: Buffer.from([1]) })).toMatchObject({ errorCode: 58 });
     await node.nodes.logged('mechanism = OAUTHBEARER', reason);
   });
 
-  test("the header may name the token's user, and no other", async () => {
+  test("the authorization id must match the token's user", async () => {
     for (const [name, errorCode] of [
       ['carol', 0],
       ['admin', 58],
@@ -218,7 +224,7 @@ describe('OAUTHBEARER', () => {
   });
 
   test('an unknown key is looked up once a minute, and only a key that the issuer lacks is a final rejection', async () => {
-    const before = node.issuer.keysAsked;
+    const before = node.issuer.keyRequests;
     node.issuer.rotate();
     const rejected = expect.objectContaining({ errorCode: 58 });
     for (const [header, outcome] of [
@@ -230,47 +236,49 @@ describe('OAUTHBEARER', () => {
       using client = open();
       expect(await client.logIn(bearer(node.issuer.token({}, header)))).toEqual(outcome);
     }
-    expect(node.issuer.keysAsked - before).toBe(1);
+    expect(node.issuer.keyRequests - before).toBe(1);
   });
 });
 
 describe('a session', () => {
-  test('can be prolonged, but not at once again, and by the same user only; after its end nothing else is served', async () => {
-    const [prolonging, idle, late, other, turncoat] = Array.from({ length: 5 }, () => open('BRIEF')) as [
+  test('reauthenticates only with the same user and mechanism, not twice in a row, and serves nothing once expired', async () => {
+    const [renewing, idle, late, otherUser, otherMechanism] = Array.from({ length: 5 }, () => open('SHORT')) as [
       RawClient,
       RawClient,
       RawClient,
       RawClient,
       RawClient,
     ];
-    for (const client of [prolonging, idle, late, other, turncoat])
-      expect(await client.logIn(password('SCRAM-SHA-256', 'alice'))).toMatchObject({ sessionLifetimeMs: BRIEF_MS });
+    for (const client of [renewing, idle, late, otherUser, otherMechanism])
+      expect(await client.logIn(password('SCRAM-SHA-256', 'alice'))).toMatchObject({
+        sessionLifetimeMs: SHORT_SESSION_MS,
+      });
     const again = frameOf('saslHandshake', { mechanism: 'SCRAM-SHA-256' });
-    await prolonging.logIn(password('SCRAM-SHA-256', 'alice'));
-    await prolonging.send(again);
-    expect(await prolonging.response('saslHandshake')).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
-    expect(await other.logIn(password('SCRAM-SHA-256', 'bob'))).toMatchObject({ errorCode: 58 });
-    expect(await turncoat.logIn(password('PLAIN', 'alice'))).toMatchObject({ errorCode: 58 });
-    await expect.poll(() => prolonging.topics(), { timeout: 20_000 }).toBe('closed');
+    await renewing.logIn(password('SCRAM-SHA-256', 'alice'));
+    await renewing.send(again);
+    expect(await renewing.response('saslHandshake')).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
+    expect(await otherUser.logIn(password('SCRAM-SHA-256', 'bob'))).toMatchObject({ errorCode: 58 });
+    expect(await otherMechanism.logIn(password('PLAIN', 'alice'))).toMatchObject({ errorCode: 58 });
+    await expect.poll(() => renewing.topics(), { timeout: 20_000 }).toBe('closed');
     expect(await idle.topics()).toBe('closed');
     expect(await late.logIn(password('SCRAM-SHA-256', 'alice'))).toMatchObject({ errorCode: 0 });
     expect(await late.topics()).toEqual(['alice']);
   });
 
-  test('that was prolonged by a token about to end can be prolonged again within the second', async () => {
+  test('that was renewed with a nearly expired token can be renewed again within a second', async () => {
     using client = open();
     await client.logIn(bearer(node.issuer.token()));
     await client.logIn(bearer(node.issuer.token({ exp: Date.now() / 1000 + 0.9 })));
-    await sleep(500); // half of that session
+    await sleep(500); // This is about half of the session lifetime.
     expect(await client.logIn(bearer(node.issuer.token()))).toMatchObject({ errorCode: 0 });
   });
 
-  test("ends with its user's credential, and others stay", async () => {
+  test("ends when its user's credential changes, while other users stay connected", async () => {
     const [scram, plain, alice] = [open(), open(), open()];
     await scram.logIn(password('SCRAM-SHA-512', 'bob'));
     await plain.logIn(password('PLAIN', 'bob'));
     await alice.logIn(password('SCRAM-SHA-512', 'alice'));
-    await node.admin.admin.setUser('bob', `new-${PLANTED}`);
+    await node.admin.admin.setUser('bob', `new-${CANARY}`);
     await Promise.all([scram.closed, plain.closed]);
     expect(await alice.topics()).toEqual(['alice']);
     await node.admin.admin.removeUser('alice');
@@ -278,7 +286,7 @@ describe('a session', () => {
   });
 });
 
-test('no password and no token is in the log (W14)', () => {
+test('the log contains no password and no token (W14)', () => {
   expect(node.nodes.log.length).toBeGreaterThan(20);
-  expect(node.nodes.log.filter((line) => line.includes(PLANTED) || line.includes('eyJ'))).toEqual([]);
+  expect(node.nodes.log.filter((line) => line.includes(CANARY) || line.includes('eyJ'))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// Keys and certificates in the forms in which cert-manager, Kubernetes and Windows hand them out.
+// Keys and certificates in the formats that cert-manager, Kubernetes and Windows produce.
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -52,7 +52,7 @@ test('PEM text in a setting may be in base64, and a key file may be DER', () => 
     expect(contextOf(options).keystore?.chain[0].subject).toBe('CN=app');
 });
 
-test('a file that is no key store, or half of one, is named as such', () => {
+test('the error explains an incomplete keystore or an unreadable truststore', () => {
   const { key, certificate } = nodes.authority.issue({ name: 'app' });
   expect(() => contextOf({ sslKeystoreLocation: certificate })).toThrow('ssl.keystore.key.location');
   expect(() => contextOf({ sslKeystoreKeyLocation: key })).toThrow('ssl.keystore.location');
@@ -84,7 +84,7 @@ test('a node serves and reloads a key and a certificate from two files, and acce
   nodes.authority.issue({ name: 'node' });
   await server.reloadCertificates();
   const pem = readFileSync(NO_SUBJECT);
-  const options = { host: '127.0.0.1', port: nodes.placeOf(1).client, ca: readFileSync(nodes.authority.file) };
+  const options = { host: '127.0.0.1', port: nodes.portsOf(1).client, ca: readFileSync(nodes.authority.file) };
   const socket = connectTls({ ...options, key: pem, cert: pem });
   await once(socket, 'secureConnect');
   expect(socket.getPeerX509Certificate()?.raw).toEqual(new X509Certificate(readFileSync(certificate)).raw);
@@ -113,19 +113,20 @@ test('both files can be replaced by changing their settings, but only within the
   const next = makeAuthority(join(nodes.directory, 'next')).issue({ name: 'node' });
   const certificate = readFileSync(next.certificate);
   await alter(file(certificate, 'next.crt'), file(readFileSync(next.key), 'next.key'));
-  const shown = async () => (await shownCertificate({ host: '127.0.0.1', port: own.placeOf(1).client }))?.serialNumber;
-  await expect.poll(shown, { timeout: 30_000 }).toBe(new X509Certificate(certificate).serialNumber);
+  const presentedSerial = async () =>
+    (await shownCertificate({ host: '127.0.0.1', port: own.portsOf(1).client }))?.serialNumber;
+  await expect.poll(presentedSerial, { timeout: 30_000 }).toBe(new X509Certificate(certificate).serialNumber);
 });
 
-test('a node does not start with an empty subject, and says so', async () => {
-  const start = nodes.start(1, { ...nodes.certified(1), 'ssl.keystore.location': NO_SUBJECT });
+test('a node fails to start if its certificate has an empty subject', async () => {
+  const start = nodes.start(1, { ...nodes.tlsSettings(1), 'ssl.keystore.location': NO_SUBJECT });
   await expect(start).rejects.toThrow(/has an empty subject.*commonName/);
 });
 
 test('a client that offers ALPN has to include h2', async () => {
-  await nodes.start(1, { ...nodes.certified(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
+  await nodes.start(1, { ...nodes.tlsSettings(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
   await nodes.ready(1);
-  const options = { host: '127.0.0.1', port: nodes.placeOf(1).client, ca: readFileSync(nodes.authority.file) };
+  const options = { host: '127.0.0.1', port: nodes.portsOf(1).client, ca: readFileSync(nodes.authority.file) };
   const outcomes = [['kafka'], ['kafka', 'h2'], []].map(async (ALPNProtocols) => {
     const socket = connectTls({ ...options, ALPNProtocols });
     const outcome = await once(socket, 'secureConnect').then(

@@ -1,4 +1,4 @@
-// What people get wrong with volumes and addresses: one line says what, why and what to do.
+// Common mistakes with volumes and addresses. Each produces one line with the cause and the remedy.
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -12,22 +12,23 @@ afterEach(() => {
   spawnSync('docker', ['volume', 'rm', name]);
 });
 
-/** Runs to its end. */
-function run(...words: string[]): { readonly code: number | null; readonly said: string } {
-  const { status, stdout, stderr } = spawnSync('docker', ['run', '--rm', ...words], { encoding: 'utf8' });
-  return { code: status, said: stdout + stderr };
+/** Runs a container until it exits. */
+function run(...args: string[]): { readonly code: number | null; readonly output: string } {
+  const { status, stdout, stderr } = spawnSync('docker', ['run', '--rm', ...args], { encoding: 'utf8' });
+  return { code: status, output: stdout + stderr };
 }
 
-/** Runs until it takes part. */
-async function start(...words: string[]): Promise<void> {
-  docker('run', '--detach', '--name', name, ...words, image);
+/** Starts a container and waits until its node is ready. */
+async function start(...args: string[]): Promise<void> {
+  docker('run', '--detach', '--name', name, ...args, image);
   await vi.waitUntil(() => spawnSync('docker', ['exec', name, 'node', 'lib/ask-readiness.js']).status === 0, 60_000);
 }
 
-test('a volume that can only be read', () => {
+test('a read-only volume', () => {
   expect(run('--volume', `${name}:/var/lib/kafka/data:ro`, image)).toEqual({
     code: 1,
-    said: '/var/lib/kafka/data is on a file system that is read-only; mount it for writing, or name another directory (log.dirs)\n',
+    output:
+      '/var/lib/kafka/data is on a file system that is read-only; mount it for writing, or name another directory (log.dirs)\n',
   });
 });
 
@@ -36,7 +37,8 @@ test('the volume of another node', async () => {
   docker('rm', '--force', '--volumes', name);
   expect(run('--volume', `${name}:/var/lib/kafka/data`, '--env', 'KAFKA_NODE_ID=2', image)).toEqual({
     code: 1,
-    said: '/var/lib/kafka/data holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its previous id\n',
+    output:
+      '/var/lib/kafka/data holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its previous id\n',
   });
 });
 
@@ -45,13 +47,14 @@ test('a volume that Apache Kafka wrote', () => {
   expect(run('--volume', `${name}:/var/lib/kafka/data`, image, 'sh', '-c', files).code).toBe(0);
   expect(run('--volume', `${name}:/var/lib/kafka/data`, image)).toEqual({
     code: 1,
-    said: '/var/lib/kafka/data holds the data of Apache Kafka, which Moldau cannot use; name another directory (log.dirs)\n',
+    output:
+      '/var/lib/kafka/data holds the data of Apache Kafka, which Moldau cannot use; name another directory (log.dirs)\n',
   });
   const left = run('--volume', `${name}:/var/lib/kafka/data`, image, 'ls', '/var/lib/kafka/data');
-  expect(left.said).toBe('__cluster_metadata-0\nmeta.properties\norders-0\n');
+  expect(left.output).toBe('__cluster_metadata-0\nmeta.properties\norders-0\n');
 });
 
-test('an advertised address that leads nowhere', async () => {
+test('an unreachable advertised address', async () => {
   await start('--env', 'KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:1');
   docker('exec', name, 'moldau', 'topics', 'create', 'river');
   const { status, stderr } = spawnSync('docker', ['exec', name, 'moldau', 'consume', 'river'], { encoding: 'utf8' });

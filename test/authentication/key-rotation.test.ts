@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LoginNode } from './login-node.ts';
+import { SaslNode } from './sasl-node.ts';
 
 test('a client with a rotated key connects once the JWKS endpoint has recovered', async () => {
-  await using node = await LoginNode.start();
+  await using node = await SaslNode.start();
   const { issuer } = node;
   await (await node.connect({ token: issuer.token() })).close();
   issuer.rotate();
@@ -16,7 +16,7 @@ test('a client with a rotated key connects once the JWKS endpoint has recovered'
 });
 
 test('a running producer recovers when its user is created again', async () => {
-  await using node = await LoginNode.start();
+  await using node = await SaslNode.start();
   const { admin } = node.admin;
   await admin.createTopic({ name: 'orders', partitions: 1 });
   await admin.setUser('shop', 'secret');

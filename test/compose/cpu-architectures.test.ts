@@ -11,24 +11,24 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** As the header of a program or library says it, by Linux's numbers. */
-const processors: Readonly<Record<number, string>> = { 62: 'x64', 183: 'arm64' };
+/** CPU architectures by the `e_machine` field of the ELF header. */
+const architectures: Readonly<Record<number, string>> = { 62: 'x64', 183: 'arm64' };
 
-/** Undefined for what no processor runs. */
-function processorOf(path: string): string | undefined {
+/** Returns undefined if the file is not an ELF binary. */
+function architectureOf(path: string): string | undefined {
   const header = Buffer.alloc(20);
   const file = openSync(path, 'r');
   readSync(file, header);
   closeSync(file);
   const machine = header.readUInt16LE(18);
-  return header.toString('latin1', 0, 4) === '\x7fELF' ? (processors[machine] ?? String(machine)) : undefined;
+  return header.toString('latin1', 0, 4) === '\x7fELF' ? (architectures[machine] ?? String(machine)) : undefined;
 }
 
-test('what is built for arm64 holds nothing for another processor', async () => {
+test('the arm64 image contains no binary for another architecture', async () => {
   await writeRoot(join(folder, 'root'), 'arm64');
   const files = globSync('**/*', { cwd: folder }).map((path) => join(folder, path));
-  const native = files.filter((path) => lstatSync(path).isFile() && processorOf(path) !== undefined);
-  expect(native.map((path) => `${processorOf(path)} ${basename(path)}`).sort()).toEqual([
+  const native = files.filter((path) => lstatSync(path).isFile() && architectureOf(path) !== undefined);
+  expect(native.map((path) => `${architectureOf(path)} ${basename(path)}`).sort()).toEqual([
     'arm64 crc32.linux-arm64-gnu.node',
     'arm64 koffi.node',
     'arm64 lz4-napi.linux-arm64-gnu.node',

@@ -13,27 +13,27 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { damage } from '../fuzz/mutations.ts';
 import { sized } from '../kit/raw-client.ts';
 import { endingIn } from './issuer.ts';
-import { LoginNode, PLANTED, passwordOf } from './login-node.ts';
+import { CANARY, passwordOf, SaslNode } from './sasl-node.ts';
 
-let node: LoginNode;
+let node: SaslNode;
 const as = (username: string) => ({ username, password: passwordOf(username) });
 const basic = (user: string, password = passwordOf(user)) => `Basic ${btoa(`${user}:${password}`)}`;
-const REFUSED = { error: 'SASL_AUTHENTICATION_FAILED' };
-const ALL = methods.Admin.Metadata.request.encode({
+const AUTHENTICATION_FAILED = { error: 'SASL_AUTHENTICATION_FAILED' };
+const ALL_TOPICS = methods.Admin.Metadata.request.encode({
   topics: [],
   topicIds: [],
   allTopics: true,
   createMissing: false,
   internal: false,
 });
-const message = (bytes: Uint8Array, isPacked = false, claimed = bytes.length) =>
-  Buffer.concat([Buffer.from([Number(isPacked)]), sized(bytes, claimed)]);
+const message = (bytes: Uint8Array, isCompressed = false, declaredLength = bytes.length) =>
+  Buffer.concat([Buffer.from([Number(isCompressed)]), sized(bytes, declaredLength)]);
 
-/** gRPC as a client in any language speaks it, on one connection. */
+/** A generic gRPC client with one HTTP/2 connection, independent of the SDK. */
 class Channel implements Disposable {
   readonly session: ClientHttp2Session = connectHttp2(`http://127.0.0.1:${node.ports.CLIENTS}`).on('error', () => {});
 
-  /** Without a body the call stays open. */
+  /** Calls a method and resolves with its status. The stream stays open if there is no body. */
   call(
     path: string,
     headers: Record<string, string>,
@@ -48,14 +48,14 @@ class Channel implements Disposable {
     const chunks: Buffer[] = [];
     if (body !== undefined) stream.end(body);
     return new Promise((resolve) => {
-      const told = (fields: Record<string, unknown>) => {
+      const onHeaders = (fields: Record<string, unknown>) => {
         if (fields['grpc-status'] === undefined) return;
         const [status, details] = [Number(fields['grpc-status']), decodeURI(String(fields['grpc-message']))];
         stream.on('end', () => resolve({ status, details, bytes: Buffer.concat(chunks).subarray(5) }));
       };
       stream
-        .on('response', told)
-        .on('trailers', told)
+        .on('response', onHeaders)
+        .on('trailers', onHeaders)
         .on('data', (chunk: Buffer) => chunks.push(chunk));
       stream
         .on('error', () => {})
@@ -67,7 +67,7 @@ class Channel implements Disposable {
     const { status, details, bytes } = await this.call(
       methods.Admin.Metadata.path,
       authorization ? { authorization } : {},
-      message(ALL),
+      message(ALL_TOPICS),
     );
     return status === 0
       ? methods.Admin.Metadata.response.decode(bytes).topics.map(({ name }) => name)
@@ -80,13 +80,13 @@ class Channel implements Disposable {
 }
 
 beforeAll(async () => {
-  node = await LoginNode.start();
+  node = await SaslNode.start();
   for (const user of ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'gina']) await node.addOwner(user);
 });
 afterAll(() => node[Symbol.asyncDispose]());
 
 describe('gRPC', () => {
-  test('no method is served before a login, lanes neither (W10)', async () => {
+  test('every method, including Lanes.Open, requires authentication (W10)', async () => {
     using channel = new Channel();
     const paths = [...node.nodes.servers.get(1)!.node.clientServices('CLIENTS').keys(), methods.Lanes.Open.path];
     expect(paths.length).toBeGreaterThan(20);
@@ -97,14 +97,14 @@ describe('gRPC', () => {
       });
   });
 
-  test('each call acts for the user of its own authorization (W9)', async () => {
+  test('each call runs as the principal of its own authorization header (W9)', async () => {
     using channel = new Channel();
     const values = [
       basic('alice'),
       basic('bob'),
       `Bearer ${node.issuer.token()}`,
       basic('alice'),
-      basic('alice', PLANTED),
+      basic('alice', CANARY),
       'Digest a',
     ];
     expect(await Promise.all(values.map((value) => channel.topics(value)))).toEqual([
@@ -118,7 +118,7 @@ describe('gRPC', () => {
     expect(await channel.topics()).toMatch(/^16 listener CLIENTS requires authentication with PLAIN or /);
   });
 
-  test('a stream ends with its token, and with the credential of its user', async () => {
+  test('a stream ends when its token expires or its user is deleted', async () => {
     using channel = new Channel();
     const authorization = `Bearer ${node.issuer.token(endingIn(2))}`;
     expect(await channel.call(methods.Data.Fetch.path, { authorization })).toMatchObject({
@@ -133,26 +133,26 @@ describe('gRPC', () => {
     await closed;
   });
 
-  test('a login that is under way when its connection is revoked goes no further', async () => {
+  test('a SASL exchange in progress stops when its connection is revoked', async () => {
     using channel = new Channel();
     const { path, request } = methods.Session.Authenticate;
     const token = (text: string) => message(request.encode({ mechanism: 'SCRAM-SHA-512', token: Buffer.from(text) }));
     const stream = channel.call(methods.Data.Fetch.path, { authorization: basic('gina') });
     expect(await channel.topics(basic('gina'))).toEqual(['gina']);
-    const login = channel.session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' });
-    const answers: Buffer[] = [];
-    login.on('error', () => {}).on('data', (answer: Buffer) => answers.push(answer));
-    const closed = new Promise((resolve) => login.once('close', resolve));
-    login.write(token('n,,n=gina,r=abc'));
-    await once(login, 'data');
+    const exchange = channel.session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' });
+    const responses: Buffer[] = [];
+    exchange.on('error', () => {}).on('data', (chunk: Buffer) => responses.push(chunk));
+    const closed = new Promise((resolve) => exchange.once('close', resolve));
+    exchange.write(token('n,,n=gina,r=abc'));
+    await once(exchange, 'data');
     const removed = node.admin.admin.removeUser('gina');
     await stream;
-    login.write(token('c=biws,r=abc,p=AAAA'));
+    exchange.write(token('c=biws,r=abc,p=AAAA'));
     await Promise.all([removed, closed]);
-    expect(answers).toHaveLength(1);
+    expect(responses).toHaveLength(1);
   });
 
-  test('a lane ends with its token, also where its call has said all', async () => {
+  test('a lane closes when its token expires, even if the client has half-closed the call', async () => {
     using channel = new Channel();
     const { path, request, response } = methods.Lanes.Open;
     const authorization = `Bearer ${node.issuer.token(endingIn(2))}`;
@@ -163,45 +163,45 @@ describe('gRPC', () => {
       authorization,
     });
     call.end(message(request.encode({ method: methods.Data.Produce.path })));
-    const [answer] = await once(call, 'data');
+    const [opened] = await once(call, 'data');
     const lane = createConnection(node.ports.CLIENTS, '127.0.0.1').on('error', () => {});
-    lane.write(Buffer.concat([Buffer.from(LANE_PREFACE), response.decode(answer.subarray(5)).ticket]));
+    lane.write(Buffer.concat([Buffer.from(LANE_PREFACE), response.decode(opened.subarray(5)).ticket]));
     expect(String(await once(lane, 'data'))).toBe(LANE_PREFACE);
     const [[trailers]] = await Promise.all([once(call, 'trailers'), once(lane, 'close')]);
     expect(trailers['grpc-status']).toBe('16');
   });
 
-  test('a login takes no large message, no packed one, and no damaged one', async () => {
+  test('Authenticate rejects oversized, compressed and corrupt messages', async () => {
     const { path, request } = methods.Session.Authenticate as Method<{ mechanism: string; token: Buffer }, unknown>;
-    const whole = Buffer.from(request.encode({ mechanism: 'PLAIN', token: Buffer.from(`\0alice\0${PLANTED}`) }));
+    const valid = Buffer.from(request.encode({ mechanism: 'PLAIN', token: Buffer.from(`\0alice\0${CANARY}`) }));
     const attempt = async (headers: Record<string, string>, body: Buffer) => {
       using channel = new Channel();
       const { status } = await channel.call(path, headers, body);
       expect(await channel.topics()).toMatch(/^16 /);
       return status;
     };
-    expect(await attempt({}, message(whole, false, 512 * 1024 + 1))).toBe(8);
+    expect(await attempt({}, message(valid, false, 512 * 1024 + 1))).toBe(8);
     expect(await attempt({ 'grpc-encoding': 'gzip' }, message(gzipSync(Buffer.alloc(50 << 20)), true))).toBe(12);
-    const framed = message(whole);
+    const framed = message(valid);
     for (const byte of [0x00, 0x7f, 0xff])
       await Promise.all([...framed.keys()].map((at) => attempt({}, Buffer.from(framed).fill(byte, at, at + 1))));
     await attempt({}, Buffer.concat([framed, framed, framed]));
   });
 
-  test('after a login no damaged or packed message of any method ends the node', async () => {
+  test('the node survives corrupt and compressed messages to every method from an authenticated client', async () => {
     const authorization = basic('alice');
     const random = new SeededRandom('after a login');
-    const whole = message(ALL);
-    const packed = message(gzipSync(ALL), true);
+    const valid = message(ALL_TOPICS);
+    const compressed = message(gzipSync(ALL_TOPICS), true);
     for (const path of [...node.nodes.servers.get(1)!.node.clientServices('CLIENTS').keys(), methods.Lanes.Open.path]) {
       using channel = new Channel();
       expect(await channel.topics(authorization), `before ${path}`).toEqual(['alice']);
       for (const encoding of ['identity', 'gzip', 'deflate', 'unknown'])
-        for (const body of [whole, packed])
+        for (const body of [valid, compressed])
           void channel.call(
             path,
             { authorization, 'grpc-encoding': encoding },
-            damage(random, Buffer.from(body), whole),
+            damage(random, Buffer.from(body), valid),
           );
       expect(await channel.topics(authorization), `after ${path}`).toEqual(['alice']);
     }
@@ -211,12 +211,12 @@ describe('gRPC', () => {
 
 describe('the SDK', () => {
   const JAAS = `org.apache.kafka.common.security.plain.PlainLoginModule required username=alice password="${passwordOf('alice')}";`;
-  test.each<[string, () => ConnectOptions, 'CLIENTS' | 'SEALED']>([
-    ['alice', () => as('alice'), 'SEALED'],
+  test.each<[string, () => ConnectOptions, 'CLIENTS' | 'SECURE']>([
+    ['alice', () => as('alice'), 'SECURE'],
     ['alice', () => ({ ...as('alice'), saslMechanism: 'SCRAM-SHA-256' }), 'CLIENTS'],
     ['alice', () => ({ saslJaasConfig: JAAS }), 'CLIENTS'],
     ['carol', () => ({ token: async () => node.issuer.token() }), 'CLIENTS'],
-  ])('logs in as %s, and its lanes act for that user (%#)', async (user, options, listener) => {
+  ])('authenticates as %s, and its lanes run as that user (%#)', async (user, options, listener) => {
     await using client = await node.connect(options(), listener);
     const producer = client.producer();
     const { offset } = await producer.send({ topic: user, value: 'own' });
@@ -225,31 +225,31 @@ describe('the SDK', () => {
     for await (const record of consumer) if (record.offset === offset) break;
   });
 
-  test.each<[ConnectOptions, string, 'CLIENTS' | 'SEALED']>([
+  test.each<[ConnectOptions, string, 'CLIENTS' | 'SECURE']>([
     [{ securityProtocol: 'PLAINTEXT' }, 'listener CLIENTS requires authentication with PLAIN', 'CLIENTS'],
-    [{ username: 'bob', password: PLANTED }, 'the user is unknown or the password is wrong', 'CLIENTS'],
-    [{ token: PLANTED }, 'the token is not accepted', 'CLIENTS'],
-    [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'requires authentication with SCRAM-SHA-512, not PLAIN', 'SEALED'],
+    [{ username: 'bob', password: CANARY }, 'the user is unknown or the password is wrong', 'CLIENTS'],
+    [{ token: CANARY }, 'the token is not accepted', 'CLIENTS'],
+    [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'requires authentication with SCRAM-SHA-512, not PLAIN', 'SECURE'],
     [{ username: 'bob' }, 'SCRAM-SHA-512 without credentials', 'CLIENTS'],
     [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'credentials with security.protocol=PLAINTEXT', 'CLIENTS'],
     [
-      { saslJaasConfig: `a.B required password=a ${PLANTED};` },
+      { saslJaasConfig: `a.B required password=a ${CANARY};` },
       "sasl.jaas.config: '=' is missing at character",
       'CLIENTS',
     ],
-  ])('says in one error why it is not let in (%#)', async (options, words, listener) => {
+  ])('reports the cause of an authentication failure in one error (%#)', async (options, expected, listener) => {
     const error = await node.connect({ ...options, timeoutMs: 600_000 }, listener).catch((thrown) => thrown);
-    expect(error).toMatchObject({ name: 'MoldauError', message: expect.stringContaining(words) });
-    expect(error.message).not.toContain(PLANTED);
+    expect(error).toMatchObject({ name: 'MoldauError', message: expect.stringContaining(expected) });
+    expect(error.message).not.toContain(CANARY);
   });
 
-  test('does not go on as anybody where no login is wanted (W12)', async () => {
+  test('fails instead of continuing anonymously on a listener without SASL (W12)', async () => {
     await using cluster = await startCluster({ brokers: 1 });
     const options = { ...as('alice'), securityProtocol: 'SASL_PLAINTEXT', bootstrap: cluster.bootstrap } as const;
     await expect(connect(options)).rejects.toThrow('this listener does not use SASL');
   });
 
-  test('prolongs its session with a new token, and sends nothing twice', async () => {
+  test('reauthenticates with a new token without retrying any record', async () => {
     let tokens = 0;
     await using client = await node.connect({
       token: () => node.issuer.token({ ...endingIn(3), sub: 'erin', jti: ++tokens }),
@@ -259,7 +259,7 @@ describe('the SDK', () => {
     expect(producer.metrics).toMatchObject({ failed: 0, retries: 0 });
   });
 
-  test('logs in again after a restart; a changed password ends its streams, and is not sent again during the back-off', async () => {
+  test('reauthenticates after a restart; a password change ends its streams, and it does not retry during the backoff', async () => {
     await using client = await node.connect(as('frank'));
     const producer = client.producer();
     const records = client.consumer({ topics: ['frank'], group: 'frank', from: 'beginning' })[Symbol.asyncIterator]();
@@ -269,57 +269,57 @@ describe('the SDK', () => {
     await producer.send({ topic: 'frank', value: 'after' });
     expect((await records.next()).value).toMatchObject({ value: Buffer.from('after') });
     const changedAt = performance.now();
-    await node.admin.admin.setUser('frank', `new-${PLANTED}`);
-    await expect(records.next()).rejects.toMatchObject(REFUSED);
-    await expect(producer.send({ topic: 'frank', value: 'too late' })).rejects.toMatchObject(REFUSED);
-    const attempts = () => node.refusalsOf('frank').reduce((sum, { count }) => sum + count, 0);
+    await node.admin.admin.setUser('frank', `new-${CANARY}`);
+    await expect(records.next()).rejects.toMatchObject(AUTHENTICATION_FAILED);
+    await expect(producer.send({ topic: 'frank', value: 'too late' })).rejects.toMatchObject(AUTHENTICATION_FAILED);
+    const attempts = () => node.failedAuthenticationsOf('frank').reduce((sum, { count }) => sum + count, 0);
     const before = attempts();
-    const retries = () => 2 * Math.floor((performance.now() - changedAt) / 5000); // none unless the machine stalls
-    expect(before).toBeLessThanOrEqual(2 + retries()); // its two connections may have been on their way together
-    await expect(client.admin.metadata({ topics: [] })).rejects.toMatchObject(REFUSED);
-    await expect(producer.send({ topic: 'frank', value: 'later' })).rejects.toMatchObject(REFUSED);
+    const retries = () => 2 * Math.floor((performance.now() - changedAt) / 5000); // 0 unless the machine stalls
+    expect(before).toBeLessThanOrEqual(2 + retries()); // Its two connections may authenticate concurrently.
+    await expect(client.admin.metadata({ topics: [] })).rejects.toMatchObject(AUTHENTICATION_FAILED);
+    await expect(producer.send({ topic: 'frank', value: 'later' })).rejects.toMatchObject(AUTHENTICATION_FAILED);
     expect(attempts()).toBeLessThanOrEqual(before + retries());
   });
 
-  test('hears that its own password was changed', async () => {
+  test('receives the response when it changes its own password', async () => {
     await using client = await node.connect(as('admin'));
     await client.admin.setUser('admin', passwordOf('admin'));
     expect(await client.admin.listUsers()).toContainEqual(expect.objectContaining({ name: 'admin' }));
   });
 });
 
-test('http takes the same users and tokens', async () => {
+test('the HTTP listener accepts the same users and tokens', async () => {
   const metrics = (authorization?: string) =>
-    fetch(`http://127.0.0.1:${node.nodes.placeOf(1).http}/metrics`, {
+    fetch(`http://127.0.0.1:${node.nodes.portsOf(1).http}/metrics`, {
       headers: authorization ? { authorization } : {},
     });
   const values = [
     undefined,
-    basic('admin', PLANTED),
+    basic('admin', CANARY),
     basic('alice'),
     basic('admin'),
     `Bearer ${node.issuer.token({ sub: 'admin' })}`,
   ];
-  const answers = await Promise.all(values.map(metrics));
-  expect(answers.map(({ status }) => status)).toEqual([401, 401, 403, 200, 200]);
-  expect(answers[0]!.headers.get('www-authenticate')).toBe(
+  const responses = await Promise.all(values.map(metrics));
+  expect(responses.map(({ status }) => status)).toEqual([401, 401, 403, 200, 200]);
+  expect(responses[0]!.headers.get('www-authenticate')).toBe(
     'Basic realm="moldau", charset="UTF-8", Bearer realm="moldau"',
   );
-  expect(await answers[3]!.text()).not.toContain(PLANTED);
+  expect(await responses[3]!.text()).not.toContain(CANARY);
 });
 
-test('one connection of http cannot have a crowd of passwords checked', async () => {
-  const socket = createConnection(node.nodes.placeOf(1).http, '127.0.0.1').on('error', () => {});
+test('the node limits the password checks of pipelined requests on one HTTP connection', async () => {
+  const socket = createConnection(node.nodes.portsOf(1).http, '127.0.0.1').on('error', () => {});
   const guess = (last: string) =>
-    `GET /metrics HTTP/1.1\r\nHost: localhost\r\nAuthorization: ${basic('guessed', PLANTED)}\r\n${last}\r\n`;
+    `GET /metrics HTTP/1.1\r\nHost: localhost\r\nAuthorization: ${basic('guessed', CANARY)}\r\n${last}\r\n`;
   socket.resume().write(guess('').repeat(99) + guess('Connection: close\r\n'));
   await new Promise((resolve) => socket.once('close', resolve));
-  // Passwords are checked in their order.
+  // The node checks passwords in order, so all guesses have been checked once this client has authenticated.
   await (await node.connect({ ...as('bob'), saslMechanism: 'PLAIN' })).close();
-  expect(node.refusalsOf('guessed').reduce((sum, { count }) => sum + count, 0)).toBe(8);
+  expect(node.failedAuthenticationsOf('guessed').reduce((sum, { count }) => sum + count, 0)).toBe(8);
 });
 
-test('every command logs in by a file, a variable or a name', async () => {
+test('the CLI takes credentials from --config, from environment variables and from --user', async () => {
   const program = join(import.meta.dirname, '../../packages/cli/src/bin.ts');
   const moldau = (words: string[], env = {}) =>
     new Promise<string>((resolve) => {
@@ -333,7 +333,7 @@ test('every command logs in by a file, a variable or a name', async () => {
   const plain = `127.0.0.1:${node.ports.CLIENTS}`;
   writeFileSync(
     file,
-    `bootstrap.servers=127.0.0.1:${node.ports.SEALED}\nsecurity.protocol=SASL_SSL\nssl.truststore.location=${node.nodes.authority.file}
+    `bootstrap.servers=127.0.0.1:${node.ports.SECURE}\nsecurity.protocol=SASL_SSL\nssl.truststore.location=${node.nodes.authority.file}
 sasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=a.ScramLoginModule required username="admin" password="${passwordOf('admin')}";`,
   );
   writeFileSync(tokenFile, `${node.issuer.token()}\n`);
@@ -352,13 +352,13 @@ sasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=a.ScramLoginModule required usern
   expect(await moldau(call, { MOLDAU_PASSWORD: passwordOf('bob') })).toMatch(/^0 .*"name":"bob"/);
 });
 
-test('no password and no token is in the log (W14)', () => {
+test('the log contains no password and no token (W14)', () => {
   expect(
-    node.nodes.log.filter((line) => line.includes(PLANTED) || line.includes('eyJ') || line.includes('internal error')),
+    node.nodes.log.filter((line) => line.includes(CANARY) || line.includes('eyJ') || line.includes('internal error')),
   ).toEqual([]);
 });
 
-test("a node's program does not hold protobufjs", () => {
+test('the server bundle does not include protobufjs', () => {
   const program = readFileSync(join(import.meta.dirname, '../../packages/server/dist/main.js'), 'utf8');
   expect(['@grpc/grpc-js', 'protobufjs'].filter((name) => program.includes(`node_modules/${name}/`))).toEqual([
     '@grpc/grpc-js',

@@ -9,14 +9,14 @@ type Claims = Readonly<Record<string, unknown>>;
 const ISSUER = 'https://issuer.example';
 const AUDIENCE = 'moldau';
 
-/** Signs tokens, and serves on this machine its keys at `/keys` and tokens at `/token`. */
+/** An OAuth token issuer on loopback. It serves its JWKS at `/keys` and signed tokens at `/token`. */
 export class Issuer implements AsyncDisposable {
-  /** The claims that `/token` gives to each client id. */
+  /** The claims of the tokens that `/token` issues, by client id. */
   readonly clients = new Map<string, () => Claims>();
-  /** How often `/token` has answered each client id. */
+  /** The number of tokens that `/token` has issued, by client id. */
   readonly given = new Map<string, number>();
-  keysAsked = 0;
-  /** What `/keys` answers in place of the keys. */
+  keyRequests = 0;
+  /** If set, `/keys` returns this response instead of the JWKS. */
   broken: { readonly status: number; readonly body: string } | undefined;
   readonly #server: Server;
   readonly #keys: { readonly kid: string; readonly publicKey: KeyObject; readonly privateKey: KeyObject }[] = [];
@@ -24,7 +24,7 @@ export class Issuer implements AsyncDisposable {
   private constructor() {
     this.rotate();
     this.#server = createServer(async (request, response) => {
-      const { status, body } = await this.#answer(request);
+      const { status, body } = await this.#respond(request);
       response.writeHead(status, { 'content-type': 'application/json', location: '/keys' }).end(body);
     });
   }
@@ -39,7 +39,7 @@ export class Issuer implements AsyncDisposable {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** With which a node believes it. */
+  /** The settings that make a node trust this issuer. */
   get settings() {
     return {
       'sasl.oauthbearer.jwks.endpoint.url': `${this.url}/keys`,
@@ -59,7 +59,7 @@ export class Issuer implements AsyncDisposable {
     this.#keys.unshift({ kid: `key-${this.#keys.length}`, ...generateKeyPairSync('ec', { namedCurve: 'P-256' }) });
   }
 
-  /** Of carol and for an hour, unless said otherwise. `signature` stands in for the true one. */
+  /** Returns a token, by default for carol and valid for an hour. `signature` replaces the correct signature. */
   token(claims: Claims = {}, header: Claims = {}, signature?: (signed: string) => Buffer): string {
     const { kid, privateKey: key } = this.#keys[0]!;
     const now = Math.floor(Date.now() / 1000);
@@ -77,9 +77,9 @@ export class Issuer implements AsyncDisposable {
     await once(this.#server.close(), 'close');
   }
 
-  async #answer(request: IncomingMessage): Promise<{ status: number; body: string }> {
+  async #respond(request: IncomingMessage): Promise<{ status: number; body: string }> {
     if (request.url === '/keys') {
-      this.keysAsked++;
+      this.keyRequests++;
       return this.broken ?? { status: 200, body: this.keySet };
     }
     await text(request);
@@ -91,7 +91,7 @@ export class Issuer implements AsyncDisposable {
   }
 }
 
-/** The claim of a token that ends in so many seconds, or up to one later. */
+/** Returns the `exp` claim of a token that expires in `seconds`, rounded up to a whole second. */
 export function endingIn(seconds: number): Claims {
   return { exp: Math.ceil(Date.now() / 1000) + seconds };
 }
