@@ -2,7 +2,7 @@ import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { type ToolRun, toolTrial } from './tool-trial.ts';
 import type { Trial } from './trial.ts';
 
-/** The tools come without a login. Entries for `User:ANONYMOUS` count for them, and what no entry covers is open. */
+/** The tools do not authenticate, so the ACLs of `User:ANONYMOUS` apply. A resource without any ACL is open. */
 const OPTIONS = [
   '--nodes',
   '1',
@@ -26,7 +26,7 @@ const topics = (options: string, prints: RegExp, api: string): ToolRun => ({
   prints,
 });
 
-/** All of these are listed, in any order. */
+/** Matches output that contains all of these entries, in any order. */
 const listing = (...entries: string[]) => new RegExp(entries.map((entry) => `(?=.*${entry})`).join(''), 's');
 const entry = (principal: string, operation: string, permission = 'ALLOW', host = '\\*') =>
   `principal=${principal}, host=${host}, operation=${operation}, permissionType=${permission}`;
@@ -58,7 +58,7 @@ const runs: readonly ToolRun[] = [
 
 const tools = toolTrial('acl-tools', runs, async () => {});
 
-/** Apache Kafka's `kafka-acls`, on a node of its own that has an authoriser. */
+/** Runs Apache Kafka's `kafka-acls` against a separate node that has an authorizer. */
 export const aclTools: Trial = {
   ...tools,
   async begin(stage) {

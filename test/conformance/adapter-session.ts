@@ -8,7 +8,7 @@ interface Call {
   readonly timer: NodeJS.Timeout;
 }
 
-/** Records as they travel to an adapter and back: bytes in base64. */
+/** A record in the adapter's line protocol. Bytes are encoded as base64. */
 interface JsonRecord {
   readonly offset?: number;
   readonly partition: number;
@@ -21,8 +21,8 @@ interface JsonRecord {
 const CALL_TIMEOUT_MS = 120_000;
 
 /**
- * A client in another language: a program that reads one call a line, `[name, ...arguments]`, and answers each with a
- * line, `{"result": …}` or `{"error": "…"}`.
+ * Drives a client that is written in another language. Its adapter program reads one call per line, `[name,
+ * ...arguments]`, and responds to each with one line, `{"result": …}` or `{"error": "…"}`.
  */
 export class AdapterSession implements Session {
   readonly #program: ChildProcess;
@@ -34,13 +34,13 @@ export class AdapterSession implements Session {
     this.#program.stderr!.on('data', (chunk: Buffer) => {
       this.#said = `${this.#said}${chunk}`.slice(-2000);
     });
-    this.#program.stdin!.on('error', () => {}); // its end tells
+    this.#program.stdin!.on('error', () => {}); // the exit event reports the failure
     this.#program.on('error', (error) => this.#fail(error));
     this.#program.on('exit', (code, signal) => this.#fail(new Error(`${program}: ${signal ?? code}: ${this.#said}`)));
     createInterface({ input: this.#program.stdout! }).on('line', (line) => this.#answer(line));
   }
 
-  /** Runs one of Apache Kafka's tools; only the Java adapter can. */
+  /** Runs one of Apache Kafka's tools. Only the Java adapter supports this. */
   tool(main: string, options: readonly string[], input = ''): Promise<{ exit: number; output: string }> {
     return this.#call('tool', main, options, input);
   }

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 /** A Connect worker needs minutes to start on a busy machine. */
 const START_TIMEOUT_MS = 300_000;
 
-/** A program that runs beside a trial and appends its output to a log file. It is killed when this process exits. */
+/** A program that runs during a test and appends its output to a log file. It is killed when this process exits. */
 export class BackgroundProgram {
   /** Resolves when the program has ended: to null if a signal ended it or it could not be started. */
   readonly exitCode: Promise<number | null>;

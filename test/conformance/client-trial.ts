@@ -2,7 +2,7 @@ import type { ForeignClient } from './foreign-client.ts';
 import { scenarios } from './scenarios.ts';
 import type { Trial } from './trial.ts';
 
-/** One client with all scenarios. */
+/** Runs all scenarios with one client. */
 export function clientTrial(client: ForeignClient): Trial {
   return {
     name: client.name,

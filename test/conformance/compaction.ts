@@ -11,7 +11,7 @@ import type { Trial } from './trial.ts';
 
 export interface CompactionOptions {
   readonly megabytes: number;
-  /** How often a node is killed meanwhile. */
+  /** How many times a node is killed during the load. */
   readonly kills: number;
 }
 
@@ -19,18 +19,20 @@ const TOPIC = 'compacted';
 const PARTITIONS = 3;
 const VALUE_BYTES = 500;
 const KEYS_PER_MEGABYTE = 200;
-/** Of what was written, at the end. */
+/** The largest fraction of the produced bytes that may remain after compaction. */
 const LEFT_MAX = 0.5;
 const CONFIGS = {
   'cleanup.policy': 'compact',
   'segment.bytes': String(4 * 2 ** 20),
   'min.cleanable.dirty.ratio': '0.3',
   'max.compaction.lag.ms': '3000',
-  'delete.retention.ms': '60000', // a reader that takes longer may miss deletions
+  'delete.retention.ms': '60000', // a consumer that takes longer may miss tombstones
   'file.delete.delay.ms': '1000',
 };
 
-/** A topic is written, read and compacted while its nodes are killed: each of them keeps the newest value of each key. */
+/**
+ * Produces to and consumes a compacted topic while nodes are killed. Each node must keep the latest value of each key.
+ */
 export const compaction = ({ megabytes, kills }: CompactionOptions): Trial => ({
   name: 'compaction',
   install: () => java.install(),
@@ -81,7 +83,7 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Trial => ({
 
     let isSound = false;
     const dump = async () => {
-      await cluster.stop({ keep: true }); // or a file may be replaced while it is read
+      await cluster.stop({ keep: true }); // otherwise the cleaner could replace a file while it is read
       const session = await startJava();
       try {
         const dirs = cluster.nodes.map(({ dir }) => dir);

@@ -1,6 +1,6 @@
 import type { ReadRecord, SentRecord } from './foreign-client.ts';
 
-/** Throws at the first record that did not come back as it was sent, saying what is different. */
+/** Throws at the first consumed record that differs from the produced one, and names the field. */
 export function compareRecords(sent: readonly SentRecord[], read: readonly ReadRecord[]): void {
   for (const [offset, record] of sent.entries()) {
     const found = read[offset];

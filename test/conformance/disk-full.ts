@@ -11,8 +11,8 @@ import type { Trial } from './trial.ts';
 import { Witness } from './witness.ts';
 
 /**
- * Idempotent ones give records up while the disk is full, and go on with others. KafkaJS would number the next record as
- * one that it has given up, so it runs without idempotence.
+ * The idempotent producers fail records while the disk is full, and then continue with later ones. KafkaJS would reuse
+ * the sequence number of a failed record, so it runs without idempotence.
  */
 const clients: readonly (readonly [client: ForeignClient, options: PourOptions])[] = [
   [franzGo, { deliveryMs: 6000 }],
@@ -38,11 +38,11 @@ interface Pour {
   written: number;
 }
 
-/** The only disk fills up and is freed again while all write: whatever was acknowledged must be there. */
+/** The only disk fills up and is freed again while all clients produce. Every acknowledged record must be stored. */
 export const diskFull: Trial = {
   name: 'disk-full',
   async install() {
-    // Those that cannot be had are told about by their own trials.
+    // A client that cannot be installed is reported by its own test.
     const installed = await Promise.allSettled(clients.map(([client]) => client.install()));
     present = clients.filter((_, index) => installed[index]!.status === 'fulfilled');
     if (present.length === 0) throw new Error('none of its clients can be had');
@@ -59,7 +59,7 @@ export const diskFull: Trial = {
         const topic = `${client.name}.pour`;
         await witness.createTopic(topic);
         const session = await client.connect(cluster.bootstrap);
-        await session.leaders(topic); // some programs take their time to start
+        await session.leaders(topic); // waits until the adapter has started
         return { client, options, session, topic, givenUp: new Set(), written: 0 };
       }),
     );
@@ -108,7 +108,10 @@ async function write(pour: Pour, filling: { readonly over: boolean }): Promise<v
   }
 }
 
-/** Once and in order with idempotence, at least once without. A record given up may be there or not. */
+/**
+ * Checks that each acknowledged record is stored: once and in order with idempotence, and at least once without. A
+ * failed record may or may not be stored.
+ */
 async function judge({ session, topic, written, givenUp, options }: Pour, witness: Witness): Promise<string> {
   await session.endPour!();
   const seen = new Set<number>();

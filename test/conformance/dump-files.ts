@@ -1,10 +1,10 @@
 import { globSync } from 'node:fs';
 import type { AdapterSession } from './adapter-session.ts';
 
-/** What the tool says of files it does not agree with. */
+/** Matches the lines in which DumpLogSegments reports a problem. */
 const complaints = /isvalid: false|mismatch|out of order|invalid|error|exception|could not/i;
 
-/** Reads the files below `dir` with Apache Kafka's DumpLogSegments; throws when it finds a fault in one. */
+/** Reads the files below `dir` with Apache Kafka's DumpLogSegments. Throws if the tool reports a problem. */
 export async function dumpFiles(
   session: AdapterSession,
   dir: string,

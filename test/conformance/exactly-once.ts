@@ -11,13 +11,13 @@ const PARTITIONS = 3;
 const PAUSE_MS = 2_500;
 const RECORDS_AT_ONCE = 30;
 const WRITE_EVERY_MS = 50;
-/** Without anything new. */
+/** How long to wait for a copier that makes no progress. */
 const PATIENCE_MS = 45_000;
 const TRANSACTIONS_TOPIC = '__transaction_state';
 
 /**
- * Each client copies a topic in transactions, while copiers, coordinators and leaders are killed: readers of committed records find
- * each record once, in order.
+ * Each client copies a topic in transactions while copiers, coordinators and leaders are killed. A `read_committed`
+ * consumer must find each record exactly once, in order.
  */
 export function exactlyOnce(seconds: number): Trial {
   const clients = Object.keys(copierPrograms) as CopierClient[];
@@ -65,7 +65,7 @@ const targetOf = (client: CopierClient) => `copied.${client}`;
 class Copying {
   readonly #stage: Stage;
   readonly #copiers: readonly Copier[];
-  /** Values by partition, as they were written. */
+  /** The produced values of each partition, in order. */
   readonly #written: string[][] = Array.from({ length: PARTITIONS }, () => []);
   #isOver = false;
 
@@ -92,7 +92,7 @@ class Copying {
     return `${written} records, ${kills} kills`;
   }
 
-  /** The copier goes on until all is there. Then nothing may be there twice, lost or out of order. */
+  /** Waits until the copier has copied everything, and checks that no record is duplicated, lost or out of order. */
   async judge(copier: Copier): Promise<string> {
     const { target } = copier.errand;
     let lastNews = performance.now();
@@ -135,7 +135,7 @@ class Copying {
     }
   }
 
-  /** Of the partition that a name belongs to. */
+  /** Kills and restarts the leader of the partition to which `name` hashes. */
   async #killLeader(topic: string, name: string): Promise<void> {
     const { cluster, witness } = this.#stage;
     const leaders = await witness.leaders(topic);

@@ -1,10 +1,10 @@
-/** A record as a client is asked to write it; strings would leave it to the client how to encode them. */
+/** A record for a client to produce. It contains bytes, because strings would leave the encoding to the client. */
 export interface SentRecord {
   readonly partition: number;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   readonly headers: readonly (readonly [name: string, value: Buffer | null])[];
-  /** Milliseconds since 1970; undefined where the client can only say "now". */
+  /** Milliseconds since 1970, or undefined to let the client use the current time. */
   readonly timestamp: number | undefined;
 }
 
@@ -15,63 +15,65 @@ export interface ReadRecord extends SentRecord {
 export const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type Codec = (typeof codecs)[number];
 
-/** Where a record is. */
+/** The partition and offset of a record. */
 export interface Place {
   readonly partition: number;
   readonly offset: number;
 }
 
 export interface Poured {
-  /** Records given up. */
+  /** The number of records whose delivery failed. */
   readonly failed: number;
-  /** By the client's own statistics; null where it has none. */
+  /** From the client's own statistics, or null if it has none. */
   readonly retries: number | null;
 }
 
 export interface PourOptions {
-  /** Where a client can choose; true unless said otherwise. */
+  /** Applies to clients in which idempotence is optional. The default is true. */
   readonly idempotent?: boolean;
-  /** A record not acknowledged after this time is given up; each client has its own default. */
+  /** The delivery timeout. Each client has its own default. */
   readonly deliveryMs?: number;
 }
 
-/** What scenarios ask of a client. What a client has no way to say is left out, and its scenario skipped. */
+/**
+ * The operations that scenarios need. A client omits those that it does not support, and their scenarios are skipped.
+ */
 export interface Session {
   createTopic?(topic: string, partitions: number, configs: Record<string, string>): Promise<unknown>;
   deleteTopic?(topic: string): Promise<unknown>;
   addPartitions?(topic: string, total: number): Promise<unknown>;
   alterConfig?(topic: string, name: string, value: string): Promise<unknown>;
   describeConfig?(topic: string, name: string): Promise<string>;
-  /** Names of all topics. */
+  /** Returns the names of all topics. */
   topics(): Promise<string[]>;
-  /** The leader of each partition. */
+  /** Returns the leader of each partition. */
   leaders(topic: string): Promise<number[]>;
-  /** Resolves when all are acknowledged by all in-sync replicas. */
+  /** Resolves when all in-sync replicas have acknowledged all records. */
   produce(topic: string, codec: Codec, records: readonly SentRecord[]): Promise<unknown>;
   /**
-   * Writes `count` records whose values are numbers counted up from `first`, each to partition number % PARTITIONS, by one
-   * idempotent producer that stays open between calls. Resolves when each is acknowledged or given up, to those given up.
+   * Produces `count` records whose values are consecutive numbers from `first`, each to partition number % PARTITIONS.
+   * The idempotent producer stays open between calls. Resolves to the numbers whose delivery failed.
    */
   pour?(topic: string, first: number, count: number, options?: PourOptions): Promise<readonly number[]>;
-  /** Closes that producer. */
+  /** Closes the producer of `pour`. */
   endPour?(): Promise<Poured>;
-  /** Exactly `count` records of one partition, from its first one on. */
+  /** Consumes exactly `count` records from the start of one partition. */
   consume(topic: string, partition: number, count: number): Promise<ReadRecord[]>;
   /**
-   * Reads `count` records or more as a member of a group, in the way that the client's own documentation shows, and leaves.
-   * Begins where the group stopped, at first with the oldest record.
+   * Joins a group, consumes at least `count` records with the client's usual API, and leaves. It starts at the
+   * committed offsets, or at the earliest offsets if there are none.
    */
   readInGroup?(topic: string, group: string, count: number): Promise<readonly Place[]>;
-  /** Of the first record at `timestamp` or later; if there is none, -1 or where the next record will be. */
+  /** Returns the offset of the first record at or after `timestamp`. If there is none, it returns -1 or the log end. */
   offsetAt(topic: string, partition: number, timestamp: number): Promise<number>;
   close(): Promise<void>;
 }
 
 export interface ForeignClient {
   readonly name: string;
-  /** Brings what is missing. Resolves to the version in use; throws when the client cannot be had. */
+  /** Installs the client if it is missing, and resolves to its version. Throws if the installation fails. */
   install(): Promise<string>;
   connect(bootstrap: string): Promise<Session>;
-  /** The nearest this client can send: some cannot say all that a record may hold. */
+  /** Returns the closest record that this client can produce. Some clients do not support every field. */
   sayable?(record: SentRecord): SentRecord;
 }

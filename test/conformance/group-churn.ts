@@ -7,13 +7,12 @@ import type { Stage, Trial } from './trial.ts';
 const PARTITIONS = 32;
 const MEMBERS = 8;
 const PAUSE_MS = 4_000;
-/** Records written at a time. */
 const RECORDS_AT_ONCE = 64;
 const WRITE_EVERY_MS = 50;
 const PATIENCE_MS = 60_000;
 
 interface Kind {
-  /** Of the trial, its topic and its group. */
+  /** The name of the test, and also of its topic and its group. */
   readonly name: string;
   readonly protocol: 'classic' | 'consumer';
   readonly clients: readonly MemberClient[];
@@ -36,8 +35,8 @@ const kinds: readonly Kind[] = [
 ];
 
 /**
- * One group of different clients, whose members join, leave and crash, while its coordinator and leaders of its partitions die:
- * every record is handled, and no partition has two owners at a time.
+ * Different clients form one group. Members join, leave and crash, and the coordinator and partition leaders are
+ * killed. Every record must be processed, and no partition may have two owners at once.
  */
 export function groupChurns(seconds: number): Trial[] {
   return kinds.map((kind) => churnOf(kind, seconds));
@@ -99,7 +98,7 @@ class Churn {
     return `${handled} records handled, ${repeated} of them again, by ${this.#joined} members; ${taken}`;
   }
 
-  /** Some take longer to start than all the rest of a short trial. */
+  /** Waits for the first event of every member. Some clients take longer to start than the rest of a short test. */
   async #untilAllBelong(): Promise<void> {
     const belong = () => new Set(this.#events.map(({ member }) => member)).size === MEMBERS;
     for (const deadline = performance.now() + PATIENCE_MS; !belong() && performance.now() < deadline; ) {
@@ -126,7 +125,7 @@ class Churn {
     this.#members.push(new GroupMember(client, command, group, (event) => this.#events.push({ ...event, member })));
   }
 
-  /** The oldest one: it has been there long enough to own something. */
+  /** The oldest member leaves, because it has had the time to receive partitions. */
   async #leave(): Promise<void> {
     await this.#members.shift()!.leave();
   }
@@ -153,7 +152,7 @@ class Churn {
     await Promise.all([this.#kind.name, '__consumer_offsets'].map((topic) => witness.inSync(topic)));
   }
 
-  /** Resolves to how many records each partition got. */
+  /** Produces until the test ends. Resolves to the number of records in each partition. */
   async #write(): Promise<number[]> {
     const written = Array.from({ length: PARTITIONS }, () => 0);
     while (!this.#isOver) {

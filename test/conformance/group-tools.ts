@@ -4,7 +4,7 @@ import { type ToolRun, toolTrial } from './tool-trial.ts';
 const TOPIC = 'group-tools';
 const GROUP = 'tools';
 const RECORDS = 10;
-/** Where the group is kept, with as many partitions as that topic has unless told otherwise. */
+/** The group's partition of `__consumer_offsets`, with the default partition count. */
 const SHARD = shardOf(GROUP, 50);
 const SAVED = 'offsets.csv';
 
@@ -25,7 +25,7 @@ const consume = (options: string, prints: RegExp): ToolRun => ({
   prints,
 });
 
-/** Sets the offset of partition 0, after a preview that must change nothing. */
+/** Resets the offset of partition 0, after a dry run that must change nothing. */
 const reset = (how: string, offset: number): ToolRun[] =>
   ['--dry-run', '--execute'].map((doing) => {
     const scope = how.startsWith('--from-file') ? '' : ` --topic ${TOPIC}:0`;
@@ -35,7 +35,7 @@ const reset = (how: string, offset: number): ToolRun[] =>
 
 const committed = (offset: number) => new RegExp(`^tools +group-tools +0 +${offset} +10 +${RECORDS - offset} +- `, 'm');
 
-/** A record of the group as a formatter of Kafka's prints it. */
+/** Prints the group's records in `__consumer_offsets` with one of Kafka's formatters. */
 const formatted = (formatter: string, prints: RegExp) => {
   const place = `--topic __consumer_offsets --partition ${SHARD} --offset earliest --timeout-ms 2000`;
   return consume(`${place} --formatter org.apache.kafka.tools.consumer.${formatter}`, prints);
@@ -134,7 +134,7 @@ const runs: readonly ToolRun[] = [
   groups('--list', /^(?!.*(?:tools|since-848))/s, { api: 'ListGroups' }),
 ];
 
-/** Apache Kafka's tools for consumer groups, and those that read what the cluster keeps of them. */
+/** Runs Apache Kafka's consumer group tools, and the tools that decode `__consumer_offsets`. */
 export const groupTools = toolTrial('group-tools', runs, async ({ witness }) => {
   await witness.createTopic(TOPIC, { partitions: 1 });
   await witness.spread(TOPIC, RECORDS, 1);

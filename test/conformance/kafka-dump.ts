@@ -7,10 +7,10 @@ import type { Stage, Trial } from './trial.ts';
 
 interface Files {
   readonly what: string;
-  /** Below the node's directory. */
+  /** A glob relative to the node's directory. */
   readonly pattern: string;
   readonly options: readonly string[];
-  /** Each must be somewhere in what the tool prints. */
+  /** Each pattern must match the tool's output. */
   readonly prints: readonly RegExp[];
 }
 
@@ -37,7 +37,7 @@ const files: readonly Files[] = [
     options: [],
     prints: [
       /^producerId: \d+ producerEpoch: 0 /m,
-      // Of the transactional one: its marker, of whatever coordinator, has ended all it had open.
+      // The transactional producer: a marker of any coordinator epoch has ended its transaction.
       /producerEpoch: [1-9]\d* coordinatorEpoch: \d+ currentTxnFirstOffset: OptionalLong\.empty/,
     ],
   },
@@ -79,7 +79,7 @@ export const kafkaDump: Trial = {
   },
 };
 
-/** Several segments, and leader epochs on both sides of a kill. Returns the directory of the node that was killed. */
+/** Writes several segments, with leader epochs before and after a kill. Returns the directory of the killed node. */
 async function outliveKill({ cluster, witness }: Stage): Promise<string> {
   await witness.createTopic(TOPIC, { partitions: 1, configs: { 'segment.bytes': String(2 ** 20) } });
   for (const codec of codecs) await witness.write(TOPIC, codec, noise());
@@ -93,7 +93,7 @@ async function outliveKill({ cluster, witness }: Stage): Promise<string> {
   return cluster.nodes.find(({ id }) => id === leader)!.dir;
 }
 
-/** 800 KB that no codec makes smaller. */
+/** Returns 800 KB of incompressible records. */
 function noise(): SentRecord[] {
   const parts = { partition: 0, key: null, headers: [], timestamp: undefined };
   return Array.from({ length: 100 }, () => ({ ...parts, value: randomBytes(8000) }));

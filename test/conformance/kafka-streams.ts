@@ -16,8 +16,8 @@ const WRITE_EVERY_MS = 100;
 const PATIENCE_MS = 120_000;
 
 /**
- * Apache Kafka's Streams counts words with `exactly_once_v2` while one of its instances is killed, and its store restored from the
- * change log.
+ * Kafka Streams counts words with `exactly_once_v2`. One of its instances is killed, and restores its store from the
+ * changelog topic.
  */
 export function kafkaStreams(seconds: number): Trial {
   return {
@@ -119,7 +119,7 @@ class Counting {
     for (const word of values.flat()) this.#written.set(word, (this.#written.get(word) ?? 0) + 1);
   }
 
-  /** The last count of each word. */
+  /** Returns the latest committed count of each word. */
   async #counts(): Promise<Map<string, number>> {
     const records = await this.#stage.witness.readCommitted(TARGET);
     return new Map(records.map(({ key, value }) => [String(key), Number(value!.readBigInt64BE())]));

@@ -3,13 +3,13 @@ import { leaveHanging } from '../kit/leave-hanging.ts';
 import { type ToolRun, toolTrial } from './tool-trial.ts';
 
 const TOPIC = 'kafka-tools';
-/** Where the transactional id 'tools' is kept, with as many partitions as that topic has unless told otherwise. */
+/** The partition of `__transaction_state` for the transactional id 'tools', with the default partition count. */
 const SHARD = shardOf('tools', 50);
 const HANGING = 'kafka-tools-hanging';
 const OFFSETS_FILE = 'offsets.json';
 const DELETE_FIRST_RECORD = `{"partitions":[{"topic":"${TOPIC}","partition":0,"offset":1}],"version":1}`;
 
-/** Apache Kafka's console tools, in an order in which each finds what it needs. */
+/** Apache Kafka's command-line tools. Later runs depend on the results of earlier ones. */
 const runs: readonly ToolRun[] = [
   {
     command: `kafka-topics --create --topic ${TOPIC} --partitions 1 --replication-factor 3`,

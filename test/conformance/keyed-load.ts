@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord } from '@moldau/client';
 
-/** A record as it was acknowledged, or as somebody found it. */
+/** A record as it was acknowledged to the producer, or as a reader found it. */
 export interface KeyedRecord {
   readonly offset: number;
-  /** Which of all records it is; -1 for one without a value, which deletes its key. */
+  /** The record's position among all produced records, or -1 for a tombstone. */
   readonly number: number;
 }
 
@@ -15,16 +15,16 @@ export interface LoadOptions {
 }
 
 const RECORDS_AT_ONCE = 2000;
-/** Every fifth record deletes its key. */
+/** Every fifth record is a tombstone. */
 const DELETES_EVERY = 5;
 const POLL_MS = 500;
 
-/** Writes a compacted topic by chance, and knows what has to be left of it. */
+/** Produces records with random keys to a compacted topic, and tracks which of them must survive compaction. */
 export class KeyedLoad {
   bytes = 0;
   readonly #cluster: Cluster;
   readonly #options: LoadOptions;
-  /** By key: the last record sent, and the last one acknowledged. */
+  /** For each key: the last record that was sent, and the last one that was acknowledged. */
   readonly #sent = new Map<string, number>();
   readonly #newest = new Map<string, KeyedRecord & { readonly sent: number }>();
   #records = 0;
@@ -38,7 +38,7 @@ export class KeyedLoad {
     return this.#records;
   }
 
-  /** Writes until `isOver`, at full speed while `isLate`. */
+  /** Produces until `isOver`. It does not pause between batches while `isLate`. */
   async write(isOver: () => boolean, isLate: () => boolean): Promise<void> {
     const { topic, keys, valueBytes } = this.#options;
     await using producer = this.#cluster.producer({ deliveryTimeoutMs: 300_000 });
@@ -59,20 +59,20 @@ export class KeyedLoad {
     }
   }
 
-  /** Reads all of the topic again and again until `isOver`; resolves to how often. */
+  /** Reads and checks the whole topic repeatedly until `isOver`. Resolves to the number of passes. */
   async readAlong(isOver: () => boolean): Promise<number> {
     let times = 0;
     for (; !isOver(); times++) {
       const before = new Map(this.#newest);
       const found = await this.read();
-      // Of what was under way nobody knows how much the reader had to see.
+      // Skip the keys with a newer record in flight, because the reader may have seen either value.
       for (const [key, { sent }] of before) if (this.#sent.get(key) !== sent) before.delete(key);
       judge(before, found, 'a reader during the compaction');
     }
     return times;
   }
 
-  /** What a reader knows of each key who begins at the start of the log. */
+  /** Consumes the topic from the start, and returns the latest record of each key. */
   async read(): Promise<Map<string, KeyedRecord>> {
     const { topic } = this.#options;
     const [described] = (await this.#cluster.admin.metadata({ topics: [topic] })).topics;
@@ -85,7 +85,9 @@ export class KeyedLoad {
     return last;
   }
 
-  /** Throws when something is missing, or is not where it was acknowledged. Answers how many keys have a value. */
+  /**
+   * Throws if a record is missing, or is not at its acknowledged offset. Returns the number of keys that have a value.
+   */
   judge(found: ReadonlyMap<string, KeyedRecord>, who: string): number {
     return judge(this.#newest, found, who);
   }
@@ -100,7 +102,7 @@ function judge(wanted: ReadonlyMap<string, KeyedRecord>, found: ReadonlyMap<stri
   let values = 0;
   for (const [key, { offset, number }] of wanted) {
     const there = found.get(key);
-    // A deletion is over some day, and then nothing is left of the key.
+    // A tombstone expires eventually, and then no record of its key remains.
     if (number < 0 && (there === undefined || there.number < 0)) continue;
     if (number >= 0) values++;
     if (there?.offset === offset && there.number === number) continue;

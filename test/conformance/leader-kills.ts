@@ -12,7 +12,7 @@ const clients = [kcat, confluentKafka, kafkaJs, java];
 let present: readonly ForeignClient[] = [];
 
 const RECORDS = 100_000;
-/** Small enough that some are always under way. */
+/** Small enough that some records are always in flight. */
 const RECORDS_AT_ONCE = 500;
 const PAUSE_MS = 100;
 const KILLS = 3;
@@ -24,11 +24,11 @@ interface Pour {
   written: number;
 }
 
-/** Leaders die one after the other while all clients write: each record must be there once, in order. */
+/** Kills one leader after another while all clients produce. Each record must be stored exactly once, in order. */
 export const leaderKills: Trial = {
   name: 'leader-kills',
   async install() {
-    // Those that cannot be had are told about by their own trials.
+    // A client that cannot be installed is reported by its own test.
     const installed = await Promise.allSettled(clients.map((client) => client.install()));
     present = clients.filter((_, index) => installed[index]!.status === 'fulfilled');
     if (present.length === 0) throw new Error('none of its clients can be had');
@@ -40,7 +40,7 @@ export const leaderKills: Trial = {
         const topic = `${client.name}.pour`;
         await witness.createTopic(topic);
         const session = await client.connect(cluster.bootstrap);
-        await session.leaders(topic); // some programs take their time to start
+        await session.leaders(topic); // waits until the adapter has started
         return { client, session, topic, written: 0 };
       }),
     );
@@ -67,7 +67,7 @@ async function disturb(pours: readonly Pour[], stage: Stage): Promise<string> {
   return `${Math.round((performance.now() - start) / 1000)} s`;
 }
 
-/** At an even pace, and on until the last leader has died. */
+/** Produces at a steady rate, at least until the last leader has been killed. */
 async function write(pour: Pour, kills: { readonly left: number }): Promise<void> {
   const { session, topic } = pour;
   while (pour.written < RECORDS || kills.left > 0) {
@@ -80,7 +80,7 @@ async function killLeaders(pours: readonly Pour[], { cluster, witness }: Stage, 
   for (; kills.left > 0; kills.left--) {
     await sleep(2000);
     const [leader] = await witness.leaders(pours[0]!.topic);
-    // It falls silent first, so that it dies with requests of every client.
+    // Pause the leader first, so that every client has requests in flight when it is killed.
     await cluster.command('node', 'pause', String(leader));
     await sleep(3 * PAUSE_MS);
     await cluster.command('node', 'kill', String(leader));

@@ -11,7 +11,7 @@ import type { Step, Trial } from './trial.ts';
 const TOPIC = 'logins';
 const PASSWORD = 'pässword=of,alice';
 const WRONG = 'wrong-password-4f7c';
-/** A token of the client `brief` lasts so long, and its records take twice as long. */
+/** The lifetime of the tokens of the OAuth client `brief`. That client produces for twice as long. */
 const BRIEF_SECONDS = 4;
 
 interface Scene extends Where {
@@ -20,7 +20,10 @@ interface Scene extends Where {
   readonly log: string[];
 }
 
-/** Three nodes of its own, on which only alice may write. Each client logs in by each mechanism, and fails with what is wrong. */
+/**
+ * Starts a separate cluster on which only alice may produce. Each client authenticates with each SASL mechanism, and
+ * must fail with wrong credentials.
+ */
 export const logins: Trial = {
   name: 'logins',
   async install() {
@@ -39,7 +42,7 @@ export const logins: Trial = {
       ...issuer.settings,
       'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
       'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER',
-      'sasl.oauthbearer.clock.skew.seconds': 2, // librdkafka looks only once a second whether its token is old
+      'sasl.oauthbearer.clock.skew.seconds': 2, // librdkafka checks its token's expiry only once a second
       'add.scram': 'SCRAM-SHA-512=[name=admin,password=admin]',
       'authorizer.class.name': 'moldau',
       'super.users': 'User:admin',
@@ -85,7 +88,7 @@ async function passwords(writer: Writer, scene: Scene): Promise<string> {
     [PASSWORD, WRONG].map((password) => ({ mechanism, user: 'alice', password, records: 1 })),
   );
   const said = await judged(writer, scene, attempts, ({ password }) => password === PASSWORD);
-  // kafka-python 2 sends bare tokens, for which a refusal has no words.
+  // kafka-python 2 sends raw SASL tokens, so it cannot receive an error message.
   if (writer.name !== 'kafka-python-2')
     for (const words of said) assert.match(words, /the user is unknown or the password is wrong/);
   return said.at(-1)!.slice(-110);
@@ -107,7 +110,10 @@ async function tokens(writer: Writer, scene: Scene): Promise<string> {
   return `${issuer.given.get('brief')} tokens of ${BRIEF_SECONDS} s in a row; another issuer: ${said.slice(-70)}`;
 }
 
-/** Good attempts have all their records in the topic, and others none. Resolves to what the client has said of those. */
+/**
+ * Checks that valid attempts stored all their records, and invalid ones none. Resolves to the errors of the invalid
+ * ones.
+ */
 async function judged(
   writer: Writer,
   scene: Scene,

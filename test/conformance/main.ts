@@ -1,4 +1,4 @@
-// Foreign clients against three real nodes: what they write, read and ask must come out as with Apache Kafka.
+// Runs third-party clients against three real nodes. Their requests must have the same results as with Apache Kafka.
 import { join } from 'node:path';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
@@ -104,9 +104,9 @@ const chosen = trials.filter((trial) => client?.includes(trial.name) ?? !omitted
 const rows: Row[] = [];
 const requests = new Map<string, RequestCounts>();
 process.env.PYTHONPATH = join(import.meta.dirname, 'clients');
-// All at once and while the cluster starts: most of it is waiting for downloads.
+// Install all clients concurrently while the cluster starts, because most of the time is spent on downloads.
 const installations = chosen.map((trial) => ({ trial, version: trial.install() }));
-for (const { version } of installations) version.catch(() => {}); // looked at below
+for (const { version } of installations) version.catch(() => {}); // failures are reported below
 if (installOnly) {
   const results = await Promise.allSettled(installations.map(({ version }) => version));
   const failures = results.filter((result) => result.status === 'rejected');
@@ -138,7 +138,7 @@ try {
   if (!sound) process.stderr.write(`logs and files of the nodes: ${cluster.directory}\n`);
 }
 if (requests.size > 0 && !json) process.stdout.write(requestTable(requests));
-// Again, for a log of which only the end is kept.
+// Repeat the failures, because CI keeps only the end of its log.
 if (!json) for (const row of rows) if (row.result === 'failed') process.stdout.write(report(row, json));
 process.stdout.write(`${summary(rows)}\n`);
-process.exit(sound ? 0 : 1); // whatever a client left open
+process.exit(sound ? 0 : 1); // a client may have left sockets open

@@ -9,7 +9,7 @@ interface StoredTopic {
   readonly newest: Map<string, KeyedRecord>;
 }
 
-/** What the files of a node say of a topic; it must be at rest. */
+/** Reads a topic from a node's segment files. The topic must be idle. */
 export function newestOnDisk(dir: string, topic: string): StoredTopic {
   const newest = new Map<string, KeyedRecord>();
   let bytes = 0;

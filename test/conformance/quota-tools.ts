@@ -1,4 +1,4 @@
-// Apache Kafka's tools set users and quotas, and are held to them.
+// Apache Kafka's tools configure users and quotas, and a Java producer is throttled to its quota.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import type { AdapterSession } from './adapter-session.ts';
@@ -64,7 +64,7 @@ const after: readonly ToolRun[] = [
   configs('--describe --entity-type clients', 'DescribeClientQuotas', /^(?!.*greedy)/s),
 ];
 
-/** The producer runs for so many seconds. */
+/** `seconds` is how long the throttled producer runs. */
 export function quotaTools(seconds: number): Trial {
   return {
     name: 'quota-tools',
@@ -87,7 +87,7 @@ export function quotaTools(seconds: number): Trial {
   };
 }
 
-/** Measured by what the topic gains while the producer is at work, so its start does not count. */
+/** Measures the throughput by the growth of the log end offset, so that the producer's startup time is excluded. */
 async function holdToQuota(session: AdapterSession, { cluster }: Stage, seconds: number): Promise<string> {
   await using client = await connect({ bootstrap: cluster.bootstrap, clientId: 'honest' });
   await client.admin.createTopic({ name: `${TOPIC}-beside`, assignment: [await replicasOfTopic()] });
@@ -103,7 +103,7 @@ async function holdToQuota(session: AdapterSession, { cluster }: Stage, seconds:
   const ran = session.tool('ProducerPerformance', words).finally(() => {
     isOver = true;
   });
-  ran.catch(() => {}); // looked at below
+  ran.catch(() => {}); // a failure is reported below
   const honest = client.producer({ lingerMs: 0 });
   const waits: number[] = [];
   const seen: { at: number; records: number }[] = [];
@@ -117,7 +117,7 @@ async function holdToQuota(session: AdapterSession, { cluster }: Stage, seconds:
   }
   const { exit, output } = await ran;
   if (exit !== 0) throw new Error(`exit ${exit}: ${output.slice(-1000)}`);
-  // Before them lies the credit that it begins with.
+  // Skip the initial burst that the quota allows.
   const steady = seen.filter(({ records }) => records * RECORD_BYTES > 2 * LIMIT && records < seen.at(-1)!.records);
   const [first, last] = [steady[0]!, steady.at(-1)!];
   const share = ((last.records - first.records) * RECORD_BYTES * 1000) / (last.at - first.at) / LIMIT;

@@ -5,10 +5,10 @@ import { text } from 'node:stream/consumers';
 import type { ScratchNode } from '../kit/scratch-cluster.ts';
 import { metricsSecurity, SECURED } from './secured.ts';
 
-/** How many requests came in, by API and version: `Fetch 11`. */
+/** The number of requests for each API and version. A key looks like `Fetch 11`. */
 export type RequestCounts = ReadonlyMap<string, number>;
 
-/** What the nodes themselves say they were asked. */
+/** Reads the request counts from the metrics of the nodes. */
 export async function countRequests(nodes: readonly Pick<ScratchNode, 'http'>[]): Promise<RequestCounts> {
   const counts = new Map<string, number>();
   for (const { http } of nodes) {
@@ -19,9 +19,9 @@ export async function countRequests(nodes: readonly Pick<ScratchNode, 'http'>[])
   return counts;
 }
 
-/** `secured` is the directory of a cluster that is. */
+/** `secured` is the cluster's directory if the cluster is secured. */
 export async function metricsPage(http: string, secured = process.env[SECURED]): Promise<string> {
-  // A connection of its own: the node may have died and come back since the last time.
+  // Use a new connection, because the node may have restarted since the last request.
   const request =
     secured === undefined
       ? get(`http://${http}/metrics`, { agent: false })
@@ -30,13 +30,13 @@ export async function metricsPage(http: string, secured = process.env[SECURED]):
   return text(response);
 }
 
-/** What was asked between two counts of nodes that ran all the time. */
+/** Returns the requests between two counts. The result is accurate only if no node restarted in between. */
 export function requestsBetween(before: RequestCounts, after: RequestCounts): RequestCounts {
   const more = [...after].map(([request, count]) => [request, count - (before.get(request) ?? 0)] as const);
   return new Map(more.filter(([, count]) => count !== 0));
 }
 
-/** The highest version of each API among the requests. */
+/** Returns the highest version of each API among the requests. */
 export function highestVersions(requests: RequestCounts): Map<string, number> {
   const versions = new Map<string, number>();
   for (const request of requests.keys()) {

@@ -1,9 +1,9 @@
 import { highestVersions, type RequestCounts } from './request-counts.ts';
 
-/** What each client asked for, by its name. */
+/** The request counts for each client name. */
 export type RequestsByClient = ReadonlyMap<string, RequestCounts>;
 
-/** A line for each API, a column for each client: the highest version it spoke, and how many requests of any version. */
+/** Formats a row per API and a column per client. A cell has the highest version and the number of requests. */
 export function requestTable(requests: RequestsByClient): string {
   const summaries = [...requests].map(([client, counts]) => ({ client, apis: summarize(counts) }));
   const names = [...new Set(summaries.flatMap(({ apis }) => [...apis.keys()]))].sort();

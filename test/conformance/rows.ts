@@ -2,15 +2,15 @@ export interface Row {
   readonly client: string;
   readonly version: string;
   readonly scenario: string;
-  /** The request that was tried, and the version of it that the client chose; null where it never came to that. */
+  /** The API under test and the version that the client chose, or null if the client never sent it. */
   readonly api: string | null;
   readonly apiVersion: number | null;
   readonly result: 'passed' | 'failed' | 'skipped';
-  /** Why it failed or was skipped, or how it went. */
+  /** The reason for a failure or a skip, or details of a success. */
   readonly note?: string;
 }
 
-/** One line: for people, or for programs. */
+/** Formats a row as one line of text or JSON. */
 export function report(row: Row, json: boolean): string {
   if (json) return `${JSON.stringify(row)}\n`;
   const { client, version, scenario, api, apiVersion, result, note } = row;

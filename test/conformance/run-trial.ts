@@ -2,11 +2,11 @@ import { countRequests, highestVersions, requestsBetween } from './request-count
 import type { Row } from './rows.ts';
 import { type Stage, type Step, type Steps, type Trial, Unsayable } from './trial.ts';
 
-/** A row for each step; a single one where it does not come to that. */
+/** Yields a row for each step, or a single row if the installation or the setup fails. */
 export async function* runTrial(
   trial: Trial,
   installed: Promise<string>,
-  { allowMissing, ...stage }: Stage & { /** What cannot be had is skipped, not a failure. */ allowMissing: boolean },
+  { allowMissing, ...stage }: Stage & { /** Skip a client that cannot be installed. */ allowMissing: boolean },
 ): AsyncGenerator<Row> {
   const row = { client: trial.name, version: '', api: null, apiVersion: null };
   let steps: Steps;

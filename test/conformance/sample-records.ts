@@ -5,10 +5,10 @@ export const PARTITIONS = 3;
 type Sample = Partial<Pick<SentRecord, 'key' | 'value' | 'headers'>>;
 
 const everyByte = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
-/** Never text in any encoding that checks; without the bytes by which programs end a text. */
+/** Bytes that are invalid as UTF-8, without the NUL and newline bytes that end a string in some programs. */
 const highBytes = everyByte.subarray(128);
 
-/** What has gone wrong in clients and brokers before: nothing, null, long, binary, repeated. */
+/** Records that clients and brokers often mishandle: empty, null, long and binary values, and repeated headers. */
 const samples: readonly Sample[] = [
   {},
   { key: Buffer.from('k'), value: null },
@@ -29,13 +29,13 @@ const samples: readonly Sample[] = [
   },
 ];
 
-/** The same for every codec and client: each sample between ordinary records, spread over all partitions. */
+/** Returns the records for every codec and client. Each partition gets each sample between ordinary records. */
 export function sampleRecords(from: number): SentRecord[] {
   return Array.from({ length: PARTITIONS }, (_, partition) =>
     Array.from({ length: samples.length * 4 }, (_, number): SentRecord => {
       const ordinary = { key: null, value: Buffer.from(`record ${number} of partition ${partition}`), headers: [] };
       const sample = number % 4 === 3 ? samples[(number - 3) / 4] : {};
-      // Now and then a little back, as the clocks of several senders are.
+      // Timestamps sometimes decrease, as they do with several producers whose clocks differ.
       return { partition, ...ordinary, ...sample, timestamp: from + (number ^ 1) * 1000 + partition };
     }),
   ).flat();

@@ -12,16 +12,16 @@ export interface Scene {
 
 export interface Scenario {
   readonly name: string;
-  /** What is being tried: the first of these that the client asks for. */
+  /** The API under test is the first of these that the client sends. */
   readonly apis: readonly string[];
-  /** Throws what went wrong. */
+  /** Throws if the scenario fails. */
   run(scene: Scene): Promise<void>;
 }
 
-/** Before the member leaves and another comes. */
+/** How many records a member consumes before it leaves and another one joins. */
 const READ_AT_ONCE = 100;
 
-/** All that every client is asked to do, in this order. */
+/** The scenarios that every client runs, in this order. */
 export const scenarios: readonly Scenario[] = [
   { name: 'create a topic', apis: ['CreateTopics'], run: createTopic },
   { name: 'list topics', apis: ['Metadata'], run: listTopics },
@@ -82,7 +82,7 @@ async function writeToNewTopic({ client, session, witness }: Scene): Promise<voi
   compareRecords([record], await witness.read(topic, 1));
 }
 
-/** Some clients split a batch that was refused, while others are on their way; the rest give up, and say so. */
+/** Some clients split a rejected batch while later batches are in flight. The others must fail with a clear error. */
 async function writeTooMuchAtOnce({ client, session, witness }: Scene): Promise<void> {
   const topic = `${client.name}.small-batches`;
   await witness.createTopic(topic, { partitions: 1, configs: { 'max.message.bytes': '10000' } });
@@ -99,7 +99,7 @@ async function writeTooMuchAtOnce({ client, session, witness }: Scene): Promise<
   compareRecords(records, await witness.read(topic, records.length));
 }
 
-/** Each time it is another member of the same group. */
+/** A new member of the same group consumes each part of the topic. */
 async function goOnInGroup({ client, session, witness }: Scene): Promise<void> {
   const topic = `${client.name}.group`;
   const readSome = able(session, 'readInGroup');
@@ -118,7 +118,7 @@ async function goOnInGroup({ client, session, witness }: Scene): Promise<void> {
 async function seekByTime({ session, witness }: Scene): Promise<void> {
   const [first, second] = witness.records as [SentRecord, SentRecord];
   const topic = witness.written('gzip');
-  // The second record is the older one: nothing is found by halving.
+  // The second record is older than the first, so a binary search by timestamp would fail.
   expectSame('offset at a time', await session.offsetAt(topic, 0, second.timestamp!), 0);
   expectSame('offset after a time', await session.offsetAt(topic, 0, first.timestamp! + 1), 2);
   const end = witness.records.filter(({ partition }) => partition === 0).length;

@@ -21,7 +21,7 @@ const TOPIC = 'from-before';
 const WRONG_PASSWORD = 'planted-wrong-password';
 const moldau = join(import.meta.dirname, '../../node_modules/.bin/moldau');
 
-/** `moldau up`, `moldau secure`, and then each client by the lines that were printed. */
+/** Runs `moldau up` and `moldau secure`, and then connects each client with the lines that were printed for it. */
 export const secure: Trial = {
   name: 'secure',
   async install() {
@@ -55,7 +55,7 @@ class SecuredRun {
   readonly #cluster: ScratchCluster;
   readonly #pasted = new Map<string, Pasted>();
   readonly #secrets = new Set([WRONG_PASSWORD]);
-  /** By every program of this run. */
+  /** The output of every program of this run. */
   #said = '';
   #printed = '';
 
@@ -77,7 +77,7 @@ class SecuredRun {
         ]);
         acknowledged.push(String(next));
       }
-    })().catch(() => {}); // it is shut out in the end
+    })().catch(() => {}); // the unauthenticated producer fails once the cluster is secured
     try {
       this.#printed = await this.#succeed(moldau, 'secure', '--dir', directory);
     } finally {
@@ -134,7 +134,7 @@ class SecuredRun {
     await this.#cluster.command('node', 'start', '2');
     await this.#fail(moldau, 'topics', 'list', '--bootstrap', bootstrap.split(',')[1]!);
     await until('doctor warns of nothing', async () => {
-      // The node that was killed can have its leaderships back once it is in sync.
+      // The restarted node can lead its partitions again once it is in sync.
       await this.#try(moldau, 'elect-leaders', ...this.#asAdmin());
       const { said } = await this.#try(moldau, 'doctor', ...this.#asAdmin());
       if (!said.includes('3 brokers') || said.includes('warning')) throw new Error(`doctor says: ${said}`);
@@ -161,7 +161,7 @@ class SecuredRun {
     return ['--bootstrap', this.#cluster.bootstrap, '--config', join(this.#cluster.directory, 'admin.properties')];
   }
 
-  /** Passwords, and a line of each private key. */
+  /** Records the passwords, and one line of each private key. */
   #noteSecrets(): void {
     for (const file of globSync(join(this.#cluster.directory, 'security/{*.password,*.key,node-*.pem}'))) {
       const lines = readFileSync(file, 'utf8').split('\n');

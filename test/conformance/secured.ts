@@ -1,10 +1,10 @@
-// With `--secure` the cluster is secured before the trials begin. Each client then finds its directory in this variable.
+// With `--secure`, the cluster is secured before the tests begin. This environment variable then names its directory.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const SECURED = 'CONFORMANCE_SECURED';
 
-/** The options of the SDK for the cluster in that directory; none for an open one. */
+/** Returns the SDK's options for the secured cluster in `directory`, or no options for an unsecured cluster. */
 export function sdkSecurity(directory = process.env[SECURED]) {
   if (directory === undefined) return {};
   return {
@@ -26,7 +26,7 @@ export function kcatSecurity(directory = process.env[SECURED]): string[] {
   return directory === undefined ? [] : ['-F', join(directory, 'security/kcat.conf')];
 }
 
-/** For `https.get`, as Prometheus asks. */
+/** Returns the options for `https.get`, with the credentials of Prometheus. */
 export function metricsSecurity(directory: string) {
   return { ca: read(directory, 'ca.pem'), auth: `prometheus:${read(directory, 'prometheus.password')}` };
 }

@@ -10,7 +10,7 @@ interface Wire {
   readonly cluster: ScratchCluster;
 }
 
-/** Where a record batch holds what, in bytes from its start. */
+/** The byte positions of fields in a record batch. */
 const LENGTH_AT = 8;
 const LEADER_EPOCH_AT = 12;
 const MAGIC_AT = 16;
@@ -19,15 +19,15 @@ const COUNT_AT = 57;
 const CODEC_BITS = 0b111;
 
 /**
- * What `clients` send is what lies on disk, but for the two fields that are the leader's to write: base offset and leader
- * epoch. A node that tells everybody to come by way of a tap shows both.
+ * Checks that the log contains exactly the bytes that each client sent, except for the base offset and the leader
+ * epoch, which the leader assigns. The node advertises a proxy that records the requests.
  */
 export function storedBytes(clients: readonly ForeignClient[]): Trial {
   let present: readonly ForeignClient[] = [];
   return {
     name: 'stored-bytes',
     async install() {
-      // Those that cannot be had are told about by their own trials.
+      // A client that cannot be installed is reported by its own test.
       const installed = await Promise.allSettled(clients.map((client) => client.install()));
       present = clients.filter((_, index) => installed[index]!.status === 'fulfilled');
       return '';
@@ -62,7 +62,7 @@ async function compareAll(client: ForeignClient, wire: Wire): Promise<string> {
   }
 }
 
-/** Resolves to the number of batches. */
+/** Resolves to the number of stored batches. */
 async function compareStored(
   client: ForeignClient,
   session: Session,
@@ -84,7 +84,7 @@ async function compareStored(
   if (changed >= 0) throw new Error(`${codec}: batch ${changed} of ${batches.length} is not what the client sent`);
   const count = batches.reduce((sum, batch) => sum + batch.readInt32BE(COUNT_AT), 0);
   if (count !== records.length) throw new Error(`${codec}: ${records.length} records sent, ${count} stored`);
-  // Clients leave alone what would not become smaller, but not all of this.
+  // A client may leave an incompressible batch uncompressed, but at least one of these batches is compressible.
   if (!batches.some((batch) => (batch.readInt16BE(ATTRIBUTES_AT) & CODEC_BITS) === codecs.indexOf(codec)))
     throw new Error(`${codec}: the client did not use it`);
   return batches.length;

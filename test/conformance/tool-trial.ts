@@ -6,28 +6,30 @@ import { java, javaOptions, startJava } from './clients/java.ts';
 import { GroupMember, memberPrograms } from './members/group-member.ts';
 import type { Stage, Trial } from './trial.ts';
 
-/** One of Apache Kafka's console tools, and what it must say. */
+/** One run of an Apache Kafka command-line tool, and its expected output. */
 export interface ToolRun {
-  /** As a user types it: the script's name and what follows, without the address. Files are in the directory of the cluster. */
+  /**
+   * The command as a user types it, without the bootstrap address. File names are relative to the cluster's directory.
+   */
   readonly command: string;
-  /** The class behind the script, below `org.apache.kafka.tools`. */
+  /** The script's main class, relative to `org.apache.kafka.tools`. */
   readonly main: string;
-  /** None where it reads files only. */
+  /** The API under test. It is omitted for a tool that only reads files. */
   readonly api?: string;
   readonly input?: string;
-  /** In what it prints; the exit code must be 0. */
+  /** A pattern that the output must match. The exit code must be 0. */
   readonly prints: RegExp;
-  /** Behind the subcommand, where most tools want the address before it. */
+  /** Put `--bootstrap-server` after the subcommand. Most tools expect it first. */
   readonly addressLast?: true;
-  /** It says the last things when its process ends. */
+  /** Run the tool in its own JVM, because it prints its result when the process exits. */
   readonly alone?: true;
-  /** Meanwhile KafkaJS reads this topic as a member of this group. */
+  /** While the tool runs, KafkaJS consumes this topic as a member of this group. */
   readonly beside?: { readonly group: string; readonly topic: string };
-  /** Its output goes to this file, for a later run. */
+  /** The file in which the output is saved for a later run. */
   readonly saves?: string;
 }
 
-/** Runs tools in an order in which each finds what it needs. */
+/** Returns a test that runs the tools in order. */
 export function toolTrial(name: string, runs: readonly ToolRun[], prepare: (stage: Stage) => Promise<void>): Trial {
   return {
     name,

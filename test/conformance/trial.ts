@@ -1,33 +1,33 @@
 import type { ScratchCluster } from '../kit/scratch-cluster.ts';
 import type { Witness } from './witness.ts';
 
-/** What every trial finds ready. */
+/** The cluster and the reference client that all tests share. */
 export interface Stage {
   readonly cluster: ScratchCluster;
   readonly witness: Witness;
 }
 
-/** Something foreign with all that it is asked to do. */
+/** The test of one third-party client or tool. `--client` selects it by name. */
 export interface Trial {
   readonly name: string;
-  /** Brings what is missing. Resolves to the version in use; throws when it cannot be had. */
+  /** Installs the software if it is missing, and resolves to its version. Throws if the installation fails. */
   install(): Promise<string>;
   begin(stage: Stage): Promise<Steps>;
 }
 
 export interface Steps {
-  /** Done in this order. */
+  /** The steps run in this order. */
   readonly steps: readonly Step[];
   end(): Promise<void>;
 }
 
 export interface Step {
   readonly scenario: string;
-  /** The requests that are tried: the first of these that is sent. */
+  /** The API under test is the first of these that the client sends. */
   readonly apis: readonly string[];
-  /** Throws what went wrong. May return a word about how it went. */
+  /** Throws if the step fails. It may return a note for the report. */
   run(): Promise<string | undefined>;
 }
 
-/** Thrown by a step that the client has no way to do. */
+/** Thrown by a step that the client does not support. The step is reported as skipped. */
 export class Unsayable extends Error {}

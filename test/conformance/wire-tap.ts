@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 
-/** Stands between clients and one broker, passes all on, and keeps what the clients say. */
+/** A TCP proxy between clients and one broker that records what the clients send. */
 export class WireTap {
-  /** `host:port` of the broker; known only after a broker has been told to advertise the tap. */
+  /** The broker's `host:port`. It is set later, because the broker starts with the proxy as its advertised address. */
   broker = '';
   readonly #server: Server;
   #said: Buffer[][] = [];
@@ -23,7 +23,7 @@ export class WireTap {
     return `${address}:${port}`;
   }
 
-  /** What was said since the last call: a piece for each connection. */
+  /** Returns the bytes that clients have sent since the last call, with one buffer per connection. */
   take(): Buffer[] {
     const said = this.#said.map((chunks) => Buffer.concat(chunks));
     for (const chunks of this.#said) chunks.length = 0;
@@ -46,6 +46,6 @@ export class WireTap {
       [client, broker],
       [broker, client],
     ] as const)
-      one.on('error', () => other.destroy()); // as it would be without us
+      one.on('error', () => other.destroy()); // as on a direct connection
   }
 }

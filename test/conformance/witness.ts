@@ -3,11 +3,13 @@ import { type Codec, codecs, type ReadRecord, type SentRecord } from './foreign-
 import { PARTITIONS, sampleRecords } from './sample-records.ts';
 import { sdkSecurity } from './secured.ts';
 
-/** Our own client, by the other protocol: it sees what foreign clients did, and writes what they shall read. */
+/**
+ * Moldau's SDK, which uses gRPC. It verifies what third-party clients did, and produces the records that they consume.
+ */
 export class Witness {
   readonly #cluster: Cluster;
   #spreading: Producer | undefined;
-  /** What is in the topics of `written`. */
+  /** The records in each of the topics that `written` names. */
   readonly records = sampleRecords(Date.now() - 86_400_000);
 
   private constructor(cluster: Cluster) {
@@ -20,7 +22,7 @@ export class Witness {
     return witness;
   }
 
-  /** The topic that holds `records`, written by ourselves. */
+  /** Returns the topic to which this client has produced `records` with the codec. */
   written(codec: Codec): string {
     return `moldau.${codec}`;
   }
@@ -30,7 +32,7 @@ export class Witness {
     if (error) throw error;
   }
 
-  /** Resolves when the topic has all its replicas in sync. */
+  /** Resolves when all replicas of the topic are in sync. */
   async inSync(topic: string): Promise<void> {
     for (;;) {
       const { topics } = await this.#cluster.admin.metadata({ topics: [topic] });
@@ -39,7 +41,7 @@ export class Witness {
     }
   }
 
-  /** The leader of each partition; none where there is no such topic. */
+  /** Returns the leader of each partition, or an empty list if the topic does not exist. */
   async leaders(topic: string): Promise<number[]> {
     const { topics } = await this.#cluster.admin.metadata({ topics: [topic] });
     return topics[0]!.partitions.map(({ leader }) => leader);
@@ -50,7 +52,7 @@ export class Witness {
     return found!.entries.find((entry) => entry.name === name)?.value ?? undefined;
   }
 
-  /** Everything in a topic at the moment. */
+  /** Returns all records that the topic currently contains. */
   async readAll(topic: string): Promise<ReadRecord[]> {
     const partitions = (await this.leaders(topic)).map((_, partition) => ({ topic, partition, at: 'end' as const }));
     const ends = await this.#cluster.admin.listOffsets(partitions);
@@ -60,7 +62,7 @@ export class Witness {
     );
   }
 
-  /** What readers of committed records find at the moment. */
+  /** Returns the records that a `read_committed` consumer currently finds. */
   async readCommitted(topic: string): Promise<ReadRecord[]> {
     await using consumer = this.#cluster.consumer({ topics: [topic], from: 'beginning' });
     const records: ReadRecord[] = [];
@@ -82,7 +84,7 @@ export class Witness {
     return records;
   }
 
-  /** Writes a record in a transaction that does not count. */
+  /** Produces a record in a transaction, and aborts the transaction. */
   async abort(topic: string): Promise<void> {
     const producer = this.#cluster.producer({ transactionalId: `witness of ${topic}` });
     const outcome = new Error('aborted as it should be');
@@ -106,7 +108,7 @@ export class Witness {
     await this.write(topic, codec, this.records);
   }
 
-  /** Writes numbers counted up from `first` to each partition in turn, by a producer that stays open; resolves to where they are. */
+  /** Produces consecutive numbers from `first` to the partitions in round-robin order. The producer stays open. */
   async spread(topic: string, count: number, partitions: number, first = 0): Promise<readonly RecordMetadata[]> {
     this.#spreading ??= this.#cluster.producer();
     const records = Array.from({ length: count }, (_, i) => ({

@@ -10,7 +10,7 @@ import {
 } from './varying-fields.ts';
 
 export interface Difference {
-  /** Where in the answer: `topics[0].errorCode`. */
+  /** The path of the field in the response, such as `topics[0].errorCode`. */
   readonly path: string;
   readonly kafka: unknown;
   readonly moldau: unknown;
@@ -18,13 +18,13 @@ export interface Difference {
 
 type Struct = Readonly<Record<string, unknown>>;
 
-/** The source of a setting that nobody has set. */
+/** The config source of a setting that has its default value. */
 const DEFAULT_CONFIG = 5;
 
-/** What stands where there is no value. */
+/** The values by which a field indicates that it has no value. */
 const nothing: ReadonlySet<unknown> = new Set([null, undefined, 0, -1, '', 'AAAAAAAAAAAAAAAAAAAAAA']);
 
-/** Every place where two answers are not the same. Lists of different lengths are one place. */
+/** Returns every difference between two responses. Lists of different lengths count as one difference. */
 export function compareAnswers(api: ApiName, kafka: unknown, moldau: unknown): Difference[] {
   return differences(api, kafka, moldau, '', '');
 }

@@ -27,22 +27,22 @@ export interface Comparison {
   readonly api: ApiName;
   readonly version: number;
   readonly question: string;
-  /** In a second leader epoch. */
+  /** True if the request was sent after a restart, in a later leader epoch. */
   readonly afterRestart: boolean;
   readonly differences: readonly Difference[];
-  /** Why there is nothing to compare. */
+  /** The error that prevented the comparison. */
   readonly failure?: string;
 }
 
 const SIZE_BYTES = 4;
 const CLOSED = 'the connection is closed';
 
-/** Who is given longer than this must not take it where the other answers at once. */
+/** If a request's `maxWaitMs` is at least this long, either both brokers must wait or neither. */
 const PATIENCE_MIN_MS = 1000;
 
 /**
- * Asks both the same in one version, question after question, on a stage of its own. `restart`: after both have been
- * stopped and started.
+ * Sends each case of one API version to both clusters, on fresh topics, and compares the responses. If `restart` is
+ * given, both clusters are restarted first.
  */
 export async function compareApi(
   peers: Peers,
@@ -65,7 +65,7 @@ export async function compareApi(
       const asking = both.map((peer, i) =>
         stagedAnswer(question.follower ? peer.other! : peer, name, question, stages[i]!),
       );
-      await Promise.allSettled(asking); // where one fails the other still ends before the next question
+      await Promise.allSettled(asking); // if one fails, let the other finish before the next case
       const answers = await Promise.all(asking);
       for (const [i, { last }] of answers.entries()) stages[i] = { ...stages[i]!, last } as Stage;
       const [kafka, moldau] = answers as [Answer, Answer];
@@ -74,7 +74,7 @@ export async function compareApi(
       comparisons.push({ ...about, differences: waits.kafka === waits.moldau ? differences : [waits, ...differences] });
     } catch (error) {
       comparisons.push({ ...about, differences: [], failure: String(error) });
-      for (const peer of both) peer.close(); // a late answer must not be taken for the next one
+      for (const peer of both) peer.close(); // a late response must not be mistaken for the next one
     }
   }
   await Promise.all(both.map(clearStage));
@@ -85,11 +85,11 @@ type DamagedQuestion = Question & { readonly damage?: (frame: Buffer) => Buffer 
 
 interface Answer {
   readonly last: unknown;
-  /** For most of the time that the request gave. */
+  /** True if the broker waited for more than half of the request's `maxWaitMs`. */
   readonly hasWaited: boolean;
 }
 
-/** With the group and the transaction that the question needs. It leaves no transaction open. */
+/** Creates the group and the transaction that the case needs, and sends its request. It leaves no transaction open. */
 async function stagedAnswer(peer: Peer, name: ApiName, question: DamagedQuestion, stage: Stage): Promise<Answer> {
   const { what, group: groupKind, transaction } = question;
   const id = `${stage.topic}, ${what}`;
@@ -112,12 +112,12 @@ async function answerOf(peer: Peer, name: ApiName, question: DamagedQuestion, st
   const hasWaited = maxWaitMs >= PATIENCE_MIN_MS && performance.now() - start > maxWaitMs / 2;
   if (frame === undefined) return { last: CLOSED, hasWaited };
   const { bodyAt } = readResponseHeader(api, version, frame, SIZE_BYTES);
-  // Who asks for ApiVersions in a version that the broker does not know is answered in the oldest one.
+  // A broker responds to an unsupported version of ApiVersions in version 0.
   const isUnknown = name === 'apiVersions' && frame.readInt16BE(bodyAt) === Errors.UNSUPPORTED_VERSION;
   return { last: decodeResponse(api, isUnknown ? 0 : version, frame, bodyAt), hasWaited };
 }
 
-/** Without the fields that this version does not have. */
+/** Removes the fields that this version does not have. */
 function sayable(fields: Readonly<Record<string, Field>>, version: number, value: object): Record<string, unknown> {
   const present = Object.entries(value).filter(([name]) => isIn(fields[name]!, version));
   return Object.fromEntries(present.map(([name, content]) => [name, sayableValue(fields[name]!, version, content)]));

@@ -2,7 +2,7 @@ const SIZE_BYTES = 4;
 const VERSION_AT = 6;
 const NO_VERSION = 99;
 
-/** What may happen to a whole request; each API is asked so in each version. */
+/** Ways to malform a whole request. Each is applied to every version of every API. */
 export const damages: Readonly<Record<string, (frame: Buffer) => Buffer>> = {
   'a request cut short': (frame) => sized(frame.subarray(0, -1)),
   'a request with a byte too many': (frame) => sized(Buffer.concat([frame, Buffer.alloc(1)])),

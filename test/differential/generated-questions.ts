@@ -6,7 +6,7 @@ import type { Question } from './scenario.ts';
 const COUNT = 10;
 const SEED = 1;
 
-/** Those that change nothing and do not wait, whatever they are asked. */
+/** The APIs that neither change state nor wait, whatever the request contains. */
 const harmless: readonly ApiName[] = [
   'listOffsets',
   'offsetForLeaderEpoch',
@@ -18,7 +18,7 @@ const harmless: readonly ApiName[] = [
   'describeTopicPartitions',
 ];
 
-/** Requests that nobody would think of, the same in every run. Every second one is about the topic of the stage. */
+/** Returns random requests from a fixed seed. Every second request names the fixture's topic. */
 export function generatedQuestions(name: ApiName, version: number): Question[] {
   if (!harmless.includes(name)) return [];
   const { fields } = apis[name].request as { readonly fields: Readonly<Record<string, Field>> };
@@ -31,13 +31,13 @@ export function generatedQuestions(name: ApiName, version: number): Question[] {
   }));
 }
 
-/** Lists with one entry at most, for Kafka has an order of its own. */
+/** Truncates each list to one entry, because Kafka may respond in a different order. */
 function simplified(value: unknown, topic: string | undefined): unknown {
   if (Array.isArray(value)) return value.slice(0, 1).map((item) => simplified(item, topic));
   if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return value;
   const entries = Object.entries(value).map(([field, content]) => {
     const isTopic = topic !== undefined && typeof content === 'string' && /^(?:topic|name|topicName)$/.test(field);
-    if (field === 'isolationLevel') return [field, Number(content) & 1]; // Kafka fails with others, whatever is asked
+    if (field === 'isolationLevel') return [field, Number(content) & 1]; // Kafka fails on any other value
     return [field, isTopic ? topic : simplified(content, topic)];
   });
   return Object.fromEntries(entries);

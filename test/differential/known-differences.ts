@@ -11,7 +11,7 @@ const UNKNOWN_SETTING =
   'Kafka stores any name for its plugins; Moldau loads none, and rejects a name that no broker reads';
 const CRASH = 'an unexpected exception in Kafka; Moldau says what is wrong';
 
-/** Why an answer differs, by API and by what is special about the question. */
+/** The reason for each expected difference, by API and case name. */
 export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<string, string>>>>> = {
   produce: {
     'several partitions, one of them unknown': HASHED,

@@ -1,4 +1,4 @@
-// The same questions to Moldau and to Apache Kafka, in every version of every API we serve.
+// Sends the same requests to Moldau and to Apache Kafka in every version of every API, and compares the responses.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Errors } from '@moldau/core';
@@ -15,11 +15,11 @@ import { changeBroker } from './stage.ts';
 import { occasionOf, reasonOf, type Served, supportPage } from './support-page.ts';
 
 const DIFFERING_MAX = 0.01;
-/** Asked again after a restart: that begins another leader epoch. */
+/** These APIs report leader epochs, so they are compared again after a restart, which begins a new epoch. */
 const tellEpochs: ReadonlySet<ApiName> = new Set(['fetch', 'listOffsets', 'offsetForLeaderEpoch']);
-/** The first one is asked, unless a question is for the other. */
+/** Requests go to the first node, unless a case is for the follower. */
 const NODES = 2;
-/** One broker coordinates all groups and transactions, and nobody waits for more members. */
+/** One broker coordinates all groups and transactions, and a new group does not wait for more members. */
 const settings = {
   'offsets.topic.num.partitions': 1,
   'transaction.state.log.num.partitions': 1,
@@ -87,7 +87,7 @@ process.stdout.write(`${comparisons.length} compared, ${differing.length} differ
 const isTooMuch = wanted === undefined && differing.length > DIFFERING_MAX * comparisons.length;
 process.exit(failed.length > 0 || unexplained.length > 0 || isTooMuch ? 1 : 0);
 
-/** Waits for a broker that has just been started. */
+/** Waits until a newly started cluster is ready, and returns the API versions that it supports. */
 async function servedBy(peer: Peer): Promise<Served> {
   const client = { clientSoftwareName: 'differential', clientSoftwareVersion: '1' };
   const producer = () => peer.request('initProducerId', { transactionalId: null, transactionTimeoutMs: 1000 }, 5);

@@ -14,14 +14,14 @@ import { within } from '../kit/until.ts';
 
 const SIZE_BYTES = 4;
 
-/** One of the two brokers that are asked the same. */
+/** A connection to a broker of one of the two clusters under comparison. */
 export class Peer {
   readonly name: string;
   /** The cluster's other broker. */
   readonly other: Peer | undefined;
   readonly #host: string;
   readonly #port: number;
-  #socket: Socket | undefined; /** `bootstrap`: the address to ask, and behind a comma those of the others. */
+  #socket: Socket | undefined; /** `bootstrap` lists the address of this broker first, and then those of the others. */
   constructor(name: string, bootstrap: string) {
     const [address, ...others] = bootstrap.split(',');
     const [host, port] = address!.split(':');
@@ -31,7 +31,7 @@ export class Peer {
     this.#port = Number(port);
   }
 
-  /** The whole frame that comes back, or undefined when the broker closes the connection instead. */
+  /** Sends a frame. Resolves to the response frame, or to undefined if the broker closes the connection. */
   async exchange(frame: Buffer): Promise<Buffer | undefined> {
     this.#socket ??= await this.#connect();
     const answer = this.#answer(this.#socket);
@@ -39,7 +39,7 @@ export class Peer {
     return await within(`an answer of ${this.name}`, answer, 30_000);
   }
 
-  /** For what only prepares: the newest version both know, and an answer there must be. */
+  /** Sends a setup request, by default in the newest version. Throws if the broker closes the connection. */
   async request<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
@@ -55,7 +55,7 @@ export class Peer {
     return decodeResponse(api as any, version, frame, bodyAt) as ResponseOf<Name>;
   }
 
-  /** Undefined while the broker does not know the topic. */
+  /** Resolves to undefined while the broker does not know the topic. */
   async topicId(topic: string): Promise<TopicId | undefined> {
     const { topics } = await this.request('metadata', { topics: [{ name: topic }], allowAutoTopicCreation: false });
     return topics[0]!.errorCode === Errors.NONE ? topics[0]!.topicId : undefined;
@@ -69,7 +69,7 @@ export class Peer {
   async #connect(): Promise<Socket> {
     const socket = connect({ port: this.#port, host: this.#host, noDelay: true });
     await once(socket, 'connect');
-    socket.on('error', () => {}); // shows as a closed connection
+    socket.on('error', () => {}); // an error also closes the connection, which is reported
     socket.once('close', () => {
       if (this.#socket === socket) this.#socket = undefined;
     });

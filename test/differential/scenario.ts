@@ -4,27 +4,32 @@ import type { NamedProducer } from '../kit/kafka-producer-id.ts';
 import type { GroupKind, StagedGroup } from './staged-groups.ts';
 import type { TransactionKind } from './staged-transactions.ts';
 
-/** What a question may refer to. Each version of each API has a topic of its own, made afresh on both brokers. */
+/** The resources that a case can use. Each version of each API gets a new topic in both clusters. */
 export interface Stage<Name extends ApiName = ApiName> {
   readonly version: number;
-  /** Three partitions. The first one has the records of `stageBatches`, the others none. */
+  /** The topic has three partitions. Partition 0 contains the records of `stageBatches`, and the others are empty. */
   readonly topic: string;
-  /** Not the same on both brokers. */
+  /** The id differs between the clusters. */
   readonly topicId: TopicId;
-  /** Where an API asks about leader epochs: a topic of one partition on both brokers, whose leader has moved and come back. */
+  /**
+   * For APIs that report leader epochs: a topic with one partition and two replicas, whose leader has moved and
+   * returned.
+   */
   readonly moved: MovedTopic;
-  /** Of the question's `group`, made for it alone. */
+  /** A new group of the kind that the case's `group` names. */
   readonly group: StagedGroup;
-  /** Of the question's `transaction`, made for it alone. */
+  /** A new producer in the state that the case's `transaction` names. */
   readonly producer: NamedProducer;
-  /** What the same broker answered to the question before. */
+  /** The same cluster's response to the previous case. */
   readonly last: ResponseOf<Name> | undefined;
 }
 
 export interface MovedTopic {
   readonly topic: string;
   readonly topicId: TopicId;
-  /** Offsets 0 to 1, 2 to 4 and 5 were written in the first three; in the last one, the present, nothing was. */
+  /**
+   * Offsets 0 to 1, 2 to 4, and 5 were written in the first three epochs. The last epoch is current and has no records.
+   */
   readonly epochs: readonly [number, number, number, number];
 }
 
@@ -32,26 +37,26 @@ export type Ask<Name extends ApiName> = (stage: Stage<Name>) => RequestInputOf<N
 
 export interface Question<Name extends ApiName = ApiName> {
   readonly what: string;
-  /** The first version that can say it. */
+  /** The first version that can express the request. */
   readonly from: number;
   readonly to: number;
   readonly ask: Ask<Name>;
-  /** Asked of the other broker, which follows where the first one leads. */
+  /** Send the request to the second broker, which is a follower of the first. */
   readonly follower?: boolean;
-  /** What kind of group it needs. */
+  /** The kind of group that the case needs. */
   readonly group?: GroupKind | undefined;
   readonly transaction?: TransactionKind;
 }
 
 export interface Scenario<Name extends ApiName = ApiName> {
   readonly name: Name;
-  /** Asked in this order. Fields that a version does not have are left out of its requests. */
+  /** The cases run in this order. Fields that a version does not have are omitted from its requests. */
   readonly questions: readonly Question<Name>[];
 }
 
 type Asked<Name extends ApiName> = Ask<Name> | Omit<Question<Name>, 'what'>;
 
-/** Questions by what is special about them. */
+/** Defines the cases of an API. The keys are the names of the cases. */
 export function scenario<Name extends ApiName>(name: Name, questions: Readonly<Record<string, Asked<Name>>>): Scenario {
   const { max } = apis[name].versions;
   const whole = Object.entries(questions).map(([what, asked]) => {
@@ -61,27 +66,27 @@ export function scenario<Name extends ApiName>(name: Name, questions: Readonly<R
   return { name, questions: whole } as unknown as Scenario;
 }
 
-/** For what older versions cannot say. */
+/** Limits a case to the versions that can express it. */
 export function since<Name extends ApiName>(from: number, ask: Ask<Name>, to = Number.POSITIVE_INFINITY) {
   return { from, to, ask };
 }
 
-/** For a group of its own. */
+/** Gives a case its own group. */
 export function about<Name extends ApiName>(group: GroupKind, ask: Ask<Name>, from = 0, to = Number.POSITIVE_INFINITY) {
   return { ...since(from, ask, to), group };
 }
 
-/** For a producer of its own. */
+/** Gives a case its own transactional producer. */
 export function within<Name extends ApiName>(transaction: TransactionKind, ask: Ask<Name>, group?: GroupKind) {
   return { ...since(0, ask), transaction, group };
 }
 
-/** For a partition's other replica. */
+/** Sends a case to the second broker. */
 export function ofFollower<Name extends ApiName>(from: number, ask: Ask<Name>) {
   return { ...since(from, ask), follower: true };
 }
 
-/** For what the brokers answer differently by their nature: once is enough to tell. */
+/** Limits a case to the newest version, so that an expected difference is reported only once. */
 export function newest<Name extends ApiName>(asked: Asked<Name>): Omit<Question<Name>, 'what'> {
   const from = Number.POSITIVE_INFINITY;
   return typeof asked === 'function' ? since(from, asked) : { ...asked, from };

@@ -16,7 +16,9 @@ import * as settings from './scenarios/settings.ts';
 import * as topics from './scenarios/topics.ts';
 import * as transactions from './scenarios/transactions.ts';
 
-/** What is asked, API by API. Groups and transactions come last: their topics are then in every list of all topics. */
+/**
+ * The cases of each API. Groups and transactions come last, because they add internal topics to every topic listing.
+ */
 export const scenarios: readonly Scenario[] = [
   produce,
   fetch,

@@ -7,7 +7,7 @@ import type { MovedTopic, Stage } from './scenario.ts';
 import { clearGroups, createOffsetsTopic, noGroup } from './staged-groups.ts';
 import { createTransactionsTopic, noProducer } from './staged-transactions.ts';
 
-/** The time of the first record on every stage; each later one is a second after the one before. */
+/** The timestamp of the first record in every fixture. Each later record is one second newer. */
 export const STAGE_TIME = 1_700_000_000_000;
 
 const PARTITIONS = 3;
@@ -49,7 +49,7 @@ const nowhere: MovedTopic = { topic: '', topicId: 'AAAAAAAAAAAAAAAAAAAB_w' as To
 /** Three batches: offsets 0 to 1, 2 to 4, and 5. */
 const stageBatches = [['a', 'b'], ['c', 'd', 'e'], ['f']];
 
-/** One batch with a record for each value, a second apart. */
+/** Returns one batch with a record for each value. The timestamps are one second apart. */
 export function batchOf(values: readonly string[], firstTime = STAGE_TIME): Buffer {
   const records = values.map((value, i) => ({
     timestamp: (firstTime + 1000 * i) as Timestamp,
@@ -58,7 +58,7 @@ export function batchOf(values: readonly string[], firstTime = STAGE_TIME): Buff
   return encodeBatch({ records });
 }
 
-/** Makes the topics for one version of an API and writes their records. `mayMove`: also the one whose leader moves. */
+/** Creates and fills the topics for one version of an API. `mayMove` allows the topic whose leader moves. */
 export async function setStage(peer: Peer, name: ApiName, version: number, mayMove: boolean): Promise<Stage> {
   const topic = `${name}-${version}`;
   if (asksAboutGroups.includes(name) || asksAboutTransactions.includes(name)) await createOffsetsTopic(peer);
@@ -72,7 +72,7 @@ export async function setStage(peer: Peer, name: ApiName, version: number, mayMo
 
 async function createTopic(peer: Peer, name: string, places: readonly (readonly number[])[]): Promise<TopicId> {
   const assignments = places.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
-  const configs = [{ name: 'retention.ms', value: '-1' }]; // the records are old
+  const configs = [{ name: 'retention.ms', value: '-1' }]; // the records have old timestamps
   const created = { name, numPartitions: -1, replicationFactor: -1, assignments, configs };
   await peer.request('createTopics', { topics: [created], timeoutMs: TIMEOUT_MS });
   const topicId = await until(`${peer.name} knows ${name}`, () => peer.topicId(name));
@@ -85,12 +85,12 @@ async function write(peer: Peer, topicId: TopicId, values: readonly string[], wr
   const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
   await until(`${peer.name} takes records`, async () => {
     const { responses } = await peer.request('produce', { acks: -1, timeoutMs: TIMEOUT_MS, topicData });
-    return responses[0]!.partitionResponses[0]!.errorCode === Errors.NONE; // a new leader may be named before it serves
+    return responses[0]!.partitionResponses[0]!.errorCode === Errors.NONE; // a new leader may not be ready yet
   });
   return written + values.length;
 }
 
-/** After each batch the leader moves to the other broker and back. */
+/** Creates a topic and fills it. After each batch, leadership moves to the other broker and back. */
 async function moveAndWrite(peer: Peer, topic: string): Promise<MovedTopic> {
   const topicId = await createTopic(peer, topic, [[1, 2]]);
   const epochs = [await leaderEpoch(peer, topic, 1)];
@@ -111,7 +111,7 @@ async function moveAndWrite(peer: Peer, topic: string): Promise<MovedTopic> {
   return { topic, topicId, epochs: epochs as unknown as MovedTopic['epochs'] };
 }
 
-/** Gives the partition to the first of `replicas`. Resolves to the new leader epoch. */
+/** Elects the first of `replicas` as the leader. Resolves to the new leader epoch. */
 async function lead(peer: Peer, topic: string, replicas: readonly number[]): Promise<number> {
   const partitions = [{ partitionIndex: 0, replicas }];
   await peer.request('alterPartitionReassignments', { timeoutMs: TIMEOUT_MS, topics: [{ name: topic, partitions }] });
@@ -122,14 +122,14 @@ async function lead(peer: Peer, topic: string, replicas: readonly number[]): Pro
   }).then((epoch) => epoch - 1);
 }
 
-/** -1 while another broker leads. */
+/** Resolves to -1 until `leader` leads the partition and both replicas are in sync. */
 async function leaderEpoch(peer: Peer, name: string, leader: number): Promise<number> {
   const { topics } = await peer.request('metadata', { topics: [{ name }], allowAutoTopicCreation: false });
   const partition = topics[0]!.partitions[0];
   return partition?.leaderId === leader && partition.isrNodes.length === 2 ? partition.leaderEpoch : -1;
 }
 
-/** What each broker has for itself, and what is set for all, on whatever stage. */
+/** Sets one setting for each broker and as the cluster default. It applies to all fixtures. */
 export async function changeBroker(peer: Peer): Promise<void> {
   const change = (resourceName: string, value: string) => {
     const configs = [{ name: 'log.index.interval.bytes', configOperation: 0, value }];
@@ -139,25 +139,25 @@ export async function changeBroker(peer: Peer): Promise<void> {
     resources: [change('1', '5000'), change('', '6000')],
     validateOnly: false,
   });
-  // Each broker of Kafka takes its own settings only.
+  // A Kafka broker accepts changes only to its own settings.
   await peer.other!.request('incrementalAlterConfigs', { resources: [change('2', '5000')], validateOnly: false });
 }
 
-/** After a restart of both brokers. */
+/** Waits until both brokers are ready after a restart. */
 export async function awaitLeaders(peer: Peer, { topic }: Stage): Promise<void> {
   await until(`${peer.name} leads ${topic} again`, () => leads(peer, topic, PARTITIONS).catch(() => false));
   const ask = () => peer.other!.request('metadata', { topics: [], allowAutoTopicCreation: false });
   await until(`both brokers of ${peer.name} answer`, () => ask().catch(() => false));
 }
 
-/** Whether every partition answers: Kafka names leaders a little before they serve. */
+/** Checks that every partition serves requests. Kafka reports a leader shortly before that leader is ready. */
 async function leads(peer: Peer, name: string, count: number): Promise<boolean> {
   const partitions = Array.from({ length: count }, (_, partitionIndex) => ({ partitionIndex, timestamp: -1 }));
   const { topics } = await peer.request('listOffsets', { replicaId: -1, topics: [{ name, partitions }] });
   return topics[0]!.partitions.every(({ errorCode }) => errorCode === Errors.NONE);
 }
 
-/** Deletes every group and topic, those too that the questions made, and those that come to be only now. */
+/** Deletes all groups and topics, including those that the cases created and those that are still being created. */
 export async function clearStage(peer: Peer): Promise<void> {
   await clearGroups(peer);
   await until(`${peer.name} has forgotten its topics`, async () => {

@@ -5,22 +5,23 @@ import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { Stage } from './scenario.ts';
 
-/** A group that a question is about, and who asks as its member. */
+/** The group of a case, and the member that sends the request. */
 export interface StagedGroup {
   readonly groupId: string;
   readonly memberId: string;
-  /** Its generation, or the member's epoch. */
+  /** The generation of a classic group, or the member epoch. */
   readonly epoch: number;
 }
 
 /**
- * What there is in a group: nobody has heard of it, it has only offsets, or a member of either kind. A `shared` one has two
- * members of the newer kind. For one that is `bereft` another topic has been deleted since, for one `renewed` also made again.
+ * The state of a group. It is `unknown` to the coordinator, has only `offsets`, or has a `classic`, `static` or
+ * `consumer` (KIP-848) member. A `shared` group has two KIP-848 members. With `topic deleted` and `topic recreated`,
+ * the group has also committed an offset for a second topic, which was then deleted or recreated.
  */
 export type GroupKind = 'unknown' | 'offsets' | 'bereft' | 'renewed' | 'classic' | 'static' | 'consumer' | 'shared';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
-/** Of the offsets in a staged group: in partition 0 of the topic, none in the others. */
+/** The offset that a group has committed for partition 0. The other partitions have none. */
 export const STAGED_OFFSET = { committedOffset: 2, committedLeaderEpoch: 0, committedMetadata: 'staged' } as const;
 export const INSTANCE = 'instance';
 
@@ -30,7 +31,7 @@ const PARTITIONS = [0, 1, 2];
 
 export const noGroup: StagedGroup = { groupId: '', memberId: '', epoch: -1 };
 
-/** On the first broker, which so coordinates all groups. */
+/** Creates the offsets topic with one partition, so that the first broker coordinates all groups. */
 export async function createOffsetsTopic(peer: Peer): Promise<void> {
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
   const configs = [{ name: 'cleanup.policy', value: 'compact' }];
@@ -84,7 +85,7 @@ async function commitStaged(peer: Peer, groupId: string, { topic, topicId }: Sta
   expectNone(peer, 'commit', topics[0]!.partitions[0]!.errorCode);
 }
 
-/** Leads a stable group of one, in generation 1. */
+/** Creates a stable group in generation 1, and returns its only member. */
 async function classicMember(peer: Peer, groupId: string, { topic }: Stage, kind: GroupKind): Promise<StagedGroup> {
   const groupInstanceId = kind === 'static' ? INSTANCE : null;
   const protocols = [{ name: 'range', metadata: writeSubscription({ topics: [topic] }, 3) }];
@@ -109,7 +110,10 @@ async function classicMember(peer: Peer, groupId: string, { topic }: Stage, kind
   return { groupId, memberId, epoch: generationId };
 }
 
-/** Has all partitions of the topic. Its group has lived before: no epoch around that of the member means anything else. */
+/**
+ * Returns a member that owns all partitions. An earlier member raises the epoch, so that the adjacent epochs have no
+ * special meaning.
+ */
 async function consumerMember(peer: Peer, groupId: string, stage: Stage): Promise<StagedGroup> {
   const { memberId } = await consumerInTime(peer, groupId, stage);
   await peer.request('consumerGroupHeartbeat', { groupId, memberId, memberEpoch: LEAVING });
@@ -122,7 +126,7 @@ async function consumerInTime(peer: Peer, groupId: string, stage: Stage): Promis
   return member;
 }
 
-/** Each has some of the partitions. */
+/** Creates two members that share the partitions, and returns the first. */
 async function oneOfTwo(peer: Peer, groupId: string, { topic }: Stage): Promise<StagedGroup> {
   const [one, other] = [0, 1].map(() => new StagedMember(peer, groupId, topic)) as [StagedMember, StagedMember];
   await until(`${groupId} of ${peer.name} has its partitions`, () => one.beat(PARTITIONS.length));
@@ -133,7 +137,7 @@ async function oneOfTwo(peer: Peer, groupId: string, { topic }: Stage): Promise<
   return one;
 }
 
-/** Of the newer kind. */
+/** A member that uses the consumer protocol (KIP-848). */
 class StagedMember implements StagedGroup {
   readonly groupId: string;
   readonly memberId = randomUUID();
@@ -148,7 +152,7 @@ class StagedMember implements StagedGroup {
     this.#topic = topic;
   }
 
-  /** Takes and gives up what it is told. True with so many partitions. */
+  /** Sends a heartbeat and accepts the assignment. Resolves to true if the member owns `wanted` partitions. */
   async beat(wanted: number): Promise<boolean> {
     const joining = { rebalanceTimeoutMs: SESSION_MS, subscribedTopicNames: [this.#topic] };
     const answer = await this.#peer.request('consumerGroupHeartbeat', {
@@ -165,7 +169,7 @@ class StagedMember implements StagedGroup {
   }
 }
 
-/** Ends all members and forgets all groups. */
+/** Removes all members, and deletes all groups. */
 export async function clearGroups(peer: Peer): Promise<void> {
   const { groups } = await peer.request('listGroups', { statesFilter: [], typesFilter: [] });
   const names = groups.map(({ groupId }) => groupId);

@@ -5,8 +5,9 @@ import type { Peer } from './peer.ts';
 import type { Stage } from './scenario.ts';
 
 /**
- * How far the transaction of a producer is. An `open` one has partition 0, one `with offsets` the question's group. The newer
- * protocol ended one that was `committed anew`, and its producer has not heard the next epoch. A `fenced` producer has a successor.
+ * The state of a producer's transaction. An `open` one includes partition 0, and one `with offsets` includes the case's
+ * group. `committed by KIP-890` has bumped the epoch, and the producer still uses the old one. A `fenced` producer has
+ * a successor.
  */
 export const transactionKinds = [
   'unknown',
@@ -23,11 +24,11 @@ export type TransactionKind = (typeof transactionKinds)[number];
 export const noProducer: NamedProducer = { transactionalId: '', producerId: -1, producerEpoch: -1 };
 
 const TIMEOUT_MS = 60_000;
-/** The newest versions for a producer that announces its partitions itself. */
+/** The newest versions before KIP-890, in which a producer adds its partitions explicitly. */
 const ANNOUNCING = { addPartitionsToTxn: 3, endTxn: 4 } as const;
 const INIT_VERSION = 5;
 
-/** On the first broker, which so coordinates all transactions. */
+/** Creates the transaction state topic with one partition, so that the first broker coordinates all transactions. */
 export async function createTransactionsTopic(peer: Peer): Promise<void> {
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
   const configs = [{ name: 'cleanup.policy', value: 'compact' }];
@@ -58,7 +59,7 @@ export async function stageTransaction(
   return producer;
 }
 
-/** A new producer takes the name, which aborts what is open under it. */
+/** Initializes a new producer with the transactional id, which aborts any open transaction of that id. */
 export function succeed(peer: Peer, transactionalId: string): Promise<NamedProducer> {
   return until(`${peer.name} has a producer named ${transactionalId}`, async () => {
     const request = { transactionalId, transactionTimeoutMs: TIMEOUT_MS };

@@ -12,17 +12,17 @@ export type Served = ReadonlyMap<number, VersionRange>;
 
 const CELL_MAX = 60;
 
-/** Undefined for a difference that nobody has explained yet. */
+/** Returns undefined for a difference that is not in the list of known differences. */
 export function reasonOf({ api, question }: Comparison): string | undefined {
   return knownDifferences[api]?.[question];
 }
 
-/** The question, and when it was asked. */
+/** Returns the name of the case, with a note if it ran after a restart. */
 export function occasionOf({ question, afterRestart }: Comparison): string {
   return afterRestart ? `${question}, after a restart` : question;
 }
 
-/** docs/reference/kafka-protocol.md: what we serve, what was compared, and every difference with its reason. */
+/** Returns docs/reference/kafka-protocol.md: the supported API versions, and every difference with its reason. */
 export function supportPage(
   kafkaVersion: string,
   served: { readonly kafka: Served; readonly moldau: Served },

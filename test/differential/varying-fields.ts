@@ -1,9 +1,9 @@
 import { apis } from '@moldau/kafka-protocol';
 
 /**
- * Everything that two brokers cannot have in common, by its field, for one API alone where that stands before it. Only
- * whether there is a value is compared. Error codes, offsets and epochs of partitions, order, null against empty and
- * throttle times never belong here.
+ * The fields whose values cannot be equal in two clusters. A key with an API prefix applies only to that API. For these
+ * fields, only the presence of a value is compared. Never add error codes, partition offsets or epochs, or throttle
+ * times. Order and the difference between null and empty must also stay compared.
  */
 export const varyingFields: Readonly<Record<string, string>> = {
   clusterId: 'id',
@@ -29,7 +29,7 @@ export const varyingFields: Readonly<Record<string, string>> = {
   'describeQuorum.logEndOffset': 'grows with time: the end of the metadata log',
 };
 
-/** Lists that Kafka has in the order of a hash table, by the fields that name an entry: they are compared in order of these. */
+/** The lists that Kafka returns in hash order. Both lists are sorted by the given fields before the comparison. */
 export const hashed: Readonly<Record<string, readonly string[]>> = {
   'apiVersions.supportedFeatures': ['name'],
   'apiVersions.finalizedFeatures': ['name'],
@@ -49,27 +49,27 @@ export const hashed: Readonly<Record<string, readonly string[]>> = {
   'alterUserScramCredentials.results': ['user'],
 };
 
-/** Where the two differ on purpose in every answer, by the place of the field, and why. */
+/** The fields that differ on purpose in every response, by path, with the reason. */
 export const chosenDifferences: Readonly<Record<string, string>> = {
   'apiVersions.supportedFeatures.minVersion':
     'Moldau always has eligible leader replicas, so it does not go back to levels without them',
 };
 
-/** Settings of a topic whose default is another on purpose, and why. A value that somebody has set is compared. */
+/** The topic settings whose default differs on purpose, with the reason. An explicitly set value is still compared. */
 export const chosenDefaults: Readonly<Record<string, string>> = {
   'max.decompressed.message.bytes':
     'Kafka unpacks a batch to 2 GiB, so a few kilobytes can take all memory of a broker',
 };
 
-/** APIs whose newest versions only the brokers of Kafka speak among themselves, by key. The table of APIs shows both ranges. */
+/** The keys of the APIs whose newest versions Kafka uses only between brokers. The API table shows both ranges. */
 export const servedInPart: ReadonlySet<unknown> = new Set([apis.addPartitionsToTxn.key]);
 
-/** Sentences for people. Each broker has its own, and may have none where the other has one; null and '' still differ. */
+/** Fields with text for people. The text may differ or be absent, but null and '' still count as different. */
 export const wordings: readonly string[] = ['errorMessage', 'batchIndexErrorMessage', 'documentation'];
 
 /**
- * Lists of what a broker is able to do, by the field that names an entry: only entries that both have are compared. The
- * table of APIs says what one of them lacks.
+ * Lists of a broker's capabilities, with the field that identifies an entry. Only the entries that both brokers have
+ * are compared. The API table shows which APIs a broker lacks.
  */
 export const abilities: Readonly<Record<string, string>> = {
   'apiVersions.apiKeys': 'apiKey',

@@ -2,22 +2,24 @@ import { connect, type Socket } from 'node:net';
 import type { Attack } from './mutations.ts';
 
 const SIZE_BYTES = 4;
-/** A long poll, or a produce that wants no answer: the next frame comes over another connection. */
+/**
+ * A long poll or a Produce with acks=0 gets no prompt response. After this time, the next frame uses a new connection.
+ */
 const PATIENCE_MS = 500;
-/** The rest of a frame that says it is longer will never come. */
+/** The wait after a frame whose size is wrong, because the node may wait for bytes that never arrive. */
 const LIE_MS = 10;
 
 export interface Tally {
   frames: number;
   bytes: number;
-  /** Answers: the request has been through its handler. */
+  /** The number of responses. A response means that the request reached its handler. */
   answered: number;
-  /** Connections that the node closed. */
+  /** The number of connections that the node closed. */
   closed: number;
   abandoned: number;
 }
 
-/** Sends one frame after the other, each when the one before was answered, over as many connections as it takes. */
+/** Sends frames one at a time, each after the response to the previous one. It reconnects whenever it must. */
 export class Attacker {
   readonly #port: number;
   readonly #next: () => Attack | undefined;
@@ -35,7 +37,7 @@ export class Attacker {
     this.#attack();
   }
 
-  /** Called every few milliseconds. */
+  /** Abandons the connection if the response is overdue. Call this every few milliseconds. */
   tick(now: number): void {
     if (now < this.#patienceEnds) return;
     this.#tally.abandoned++;
@@ -59,9 +61,9 @@ export class Attacker {
 
   #connect(): Socket {
     const socket = connect({ port: this.#port, host: '127.0.0.1', noDelay: true, allowHalfOpen: true });
-    socket.on('error', () => {}); // what matters is that it closes
+    socket.on('error', () => {}); // only the close event matters
     socket.on('data', (chunk) => this.#take(chunk));
-    socket.on('end', () => socket.resetAndDestroy()); // nothing that waits for a minute in the kernel
+    socket.on('end', () => socket.resetAndDestroy()); // avoids a minute in TIME_WAIT
     socket.on('close', () => {
       if (socket !== this.#socket) return;
       this.#tally.closed++;

@@ -10,7 +10,7 @@ import { damage } from './mutations.ts';
 import { announceLargeFrames } from './strangers.ts';
 import type { WatchedNode } from './watched-node.ts';
 
-/** Of the node that `fuzzBeforeLogin` wants. */
+/** The settings of the node for `fuzzBeforeAuthentication`. */
 export const LOGIN_SETTINGS = [
   'listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT',
   'sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256',
@@ -19,9 +19,9 @@ export const LOGIN_SETTINGS = [
 ];
 
 const AT_ONCE = 25;
-/** Travels behind each attempt: a login alone is too small to weigh memory against. */
+/** Padding that follows each attempt. The SASL messages alone are too small to compare with the growth of the heap. */
 const FILLING = Buffer.alloc(2048, 0xff);
-/** Only an answer that was served has it. */
+/** Only a successful Metadata response contains this text. */
 const SERVED = '127.0.0.1';
 
 const guesses: readonly (readonly [mechanism: string, ...tokens: string[]])[] = [
@@ -30,7 +30,7 @@ const guesses: readonly (readonly [mechanism: string, ...tokens: string[]])[] = 
   ['SCRAM-SHA-256', 'n,a=alice,n=nobody,r=abc,a=b', 'c=biws,r=abcdef,p=AAAA'],
 ];
 
-/** Damaged logins at both doors, each with a request behind it. */
+/** Sends malformed authentication attempts over the Kafka protocol and gRPC, each followed by a Metadata request. */
 export async function fuzzBeforeLogin(node: WatchedNode, attempts: number, seed: string, check: Check): Promise<void> {
   const random = new SeededRandom(`${seed}/logins`);
   const tally = { bytes: 0, served: 0 };
@@ -43,7 +43,7 @@ export async function fuzzBeforeLogin(node: WatchedNode, attempts: number, seed:
         if (heard.includes(SERVED)) tally.served++;
       }
   };
-  await round(attempts); // what runs often is compiled, which takes memory too
+  await round(attempts); // a warm-up, because JIT compilation also uses memory
   const [before, bytesBefore] = [await node.measure('reset'), tally.bytes];
   await round(attempts);
   const received = tally.bytes - bytesBefore;
@@ -69,7 +69,7 @@ export async function fuzzBeforeLogin(node: WatchedNode, attempts: number, seed:
   check((await client.admin.metadata()).brokers.length === 1, 'a user logs in afterwards');
 }
 
-/** One of them, damaged. */
+/** Returns the parts, with one of them corrupted. */
 function spoil(random: SeededRandom, parts: readonly Buffer[]): Buffer[] {
   const at = random.integer(parts.length);
   return parts.with(at, damage(random, Buffer.from(parts[at]!), random.pick(parts)));
@@ -95,7 +95,7 @@ async function overKafka(port: number, random: SeededRandom) {
   const socket = connect({ port, host: '127.0.0.1' }).on('error', () => {});
   const chunks: Buffer[] = [];
   socket.on('data', (chunk: Buffer) => chunks.push(chunk)).write(sent);
-  socket.setTimeout(200, () => socket.destroy()); // a frame that has become longer is waited for
+  socket.setTimeout(200, () => socket.destroy()); // the node may wait for the rest of a frame
   await new Promise((resolve) => socket.once('close', resolve));
   return { bytes: sent.length, heard: Buffer.concat(chunks) };
 }

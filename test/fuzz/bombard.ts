@@ -6,12 +6,12 @@ import { type KnownTopic, type ServedApi, ValidRequests } from './valid-requests
 import type { WatchedNode } from './watched-node.ts';
 
 const CONNECTIONS = 64;
-/** Frames that are made of the same valid requests. */
+/** The number of frames that are derived from one set of valid requests. */
 const ROUND = 10_000;
 const TICK_MS = 5;
 const names = ['known-0', 'known-1', 'known-2'];
 
-/** Sends so many frames, most of them damaged, over several connections. Ends early when the node has exited. */
+/** Sends `frames` frames, most of them malformed, over several connections. It stops early if the node exits. */
 export async function bombard(
   node: WatchedNode,
   { frames, seed }: { readonly frames: number; readonly seed: string },
@@ -43,7 +43,10 @@ async function attack(port: number, next: ConstructorParameters<typeof Attacker>
   clearInterval(ticks);
 }
 
-/** Makes sure that the known topics are there: a damaged request may have deleted one. `wide` partitions: another one first. */
+/**
+ * Creates the known topics, because a mutated request may have deleted one. If `wide` is set, the first topic is an
+ * additional one with that many partitions.
+ */
 export async function prepare(port: number, { wide = 0 } = {}): Promise<{ topics: KnownTopic[]; served: ServedApi[] }> {
   const conversation = await KafkaConversation.open(port);
   const sizes = [...(wide > 0 ? [['known-wide', wide] as const] : []), ...names.map((name) => [name, 2] as const)];

@@ -12,8 +12,8 @@ import { damage } from './mutations.ts';
 const { Data, Lanes } = methods;
 
 /**
- * Opens lanes with good tickets, sends a damaged frame or a damaged message in each, and leaves. Answers how many were
- * answered, and how many the node ended with a reason.
+ * Opens lanes with valid tickets, and sends one malformed frame or message in each. Returns how many got a response,
+ * and how many the node closed with an error.
  */
 export async function sendInLanes(port: number, random: SeededRandom, lanes: number) {
   const requests = validRequests(uuidToBytes((await prepare(port)).topics[0]!.topicId as Uuid));
@@ -51,7 +51,7 @@ function framed(message: Buffer): Buffer {
   return Buffer.concat([frameHeader(FrameKind.message, message.length), message]);
 }
 
-/** A frame that is cut short, or a fetch that was told to wait, gets no answer. */
+/** A truncated frame, or a fetch that waits, gets no response within this time. */
 const UNANSWERED_MS = 100;
 
 function send(transport: GrpcTransport, port: number, method: string, bytes: Buffer) {
@@ -60,7 +60,7 @@ function send(transport: GrpcTransport, port: number, method: string, bytes: Buf
     const call = openStream(transport, `127.0.0.1:${port}`, Lanes.Open, 'data', {
       message({ ticket }) {
         const socket = connect({ port, host: '127.0.0.1' });
-        socket.on('error', () => {}); // what matters is that the call ends
+        socket.on('error', () => {}); // only the end of the call matters
         socket.setTimeout(UNANSWERED_MS, () => socket.destroy());
         socket.on('data', (chunk: Buffer) => {
           heard += chunk.length;

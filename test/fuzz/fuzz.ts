@@ -21,29 +21,31 @@ interface Frames {
 }
 
 const TURN_MS_MAX = 50;
-/** For whom asks of everything at once: what grows with the square of a list takes seconds. */
+/**
+ * The limit for requests with the longest allowed lists. An algorithm that is quadratic in a list would take seconds.
+ */
 const HEAVY_TURN_MS_MAX = 500;
-/** Partitions of the topic they ask about. */
+/** The number of partitions in the topic that those requests name. */
 const WIDE = 5000;
-/** Bytes of memory for each byte received. */
+/** The limit of heap growth, in bytes per received byte. */
 export const GROWTH_MAX = 4;
 const PORTS_PER_NODE = 3;
 const HANDLED_MIN = 0.3;
-/** By then the code that runs often is compiled, which takes memory too. */
+/** The number of frames that are sent before measuring, because JIT compilation also uses memory. */
 const WARM_UP = 5000;
-/** Batches whose records were changed before the checksum was made. */
+/** The number of batches whose records are corrupted before the checksum is computed. */
 const SEALED = 1000;
-/** Lanes with one damaged frame each. */
+/** The number of lanes that get one malformed frame each. */
 const LANES = 300;
-/** Small requests that arrive together. */
+/** The number of small requests that are sent in one burst. */
 const CROWD = 50_000;
 
-/** Everything that must hold while a node is sent what no client would send. */
+/** Sends malformed input to a node, and checks everything that must remain true. */
 export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: Check): Promise<void> {
   const silent = connect({ port: node.port, host: '127.0.0.1' }).resume();
   const ticketless = connect({ port: node.port, host: '127.0.0.1' }).resume();
   ticketless.write('MLD1');
-  const idle = [silent, ticketless, connectHttp2(`http://127.0.0.1:${node.port}`)]; // gRPC's clients begin like the last
+  const idle = [silent, ticketless, connectHttp2(`http://127.0.0.1:${node.port}`)]; // an idle gRPC client
   const idleEnds = Promise.all(idle.map((connection) => once(connection, 'close')));
   const { before, tally, received, harm, records } = await sendDamagedFrames(node, { frames, seed });
   check(harm === undefined, `honest client: ${harm ?? `${records} records there and back`}`);
@@ -89,7 +91,7 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
   check(true, 'connections that say nothing are closed');
 }
 
-/** Sends the damaged frames and a crowd of small requests, while an honest client writes and reads. */
+/** Sends the malformed frames and a burst of small requests, while a well-behaved client produces and consumes. */
 async function sendDamagedFrames(node: WatchedNode, { frames, seed }: Frames) {
   const honest = await HonestClient.start(node.port);
   await bombard(node, { frames: WARM_UP, seed: `${seed}/warm-up` });
@@ -104,8 +106,8 @@ async function sendDamagedFrames(node: WatchedNode, { frames, seed }: Frames) {
 }
 
 /**
- * A virtual machine also charges a thread for the time in which its host did not run it. A turn that the frames cause is as long
- * on a second node, which gets the same frames and has the same code still to compile.
+ * On a virtual machine, a thread's CPU time includes stalls of the host. So a long event-loop iteration fails the check
+ * only if it recurs on a fresh node, which gets the same frames and still has the same code to compile.
  */
 async function checkLongestTurn(
   node: WatchedNode,
@@ -134,7 +136,7 @@ async function checkLongestTurn(
   );
 }
 
-/** What just closed is in memory for a moment longer. */
+/** Measures until the heap is below the limit, for up to 5 s. Closed connections stay in memory for a moment. */
 export async function settled(node: WatchedNode, heapBytesMax: number): Promise<Answer> {
   let answer = await node.measure('collect');
   for (let left = 20; left > 0 && answer.heapBytes >= heapBytesMax; left--) {

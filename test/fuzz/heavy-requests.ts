@@ -5,7 +5,7 @@ const variants = ['the same', 'different'] as const;
 type Variant = (typeof variants)[number];
 
 export interface HeavyRequest {
-  /** API, list, and whether its items are the same. */
+  /** Names the API, the list, and whether the list's items are equal. */
   readonly what: string;
   readonly frame: Buffer;
 }
@@ -17,12 +17,12 @@ interface Known {
 
 type Struct = Readonly<Record<string, Field>>;
 
-/** Nearly as many structs, each with a number in a list of its own, or plain numbers as a request may have. */
+/** Just below the limits of a request: for structs that each contain a list with one number, and for plain numbers. */
 const ITEMS_MAX = 14_500;
 const NUMBERS = 55_000;
 const numbers = new Set(['int32', 'int64']);
 
-/** Of each API one request for each of its lists, in which that list is as long as can be. */
+/** Returns requests for each list of each API, in which that list has the maximum length. */
 export function heavyRequests({ topics, served }: Known): HeavyRequest[] {
   return served.flatMap(({ apiKey, maxVersion: version }) => {
     const api = apiByKey(apiKey)! as Api;
@@ -102,7 +102,7 @@ class RequestMaker {
   }
 }
 
-/** What counts against the limit when one item is there, and one in each of its own lists. */
+/** Returns how many items count toward the limit for one item with one entry in each of its own lists. */
 function heavyItems(item: Field, version: number): number {
   const inner = Object.values(item.fields ?? {}).filter((field) => isIn(field, version));
   const ofLists = inner.map((field) => {

@@ -5,7 +5,7 @@ import { KafkaConversation } from '../kit/kafka-conversation.ts';
 const TOPIC = 'of-the-honest-client';
 const RECORDS = 10;
 
-/** Produces, consumes and compares, again and again, until it is told to stop or something is wrong. */
+/** Repeatedly produces, consumes and compares records, until it is stopped or finds an error. */
 export class HonestClient {
   readonly #conversation: KafkaConversation;
   readonly #topicId: TopicId;
@@ -27,7 +27,7 @@ export class HonestClient {
     return new HonestClient(conversation, created.topics[0]!.topicId as TopicId);
   }
 
-  /** Records that came back as they were sent. */
+  /** The number of records that were consumed exactly as they were produced. */
   get records(): number {
     return this.#records;
   }
@@ -36,7 +36,7 @@ export class HonestClient {
     return this.#conversation.bytesSent;
   }
 
-  /** What was wrong, if anything. */
+  /** Stops the client. Resolves to its error message, if there was an error. */
   async stop(): Promise<string | undefined> {
     this.#isStopping = true;
     const harm = await this.#work;

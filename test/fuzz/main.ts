@@ -1,12 +1,12 @@
-// Damaged Kafka requests at a live node, by the thousand, with an honest client beside them that must not notice.
+// Sends thousands of malformed Kafka requests to a real node. A well-behaved client must be unaffected.
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { fuzzBeforeLogin, LOGIN_SETTINGS } from './before-login.ts';
 import { type Check, fuzz } from './fuzz.ts';
 import { WatchedNode } from './watched-node.ts';
 
-/** Long enough for an honest client, which shares this process with all the attackers, on a busy machine. */
+/** Long enough for the well-behaved client on a busy machine, where it shares this process with the fuzzing clients. */
 const IDLE_MS = 10_000;
-/** A damaged login takes a connection of its own. */
+/** Authentication attempts are fewer than frames, because each needs its own connection. */
 const FRAMES_PER_LOGIN = 40;
 
 const { frames, seed, port, onlyLogins } = commandLine('fuzz', {

@@ -1,16 +1,16 @@
 import type { SeededRandom } from '@moldau/simulator';
 
-/** What is sent at once. */
+/** The bytes of one write. */
 export interface Attack {
   readonly bytes: Buffer;
-  /** Its size is true, so the node owes an answer or the end of the connection. */
+  /** True if the size prefix is correct, so that the node must respond or close the connection. */
   readonly isWhole: boolean;
 }
 
 const SIZE_BYTES = 4;
-/** Size, API key, version, correlation id, length of the client id, 'fuzz' and the count of tagged fields. */
+/** The size, API key, version, correlation id, client id 'fuzz' with its length, and the count of tagged fields. */
 const HEADER_BYTES = SIZE_BYTES + 10 + 'fuzz'.length + 1;
-/** Lengths and counts that code forgets to expect, in the widths they are written in. */
+/** Extreme lengths and counts, encoded as fixed-width integers and as varints. */
 const lies = [
   'ffffffff',
   '7fffffff',
@@ -46,11 +46,11 @@ const splice: Mutation = (random, frame, other) =>
 
 const mutations = [flipBits, flipBits, truncate, lie, lie, splice];
 
-/** Some bytes changed, cut off, put in their place or taken from elsewhere. */
+/** Flips bits, truncates the bytes, overwrites some with an extreme length, or splices in bytes of `other`. */
 export const damage: Mutation = (random, bytes, other) =>
   bytes.length === 0 ? bytes : mutations[random.integer(mutations.length)]!(random, bytes, other);
 
-/** Of ten frames one is left as it is, six keep a true size and header, and three may be wrong anywhere. */
+/** Of ten frames, one is unchanged, six keep a valid size and header, and three may be corrupted anywhere. */
 export function mutate(random: SeededRandom, frame: Buffer, other: Buffer): Attack {
   const draw = random.integer(10);
   if (draw === 0) return { bytes: frame, isWhole: true };

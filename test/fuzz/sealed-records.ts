@@ -8,7 +8,7 @@ import { damage } from './mutations.ts';
 const TOPIC = 'sealed-nonsense';
 const LAST = 'an honest record behind them all';
 const codecs: readonly Compression[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
-/** What a producer is told that sends nonsense. No other error: it would send the same again for ever. */
+/** The allowed errors for invalid records. A retriable error would make a producer resend them forever. */
 const refusals: readonly number[] = [Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP, Errors.MESSAGE_TOO_LARGE];
 
 export interface Sealed {
@@ -17,8 +17,8 @@ export interface Sealed {
 }
 
 /**
- * Sends batches whose records were changed before the checksum was made, as a client with a bug does. Whatever is
- * acknowledged, a reader gets past it.
+ * Sends batches whose records were corrupted before the checksum was computed, as a buggy client would. A consumer must
+ * be able to read past every batch that is acknowledged.
  */
 export async function sendSealedNonsense(port: number, random: SeededRandom, batches: number): Promise<Sealed> {
   const conversation = await KafkaConversation.open(port);
@@ -50,7 +50,7 @@ async function readToTheLast(port: number): Promise<void> {
   throw new Error('a reader does not get to the end');
 }
 
-/** Records as they are, with some bytes of them wrong, packed in any way, and a checksum that is right. */
+/** Returns a batch with corrupted records, a random codec and a valid checksum. */
 function nonsense(random: SeededRandom): Buffer {
   const sound = encodeBatch({
     records: Array.from({ length: 1 + random.integer(5) }, () => ({
@@ -68,6 +68,6 @@ function nonsense(random: SeededRandom): Buffer {
   try {
     return codec === 'none' ? batch : recompressBatch(batch, codec);
   } catch {
-    return batch; // so little is left that not even the number of records can be true
+    return batch; // too few bytes remain for the batch's record count
   }
 }

@@ -8,7 +8,7 @@ const MiB = 1024 * 1024;
 const REST_MS = 1000;
 const LANE_AND_NOISE = Buffer.concat([Buffer.from('MLD1'), Buffer.alloc(100_000, 0xa5)]);
 
-/** Callers at the wrong door, and what the log has to say of them. */
+/** Clients of the wrong protocol, and how the node's log must describe each. */
 const callers: readonly (readonly [name: string, looksLike: string, call: (port: number) => Socket])[] = [
   ['an HTTP request', 'an HTTP request', (port) => saying(port, 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n')],
   ['a TLS hello', 'a TLS hello', (port) => connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false })],
@@ -18,7 +18,9 @@ const callers: readonly (readonly [name: string, looksLike: string, call: (port:
   ['the same at the peer port', 'a lane with a ticket', (port) => saying(port + 1, LANE_AND_NOISE)],
 ];
 
-/** Each is sent away, with one line in the log that says what it looked like. Answers what was not as it should be. */
+/**
+ * Checks that the node disconnects each client, and logs one line that identifies the protocol. Returns the failures.
+ */
 export async function callAsStrangers(node: WatchedNode): Promise<string[]> {
   const faults: string[] = [];
   for (const [name, looksLike, call] of callers) {
@@ -35,7 +37,9 @@ export async function callAsStrangers(node: WatchedNode): Promise<string[]> {
   return faults;
 }
 
-/** Bytes of memory for each byte sent, while so many connections say that a large frame is coming, and send its start. */
+/**
+ * Opens connections that each announce a large frame and send only its start. Returns the heap growth per sent byte.
+ */
 export async function announceLargeFrames(node: WatchedNode, connections = 100, claimed = 90 * MiB): Promise<number> {
   const start = Buffer.alloc(64 * 1024);
   start.writeInt32BE(claimed);
@@ -50,7 +54,7 @@ export async function announceLargeFrames(node: WatchedNode, connections = 100, 
   return (holding.heapBytes - before.heapBytes) / (connections * start.length);
 }
 
-/** What requests have left behind goes in its own time, and would hide what comes meanwhile. */
+/** Waits until the heap is stable. Memory that earlier requests release later would hide new growth. */
 async function atRest(node: WatchedNode): Promise<Answer> {
   let former = await node.measure('collect');
   return await until('memory is at rest', async () => {
@@ -61,7 +65,7 @@ async function atRest(node: WatchedNode): Promise<Answer> {
   });
 }
 
-/** As many small requests as fit into a few reads, at once: nobody else may wait until all are answered. */
+/** Sends many small requests in one write. Other clients must not have to wait until the node has handled them all. */
 export async function sendAtOnce(node: WatchedNode, request: Buffer, times: number): Promise<void> {
   const socket = saying(node.port, Buffer.concat(Array.from({ length: times }, () => request)));
   let received = 0;
@@ -78,7 +82,7 @@ export async function sendAtOnce(node: WatchedNode, request: Buffer, times: numb
   socket.destroy();
 }
 
-/** Until the request is answered or refused. */
+/** Sends a request, and waits until the node responds or closes the connection. */
 export async function exchange(port: number, request: Buffer): Promise<void> {
   const socket = saying(port, request);
   await within('an answer or the end', new Promise((resolve) => socket.once('data', resolve).once('close', resolve)));
@@ -87,12 +91,12 @@ export async function exchange(port: number, request: Buffer): Promise<void> {
 
 function saying(port: number, what: string | Buffer): Socket {
   const socket = connect({ port, host: '127.0.0.1' });
-  socket.on('error', () => {}); // what matters is that it closes
+  socket.on('error', () => {}); // only the close event matters
   socket.write(what);
   return socket;
 }
 
-/** Answers the port it came from. */
+/** Waits until the connection is closed, and returns its local port. */
 async function closed(socket: Socket): Promise<number> {
   let from = 0;
   socket.on('error', () => {});

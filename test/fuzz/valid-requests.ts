@@ -2,7 +2,7 @@ import { type Api, apiByKey, type Field, isIn, isNullableIn, requestFrame } from
 import { encodeBatch } from '@moldau/records';
 import type { SeededRandom } from '@moldau/simulator';
 
-/** Topics that stay: requests that name them get further than to 'unknown topic'. */
+/** A topic that exists, so that requests that name it get past UNKNOWN_TOPIC_OR_PARTITION. */
 export interface KnownTopic {
   readonly name: string;
   readonly topicId: string;
@@ -16,14 +16,17 @@ export interface ServedApi {
 
 const settings = ['retention.ms', 'cleanup.policy', 'max.message.bytes', 'no.such.setting'];
 const values = ['-1', '1000', 'compact', 'delete', ''];
-/** Created and deleted by chance, unlike the known ones. */
+/** Topic names that the requests create and delete at random, unlike the known topics. */
 const passing = ['passing-0', 'passing-1', 'passing-2', '', 'not a/legal name'];
-/** What a request waits for or how much it makes: small, because a request may well ask for hours and thousands. */
+/**
+ * Fields that set a wait or a size. They stay small, because a valid request could wait for hours or create thousands
+ * of partitions.
+ */
 const modest = /^(?:numPartitions|count|replicationFactor|partition|partitionIndex|index|partitions)$|(?:Ms|Bytes)$/;
 const numbers = [-1, 0, 1, 2, 100, 2 ** 31 - 1];
 const ITEMS_MAX = 3;
 
-/** Requests as their schemas have them, with values that make sense often enough to be worked on. */
+/** Generates requests that follow their schemas, with values that are often plausible enough to be processed. */
 export class ValidRequests {
   readonly #random: SeededRandom;
   readonly #topics: readonly KnownTopic[];
@@ -33,11 +36,11 @@ export class ValidRequests {
     this.#topics = topics;
   }
 
-  /** One frame for each version of each API. */
+  /** Returns one frame for each version of each API. */
   ofEach(served: readonly ServedApi[]): Buffer[] {
     return served.flatMap(({ apiKey, minVersion, maxVersion }) => {
       const api = apiByKey(apiKey)!;
-      const first = Math.max(minVersion, api.versions.min); // Produce 0 to 2 are advertised and refused
+      const first = Math.max(minVersion, api.versions.min); // Produce 0 to 2 are advertised but rejected
       return Array.from({ length: maxVersion - first + 1 }, (_, i) => this.#frame(api, first + i));
     });
   }

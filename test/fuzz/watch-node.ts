@@ -1,17 +1,19 @@
-// Loaded into the node before its own code: measures it from inside and tells when asked. Changes nothing in it.
+// The node loads this module before its own code. It measures the process and reports on request, and changes nothing.
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 import { PerformanceObserver } from 'node:perf_hooks';
 import type { Answer, Question } from './watched-node.ts';
 
-/** Samples come once a turn of the loop, or after this long where turns are shorter: so much may a figure be too large. */
+/**
+ * A sample is taken once per event-loop iteration, but at most this often. A measurement can be too large by this much.
+ */
 const SAMPLE_MS = 1;
 
 const none = { ms: 0, kernelMs: 0, began: 0, ended: 0 };
 let used = process.threadCpuUsage();
 let usedAt = performance.now();
 let longest = none;
-/** Pauses of the longest turn; they are told of after it. */
+/** The GC pauses of the longest iteration. The observer reports them after that iteration. */
 let collecting = 0;
 
 setInterval(sample, SAMPLE_MS).unref();
@@ -35,7 +37,7 @@ new PerformanceObserver((list) => {
   }
 }).observe({ entryTypes: ['gc'] });
 
-/** Of open connections. The node reads from them through sockets of its own, so the accepted ones count nothing. */
+/** The handles of open connections. The node reads through its own sockets, so the accepted sockets count no bytes. */
 const handles = new Set<{ readonly bytesRead: number }>();
 
 subscribe('net.server.socket', (message) => {
@@ -47,7 +49,7 @@ subscribe('net.server.socket', (message) => {
 
 process.on('message', (question: Question) => {
   sample();
-  if (question !== 'peek') gc!(); // not the node's own doing, so not counted
+  if (question !== 'peek') gc!(); // not the node's own work, so it is not measured
   used = process.threadCpuUsage();
   usedAt = performance.now();
   const { heapUsed, external } = process.memoryUsage();
@@ -61,5 +63,5 @@ process.on('message', (question: Question) => {
   longest = none;
   collecting = 0;
 });
-process.on('disconnect', () => process.exit()); // whoever watched is gone
+process.on('disconnect', () => process.exit()); // the parent process has exited
 process.channel!.unref();

@@ -5,39 +5,45 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { until } from '../kit/until.ts';
 
-/** `forget`: the longest turn is counted anew from here. `glance`: no garbage is collected first. */
+/**
+ * `collect` runs the garbage collector before measuring, and `peek` does not. `reset` collects, and then restarts the
+ * search for the longest iteration.
+ */
 export type Question = 'collect' | 'reset' | 'peek';
 
 export interface Answer {
-  /** What is alive after a full collection. */
+  /** The heap and external memory in use. */
   readonly heapBytes: number;
-  /** CPU time of all threads since the start. */
+  /** The CPU time of all threads since the start. */
   readonly cpuMs: number;
-  /** The most resident memory that the process has had. */
+  /** The peak resident memory of the process. */
   readonly peakBytes: number;
-  /** Bytes that have come through each open connection. */
+  /** The bytes received on each open connection. */
   readonly received: readonly number[];
-  /** The longest turn of the loop: CPU time of its thread alone, so what others on this machine do does not count. */
+  /**
+   * The longest event-loop iteration. It is measured in CPU time of the main thread, so other processes do not affect
+   * it.
+   */
   readonly iteration: {
     readonly ms: number;
-    /** Of it in the kernel. */
+    /** The part of `ms` that was spent in the kernel. */
     readonly kernelMs: number;
-    /** Pauses to collect garbage, as a clock sees them. */
+    /** The GC pauses, in wall-clock time. */
     readonly collectingMs: number;
   };
 }
 
 export interface LogLine {
-  /** As pino numbers them: 40 warns, 50 is an error. */
+  /** pino's numeric level: 40 is a warning, and 50 is an error. */
   readonly level: number;
   readonly time: number;
   readonly msg: string;
 }
 
 export interface ProcessLimits {
-  /** `ulimit -n` */
+  /** The limit of open files, as in `ulimit -n`. */
   readonly descriptors?: number;
-  /** Of V8's heap, as it would derive it from the memory of a container. */
+  /** The limit of V8's heap, which V8 would otherwise derive from a container's memory. */
   readonly heapMegabytes?: number;
 }
 
@@ -45,7 +51,7 @@ const ERROR = 50;
 const entrance = join(import.meta.dirname, '../../packages/server/src/main.ts');
 const watcher = join(import.meta.dirname, 'watch-node.ts');
 
-/** A single node as its own process, watched from inside. */
+/** A single node in its own process, instrumented by watch-node.ts. */
 export class WatchedNode {
   readonly port: number;
   readonly sets: readonly string[];
@@ -58,12 +64,12 @@ export class WatchedNode {
     this.sets = sets;
     const log = openSync(this.#logFile, 'a');
     const settings = [
-      `node.id=${port}`, // so large that no request means it by chance
+      `node.id=${port}`, // large, so that no random request matches it
       `listeners=PLAINTEXT://127.0.0.1:${port}`,
       `log.dirs=${join(this.directory, 'data')}`,
       ...sets,
     ];
-    const flags = ['--max-semi-space-size=4', '--expose-gc']; // the first as in production
+    const flags = ['--max-semi-space-size=4', '--expose-gc']; // the first flag is also used in production
     if (heapMegabytes !== undefined) flags.push(`--max-old-space-size=${heapMegabytes}`);
     const options = [...flags, '--import', watcher, entrance, ...settings.flatMap((set) => ['--set', set])];
     const shell = descriptors === undefined ? [] : ['sh', '-c', `ulimit -n ${descriptors} && exec "$@"`, 'sh'];
@@ -72,7 +78,7 @@ export class WatchedNode {
     closeSync(log);
   }
 
-  /** `port` and the two after it have to be free. */
+  /** `port` and the two ports after it must be free. */
   static async start(port: number, sets: readonly string[] = [], limits: ProcessLimits = {}): Promise<WatchedNode> {
     const node = new WatchedNode(port, sets, limits);
     const isReady = async () => {
@@ -101,13 +107,13 @@ export class WatchedNode {
     return this.logText.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line) as LogLine] : []));
   }
 
-  /** Errors, and what the runtime itself had to say: a stack is no line of the log. */
+  /** The logged errors, and any output of the runtime that is not a log line, such as a stack trace. */
   get complaints(): string[] {
     const lines = this.logText.split('\n').filter((line) => line !== '');
     return lines.filter((line) => !line.startsWith('{') || (JSON.parse(line) as LogLine).level >= ERROR);
   }
 
-  /** The directory is kept when somebody should look at it. */
+  /** `keep` leaves the node's directory for inspection. */
   async stop({ keep }: { readonly keep: boolean }): Promise<void> {
     if (!this.hasExited) {
       this.#process.kill('SIGKILL');

@@ -4,20 +4,20 @@ import { newAuthority, newCertificate } from '../../packages/cli/src/secure/cert
 
 /** Paths of PEM files. */
 export interface Issued {
-  /** The key and the certificate together, for `ssl.keystore.location` with `ssl.keystore.type=PEM`. */
+  /** The key and the certificate in one file, for `ssl.keystore.location` with `ssl.keystore.type=PEM`. */
   readonly keystore: string;
   readonly key: string;
   readonly certificate: string;
 }
 
 export interface Authority {
-  /** Its certificate, for `ssl.truststore.location`. */
+  /** The CA certificate, for `ssl.truststore.location`. */
   readonly file: string;
-  /** For `User:CN=NAME`, good on this machine for 60 days unless said otherwise. Replaces the files of that name. */
-  issue(wanted: { readonly name: string; readonly hosts?: readonly string[]; readonly days?: number }): Issued;
+  /** Issues a certificate for `User:CN=NAME`, by default for localhost and 60 days. It replaces files of that name. */
+  issue(options: { readonly name: string; readonly hosts?: readonly string[]; readonly days?: number }): Issued;
 }
 
-/** A new authority, which writes into `directory`. */
+/** Creates a certificate authority that writes its files into `directory`. */
 export function makeAuthority(directory: string, name = 'authority'): Authority {
   mkdirSync(directory, { recursive: true });
   const write = (file: string, text: string) => {

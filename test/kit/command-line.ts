@@ -3,8 +3,8 @@ import yargs, { type Options } from 'yargs';
 const EXIT_USAGE = 64;
 
 /**
- * What `npm run COMMAND` was given: options, and `words` without dashes in `_`. Answers `--help`, and what makes no sense
- * in one line.
+ * Parses the arguments of `npm run COMMAND`. `words` are the allowed positional arguments, which are returned in `_`.
+ * It handles `--help`, and exits with a one-line message if the arguments are invalid.
  */
 export function commandLine<const Named extends Readonly<Record<string, Options>>>(
   command: string,
@@ -21,15 +21,15 @@ export function commandLine<const Named extends Readonly<Record<string, Options>
       const unknown = given._.find((word) => !words.includes(String(word)));
       if (unknown !== undefined) throw new Error(`Unknown argument: ${unknown}`);
       const wrong = Object.keys(options).find((name) => Number.isNaN(given[name]));
-      if (wrong !== undefined) throw new Error(`--${wrong}: a number is wanted`);
+      if (wrong !== undefined) throw new Error(`--${wrong} must be a number`);
       return true;
     })
-    .fail((message) => exitWithUsageError(`${message}; npm run ${command} -- --help tells what there is`))
+    .fail((message) => exitWithUsageError(`${message}; see npm run ${command} -- --help`))
     .parseSync();
 }
 
-/** Ends the command: its user has to say something else. */
-export function exitWithUsageError(what: string): never {
-  process.stderr.write(`${what}\n`);
+/** Prints the message and exits with the status for invalid usage. */
+export function exitWithUsageError(message: string): never {
+  process.stderr.write(`${message}\n`);
   process.exit(EXIT_USAGE);
 }

@@ -8,15 +8,15 @@ const INSTALL_TIMEOUT_MS = 900_000;
 
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'moldau', 'conformance');
 
-/** Those somebody has asked for in this run. */
+/** The cached folders that this process has requested, by path. */
 const folders = new Map<string, Promise<string>>();
 
-/** One at a time: the package manager lets nobody else in. */
+/** Serializes the installations, because apt holds a lock. */
 let debian: Promise<unknown> = Promise.resolve();
 
-/** Installs Debian packages (a name, or several with spaces between), as root, unless the program they bring runs already. */
+/** Installs the space-separated Debian packages, unless `program` already runs. The installation needs root. */
 export function debianPackage(names: string, program: string, ...options: string[]): Promise<void> {
-  const turn = debian.then(async () => {
+  const installation = debian.then(async () => {
     if (await runs(program, options)) return;
     if (process.getuid?.() !== 0) throw new Error(`${program} is missing: apt-get install ${names}`);
     const env = { DEBIAN_FRONTEND: 'noninteractive' };
@@ -24,13 +24,13 @@ export function debianPackage(names: string, program: string, ...options: string
     const command = ['install', '-q', '-y', '--no-install-recommends', ...names.split(' ')];
     await runProgram('apt-get', command, { timeoutMs: INSTALL_TIMEOUT_MS, env });
   });
-  debian = turn.catch(() => {});
-  return turn;
+  debian = installation.catch(() => {});
+  return installation;
 }
 
 /**
- * A folder of the user's cache that `fill` filled once, whole or not at all. Its name must say everything about what is
- * in it, versions too.
+ * Returns a folder in the user's cache. If it is missing, `fill` fills it first, atomically. The name must identify
+ * the contents completely, including versions.
  */
 export function cachedFolder(name: string, fill: (folder: string) => Promise<unknown>): Promise<string> {
   const folder = join(cache, name);
@@ -48,12 +48,12 @@ async function fillOnce(folder: string, fill: (folder: string) => Promise<unknow
     renameSync(fresh, folder);
   } catch (error) {
     rmSync(fresh, { recursive: true, force: true });
-    if (!existsSync(folder)) throw error; // else somebody else was quicker
+    if (!existsSync(folder)) throw error; // if it exists, another process has filled it first
   }
   return folder;
 }
 
-/** A Python environment of its own with one package of the Python Package Index, `name==version`; returns its folder. */
+/** Installs one Python package, `name==version`, into its own virtual environment, and returns that folder. */
 export async function pythonPackage(requirement: string): Promise<string> {
   await debianPackage('python3-venv', 'python3', '-c', 'import ensurepip, venv');
   return await cachedFolder(requirement.replaceAll(/[^\w.]+/g, '-'), async (fresh) => {
@@ -62,7 +62,7 @@ export async function pythonPackage(requirement: string): Promise<string> {
   });
 }
 
-/** A cached folder with the runtime dependencies of a Maven project, and a JDK to run them. */
+/** Installs a JDK, and returns a cached folder with the runtime dependencies of a Maven project. */
 export async function mavenJars(name: string, pom: string): Promise<string> {
   await debianPackage('default-jdk-headless', 'javac', '-version');
   return await cachedFolder(name, async (fresh) => {
@@ -72,7 +72,7 @@ export async function mavenJars(name: string, pom: string): Promise<string> {
   });
 }
 
-/** Runs an installer, bounded in time. */
+/** Runs an installer with a timeout. */
 export function install(program: string, options: readonly string[], env?: NodeJS.ProcessEnv): Promise<Buffer> {
   return runProgram(program, options, { timeoutMs: INSTALL_TIMEOUT_MS, ...(env && { env }) });
 }

@@ -13,17 +13,17 @@ import {
 } from '@moldau/kafka-protocol';
 import { within } from './until.ts';
 
-/** One request after the other over a connection of its own, as a well-behaved client does it. */
+/** A connection that sends Kafka requests one at a time, as a well-behaved client does. */
 export class KafkaConversation {
   readonly #socket: Socket;
   #correlationId = 0;
 
   private constructor(socket: Socket) {
     this.#socket = socket;
-    socket.on('error', () => {}); // shows as an answer that does not come
+    socket.on('error', () => {}); // a pending request fails when the connection closes
   }
 
-  /** Speaks TLS if it is given the file of an `authority`. */
+  /** Uses TLS if `authority`, the path of a CA certificate, is given. */
   static async open(port: number, authority?: string): Promise<KafkaConversation> {
     const address = { port, host: '127.0.0.1', noDelay: true };
     const socket = authority === undefined ? connect(address) : connectTls({ ...address, ca: readFileSync(authority) });
@@ -31,7 +31,7 @@ export class KafkaConversation {
     return new KafkaConversation(socket);
   }
 
-  /** Rejects when the connection is closed instead of an answer. `meanwhile`: done when the answer has begun, and is not read. */
+  /** Rejects if the connection closes first. `meanwhile` runs once the response starts to arrive, before it is read. */
   async request<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
@@ -48,7 +48,7 @@ export class KafkaConversation {
     }
     const frame = await within(`the answer to ${name}`, this.#frame());
     const { correlationId, bodyAt } = readResponseHeader(api, version, frame, 4);
-    if (correlationId !== header.correlationId) throw new Error(`${name} was given the answer to another request`);
+    if (correlationId !== header.correlationId) throw new Error(`${name} received the response to another request`);
     // biome-ignore lint/suspicious/noExplicitAny: as above
     return decodeResponse(api as any, version, frame, bodyAt) as ResponseOf<Name>;
   }
@@ -71,7 +71,7 @@ export class KafkaConversation {
         if (bytes >= 4 && bytes >= 4 + Buffer.concat(chunks, 4).readInt32BE(0))
           finish(() => resolve(Buffer.concat(chunks)));
       };
-      const closed = () => finish(() => reject(new Error('the node closed the connection of an honest client')));
+      const closed = () => finish(() => reject(new Error('the node closed the connection instead of responding')));
       const finish = (how: () => void) => {
         this.#socket.off('data', take);
         this.#socket.off('close', closed);

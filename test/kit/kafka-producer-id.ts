@@ -4,14 +4,17 @@ import { until } from './until.ts';
 
 const NEWEST_SERVED = 5;
 
-/** A producer as its requests name it. */
+/** The fields that identify a transactional producer in its requests. */
 export interface NamedProducer {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
-/** Begins a transactional producer in Kafka's protocol, asking the node at `port` for the way. The caller closes `coordinator`. */
+/**
+ * Initializes a transactional producer through the Kafka protocol. It finds the coordinator through the node at `port`.
+ * The caller must close `coordinator`.
+ */
 export async function kafkaProducerId(
   port: number,
   transactionalId: string,

@@ -6,14 +6,14 @@ import { kafkaProducerId } from './kafka-producer-id.ts';
 import { until } from './until.ts';
 
 const HOUR_MS = 3_600_000;
-/** The newest Produce whose producer has to announce its partitions itself. */
+/** The newest Produce version in which a producer must add its partitions to the transaction explicitly. */
 const ANNOUNCING = 11;
 const BROKER = 4;
 const [SET, DELETE] = [0, 1];
 
 /**
- * Makes a topic whose first record is an hour old, and belongs to a transaction that no coordinator knows. Only a cluster that
- * does not verify lets such a record in, so verification is off meanwhile.
+ * Creates a topic with a hanging transaction: its first record is an hour old, and no coordinator knows about it.
+ * Transaction verification (KIP-890) would reject that record, so it is disabled for the write.
  */
 export async function leaveHanging(bootstrap: string, topic: string): Promise<void> {
   await using client = await connect({ bootstrap });
@@ -34,7 +34,7 @@ export async function leaveHanging(bootstrap: string, topic: string): Promise<vo
   const leader = await KafkaConversation.open(port);
   try {
     await changeVerification(leader, SET);
-    await until('the leader takes a record that nobody announced', async () => {
+    await until('the leader accepts a record outside any known transaction', async () => {
       const { responses } = await leader.request('produce', request, ANNOUNCING);
       return responses[0]!.partitionResponses[0]!.errorCode === Errors.NONE;
     });
@@ -48,5 +48,5 @@ async function changeVerification(node: KafkaConversation, configOperation: numb
   const configs = [{ name: 'transaction.partition.verification.enable', configOperation, value: 'false' }];
   const resources = [{ resourceType: BROKER, resourceName: '', configs }];
   const { responses } = await node.request('incrementalAlterConfigs', { resources, validateOnly: false });
-  if (responses[0]!.errorCode !== Errors.NONE) throw new Error(`verification stays: ${responses[0]!.errorMessage}`);
+  if (responses[0]!.errorCode !== Errors.NONE) throw new Error(`cannot change verification: ${responses[0]!.errorMessage}`);
 }

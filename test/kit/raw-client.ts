@@ -12,7 +12,7 @@ import {
 } from '@moldau/kafka-protocol';
 import type { ClientExchange } from '@moldau/security';
 
-/** A connection to Kafka's port that sends what it is told, in turn or not. */
+/** A connection to the Kafka port that can send any bytes in any order. */
 export class RawClient implements Disposable {
   readonly closed: Promise<void>;
   readonly #socket: Socket;
@@ -34,7 +34,7 @@ export class RawClient implements Disposable {
     this.#socket.write(Buffer.concat(parts));
   }
 
-  /** What follows the size of the next frame; 'closed' where none comes. */
+  /** Resolves to the next frame without its size prefix, or to 'closed' if the connection closes first. */
   async frame(): Promise<Buffer | 'closed'> {
     while (this.#received.length < 4 || this.#received.length < 4 + this.#received.readInt32BE(0)) {
       if (this.#socket.closed) return 'closed';
@@ -62,7 +62,7 @@ export class RawClient implements Disposable {
     return this.response(name, version);
   }
 
-  /** Resolves to the last answer. */
+  /** Runs a SASL exchange, and resolves to its last response. */
   async logIn(exchange: ClientExchange) {
     const handshake = await this.request('saslHandshake', { mechanism: exchange.mechanism });
     if (handshake === 'closed' || handshake.errorCode !== 0) return handshake;
@@ -74,7 +74,7 @@ export class RawClient implements Disposable {
     }
   }
 
-  /** The topics that its user may see. */
+  /** Lists the topics that the connection's principal may describe. */
   async topics(): Promise<(string | null)[] | 'closed'> {
     const answer = await this.request('metadata', ALL_TOPICS);
     return answer === 'closed' ? answer : answer.topics.map(({ name }) => name);

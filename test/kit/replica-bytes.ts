@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { until } from './until.ts';
 
-/** Knows where each node keeps its partitions. */
+/** Provides the data directory of each node. */
 interface Directories {
   node(id: number): { readonly dir: string };
 }
 
 const LENGTH_AT = 8;
-/** Base offset and length stand before what the length counts. */
+/** The size of a batch's base offset and length fields, which the length does not include. */
 const FRAME = 12;
 
 /**
@@ -36,8 +36,8 @@ export async function compareReplicas(cluster: Directories, client: Cluster, top
 }
 
 /**
- * Resolves to what the leaders tell once every replica of every partition is in sync. The set and the high watermark come from
- * one answer: a node that was cut off still shows the sets of before in its metadata.
+ * Waits until all replicas of all partitions are in sync, and resolves to the leaders' descriptions. The ISR and the high
+ * watermark come from the same response, because a node that was isolated may still have an old ISR in its metadata.
  */
 export async function inSync(client: Cluster, topic: string) {
   return until(`all replicas of ${topic} are in sync`, async () => {
@@ -53,7 +53,7 @@ export async function inSync(client: Cluster, topic: string) {
   });
 }
 
-/** The batches of a replica, one after the other, whatever its segments. */
+/** Returns a replica's batches below the high watermark, concatenated across its segments. */
 function bytesBelow(directory: string, highWatermark: number): Buffer {
   const segments = readdirSync(directory).filter((name) => name.endsWith('.log'));
   const bytes = Buffer.concat(segments.sort().map((name) => readFileSync(join(directory, name))));

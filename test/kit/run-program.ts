@@ -6,7 +6,7 @@ interface RunOptions extends Pick<SpawnOptions, 'cwd' | 'uid' | 'gid'> {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** Resolves to what the program printed. Throws with the end of what it said when it fails or takes too long. */
+/** Resolves to the standard output. If the program fails or times out, the error has the end of its standard error. */
 export function runProgram(
   program: string,
   options: readonly string[],
@@ -26,7 +26,7 @@ export function runProgram(
     child.stderr.on('data', (chunk: Buffer) => {
       said = `${said}${chunk}`.slice(-2000);
     });
-    child.stdin.on('error', () => {}); // it ended before it read all; its exit code tells
+    child.stdin.on('error', () => {}); // the program exited early, and its exit code is reported
     child.stdin.end(input);
     child.on('error', reject);
     child.on('close', (code, signal) => {

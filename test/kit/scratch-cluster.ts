@@ -9,20 +9,20 @@ export interface ScratchNode {
   readonly pid: number;
   readonly client: string;
   readonly http: string;
-  /** Holds its partitions as Kafka's directories. */
+  /** The node's data directory, with one folder per partition. */
   readonly dir: string;
 }
 
-interface Surroundings {
-  /** Of the first node; 0 takes free ones. */
+interface LaunchOptions {
+  /** The port of the first node. 0 selects free ports. */
   readonly port?: number;
-  /** Of the nodes, beside that of this process. */
+  /** Environment variables for the nodes, in addition to those of this process. */
   readonly env?: NodeJS.ProcessEnv;
 }
 
 const moldau = join(import.meta.dirname, '../../node_modules/.bin/moldau');
 
-/** Within a short life: a snapshot of the metadata, and crashed members that are missed. */
+/** These settings let even a short test see a metadata snapshot and the expiry of a crashed member's session. */
 const SETTINGS = [
   'metadata.log.max.record.bytes.between.snapshots=10000',
   'group.consumer.min.session.timeout.ms=6000',
@@ -31,7 +31,7 @@ const SETTINGS = [
   'group.consumer.heartbeat.interval.ms=1000',
 ].flatMap((setting) => ['--set', setting]);
 
-/** Real nodes, three unless told otherwise, on free ports and in a temporary directory, by the command that everybody uses. */
+/** A cluster that `moldau up` starts on free ports in a temporary directory. It has three nodes by default. */
 export class ScratchCluster {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-conformance-'));
   readonly #up: ChildProcess;
@@ -48,10 +48,10 @@ export class ScratchCluster {
     const words = ['up', '--port', String(port), '--dir', this.directory, ...options];
     this.#up = spawn(moldau, words, { stdio: ['ignore', 'pipe', 'inherit'], env: this.#env });
     this.#gone = new Promise((resolve) => this.#up.once('exit', () => resolve()));
-    process.once('exit', () => this.#up.kill()); // after an error nobody else would
+    process.once('exit', () => this.#up.kill()); // in case an error skips stop()
   }
 
-  /** `options` are those of `moldau up`; `prepare` sees the directory before it. */
+  /** `options` are passed to `moldau up`. `prepare` is called with the directory before the nodes start. */
   static async start(
     options: readonly string[] = SETTINGS,
     prepare: (directory: string) => void = () => {},
@@ -72,14 +72,14 @@ export class ScratchCluster {
     return this.nodes.map(({ client }) => client).join();
   }
 
-  /** Writes a file that goes with the cluster; returns its path. */
+  /** Writes a file into the cluster's directory, and returns its path. */
   file(name: string, content: string): string {
     const path = join(this.directory, name);
     writeFileSync(path, content);
     return path;
   }
 
-  /** `moldau …` about this cluster. */
+  /** Runs a `moldau` command with this cluster's `--dir`. */
   async command(...options: string[]): Promise<void> {
     const child = spawn(moldau, [...options, '--dir', this.directory], {
       stdio: ['ignore', 'ignore', 'inherit'],
@@ -89,7 +89,7 @@ export class ScratchCluster {
     if (code !== 0) throw new Error(`moldau ${options.join(' ')}: exit ${code}`);
   }
 
-  /** Leaves its files, logs of the nodes too, where somebody wants to look into them. */
+  /** `keep` leaves the data and the logs of the nodes for inspection. */
   async stop({ keep = false } = {}): Promise<void> {
     this.#up.kill('SIGTERM');
     await this.#gone;

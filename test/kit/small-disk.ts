@@ -5,17 +5,17 @@ import { Skipped } from './skipped.ts';
 
 const SHRINK_ATTEMPTS = 20;
 
-/** A disk for one node alone, small enough to be filled, and in memory. */
+/** A tmpfs for one node's data directory, small enough for a test to fill. */
 export class SmallDisk {
   readonly #path: string;
 
-  /** For a node that has not been started yet. Throws a Skipped where we may not mount. */
+  /** Call this before the node starts. Throws `Skipped` if this process is not allowed to mount. */
   constructor(cluster: { readonly directory: string }, node: number, megabytes: number) {
     this.#path = join(cluster.directory, `node-${node}`);
     mkdirSync(this.#path);
     const { error, status } = spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${megabytes}m`, 'tmpfs', this.#path]);
-    if (error !== undefined || status !== 0) throw new Skipped('needs root who may mount');
-    process.once('exit', this.remove); // whatever ends us
+    if (error !== undefined || status !== 0) throw new Skipped('needs root with permission to mount');
+    process.once('exit', this.remove); // also after an error
   }
 
   grow(megabytes: number): void {
@@ -23,18 +23,18 @@ export class SmallDisk {
     if (said !== '') throw new Error(`mount: ${said}`);
   }
 
-  /** Leaves room for so much more. */
+  /** Shrinks the disk until only `kilobytes` are free. */
   shrink(kilobytes: number): void {
     let said = '';
     for (let attempt = 0; attempt < SHRINK_ATTEMPTS; attempt++) {
       const { blocks, bfree, bsize } = statfsSync(this.#path);
       said = this.#resize(((blocks - bfree) * bsize) / 1024 + kilobytes);
-      if (said === '') return; // else its node had written more meanwhile
+      if (said === '') return; // otherwise the node has written more since statfs
     }
     throw new Error(`mount: ${said}`);
   }
 
-  /** Does what needs more room than a node has: to undo writes, older ones may have to be written again. */
+  /** Doubles the disk while `work` runs. Undoing writes can need extra space, because older data is written again. */
   withRoom<T>(work: () => T): T {
     const { blocks, bsize } = statfsSync(this.#path);
     const kilobytes = (blocks * bsize) / 1024;
@@ -50,7 +50,7 @@ export class SmallDisk {
     return statfsSync(this.#path).bfree === 0;
   }
 
-  /** Puts the files where the disk was mounted, for whoever looks into them. No node may run on it. */
+  /** Unmounts the disk, and leaves a copy of its files at the same path. The node must be stopped. */
   keep(): void {
     const copy = `${this.#path}.copy`;
     cpSync(this.#path, copy, { recursive: true });
@@ -58,13 +58,13 @@ export class SmallDisk {
     renameSync(copy, this.#path);
   }
 
-  /** Its node may still run, and will not notice. */
+  /** Unmounts lazily, so the node may still be running. */
   readonly remove = (): void => {
     process.off('exit', this.remove);
     spawnSync('umount', ['--lazy', this.#path]);
   };
 
-  /** Answers what is wrong, or nothing. */
+  /** Returns the error of `mount`, or an empty string on success. */
   #resize(kilobytes: number): string {
     const options = ['-o', `remount,size=${kilobytes}k`, this.#path];
     const { status, stderr } = spawnSync('mount', options, { encoding: 'utf8' });

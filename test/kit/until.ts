@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const POLL_MS = 50;
-/** Far beyond what any of it takes: a loaded machine is slow, and only a hang should fail here. */
+/** Much longer than any wait needs, so that only a hang fails, even on a loaded machine. */
 const PATIENCE_MS = 90_000;
 
-/** Resolves to the first truthy answer. What `condition` throws means "not yet", and is told if it stays so. */
+/** Polls `condition`, and resolves to its first truthy result. An exception is retried, and is reported on timeout. */
 export async function until<Answer>(
   what: string,
   condition: () => Answer | Promise<Answer>,
@@ -23,16 +23,16 @@ export async function until<Answer>(
     await sleep(pollMs);
   }
   const why = last instanceof Error ? `: ${last.message}` : '';
-  throw new Error(`waited ${patienceMs / 1000} s in vain until ${what}${why}`);
+  throw new Error(`timed out after ${patienceMs / 1000} s waiting until ${what}${why}`);
 }
 
-/** Throws when `work` is not done in time: nothing in these tests may wait for ever. */
+/** Throws if `work` does not finish in time, so that no test waits forever. */
 export async function within<Result>(what: string, work: Promise<Result>, patienceMs = PATIENCE_MS): Promise<Result> {
   const over = new AbortController();
   const late = sleep(patienceMs, undefined, { signal: over.signal }).then(() => {
     throw new Error(`${what}: not done after ${patienceMs / 1000} s`);
   });
-  late.catch(() => {}); // aborted, when the work was in time
+  late.catch(() => {}); // the timer is aborted when the work finishes in time
   try {
     return await Promise.race([work, late]);
   } finally {

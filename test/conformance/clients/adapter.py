@@ -1,4 +1,4 @@
-"""Reads one call a line, answers with a line: what adapter-session.ts speaks."""
+"""Implements the line protocol of adapter-session.ts: one call per line, and one response line for each."""
 import base64
 import json
 import os
@@ -14,7 +14,7 @@ def to_text(data):
 
 
 def sent(record):
-    """A record's parts as clients take them."""
+    """Returns a record's key, value, headers and timestamp in the types that the clients accept."""
     headers = [(name, from_text(value)) for name, value in record["headers"]]
     return from_text(record["key"]), from_text(record["value"]), headers, record.get("timestamp")
 
@@ -31,13 +31,13 @@ def read(partition, offset, timestamp, key, value, headers):
 
 
 def serve(session):
-    """Answers with the methods of `session`. Whatever libraries print goes to stderr."""
+    """Dispatches each call to a method of `session`. Whatever libraries print goes to stderr."""
     answers = os.fdopen(os.dup(1), "w", buffering=1)
     os.dup2(2, 1)
     for line in sys.stdin:
         name, *arguments = json.loads(line)
         try:
             answer = {"result": getattr(session, name)(*arguments)}
-        except Exception as error:  # whatever it is, the caller shows it
+        except Exception as error:  # the caller reports every error
             answer = {"error": f"{type(error).__name__}: {error}"}
         answers.write(json.dumps(answer) + "\n")

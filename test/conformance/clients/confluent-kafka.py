@@ -67,7 +67,7 @@ class Session:
         return self.failed[before:]
 
     def endPour(self):
-        self.pouring.poll(2)  # until the last statistics are out
+        self.pouring.poll(2)  # waits for the final statistics
         return {"failed": len(self.failed), "retries": self.transmitted - self.poured}
 
     def note_failure(self, error, message):
@@ -75,7 +75,7 @@ class Session:
             self.failed.append(int(message.value()))
 
     def keep_statistics(self, text):
-        self.transmitted = json.loads(text)["txmsgs"]  # once more for each time a record is sent
+        self.transmitted = json.loads(text)["txmsgs"]  # counts each retry of a record too
 
     def consume(self, topic, partition, count):
         self.consumer.assign([TopicPartition(topic, partition, 0)])

@@ -33,7 +33,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.internals.Exit;
 
-/** Reads one call a line, answers with a line: what adapter-session.ts speaks. Also runs Kafka's tools, in this process. */
+/** Implements the line protocol of adapter-session.ts. It also runs Kafka's tools inside this process. */
 class JavaClient {
     static final ObjectMapper json = new ObjectMapper();
     static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -42,7 +42,7 @@ class JavaClient {
     final Admin admin;
     final KafkaConsumer<byte[], byte[]> consumer;
     KafkaProducer<byte[], byte[]> pouring;
-    /** Numbers given up. */
+    /** The numbers of the records whose delivery failed. */
     final ConcurrentLinkedQueue<Integer> failed = new ConcurrentLinkedQueue<>();
 
     JavaClient(String bootstrap) {
@@ -114,7 +114,7 @@ class JavaClient {
     }
 
     Object produce(String topic, String codec, JsonNode records) throws Exception {
-        // Long enough to fill batches, however slowly this machine begins.
+        // linger.ms is long enough to fill batches, even when the JVM starts slowly.
         Map<String, Object> settings =
             Map.of("bootstrap.servers", bootstrap, "compression.type", codec, "linger.ms", 100);
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -191,7 +191,7 @@ class JavaClient {
         return places;
     }
 
-    /** Bytes become base64 by themselves. */
+    /** Jackson encodes byte arrays as base64. */
     record Read(int partition, long offset, long timestamp, byte[] key, byte[] value, List<Object> headers) {}
 
     static byte[] bytes(JsonNode text) {
@@ -202,7 +202,10 @@ class JavaClient {
         return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 
-    /** `["tool", class, arguments, input]`: what it printed until it wanted to exit, and its code. */
+    /**
+     * Handles `["tool", class, arguments, input]`. Returns the tool's exit code, and its output until it first tried to
+     * exit.
+     */
     static Object runTool(JsonNode call) throws Exception {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = System.out, err = System.err;
@@ -214,7 +217,7 @@ class JavaClient {
             hooks.forEach(Runnable::run);
             hooks.clear();
             end.addAll(List.of(code, output.toString(StandardCharsets.UTF_8)));
-            throw new ToolEnded(); // some tools catch it, complain, and exit once more
+            throw new ToolEnded(); // some tools catch this, print an error, and exit again
         });
         try {
             System.setOut(new PrintStream(output, true));

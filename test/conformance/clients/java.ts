@@ -7,7 +7,7 @@ import type { ForeignClient } from '../foreign-client.ts';
 const pom = join(import.meta.dirname, 'pom.xml');
 const version = /<version>(\d+\.\d+\.\d+)</.exec(readFileSync(pom, 'utf8'))![1]!;
 
-/** Apache Kafka's own: it speaks the newest version of everything. */
+/** Apache Kafka's own client. It uses the newest version of every API. */
 export const java: ForeignClient = {
   name: 'java',
   async install() {
@@ -17,17 +17,17 @@ export const java: ForeignClient = {
   connect: (bootstrap) => startJava(bootstrap),
 };
 
-/** The folder with the jars of Apache Kafka, tools included. */
+/** Returns the folder with the jars of Apache Kafka, including the tools. */
 export function kafkaJars(): Promise<string> {
   return mavenJars(`kafka-${version}`, pom);
 }
 
-/** What goes before the name of a class. Short lives: less compiling, less waiting for a second core. */
+/** Returns the JVM options and the class path. The options suit short runs: less JIT work, and a single GC thread. */
 export async function javaOptions(): Promise<string[]> {
   return ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', join(await kafkaJars(), '*')];
 }
 
-/** With a cluster to talk to, or without, for the tools alone. */
+/** Starts the Java adapter. Without a bootstrap address it can only run tools. */
 export async function startJava(...bootstrap: string[]): Promise<AdapterSession> {
   const program = join(import.meta.dirname, 'java-client.java');
   return new AdapterSession('java', [...(await javaOptions()), program, ...bootstrap]);

@@ -6,7 +6,7 @@ from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.admin import ConfigResource, ConfigResourceType, NewPartitions, NewTopic
 
 bootstrap = sys.argv[1].split(",")
-# Answers of the old one are named otherwise, or not at all.
+# Version 2.0 names the fields of its responses differently, or returns plain tuples.
 is_old = kafka.__version__.startswith("2.0")
 
 

@@ -1,7 +1,7 @@
 import type { IHeaders, Kafka, KafkaMessage } from 'kafkajs';
 import type { ReadRecord } from '../foreign-client.ts';
 
-/** What KafkaJS itself works with behind its consumer. */
+/** The internal cluster object on which the KafkaJS consumer is built. */
 interface InnerCluster {
   connect(): Promise<void>;
   disconnect(): Promise<void>;
@@ -16,7 +16,7 @@ interface InnerBroker {
 
 const MAX_BYTES = 2 ** 20;
 
-/** Reads one partition. Its public consumer reads in groups only, so this goes one step further in. */
+/** Reads one partition through the internals of KafkaJS, because its public consumer requires a group. */
 export class KafkaJsReader {
   readonly #cluster: InnerCluster;
 
@@ -55,7 +55,7 @@ function toRecord(partition: number, { offset, timestamp, key, value, headers = 
   return { partition, offset: Number(offset), timestamp: Number(timestamp), key, value, headers: [...pairs(headers)] };
 }
 
-/** A name that came more than once has all its values. */
+/** KafkaJS returns the values of a repeated header as an array. This yields one pair per value. */
 function* pairs(headers: IHeaders): Generator<readonly [string, Buffer | null]> {
   for (const [name, values] of Object.entries(headers))
     for (const value of Array.isArray(values) ? values : [values])

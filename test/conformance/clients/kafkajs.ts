@@ -17,7 +17,7 @@ const types = {
 
 const MAX_BYTES = 2 ** 26;
 
-// It brings gzip only and takes the others as plug-ins.
+// KafkaJS includes only gzip. The other codecs must be registered as plug-ins.
 for (const codec of ['snappy', 'lz4', 'zstd'] satisfies Compression[])
   Object.assign(CompressionCodecs, {
     [types[codec]]: () => ({
@@ -26,7 +26,7 @@ for (const codec of ['snappy', 'lz4', 'zstd'] satisfies Compression[])
     }),
   });
 
-/** The client of most Node programs; it speaks hardly any flexible version. */
+/** The most widely used Node client. It uses almost no flexible API version. */
 export const kafkaJs: ForeignClient = {
   name: 'kafkajs',
   install: async () => (createRequire(import.meta.url)('kafkajs/package.json') as { version: string }).version,
@@ -114,13 +114,14 @@ class KafkaJsSession implements Session {
 
   async pour(topic: string, first: number, count: number, { idempotent = true }: PourOptions = {}) {
     if (this.#pouring === undefined) {
-      // By default it gives up after five attempts, which may all fall into one election.
+      // By default KafkaJS gives up after five retries, and one leader election can outlast them all.
       this.#pouring = this.#kafka.producer({ idempotent, maxInFlightRequests: 1, retry: { retries: 50 } });
       await this.#pouring.connect();
     }
     const producer = this.#pouring;
     const numbers = Array.from({ length: count }, (_, index) => first + index);
-    // One partition at a time: where a leader moves to a broker that has answered already, 2.2.4 takes its answer for both.
+    // Send to one partition at a time. If a leader moves to a broker that has already responded, KafkaJS 2.2.4 applies
+    // that response to both partitions.
     for (const [partition, some] of Map.groupBy(numbers, (number) => number % PARTITIONS))
       await producer.send({ topic, acks: -1, messages: some.map((number) => ({ value: String(number), partition })) });
     return [];

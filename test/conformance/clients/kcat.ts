@@ -6,11 +6,11 @@ import { runProgram } from '../../kit/run-program.ts';
 import type { ForeignClient, ReadRecord, SentRecord, Session } from '../foreign-client.ts';
 import { PARTITIONS } from '../sample-records.ts';
 
-// Unlikely in any record, so that keys and values may hold whatever they like.
+// These delimiters are unlikely to occur in a record, so keys and values can contain any bytes.
 const BETWEEN_RECORDS = '<~record~>';
 const AFTER_KEY = '<~key~>';
 
-/** kcat 1.7 on librdkafka 2.0: the oldest dialect many people still speak. */
+/** kcat 1.7 on librdkafka 2.0: an old client that is still widely used. */
 export const kcat: ForeignClient = {
   name: 'kcat',
   async install() {
@@ -18,7 +18,7 @@ export const kcat: ForeignClient = {
     return /^Version (\S+)/m.exec((await runProgram('kcat', ['-V'])).toString())![1]!;
   },
   connect: async (bootstrap) => new KcatSession(bootstrap),
-  // It stamps records itself, sends either empty values or nulls, and takes headers as arguments of the program.
+  // kcat sets timestamps itself, cannot send both empty and null values, and takes headers as command-line arguments.
   sayable: (record) => ({
     ...record,
     timestamp: undefined,
@@ -28,7 +28,7 @@ export const kcat: ForeignClient = {
   }),
 };
 
-/** It tries again where it would end by default (-E), and tells of it where it tells everything (-d). */
+/** Starts a producer that keeps retrying after errors (-E). Its debug output (-d) reveals the retries. */
 function openPipe(bootstrap: string, topic: string, partition: number) {
   const place = ['-b', bootstrap, '-t', topic, '-p', String(partition)];
   const program = spawn('kcat', ['-P', '-E', ...place, '-X', 'enable.idempotence=true', '-d', 'msg'], {
@@ -62,7 +62,9 @@ class KcatSession implements Session {
     return topics[0]!.partitions.map(({ leader }) => leader);
   }
 
-  /** Partition and headers hold for a whole run of the program, so one run for each stretch that shares them. */
+  /**
+   * The partition and headers are fixed for one run of kcat, so each sequence of records that shares them gets a run.
+   */
   async produce(topic: string, codec: string, records: readonly SentRecord[]) {
     for (let from = 0; from < records.length; ) {
       const options = optionsFor(records[from]!);
@@ -77,7 +79,7 @@ class KcatSession implements Session {
     }
   }
 
-  /** Its lines cannot choose a partition, so one program for each. */
+  /** An input line cannot select a partition, so each partition has its own kcat process. */
   async pour(topic: string, first: number, count: number) {
     const numbers = Array.from({ length: count }, (_, index) => first + index);
     for (const [partition, some] of Map.groupBy(numbers, (number) => number % PARTITIONS)) {
@@ -133,7 +135,7 @@ function optionsFor({ partition, headers }: SentRecord): string[] {
   return ['-p', `${partition}`, ...given];
 }
 
-/** A line of lengths before each record says where its parts end; headers are `name=value,…` up to the line's end. */
+/** Parses kcat's output. A line with the lengths precedes each record, and the headers end it as `name=value,…`. */
 function* readRecords(output: Buffer, partition: number): Generator<ReadRecord> {
   for (let at = 0; at < output.length; ) {
     const line = output.indexOf('\n', at);

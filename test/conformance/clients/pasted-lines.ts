@@ -6,7 +6,9 @@ import { javaOptions } from './java.ts';
 
 type Command = readonly [program: string, ...options: string[]];
 
-/** Two programs that print the names of the topics: one with what `moldau secure` has printed for a client, one without. */
+/**
+ * Two commands that list the topics: one uses the lines that `moldau secure` printed for the client, and one does not.
+ */
 export interface Pasted {
   readonly withLines: Command;
   readonly without: Command;
@@ -15,12 +17,12 @@ export interface Pasted {
 export interface Paste {
   readonly lines: string;
   readonly bootstrap: string;
-  /** For files that it needs. */
+  /** A directory for temporary files. */
   readonly directory: string;
 }
 
 const moldau = join(import.meta.dirname, '../../../node_modules/.bin/moldau');
-/** A shell in which the first word of the line is that program. */
+/** Returns a command that runs `line` in a shell in which `name` invokes `program`. */
 const shell = (name: string, program: readonly string[], line: string): Command => [
   'bash',
   '-c',
@@ -34,7 +36,7 @@ const script = (module: string, names: string, code: string): Command => [
   try { ${code} } catch (error) { console.error(error.message); process.exit(1); } process.exit(0);`,
 ];
 
-/** By the name under which its lines are printed. */
+/** The keys are the headings under which `moldau secure` prints each client's lines. */
 export const pastes: Readonly<Record<string, (paste: Paste) => Promise<Pasted>>> = {
   moldau: async ({ lines, bootstrap }) => ({
     withLines: shell('moldau', [moldau], lines),

@@ -9,7 +9,7 @@ const TOPIC_RESOURCE = 2;
 const SET = 0;
 const MAX_BYTES = 2 ** 20;
 
-/** What we use of the library. It is not in the workspace, so its own types are not at hand. */
+/** The part of the library that the tests use. It is not a workspace dependency, so its own types are unavailable. */
 interface Library {
   readonly Admin: new (options: object) => Admin;
   readonly Producer: new (options: object) => Producer;
@@ -55,7 +55,7 @@ interface Batch {
   }[];
 }
 
-/** The youngest client for Node. */
+/** A recent client for Node. */
 export const platformatic: ForeignClient = {
   name: 'platformatic',
   async install() {
@@ -68,7 +68,9 @@ export const platformatic: ForeignClient = {
   },
 };
 
-/** The file to import. It is installed beside the workspace: the product does not need it. */
+/**
+ * Returns the module to import. The package is installed outside the workspace, because the product does not need it.
+ */
 export async function platformaticEntrance(): Promise<string> {
   const folder = await cachedFolder(`platformatic-kafka-${VERSION}`, (fresh) =>
     install('npm', ['install', '--prefix', fresh, '--no-audit', '--no-fund', `${PACKAGE}@${VERSION}`]),
@@ -135,7 +137,7 @@ class PlatformaticSession implements Session {
     await producer.close();
   }
 
-  /** Its stream of messages belongs to a group, so this is the call below it. */
+  /** The library's message stream requires a group, so this uses its lower-level `fetch`. */
   async consume(topic: string, partition: number, count: number) {
     const { id, partitions } = await this.#describe(topic);
     this.#consumer.topics.track(topic);

@@ -1,5 +1,5 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
-  <!-- Apache Kafka's clients and tools, brought by `mvn dependency:copy-dependencies`. -->
+  <!-- Apache Kafka's clients and tools, installed by `mvn dependency:copy-dependencies`. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>moldau</groupId>
   <artifactId>conformance</artifactId>

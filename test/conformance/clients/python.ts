@@ -5,9 +5,9 @@ import type { ForeignClient, SentRecord } from '../foreign-client.ts';
 
 interface PythonClient extends Pick<ForeignClient, 'name' | 'sayable'> {
   readonly version: string;
-  /** The program that speaks for it, beside this file. */
+  /** The file name of the client's adapter, in this folder. */
   readonly adapter: string;
-  /** Brings the client; resolves to the interpreter that has it. */
+  /** Installs the client, and resolves to the interpreter that can import it. */
   readonly python: (version: string) => Promise<string>;
 }
 
@@ -29,11 +29,11 @@ function pythonClient({
   };
 }
 
-/** From the Python Package Index, in an environment of its own. */
+/** Installs from the Python Package Index into a separate virtual environment. */
 const fromIndex = (name: string) => async (version: string) =>
   join(await pythonPackage(`${name}==${version}`), 'bin/python3');
 
-/** Debian's own, whatever `python3` is on the path. */
+/** Installs Debian's packages and uses Debian's interpreter, even if another `python3` is on the path. */
 async function fromDebian(): Promise<string> {
   const packages = 'python3-kafka python3-lz4 python3-snappy python3-zstandard';
   await debianPackage(packages, '/usr/bin/python3', '-c', 'import kafka, lz4, snappy, zstandard');
@@ -52,7 +52,7 @@ export const kafkaPython = pythonClient({
   sayable: withoutNullHeaders,
 });
 
-/** What `apt install python3-kafka` gives: never idempotent, and unless told otherwise it tries once. */
+/** The version of `apt install python3-kafka`. It is never idempotent, and by default it does not retry. */
 export const debianKafkaPython = pythonClient({
   name: 'kafka-python-2',
   version: '2.0.2',

@@ -1,4 +1,4 @@
-"""What the Python clients need beside their own settings; see ../secured.ts."""
+"""The security settings of the Python clients; see ../secured.ts."""
 import os
 
 directory = os.environ.get("CONFORMANCE_SECURED")

@@ -14,7 +14,7 @@ const USER = 'postgres';
 export async function installPostgres(): Promise<string> {
   if (globSync(SERVERS).length === 0) {
     await debianPackage('postgresql', 'sh', '-c', `ls ${SERVERS}`);
-    // The package starts a service, which the trial does not use.
+    // The package starts a service, which the test does not use.
     await runProgram('update-rc.d', ['postgresql', 'disable']);
     await runProgram('invoke-rc.d', ['postgresql', 'stop']);
   }

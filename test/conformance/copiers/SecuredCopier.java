@@ -7,7 +7,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.tools.TransactionalMessageCopier;
 
-/** Apache Kafka's copier has no option for a login. Here the settings of a file become the defaults of its clients. */
+/** Kafka's copier has no authentication option, so this makes the settings of a file the defaults of its clients. */
 public class SecuredCopier {
     public static void main(String[] options) throws Exception {
         String file = System.getenv("CONFORMANCE_SECURED") + "/admin.properties";

@@ -1,4 +1,4 @@
-"""See copier.ts. As the client's own example does it."""
+"""A transactional copier on librdkafka; see copier.ts."""
 import random
 import signal
 import sys
@@ -7,7 +7,8 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Producer
 from secured import librdkafka
 
 bootstrap, name, source, target = sys.argv[1:5]
-# Where the group's coordinator has died, sending offsets may never return (docs/development/conformance.md). The alarm ends the process.
+# send_offsets_to_transaction can hang after the group coordinator fails (docs/concepts/kafka-compatibility.md). The
+# alarm then ends the process.
 HANGS_AFTER_S = 15
 
 

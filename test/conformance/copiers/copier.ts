@@ -5,7 +5,7 @@ import { builtAdapter } from '../clients/franz-go.ts';
 import { javaOptions } from '../clients/java.ts';
 import { SECURED } from '../secured.ts';
 
-/** Where it copies from and to, under a name that is both its group and its transactional id. */
+/** The source and target of a copier. `name` is both its group id and its transactional id. */
 export interface Errand {
   readonly bootstrap: string;
   readonly name: string;
@@ -18,7 +18,7 @@ type Command = readonly [program: string, ...options: string[]];
 const program = (name: string) => join(import.meta.dirname, name);
 const inOrder = ({ bootstrap, name, source, target }: Errand) => [bootstrap, name, source, target];
 
-/** By client. Each copies records in transactions, aborts some of them, and goes on until it is killed. */
+/** The command for each client. A copier copies records in transactions, aborts some, and runs until it is killed. */
 export const copierPrograms = {
   java: async ({ bootstrap, name, source, target }): Promise<Command> => [
     'java',
@@ -26,7 +26,7 @@ export const copierPrograms = {
     ...(await javaOptions()),
     SECURED in process.env ? program('SecuredCopier.java') : 'org.apache.kafka.tools.TransactionalMessageCopier',
     ...['--broker-list', bootstrap, '--transactional-id', name, '--consumer-group', name],
-    // It asks for a partition even where the group has them all.
+    // The tool requires --input-partition even in group mode.
     ...['--input-topic', source, '--input-partition', '0', '--output-topic', target, '--transaction-size', '50'],
     ...['--group-mode', '--use-group-metadata', '--enable-random-aborts'],
   ],
@@ -42,7 +42,7 @@ export const copierPrograms = {
 
 export type CopierClient = keyof typeof copierPrograms;
 
-/** A copier that is started again whenever it ends. */
+/** A copier process that is restarted whenever it exits. */
 export class Copier {
   readonly client: CopierClient;
   readonly errand: Errand;
@@ -70,7 +70,7 @@ export class Copier {
     });
   }
 
-  /** The end of what it complained of. */
+  /** The end of the copier's standard error. */
   get complaint(): string {
     return this.#said.trim();
   }

@@ -1,4 +1,5 @@
-// See copier.ts. KafkaJS gives a batch at a time; what it throws makes the consumer begin again where the group is.
+// A transactional copier on KafkaJS; see copier.ts. When eachBatch throws, the consumer resumes at the committed
+// offset.
 import { Kafka, logLevel } from 'kafkajs';
 import { kafkaJsSecurity } from '../secured.ts';
 
@@ -12,7 +13,10 @@ const producer = kafka.producer({
   idempotent: true,
   transactionTimeout: 30_000,
 });
-/** KafkaJS tries an abort once. A producer whose abort has failed begins no transaction any more, so its successor has to. */
+/**
+ * KafkaJS tries to abort only once, and after a failed abort it cannot begin a transaction. So the process must
+ * restart.
+ */
 function giveUp(error: unknown): never {
   process.stderr.write(`gives up: ${error}\n`);
   process.exit(1);

@@ -1,4 +1,4 @@
-// See copier.ts. Our own client.
+// A transactional copier on Moldau's SDK; see copier.ts.
 import { connect } from '@moldau/client';
 import { sdkSecurity } from '../secured.ts';
 

@@ -2,7 +2,10 @@ import java.util.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** BOOTSTRAP TOPIC TOKEN_URL, then VALUE MECHANISM USER PASSWORD RECORDS for each login. Prints a line for each: empty, or its error. */
+/**
+ * Arguments: BOOTSTRAP TOPIC TOKEN_URL, then VALUE MECHANISM USER PASSWORD RECORDS for each attempt. Prints one line
+ * per attempt, which is empty or contains the error.
+ */
 public class Write {
     static final String SECURITY = "org.apache.kafka.common.security.";
 
@@ -37,7 +40,7 @@ public class Write {
         if (!mechanism.equals("OAUTHBEARER")) return settings;
         settings.put("sasl.login.callback.handler.class", SECURITY + "oauthbearer.OAuthBearerLoginCallbackHandler");
         settings.put("sasl.oauthbearer.token.endpoint.url", tokenUrl);
-        // Tokens of seconds are renewed when half of their time is over.
+        // Refresh short-lived tokens after half of their lifetime.
         settings.put("sasl.login.refresh.window.factor", "0.5");
         settings.put("sasl.login.refresh.min.period.seconds", "0");
         settings.put("sasl.login.refresh.buffer.seconds", "0");

@@ -1,4 +1,4 @@
-"""Logs in and writes records, four a second: CLIENT BOOTSTRAP TOPIC VALUE MECHANISM USER PASSWORD RECORDS TOKEN_URL."""
+"""Authenticates and produces four records a second: CLIENT BOOTSTRAP TOPIC VALUE MECHANISM USER PASSWORD RECORDS TOKEN_URL."""
 import logging
 import os
 import sys
@@ -32,7 +32,7 @@ def with_librdkafka():
 
 
 class Refusals(logging.Handler):
-    """kafka-python logs a refused login, and tries again until its time is over."""
+    """kafka-python only logs a failed authentication, and retries until its timeout. This handler exits instead."""
 
     def emit(self, record):
         if 'Authentication failed' in record.getMessage() or 'Error receiving reply' in record.getMessage():

@@ -9,13 +9,15 @@ import { java, javaOptions } from '../clients/java.ts';
 import { kcat } from '../clients/kcat.ts';
 import { confluentKafka, debianKafkaPython, kafkaPython } from '../clients/python.ts';
 
-/** One login, and the records that are written under it. For OAUTHBEARER `user` and `password` are those at the issuer. */
+/**
+ * One authentication attempt and its records. For OAUTHBEARER, `user` and `password` are the credentials at the issuer.
+ */
 export interface Attempt {
   readonly value: string;
   readonly mechanism: string;
   readonly user: string;
   readonly password: string;
-  /** More than one only with a token. */
+  /** Greater than 1 only for OAUTHBEARER. */
   readonly records: number;
 }
 
@@ -25,12 +27,12 @@ export interface Where {
   readonly tokenUrl: string;
 }
 
-/** A foreign client that logs in and writes. */
+/** A third-party client that authenticates and produces. */
 export interface Writer {
   readonly name: string;
   readonly takesTokens?: true;
   install(): Promise<unknown>;
-  /** Resolves to what it has said of each attempt: nothing where all went well. */
+  /** Resolves to the client's error for each attempt, or to an empty string for a success. */
   write(where: Where, attempts: readonly Attempt[]): Promise<string[]>;
 }
 

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { pythonPackage } from '../../kit/installation.ts';
 import { javaOptions } from '../clients/java.ts';
 
-/** What a member tells: a line each, with the time in front. */
+/** An event that a member prints as one line, after a timestamp. */
 export type MemberEvent = { readonly at: number; readonly member: number } & (
   | { readonly type: 'assigned' | 'revoked'; readonly partitions: readonly number[] }
-  /** From the first offset to the last, without a hole. It is committed afterwards. */
+  /** The member has processed every offset from `first` to `last`, and commits them next. */
   | { readonly type: 'read'; readonly partition: number; readonly first: number; readonly last: number }
-  /** It has reached no coordinator for a whole session, and reads on all the same; `heard` ends that. */
+  /** `silent`: the member still consumes after a whole session timeout without a heartbeat. `heard` ends that state. */
   | { readonly type: 'silent' | 'heard' }
   | { readonly type: 'gone' }
 );
@@ -23,7 +23,9 @@ const python = async (requirement: string, name: string): Promise<Command> => [
 ];
 const java = async (): Promise<Command> => ['java', '-Xmx128m', ...(await javaOptions()), program('GroupMember.java')];
 
-/** By client. Each takes bootstrap, group, topic and protocol; it leaves the group when it reads a line. */
+/**
+ * The command for each client. It takes bootstrap, group, topic and protocol, and leaves the group at a line of input.
+ */
 export const memberPrograms = {
   java,
   'kafka-python': () => python('kafka-python[lz4,snappy,zstd]==3.0.12', 'kafka-python.py'),
@@ -34,7 +36,7 @@ export const memberPrograms = {
 
 export type MemberClient = keyof typeof memberPrograms;
 
-/** A member of a group in a process of its own. */
+/** A group member that runs in its own process. */
 export class GroupMember {
   readonly client: MemberClient;
   readonly #process: ChildProcess;
@@ -49,11 +51,11 @@ export class GroupMember {
   ) {
     this.client = client;
     this.#process = spawn(name, [...options, ...group], { stdio: 'pipe' });
-    this.#process.stdin!.on('error', () => {}); // its end tells
+    this.#process.stdin!.on('error', () => {}); // the close event reports the failure
     this.#process.stderr!.on('data', (chunk: Buffer) => {
       this.#said = `${this.#said}${chunk}`.slice(-2000);
     });
-    // A killed member may leave half a line, which would tell of another partition.
+    // Parse only complete lines. A killed member may leave half a line, which could name the wrong partition.
     let rest = '';
     this.#process.stdout!.on('data', (chunk: Buffer) => {
       const lines = `${rest}${chunk}`.split('\n');
@@ -72,7 +74,7 @@ export class GroupMember {
     return this.#process.exitCode === null && this.#process.signalCode === null;
   }
 
-  /** The end of what it said besides its events. */
+  /** The end of the member's standard error. */
   get complaint(): string {
     return this.#said.trim();
   }

@@ -1,4 +1,4 @@
-"""What the Python members have in common; see group-member.ts."""
+"""Shared code of the Python group members; see group-member.ts."""
 import select
 import sys
 import time

@@ -1,29 +1,29 @@
 import type { MemberEvent } from './group-member.ts';
 
-/** One member's time with a partition. */
+/** A period in which one member owned a partition. */
 interface Tenure {
   readonly member: number;
   readonly from: number;
   until: number;
-  /** Those that had the partition when this one began, and had not lost their session. */
+  /** The members with a live session that still owned the partition when this period began. */
   readonly rivals: readonly Tenure[];
-  /** What it has read. */
+  /** The member processed the offsets from `first` up to, but not including, `next`. */
   first: number | undefined;
   next: number;
 }
 
 export interface Verdict {
-  /** Empty when the group kept its promises. */
+  /** Empty if the group kept its guarantees. */
   readonly faults: readonly string[];
   readonly handled: number;
   readonly repeated: number;
-  /** How often a partition went on to a new generation while a member that had lost its session still had it. */
+  /** How often a partition was reassigned while a member with an expired session still owned it. */
   readonly takenFromSilent: number;
 }
 
 /**
- * Whether each record was handled, no partition had two owners with a session at a time, and nothing was repeated but by
- * another owner. `ends`: where each partition's log ends.
+ * Checks that each record was processed, that no partition had two owners with live sessions at once, and that only a
+ * new owner repeated records. `ends` contains the log end offset of each partition.
  */
 export function judgeMembers(events: readonly MemberEvent[], ends: readonly number[]): Verdict {
   const faults: string[] = [];

@@ -1,16 +1,17 @@
-// See group-member.ts. KafkaJS knows no assigner that others know: with its own it is refused in a group with them.
+// A group member on KafkaJS; see group-member.ts. No other client knows KafkaJS's assignor, so a mixed group would
+// reject it.
 import { AssignerProtocol, Kafka, logLevel, type PartitionAssigner } from 'kafkajs';
 import { kafkaJsSecurity } from '../secured.ts';
 
 const SESSION_MS = 6000;
-/** The coordinator hears a heartbeat before its answer arrives. */
+/** The coordinator receives a heartbeat up to this long before its response arrives. */
 const ANSWER_MS = 500;
 
 const [bootstrap, groupId, topic] = process.argv.slice(2) as [string, string, string];
 const tell = (at: number, ...event: unknown[]) => process.stdout.write(`${at} ${event.join(' ')}\n`);
 const say = (...event: unknown[]) => tell(Date.now(), ...event);
 
-/** As the range assigners of other clients do it. */
+/** A range assignor that is compatible with those of other clients. */
 const range: PartitionAssigner = ({ cluster }) => ({
   name: 'range',
   version: 0,
@@ -59,7 +60,8 @@ const giveUp = (at = Date.now()) => {
   if (owned.length > 0) tell(at, 'revoked', owned.join());
   owned = [];
 };
-// After an error KafkaJS waits for its fetches, 5 s for an idle one, and sends no heartbeat. A dead coordinator causes two errors.
+// After an error KafkaJS waits for its fetches, 5 s for an idle one, and sends no heartbeat. A failed coordinator
+// causes two errors.
 let isSilent = false;
 const silence = setTimeout(() => {
   isSilent = true;
@@ -73,7 +75,7 @@ const heard = () => {
 consumer.on(consumer.events.HEARTBEAT, heard);
 consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
   heard();
-  // After some errors it joins again without a word: then it had stopped after its last record.
+  // After some errors KafkaJS rejoins without an event. In that case its ownership ended with its last record.
   giveUp(lastRead);
   owned = payload.memberAssignment[topic] ?? [];
   say('assigned', owned.join());
@@ -89,7 +91,7 @@ await consumer.run({
   },
 });
 process.stdin.once('data', async () => {
-  // KafkaJS hands out no batch from here on, but it may need longer than its session to leave.
+  // KafkaJS delivers no more batches from here on, but leaving may take longer than its session timeout.
   setImmediate(() => giveUp());
   await consumer.disconnect();
   giveUp();

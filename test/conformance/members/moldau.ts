@@ -1,4 +1,4 @@
-// See group-member.ts. Our own consumer; its group speaks the protocol `consumer`.
+// A group member on Moldau's SDK, which uses the consumer protocol (KIP-848); see group-member.ts.
 import { connect, type TopicPartition } from '@moldau/client';
 import { sdkSecurity } from '../secured.ts';
 
@@ -23,7 +23,7 @@ const consumer = client.consumer({
 for await (const records of consumer.batches()) {
   for (const [partition, some] of Map.groupBy(records, (record) => record.partition))
     say('read', partition, some[0]!.offset, some.at(-1)!.offset);
-  await consumer.commit().catch(({ error }) => say('uncommitted', error)); // lost meanwhile: the next one reads it again
+  await consumer.commit().catch(({ error }) => say('uncommitted', error)); // the next owner reads the records again
 }
 await client.close();
 process.exit(0); // standard input is still open

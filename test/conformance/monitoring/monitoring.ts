@@ -19,19 +19,19 @@ const NEWEST_WITH_NAMES = 9;
 const PATIENCE_MS = 60_000;
 const POLL_MS = 500;
 
-/** They reach Prometheus as they are. */
+/** Group names that must reach Prometheus unchanged. */
 const HOSTILE = ['"><img src=x onerror=alert(1)>', '{{7*7}}', '__proto__', 'a"} 1\nkafka_brokers{b="\\', 'žluť 😀'];
-/** They are changed, and stay apart. */
+/** Group names that the nodes must sanitize and still keep distinct. */
 const UNSHOWN = ['a\0b', 'a\u202eb', 'a\rb', `${'x'.repeat(30_000)}1`, `${'x'.repeat(30_000)}2`];
 
-/** promtool dislikes some names. They are Kafka's or kafka_exporter's. */
+/** promtool warns about some metric names, which are those of Kafka or kafka_exporter. */
 const KNOWN_REMARKS = [
   /^kafka_\w+ non-histogram and non-summary metrics should not have "(_count|_sum)" suffix$/,
   /^kafka_\w+_connection_count label names should be written in 'snake_case' not 'camelCase'$/,
   /^kafka_\w+_totaltimems non-summary metrics should not have "quantile" label$/,
 ];
 
-/** Prometheus with the files of deploy/monitoring, beside a cluster that is written and read. */
+/** Runs Prometheus with the files of deploy/monitoring against a cluster under load. */
 export const monitoring: Trial = {
   name: 'monitoring',
   install: installPrometheus,
@@ -55,7 +55,7 @@ export const monitoring: Trial = {
   },
 };
 
-/** A producer and a member of a group. Resolves to their end. */
+/** Starts a producer and a group member. Resolves to a function that stops them. */
 async function startTraffic({ cluster, witness }: Stage): Promise<() => Promise<void>> {
   await witness.createTopic(TOPIC, { partitions: PARTITIONS });
   for (const group of [...HOSTILE, ...UNSHOWN]) await until('a commit is taken', () => commit(cluster, group));
@@ -69,14 +69,14 @@ async function startTraffic({ cluster, witness }: Stage): Promise<() => Promise<
       await sleep(POLL_MS);
     }
   })();
-  running.catch(() => {}); // looked at in the end
+  running.catch(() => {}); // a failure is reported when the traffic stops
   return async () => {
     isOver = true;
     await running.finally(() => client.close());
   };
 }
 
-/** By Kafka's protocol, which takes any name. */
+/** Commits an offset through the Kafka protocol, which accepts any group name. */
 async function commit({ nodes }: ScratchCluster, groupId: string): Promise<boolean> {
   const ask = async <Answer>(port: number, question: (node: KafkaConversation) => Promise<Answer>) => {
     const node = await KafkaConversation.open(port);

@@ -14,19 +14,19 @@ export interface Series {
   readonly value: readonly [at: number, value: string];
 }
 
-/** Resolves to its version. */
+/** Resolves to the version of Prometheus. */
 export async function installPrometheus(): Promise<string> {
   const version = async () => /version ([\d.]+)/.exec(String(await runProgram('promtool', ['--version'])))?.[1] ?? '';
   const known = await version().catch(() => undefined);
   if (known !== undefined) return known;
   await debianPackage('prometheus', 'promtool', '--version');
-  // The package brings a service that nobody has asked for.
+  // The package starts a service, which the test does not use.
   await runProgram('update-rc.d', ['prometheus', 'disable']);
   await runProgram('invoke-rc.d', ['prometheus', 'stop']);
   return await version();
 }
 
-/** A real Prometheus with the files that we ship. Only the addresses of the nodes and the intervals are others. */
+/** A real Prometheus with the shipped configuration. Only the node addresses and the intervals are changed. */
 export class Prometheus {
   readonly #directory = mkdtempSync(join(tmpdir(), 'moldau-prometheus-'));
   readonly #process: ChildProcess;
@@ -49,10 +49,10 @@ export class Prometheus {
     ];
     this.#process = spawn('prometheus', words, { stdio: ['ignore', 'ignore', 'pipe'] });
     this.#gone = new Promise((resolve) => this.#process.once('close', resolve).once('error', resolve));
-    process.once('exit', () => this.#process.kill('SIGKILL')); // after an error nobody else would
+    process.once('exit', () => this.#process.kill('SIGKILL')); // in case an error skips stop()
   }
 
-  /** `configuration` is a file of deploy/monitoring. */
+  /** `configuration` is the name of a file in deploy/monitoring. */
   static async start(cluster: ScratchCluster, configuration: string): Promise<Prometheus> {
     const prometheus = new Prometheus(cluster, configuration);
     const said = prometheus.#process.stderr!;
@@ -71,7 +71,7 @@ export class Prometheus {
     return (await this.ask<{ result: Series[] }>('query', { query })).result;
   }
 
-  /** Throws what Prometheus has against it. */
+  /** Calls the HTTP API of Prometheus, and throws if it responds with an error. */
   async ask<Data>(path: string, parameters: Record<string, string> = {}): Promise<Data> {
     const response = await fetch(`http://${this.#address}/api/v1/${path}?${new URLSearchParams(parameters)}`);
     if (!response.ok) throw new Error(`${parameters.query ?? path}: ${await response.text()}`);

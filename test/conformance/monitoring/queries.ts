@@ -7,7 +7,9 @@ interface Board {
   readonly panels: readonly { readonly targets: readonly { readonly expr: string }[] }[];
 }
 
-/** What Grafana asks when a board is opened: the choices of its variables, and its panels with "All" chosen. */
+/**
+ * Returns the queries that Grafana sends when a dashboard opens: those of its variables, and of its panels with "All".
+ */
 export function boardQueries(): string[] {
   return globSync(join(MONITORING, 'grafana/*.json')).flatMap((path) => {
     const { templating, panels } = JSON.parse(readFileSync(path, 'utf8')) as Board;
@@ -30,18 +32,18 @@ export interface AlertRule {
   readonly state: string;
 }
 
-/** As Prometheus has loaded them. */
+/** Returns the alert rules that Prometheus has loaded. */
 export async function alertRules(prometheus: Prometheus): Promise<AlertRule[]> {
   return (await prometheus.ask<{ groups: { rules: AlertRule[] }[] }>('rules')).groups.flatMap(({ rules }) => rules);
 }
 
-/** The series that alerts read. An alert on series that do not exist is silent for ever. */
+/** Returns the selectors that the alerts use. An alert on a series that does not exist would never fire. */
 export function alertInputs(rules: readonly AlertRule[]): string[] {
   const selectors = /\b(?:up|(?:kafka|moldau|process|nodejs)_\w+)\b(?:\{[^}]*\})?/g;
   return [...new Set(rules.flatMap(({ query }) => query.match(selectors) ?? []))];
 }
 
-/** Throws those that have no series with a number. */
+/** Throws if any query returns no numeric value. */
 export async function noneIsEmpty(prometheus: Prometheus, queries: readonly string[]): Promise<true> {
   const empty: string[] = [];
   for (const query of queries)

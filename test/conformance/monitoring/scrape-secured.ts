@@ -6,7 +6,10 @@ import { noneIsEmpty } from './queries.ts';
 const PATIENCE_MS = 60_000;
 const POLL_MS = 500;
 
-/** Three nodes after `moldau secure`: Prometheus logs in to both pages of each, and the nodes still ask each other. */
+/**
+ * Checks that after `moldau secure` Prometheus can scrape both endpoints of each node, and that nodes can query each
+ * other.
+ */
 export async function scrapeSecured(cluster: ScratchCluster): Promise<undefined> {
   const prometheus = await Prometheus.start(cluster, 'prometheus-secure.yaml');
   const queries = [

@@ -8,7 +8,7 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Produced;
 
-/** See kafka-streams.ts: BOOTSTRAP DIRECTORY SOURCE TARGET. Ends when it is killed. */
+/** See kafka-streams.ts. Arguments: BOOTSTRAP DIRECTORY SOURCE TARGET. It runs until it is killed. */
 class WordCount {
     public static void main(String[] arguments) throws Exception {
         var settings = new Properties();

@@ -1,5 +1,5 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
-  <!-- Apache Kafka Streams with its store, brought by `mvn dependency:copy-dependencies`. -->
+  <!-- Kafka Streams and its state store, installed by `mvn dependency:copy-dependencies`. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>moldau</groupId>
   <artifactId>streams</artifactId>

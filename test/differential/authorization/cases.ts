@@ -8,9 +8,9 @@ export interface Question {
   readonly name: ApiName;
   readonly what: string;
   readonly ask: (things: Resources, version: number) => object;
-  /** Only in this version. Left out: in those that both serve. */
+  /** The only version to test. By default, all versions that both brokers support are tested. */
   readonly version?: number;
-  /** What is allowed ends differently, for reasons other than rights: only refusals are compared. */
+  /** If set, only denials are compared. The text explains why the responses to an allowed request differ. */
   readonly onlyRefusals?: string;
 }
 
@@ -33,7 +33,7 @@ const transactional = encodeBatch({
   transactional: true,
 });
 
-/** They come first, while both have the same topics and groups. */
+/** These cases run first, while both brokers still have the same topics and groups. */
 const lists = [
   special('metadata', 12, 'of all topics', () => ({ topics: null, includeTopicAuthorizedOperations: true })),
   special('describeTopicPartitions', 0, 'of all topics', () => ({ topics: [] })),

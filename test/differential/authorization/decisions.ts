@@ -2,14 +2,16 @@ import type { ApiName } from '@moldau/kafka-protocol';
 import { isDenial } from '@moldau/security';
 import { compareAnswers } from '../compare-answers.ts';
 
-/** Fields that say what a part of an answer is about. */
+/** The fields that identify the resource in a part of a response. */
 const naming = ['name', 'topic', 'topicName', 'groupId', 'key', 'transactionalId', 'resourceName'];
 const errorField = /[eE]rrorCode$/;
 const operationsField = /[aA]uthorizedOperations$/;
-/** Lists that differ by what each broker has, not by who asks. */
+/** Lists that differ between the brokers regardless of the principal. */
 const unrelated = ['configs', 'configResources', 'nodes'];
 
-/** All that rights decide in an answer, in no order: what it names, its errors, and the operations it tells of. */
+/**
+ * Returns what authorization determines in a response: the resources, the error codes and the authorized operations.
+ */
 function verdictsIn(part: unknown, path = ''): string[] {
   if (Array.isArray(part)) return part.flatMap((item) => verdictsIn(item, path)).sort();
   if (typeof part !== 'object' || part === null || Buffer.isBuffer(part)) return [];
@@ -30,7 +32,7 @@ export function isDenied(answer: unknown): boolean {
   return verdictsIn(answer).map(codeOf).some(isDenial);
 }
 
-/** How two answers differ, if they do. One that is refused whole is compared field by field. */
+/** Describes the difference between two responses, if any. A completely denied response is compared field by field. */
 export function differenceOf(api: ApiName, kafka: unknown, moldau: unknown, onlyRefusals: boolean): string | undefined {
   const [theirs, ours] = [kafka, moldau].map((answer) =>
     verdictsIn(answer).filter((verdict) => !onlyRefusals || isDenial(codeOf(verdict))),

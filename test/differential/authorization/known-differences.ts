@@ -1,6 +1,6 @@
 import type { ApiName } from '@moldau/kafka-protocol';
 
-/** By API: how the answers differ, and why that is meant. */
+/** For each API: patterns of the expected differences, and their reasons. */
 const known: { readonly [Name in ApiName]?: readonly (readonly [difference: RegExp, reason: string])[] } = {
   addPartitionsToTxn: [
     [/^resultsByTopicV3AndBelow\[0\]\.name: /, 'the same errors, which Kafka has in the order of a hash table'],

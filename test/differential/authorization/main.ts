@@ -1,5 +1,6 @@
-// The same entries in Moldau and in Apache Kafka's own authoriser, and the same questions by users who have a right, lack it,
-// or are denied it, about things that are there and things that are not.
+// Creates the same ACLs in Moldau and in Apache Kafka's StandardAuthorizer, and compares the decisions. Users that
+// have,
+// lack or are denied a permission send the same requests, for resources that exist and for resources that do not.
 import { apis } from '@moldau/kafka-protocol';
 import { startCluster } from '@moldau/testing';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
@@ -39,7 +40,7 @@ const kafkaVersion = await java.install();
 const [forUsers, forBrokers, forVoters] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
 const theirs = await startKafka(1, {
   ...settings,
-  'super.users': `User:${ROOT};User:ANONYMOUS`, // as that its broker speaks to its controller
+  'super.users': `User:${ROOT};User:ANONYMOUS`, // Kafka's broker connects to its controller as ANONYMOUS
   'controller.quorum.voters': `1@${forVoters}`,
   listeners: `PLAINTEXT://${forBrokers},SASL_PLAINTEXT://${forUsers},CONTROLLER://${forVoters}`,
   'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
@@ -60,7 +61,7 @@ const stop = () => Promise.all([theirs.stop(), ours.stop()]);
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop().then(() => process.exit(1)));
 
 const counts = { compared: 0, refused: 0, differ: 0, unexplained: 0 };
-/** Who met each difference. */
+/** For each difference: the versions and users with which it occurred. */
 const differences = new Map<string, string[]>();
 try {
   const served = await Promise.all(sides.map((side) => side.prepare()));

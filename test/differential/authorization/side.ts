@@ -11,7 +11,7 @@ import { entries, HIDDEN_TOPIC } from './users.ts';
 export const ROOT = 'root';
 export const PASSWORD = 'differential';
 
-/** Of the topic, the group and the transaction that are there. */
+/** The name of the topic, the group and the transactional id that exist. */
 const PRESENT = 'present';
 const DOOMED = 'present-doomed';
 const NO_SUCH_ID = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
@@ -41,7 +41,7 @@ export class Side {
     return peer;
   }
 
-  /** Writes the entries, and makes what is there. Resolves to the newest version of each API, by key. */
+  /** Creates the ACLs and the resources. Resolves to the newest version of each API, by API key. */
   async prepare(): Promise<Map<number, number>> {
     const root = await until(`${this.#name} lets a user in`, () => this.as(ROOT));
     const creations = entries.map((entry) => ({ ...entry, resourcePatternType: entry.patternType }));
@@ -63,7 +63,7 @@ export class Side {
     return new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, Math.min(maxVersion, newest(apiKey))]));
   }
 
-  /** What is there for a question of this API. */
+  /** Returns existing resources for a request of this API. */
   async present(name: ApiName): Promise<Resources> {
     if (name === 'describeGroups') {
       this.#classicGroup ??= (await stageGroup(await this.as(ROOT), 'classic', 'present-classic', this.#stage)).groupId;
@@ -74,7 +74,7 @@ export class Side {
     return { ...this.#present, topic: DOOMED, topicId: this.#doomedId };
   }
 
-  /** A user was allowed to delete what `present` gave. */
+  /** Call this after a user has deleted the topic that `present` returned. It waits until the topic is gone. */
   async deleted(): Promise<void> {
     const root = await this.as(ROOT);
     await until(`${this.#name} has forgotten ${DOOMED}`, async () => (await root.topicId(DOOMED)) === undefined);
@@ -99,7 +99,9 @@ export class Side {
   }
 }
 
-/** Names that no question before has used: some make what they name. */
+/**
+ * Returns resource names that no earlier request has used, because some requests create the resources that they name.
+ */
 export function absent(number: number): Resources {
   const name = `preceded-by-${number}`;
   return { topic: name, topicId: NO_SUCH_ID, group: name, transactionalId: name };

@@ -12,9 +12,9 @@ import {
 const { TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID } = AclResource;
 const { ALLOW, DENY } = Permission;
 
-/** Nobody but the super user may do anything with it. */
+/** A topic that only the super user may access. */
 export const HIDDEN_TOPIC = 'hidden';
-/** Asked in every version; the others in the newest. */
+/** These users send every version of a request. The other users send only the newest. */
 export const PLAIN_USERS = ['present', 'missing', 'denied'];
 
 type Rule = Omit<AclEntry, 'principal'>;
@@ -29,7 +29,10 @@ function rule(permissionType: number, operation: number, resourceType: number, m
 const onAll = (permission: number, more: Partial<Rule> = {}) =>
   types.map((type) => rule(permission, Operation.ALL, type, more));
 
-/** For each right there is one user who has only that, and one who has all but that. So no API can take another unnoticed. */
+/**
+ * For each permission, one user has only that permission and one has all others. This detects an API that checks the
+ * wrong one.
+ */
 const bySingleRight = types.flatMap((type) =>
   Object.values(Operation)
     .filter((operation) => OPERATIONS_OF[type]! & (1 << operation))

@@ -4,7 +4,7 @@ import { INSTANCE, type StagedGroup } from '../staged-groups.ts';
 import { byEverybody } from './members.ts';
 
 const SESSION_MS = 10_000;
-/** For rebalances that a question causes and nobody else takes part in. */
+/** The timeout of a rebalance that a case triggers and that no other member joins. */
 const REBALANCE_MS = 500;
 
 export const heartbeat = scenario('heartbeat', {
@@ -77,12 +77,12 @@ const joiner = (stage: Stage, more: Partial<Join>): Join => ({
   protocols: [range(stage.topic)],
   ...more,
 });
-/** Into a group that nobody has heard of. */
+/** Joins a group that does not exist yet. */
 const alone = (more: Partial<Join> = {}, from = 0) =>
   about<'joinGroup'>('unknown', (stage) => joiner(stage, more), from);
 const again = (more: (stage: Stage<'joinGroup'>) => Partial<Join> = () => ({})) =>
   about<'joinGroup'>('classic', (stage) => joiner(stage, { memberId: stage.group.memberId, ...more(stage) }));
-/** With the id that the answer before gave. */
+/** Joins with the member id of the previous response. */
 const asTold: Ask<'joinGroup'> = (stage) => joiner(stage, { memberId: stage.last!.memberId, groupId: 'as told' });
 
 export const joinGroup = scenario('joinGroup', {

@@ -6,7 +6,7 @@ import { byEverybody } from './members.ts';
 
 const GONE = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 const TIMEOUT_MS = 60_000;
-/** For a member that a question makes: each has one of its own. */
+/** The id of a member that a case creates. Each case has its own group. */
 const MEMBER = 'f81d4fae-7dec-11d0-a765-00a0c91e6bf6';
 
 type Heartbeat = RequestInputOf<'consumerGroupHeartbeat'>;
@@ -31,7 +31,7 @@ const lives = (more: (stage: Stage) => Partial<Heartbeat>, from = 0) =>
     },
     from,
   );
-/** By pattern alone. */
+/** Subscribes with a regular expression only. */
 const matching = (subscribedTopicRegex: string) => joins({ subscribedTopicNames: null, subscribedTopicRegex }, 1);
 
 export const consumerGroupHeartbeat = scenario('consumerGroupHeartbeat', {

@@ -7,12 +7,12 @@ type Partition = Request['topics'][number]['partitions'][number];
 
 const UNKNOWN_ID = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 const MAX_BYTES = 1_000_000;
-/** At least so many bytes lie in the first partition. */
+/** Partition 0 contains at least this many bytes. */
 const STAGE_BYTES = 200;
-/** Long enough to tell who waits. */
+/** A wait that is long enough to detect which broker waits. */
 const PATIENTLY = { maxWaitMs: 2000, minBytes: 1000 };
 const FETCH_MAX = apis.fetch.versions.max;
-/** Of a session that nobody has. */
+/** The id of a fetch session that does not exist. */
 const NO_SESSION = 12_345;
 
 const partition = (index: number, fetchOffset: number, more: Partial<Partition> = {}): Partition => {
@@ -27,7 +27,7 @@ function of(partitions: readonly Partition[], more: Partial<Request> = {}): Ask<
   return ({ topic, topicId }) => request([{ topic, topicId, partitions }], more);
 }
 
-/** The next request in the session that the answer before was given in. */
+/** Builds the next request in the fetch session of the previous response. */
 function inSession(sessionEpoch: number, partitions: readonly Partition[] = [], forgotten: readonly number[] = []) {
   return since(7, ({ topic, topicId, last }: Stage<'fetch'>) =>
     request(partitions.length > 0 ? [{ topic, topicId, partitions }] : [], {
@@ -38,7 +38,7 @@ function inSession(sessionEpoch: number, partitions: readonly Partition[] = [], 
   );
 }
 
-/** About the topic whose leader has moved; `epoch` is one of those it had, counted from 0. */
+/** Fetches from the topic whose leader has moved. `epoch` and `last` are indexes into its leader epochs. */
 function ofMoved(fetchOffset: number, more: Partial<Partition> & { epoch?: number; last?: number } = {}): Ask<'fetch'> {
   const { epoch, last, ...rest } = more;
   return ({ moved: { topic, topicId, epochs } }) => {

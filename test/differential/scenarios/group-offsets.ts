@@ -14,7 +14,7 @@ const at = (more: Committed = {}) => ({ partitionIndex: 0, committedOffset: 3, c
 const placed = ({ topic, topicId }: Stage, ...partitions: Committed[]) => {
   return { name: topic, topicId, partitions: partitions.map(at) };
 };
-/** By an administrator, for a group without members. */
+/** Commits as an admin client does, for a group without members. */
 const commit = (...partitions: Committed[]) =>
   about<'offsetCommit'>('offsets', (stage) => {
     return { groupId: stage.group.groupId, memberId: '', topics: [placed(stage, ...partitions)] };
@@ -65,7 +65,7 @@ export const offsetCommit = scenario('offsetCommit', {
 
 type Fetch = RequestInputOf<'offsetFetch'>;
 
-/** One group in every version's way to say it. */
+/** Builds a request for one group, with the fields of both the old and the batched versions. */
 const fetching = (
   groupId: string,
   topics: NonNullable<Fetch['groups']>[number]['topics'],

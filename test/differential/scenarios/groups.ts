@@ -5,7 +5,7 @@ const GROUP = 0;
 const TRANSACTION = 1;
 const SHARE = 2;
 
-/** In every version's way to say it. */
+/** Builds a request with the fields of both the old and the batched versions. */
 const found = (keyType: number, ...keys: string[]): Ask<'findCoordinator'> => {
   return () => ({ key: keys[0] ?? '', keyType, coordinatorKeys: keys });
 };
@@ -76,7 +76,7 @@ export const describeGroups = scenario('describeGroups', {
   'another broker': ofFollower(0, named('elsewhere')),
 });
 
-/** After a group of this kind has been made. */
+/** Lists the groups after one of this kind has been created. */
 const listed = (kind: GroupKind, statesFilter: readonly string[] = [], typesFilter: readonly string[] = []) =>
   about<'listGroups'>(kind, () => ({ statesFilter, typesFilter }), typesFilter.length > 0 ? 5 : 0);
 

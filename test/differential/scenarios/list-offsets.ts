@@ -15,7 +15,7 @@ function at(timestamp: number, partitionIndex = 0, more: Partial<Partition> = {}
   return of([{ partitionIndex, timestamp, ...more }]);
 }
 
-/** About the topic whose leader has moved; `epoch` is one of those it had, counted from 0. */
+/** Queries the topic whose leader has moved. `epoch` is an index into its leader epochs. */
 function ofMoved(timestamp: number, { epoch, replicaId = CONSUMER }: { epoch?: number; replicaId?: number } = {}) {
   return ({ moved: { topic, epochs } }: Stage<'listOffsets'>) => {
     const currentLeaderEpoch = epoch === undefined ? -1 : epochs[epoch]!;

@@ -1,4 +1,4 @@
-// The brokers of this run want no login, so both requests are out of turn, whatever they hold.
+// The brokers of this run do not use SASL, so both requests are unexpected, whatever they contain.
 import { scenario } from '../scenario.ts';
 
 const mechanisms = [

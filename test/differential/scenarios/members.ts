@@ -2,7 +2,7 @@ import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import { about, type Question, type Stage } from '../scenario.ts';
 import { type GroupKind, INSTANCE, type StagedGroup } from '../staged-groups.ts';
 
-/** Who a request says it comes from. */
+/** The member that a request claims to come from. */
 export interface Caller extends StagedGroup {
   readonly groupInstanceId: string | null;
 }
@@ -39,7 +39,7 @@ const callers: Readonly<Partial<Record<GroupKind, Readonly<Record<string, Change
   static: instances,
 };
 
-/** The same request by everybody who might send it, right or wrong. `staticSince`: the first version with instances. */
+/** Returns a case for each valid and invalid caller. `staticSince` is the first version with static membership. */
 export function byEverybody<Name extends ApiName>(
   staticSince: number,
   ask: (caller: Caller, stage: Stage<Name>) => RequestInputOf<Name>,

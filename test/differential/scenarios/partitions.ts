@@ -46,7 +46,7 @@ const epochs = (partitions: Epochs, name?: string, replicaId = -1): Ask<'offsetF
 const epoch = (leaderEpoch: number, partition = 0, currentLeaderEpoch = -1) =>
   epochs([{ partition, leaderEpoch, currentLeaderEpoch }]);
 
-/** About the topic whose leader has moved: each is one of its epochs, counted from 0. */
+/** Queries the topic whose leader has moved. `index` and `current` are indexes into its leader epochs. */
 const ofMoved = (asked: number, { more = 0, current }: { more?: number; current?: number } = {}) => {
   return ({ moved: { topic, epochs: known } }: Stage<'offsetForLeaderEpoch'>) => {
     const currentLeaderEpoch = current === undefined ? -1 : known[current]!;

@@ -1,4 +1,4 @@
-// What a change leaves behind is there for the questions after it, and for the API that describes it.
+// The effects of each case remain for the later cases, and for the API that describes them.
 import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { AclResource, Operation, Pattern, Permission } from '@moldau/security';
 import { type Ask, newest, scenario } from '../scenario.ts';
@@ -99,12 +99,12 @@ const deleteAcls = scenario('deleteAcls', {
 
 type Names = Readonly<Record<string, string | null>>;
 
-/** Limits that nothing in the run comes near. */
+/** A quota that the run never approaches. */
 const AMPLE = 1_000_000_000;
 
 const entity = (names: Names) => Object.entries(names).map(([entityType, entityName]) => ({ entityType, entityName }));
 
-/** The limit null removes. */
+/** A null limit removes the quota. */
 const change = (names: Names, ...limits: [key: string, limit: number | null][]) => ({
   entity: entity(names),
   ops: limits.map(([key, limit]) => ({ key, value: limit ?? 0, remove: limit === null })),
@@ -251,7 +251,7 @@ const describeUserScramCredentials = scenario('describeUserScramCredentials', {
   'one twice and one once': users('alice', 'bob', 'alice'),
 });
 
-/** Changes come before what describes them. */
+/** Each API that changes state runs before the API that describes it. */
 export const securityScenarios = [
   createAcls,
   describeAcls,

@@ -77,7 +77,7 @@ export const describeConfigs = scenario('describeConfigs', {
 
 type Change = readonly [name: string, value: string | null];
 
-/** What is wrong with settings does not depend on how they are changed. */
+/** These cases apply to both AlterConfigs and IncrementalAlterConfigs. */
 const changes: Readonly<Record<string, readonly Change[]>> = {
   'a setting': [['retention.ms', '1000']],
   'two settings': [
@@ -175,11 +175,11 @@ export const alterConfigs = scenario('alterConfigs', {
   'a security provider for a broker': newest(alter([['ssl.provider', 'SunJSSE']], ONE_BROKER)),
 });
 
-/** Whatever changes while a broker runs, for one broker and for all. */
+/** Sets each dynamic broker setting, for one broker and for all brokers. */
 const changeable = Object.entries<Setting>({ ...nodeSettings, ...idleSettings })
   .filter(
     ([name, { scope }]) => scope !== undefined && !['log.durability', 'max.decompressed.message.bytes'].includes(name),
-  ) // which Kafka does not have
+  ) // Kafka does not have these two
   .flatMap(([name, setting]) => {
     const configs: Change[] = [[name, formatSetting(setting, setting.default)]];
     return [

@@ -8,7 +8,7 @@ import { announcement, noProducer, transactionKinds } from '../staged-transactio
 const GONE = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 const METADATA_MAX = 4096;
 
-/** What a producer may get wrong about itself. */
+/** Ways in which a request can misidentify its producer. */
 const mistakes: Readonly<Record<string, (producer: NamedProducer) => Partial<NamedProducer>>> = {
   'another producer id': ({ producerId }) => ({ producerId: producerId + 1_000_000 }),
   'no producer id': () => ({ producerId: -1 }),
@@ -20,7 +20,10 @@ function inEveryState<Name extends ApiName>(what: string, ask: Ask<Name>, group?
   return Object.fromEntries(transactionKinds.map((kind) => [`${what}: ${kind}`, within(kind, ask, group)]));
 }
 
-/** The same request in every state of a transaction, with every mistake, and at a broker that does not coordinate. */
+/**
+ * Returns cases for the request in every transaction state, with every mistake, and at a broker that is not the
+ * coordinator.
+ */
 function byEveryProducer<Name extends ApiName>(what: string, ask: Ask<Name>, group?: GroupKind) {
   const mistaken = (['empty', 'with offsets'] as const).flatMap((kind) =>
     Object.entries(mistakes).map(([mistake, make]) => {

@@ -24,7 +24,7 @@ func copyForever(bootstrap, name, source, target string) {
 	}
 }
 
-// None for an open cluster; see secured.ts.
+// Returns no options for an unsecured cluster; see secured.ts.
 func security() []kgo.Opt {
 	directory := os.Getenv("CONFORMANCE_SECURED")
 	if directory == "" {

@@ -1,4 +1,4 @@
-// Reads one call a line, answers with a line: what adapter-session.ts speaks.
+// Implements the line protocol of adapter-session.ts: one call per line, and one response line for each.
 package main
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// Bytes become base64 by themselves.
+// encoding/json encodes byte slices as base64.
 type record struct {
 	Partition int32    `json:"partition"`
 	Offset    int64    `json:"offset"`
@@ -29,7 +29,7 @@ type session struct {
 	seeds   []string
 	admin   *kadm.Client
 	pouring *kgo.Client
-	// Numbers given up.
+	// The numbers of the records whose delivery failed.
 	failed []int
 }
 

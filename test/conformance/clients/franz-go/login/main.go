@@ -1,4 +1,4 @@
-// Logs in and writes one record: BOOTSTRAP TOPIC VALUE MECHANISM USER PASSWORD.
+// Authenticates and produces one record. Arguments: BOOTSTRAP TOPIC VALUE MECHANISM USER PASSWORD.
 package main
 
 import (
