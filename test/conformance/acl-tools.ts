@@ -1,6 +1,6 @@
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
-import { type ToolRun, toolTrial } from './tool-trial.ts';
-import type { Trial } from './trial.ts';
+import type { ConformanceTest } from './conformance-test.ts';
+import { type ToolRun, toolTest } from './tool-test.ts';
 
 /** The tools do not authenticate, so the ACLs of `User:ANONYMOUS` apply. A resource without any ACL is open. */
 const OPTIONS = [
@@ -56,14 +56,14 @@ const runs: readonly ToolRun[] = [
   acls('--list', /^(?!.*TOPIC).*TRANSACTIONAL_ID/s),
 ];
 
-const tools = toolTrial('acl-tools', runs, async () => {});
+const tools = toolTest('acl-tools', runs, async () => {});
 
 /** Runs Apache Kafka's `kafka-acls` against a separate node that has an authorizer. */
-export const aclTools: Trial = {
+export const aclTools: ConformanceTest = {
   ...tools,
-  async begin(stage) {
+  async begin(context) {
     const cluster = await ScratchCluster.start(OPTIONS);
-    const { steps, end } = await tools.begin({ ...stage, cluster });
+    const { steps, end } = await tools.begin({ ...context, cluster });
     return {
       steps,
       async end() {

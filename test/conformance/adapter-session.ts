@@ -1,6 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { Place, Poured, PourOptions, ReadRecord, SentRecord, Session } from './foreign-client.ts';
+import type {
+  PourOptions,
+  ProducerStats,
+  ReadRecord,
+  RecordPosition,
+  SentRecord,
+  Session,
+} from './third-party-client.ts';
 
 interface Call {
   readonly resolve: (result: never) => void;
@@ -27,17 +34,17 @@ const CALL_TIMEOUT_MS = 120_000;
 export class AdapterSession implements Session {
   readonly #program: ChildProcess;
   readonly #calls: Call[] = [];
-  #said = '';
+  #stderr = '';
 
   constructor(program: string, options: readonly string[]) {
     this.#program = spawn(program, options, { stdio: 'pipe' });
     this.#program.stderr!.on('data', (chunk: Buffer) => {
-      this.#said = `${this.#said}${chunk}`.slice(-2000);
+      this.#stderr = `${this.#stderr}${chunk}`.slice(-2000);
     });
     this.#program.stdin!.on('error', () => {}); // the exit event reports the failure
     this.#program.on('error', (error) => this.#fail(error));
-    this.#program.on('exit', (code, signal) => this.#fail(new Error(`${program}: ${signal ?? code}: ${this.#said}`)));
-    createInterface({ input: this.#program.stdout! }).on('line', (line) => this.#answer(line));
+    this.#program.on('exit', (code, signal) => this.#fail(new Error(`${program}: ${signal ?? code}: ${this.#stderr}`)));
+    createInterface({ input: this.#program.stdout! }).on('line', (line) => this.#onResponse(line));
   }
 
   /** Runs one of Apache Kafka's tools. Only the Java adapter supports this. */
@@ -48,7 +55,7 @@ export class AdapterSession implements Session {
   #call<Result>(name: string, ...input: readonly unknown[]): Promise<Result> {
     return new Promise<Result>((resolve, reject) => {
       const timer = setTimeout(() => {
-        this.#fail(new Error(`no answer to ${name} for ${CALL_TIMEOUT_MS} ms: ${this.#said}`));
+        this.#fail(new Error(`no response to ${name} within ${CALL_TIMEOUT_MS} ms: ${this.#stderr}`));
         this.#program.kill('SIGKILL');
       }, CALL_TIMEOUT_MS);
       this.#calls.push({ resolve, reject, timer });
@@ -69,14 +76,14 @@ export class AdapterSession implements Session {
 
   pour = (topic: string, first: number, count: number, { deliveryMs = 0 }: PourOptions = {}) =>
     this.#call<number[]>('pour', topic, first, count, deliveryMs);
-  endPour = () => this.#call<Poured>('endPour');
+  endPour = () => this.#call<ProducerStats>('endPour');
 
   produce(topic: string, codec: string, records: readonly SentRecord[]) {
     return this.#call('produce', topic, codec, records.map(toJson));
   }
 
   readInGroup = (topic: string, group: string, count: number) =>
-    this.#call<Place[]>('readInGroup', topic, group, count);
+    this.#call<RecordPosition[]>('readInGroup', topic, group, count);
 
   async consume(topic: string, partition: number, count: number) {
     return (await this.#call<JsonRecord[]>('consume', topic, partition, count)).map(fromJson);
@@ -91,9 +98,9 @@ export class AdapterSession implements Session {
     clearTimeout(timer);
   }
 
-  #answer(line: string): void {
+  #onResponse(line: string): void {
     const call = this.#calls.shift();
-    if (call === undefined) throw new Error(`an answer nobody asked for: ${line}`);
+    if (call === undefined) throw new Error(`the adapter responded without a call: ${line}`);
     clearTimeout(call.timer);
     const { result, error } = JSON.parse(line) as { result: never; error?: string };
     if (error === undefined) call.resolve(result);

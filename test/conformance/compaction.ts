@@ -4,10 +4,10 @@ import { inSync } from '../kit/replica-bytes.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { until } from '../kit/until.ts';
 import { java, startJava } from './clients/java.ts';
+import type { ConformanceTest } from './conformance-test.ts';
 import { dumpFiles } from './dump-files.ts';
 import { KeyedLoad } from './keyed-load.ts';
 import { newestOnDisk } from './newest-on-disk.ts';
-import type { Trial } from './trial.ts';
 
 export interface CompactionOptions {
   readonly megabytes: number;
@@ -20,7 +20,7 @@ const PARTITIONS = 3;
 const VALUE_BYTES = 500;
 const KEYS_PER_MEGABYTE = 200;
 /** The largest fraction of the produced bytes that may remain after compaction. */
-const LEFT_MAX = 0.5;
+const REMAINING_MAX = 0.5;
 const CONFIGS = {
   'cleanup.policy': 'compact',
   'segment.bytes': String(4 * 2 ** 20),
@@ -33,7 +33,7 @@ const CONFIGS = {
 /**
  * Produces to and consumes a compacted topic while nodes are killed. Each node must keep the latest value of each key.
  */
-export const compaction = ({ megabytes, kills }: CompactionOptions): Trial => ({
+export const compaction = ({ megabytes, kills }: CompactionOptions): ConformanceTest => ({
   name: 'compaction',
   install: () => java.install(),
   async begin() {
@@ -45,12 +45,12 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Trial => ({
     const load = new KeyedLoad(client, { topic: TOPIC, keys, valueBytes: VALUE_BYTES });
     const bytesWanted = megabytes * 1e6;
 
-    const disturb = async () => {
-      const done = { kills: 0, badly: false };
-      const isOver = () => done.badly || (load.bytes >= bytesWanted && done.kills === kills);
+    const produceAndKill = async () => {
+      const done = { kills: 0, hasFailed: false };
+      const isOver = () => done.hasFailed || (load.bytes >= bytesWanted && done.kills === kills);
       const isLate = () => load.bytes < (bytesWanted * (done.kills + 1)) / (kills + 1);
       const killing = async () => {
-        for (; done.kills < kills && !done.badly; done.kills++) {
+        for (; done.kills < kills && !done.hasFailed; done.kills++) {
           await sleep(1000 * Math.random());
           const node = String(1 + Math.floor(3 * Math.random()));
           await cluster.command('node', 'kill', node);
@@ -60,28 +60,28 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Trial => ({
       };
       const reading = load.readAlong(isOver);
       const work = [reading, load.write(isOver, isLate), killing()];
-      for (const part of work) part.catch(() => (done.badly = true));
+      for (const part of work) part.catch(() => (done.hasFailed = true));
       await Promise.allSettled(work);
       await Promise.all(work);
       return `${load.records} records, read ${await reading} times`;
     };
 
-    const findAll = async () => `${load.judge(await load.read(), 'a reader')} keys have a value`;
+    const findAll = async () => `${load.check(await load.read(), 'a reader')} keys have a value`;
 
     const findOnDisks = async () => {
       await inSync(client, TOPIC);
       const left = cluster.nodes.map(async ({ id, dir }) => {
         const { bytes, newest } = await until(`node ${id} is compacted`, () => {
           const stored = newestOnDisk(dir, TOPIC);
-          return stored.bytes < LEFT_MAX * load.bytes && stored;
+          return stored.bytes < REMAINING_MAX * load.bytes && stored;
         });
-        load.judge(newest, `node ${id}`);
+        load.check(newest, `node ${id}`);
         return `${(bytes / 1e6).toFixed(1)} MB`;
       });
       return `${(load.bytes / 1e6).toFixed(0)} MB became ${(await Promise.all(left)).join(', ')}`;
     };
 
-    let isSound = false;
+    let hasPassed = false;
     const dump = async () => {
       await cluster.stop({ keep: true }); // otherwise the cleaner could replace a file while it is read
       const session = await startJava();
@@ -90,7 +90,7 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Trial => ({
         const patterns = [`${TOPIC}-*/*.log`, `${TOPIC}-*/*.index`, `${TOPIC}-*/*.timeindex`];
         let files = 0;
         for (const dir of dirs) for (const pattern of patterns) files += (await dumpFiles(session, dir, pattern)).files;
-        isSound = true;
+        hasPassed = true;
         return `${files} files`;
       } finally {
         await session.close();
@@ -98,15 +98,15 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Trial => ({
     };
 
     const steps = [
-      { scenario: `write ${megabytes} MB of ${keys} keys, kill a node ${kills} times`, apis: [], run: disturb },
+      { scenario: `write ${megabytes} MB of ${keys} keys, kill a node ${kills} times`, apis: [], run: produceAndKill },
       { scenario: 'a reader finds the newest value of each key', apis: [], run: findAll },
-      { scenario: 'so does whoever reads the files of any node', apis: [], run: findOnDisks },
-      { scenario: 'DumpLogSegments finds the files sound', apis: [], run: dump },
+      { scenario: "each node's files contain the newest value of each key", apis: [], run: findOnDisks },
+      { scenario: 'DumpLogSegments finds the files valid', apis: [], run: dump },
     ];
     const end = async () => {
       await client.close();
-      await cluster.stop({ keep: !isSound });
-      if (!isSound) process.stderr.write(`logs and files of its nodes: ${cluster.directory}\n`);
+      await cluster.stop({ keep: !hasPassed });
+      if (!hasPassed) process.stderr.write(`logs and data of the nodes: ${cluster.directory}\n`);
     };
     return { steps, end };
   },

@@ -1,15 +1,16 @@
-import type { ReadRecord, SentRecord } from './foreign-client.ts';
+import type { ReadRecord, SentRecord } from './third-party-client.ts';
 
 /** Throws at the first consumed record that differs from the produced one, and names the field. */
 export function compareRecords(sent: readonly SentRecord[], read: readonly ReadRecord[]): void {
   for (const [offset, record] of sent.entries()) {
     const found = read[offset];
-    const place = `partition ${record.partition}, offset ${offset}`;
-    if (found === undefined) throw new Error(`${place}: ${sent.length} records sent, ${read.length} read`);
-    const wanted = describe({ ...record, offset });
-    const had = describe(record.timestamp === undefined ? { ...found, timestamp: undefined } : found);
-    for (const [field, value] of Object.entries(wanted))
-      if (had[field] !== value) throw new Error(`${place}: ${field} is ${shorten(had[field])}, was ${shorten(value)}`);
+    const location = `partition ${record.partition}, offset ${offset}`;
+    if (found === undefined) throw new Error(`${location}: ${sent.length} records sent, ${read.length} read`);
+    const expected = describe({ ...record, offset });
+    const actual = describe(record.timestamp === undefined ? { ...found, timestamp: undefined } : found);
+    for (const [field, value] of Object.entries(expected))
+      if (actual[field] !== value)
+        throw new Error(`${location}: ${field} is ${shorten(actual[field])}, was ${shorten(value)}`);
   }
   if (read.length > sent.length) throw new Error(`${sent.length} records sent, ${read.length} read`);
 }

@@ -5,22 +5,22 @@ import { franzGo } from './clients/franz-go.ts';
 import { java } from './clients/java.ts';
 import { kafkaJs } from './clients/kafkajs.ts';
 import { confluentKafka } from './clients/python.ts';
-import type { ForeignClient, PourOptions, Session } from './foreign-client.ts';
+import type { ConformanceTest } from './conformance-test.ts';
+import { ReferenceClient } from './reference-client.ts';
 import { PARTITIONS } from './sample-records.ts';
-import type { Trial } from './trial.ts';
-import { Witness } from './witness.ts';
+import type { PourOptions, Session, ThirdPartyClient } from './third-party-client.ts';
 
 /**
  * The idempotent producers fail records while the disk is full, and then continue with later ones. KafkaJS would reuse
  * the sequence number of a failed record, so it runs without idempotence.
  */
-const clients: readonly (readonly [client: ForeignClient, options: PourOptions])[] = [
+const clients: readonly (readonly [client: ThirdPartyClient, options: PourOptions])[] = [
   [franzGo, { deliveryMs: 6000 }],
   [confluentKafka, { deliveryMs: 6000 }],
   [java, { deliveryMs: 6000 }],
   [kafkaJs, { idempotent: false }],
 ];
-let present: typeof clients = [];
+let available: typeof clients = [];
 
 const DISK_MB = 300;
 const ROUNDS = 3;
@@ -29,8 +29,8 @@ const FREE_MS = 3000;
 const RECORDS_AT_ONCE = 200;
 const PAUSE_MS = 20;
 
-interface Pour {
-  readonly client: ForeignClient;
+interface ClientLoad {
+  readonly client: ThirdPartyClient;
   readonly options: PourOptions;
   readonly session: Session;
   readonly topic: string;
@@ -39,13 +39,13 @@ interface Pour {
 }
 
 /** The only disk fills up and is freed again while all clients produce. Every acknowledged record must be stored. */
-export const diskFull: Trial = {
+export const diskFull: ConformanceTest = {
   name: 'disk-full',
   async install() {
     // A client that cannot be installed is reported by its own test.
     const installed = await Promise.allSettled(clients.map(([client]) => client.install()));
-    present = clients.filter((_, index) => installed[index]!.status === 'fulfilled');
-    if (present.length === 0) throw new Error('none of its clients can be had');
+    available = clients.filter((_, index) => installed[index]!.status === 'fulfilled');
+    if (available.length === 0) throw new Error('none of the clients could be installed');
     return '';
   },
   async begin() {
@@ -53,11 +53,11 @@ export const diskFull: Trial = {
     const cluster = await ScratchCluster.start(['--nodes', '1'], (directory) => {
       disk = new SmallDisk({ directory }, 1, DISK_MB);
     });
-    const witness = await Witness.connect(cluster.bootstrap);
-    const pours = await Promise.all(
-      present.map(async ([client, options]): Promise<Pour> => {
+    const reference = await ReferenceClient.connect(cluster.bootstrap);
+    const loads = await Promise.all(
+      available.map(async ([client, options]): Promise<ClientLoad> => {
         const topic = `${client.name}.pour`;
-        await witness.createTopic(topic);
+        await reference.createTopic(topic);
         const session = await client.connect(cluster.bootstrap);
         await session.leaders(topic); // waits until the adapter has started
         return { client, options, session, topic, givenUp: new Set(), written: 0 };
@@ -66,16 +66,16 @@ export const diskFull: Trial = {
     const together = {
       scenario: `the disk is full ${ROUNDS} times while all write`,
       apis: ['Produce'],
-      run: () => fillAndFree(pours, disk!),
+      run: () => fillAndFree(loads, disk!),
     };
-    const each = pours.map((pour) => ({
-      scenario: `${pour.client.name}: what was acknowledged is there`,
+    const each = loads.map((load) => ({
+      scenario: `${load.client.name}: every acknowledged record is stored`,
       apis: [],
-      run: () => judge(pour, witness),
+      run: () => checkRecords(load, reference),
     }));
     const end = async () => {
-      await Promise.all(pours.map(({ session }) => session.close()));
-      await witness[Symbol.asyncDispose]();
+      await Promise.all(loads.map(({ session }) => session.close()));
+      await reference[Symbol.asyncDispose]();
       await cluster.stop({ keep: true });
       disk?.remove();
       await cluster.stop();
@@ -84,9 +84,9 @@ export const diskFull: Trial = {
   },
 };
 
-async function fillAndFree(pours: readonly Pour[], disk: SmallDisk): Promise<undefined> {
+async function fillAndFree(loads: readonly ClientLoad[], disk: SmallDisk): Promise<undefined> {
   const filling = { over: false };
-  const writing = pours.map((pour) => write(pour, filling));
+  const writing = loads.map((load) => write(load, filling));
   for (let round = 0; round < ROUNDS; round++) {
     await sleep(FREE_MS);
     disk.shrink(0);
@@ -98,11 +98,11 @@ async function fillAndFree(pours: readonly Pour[], disk: SmallDisk): Promise<und
   await Promise.all(writing);
 }
 
-async function write(pour: Pour, filling: { readonly over: boolean }): Promise<void> {
-  const { session, topic, options, givenUp } = pour;
+async function write(load: ClientLoad, filling: { readonly over: boolean }): Promise<void> {
+  const { session, topic, options, givenUp } = load;
   while (!filling.over) {
-    const first = pour.written;
-    pour.written += RECORDS_AT_ONCE;
+    const first = load.written;
+    load.written += RECORDS_AT_ONCE;
     const [failed] = await Promise.all([session.pour!(topic, first, RECORDS_AT_ONCE, options), sleep(PAUSE_MS)]);
     for (const number of failed) givenUp.add(number);
   }
@@ -112,19 +112,23 @@ async function write(pour: Pour, filling: { readonly over: boolean }): Promise<v
  * Checks that each acknowledged record is stored: once and in order with idempotence, and at least once without. A
  * failed record may or may not be stored.
  */
-async function judge({ session, topic, written, givenUp, options }: Pour, witness: Witness): Promise<string> {
+async function checkRecords(
+  { session, topic, written, givenUp, options }: ClientLoad,
+  reference: ReferenceClient,
+): Promise<string> {
   await session.endPour!();
   const seen = new Set<number>();
   const last = Array.from({ length: PARTITIONS }, () => -1);
-  for (const { partition, offset, value } of await witness.readAll(topic)) {
+  for (const { partition, offset, value } of await reference.readAll(topic)) {
     const number = Number(value);
     if (options.idempotent !== false && number <= last[partition]!)
-      throw new Error(`${partition}@${offset}: ${number} behind ${last[partition]}`);
+      throw new Error(`${partition}@${offset}: ${number} follows ${last[partition]}`);
     last[partition] = number;
     seen.add(number);
   }
   const acknowledged = written - givenUp.size;
   const lost = Array.from({ length: written }, (_, number) => number).filter((n) => !seen.has(n) && !givenUp.has(n));
-  if (lost.length > 0) throw new Error(`lost ${lost.length} of ${acknowledged} acknowledged records, as ${lost[0]}`);
-  return `${acknowledged} acknowledged, ${givenUp.size} given up`;
+  if (lost.length > 0)
+    throw new Error(`lost ${lost.length} of ${acknowledged} acknowledged records, starting with ${lost[0]}`);
+  return `${acknowledged} acknowledged, ${givenUp.size} failed`;
 }

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { shardOf } from '@moldau/coordinator';
 import { runProgram } from '../kit/run-program.ts';
 import { kcat } from './clients/kcat.ts';
+import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { Copier, type CopierClient, copierPrograms } from './copiers/copier.ts';
 import { kcatSecurity } from './secured.ts';
-import type { Stage, Trial } from './trial.ts';
 
 const SOURCE = 'copied';
 const PARTITIONS = 3;
@@ -12,48 +12,49 @@ const PAUSE_MS = 2_500;
 const RECORDS_AT_ONCE = 30;
 const WRITE_EVERY_MS = 50;
 /** How long to wait for a copier that makes no progress. */
-const PATIENCE_MS = 45_000;
+const TIMEOUT_MS = 45_000;
 const TRANSACTIONS_TOPIC = '__transaction_state';
 
 /**
  * Each client copies a topic in transactions while copiers, coordinators and leaders are killed. A `read_committed`
  * consumer must find each record exactly once, in order.
  */
-export function exactlyOnce(seconds: number): Trial {
+export function exactlyOnce(seconds: number): ConformanceTest {
   const clients = Object.keys(copierPrograms) as CopierClient[];
-  let present: readonly CopierClient[] = [];
+  let available: readonly CopierClient[] = [];
   return {
     name: 'exactly-once',
     async install() {
-      const errand = { bootstrap: '', name: '', source: '', target: '' };
+      const job = { bootstrap: '', name: '', source: '', target: '' };
       const installed = await Promise.allSettled([
         kcat.install(),
-        ...clients.map((client) => copierPrograms[client](errand)),
+        ...clients.map((client) => copierPrograms[client](job)),
       ]);
-      present = clients.filter((_, i) => installed[i + 1]!.status === 'fulfilled');
-      if (present.length === 0 || installed[0]!.status !== 'fulfilled') throw new Error('its clients cannot be had');
+      available = clients.filter((_, i) => installed[i + 1]!.status === 'fulfilled');
+      if (available.length === 0 || installed[0]!.status !== 'fulfilled')
+        throw new Error('kcat, or every copier, could not be installed');
       return '';
     },
-    async begin(stage) {
-      await stage.witness.createTopic(SOURCE, { partitions: PARTITIONS });
-      for (const client of present) await stage.witness.createTopic(targetOf(client), { partitions: PARTITIONS });
-      const errand = { bootstrap: stage.cluster.bootstrap, source: SOURCE };
-      const copiers = present.map(
-        (client) => new Copier(client, { ...errand, name: `copy-${client}`, target: targetOf(client) }),
+    async begin(context) {
+      await context.reference.createTopic(SOURCE, { partitions: PARTITIONS });
+      for (const client of available) await context.reference.createTopic(targetOf(client), { partitions: PARTITIONS });
+      const job = { bootstrap: context.cluster.bootstrap, source: SOURCE };
+      const copiers = available.map(
+        (client) => new Copier(client, { ...job, name: `copy-${client}`, target: targetOf(client) }),
       );
-      const copying = new Copying(stage, copiers);
-      const disturb = {
-        scenario: `${present.length} clients copy in transactions, and are killed like leaders and coordinators`,
+      const copying = new Copying(context, copiers);
+      const faults = {
+        scenario: `${available.length} clients copy in transactions while copiers, leaders and coordinators are killed`,
         apis: ['EndTxn'],
         run: () => copying.run(seconds * 1_000),
       };
-      const judge = copiers.map((copier) => ({
+      const checks = copiers.map((copier) => ({
         scenario: `${copier.client}: each record once, in order`,
         apis: [],
-        run: () => copying.judge(copier),
+        run: () => copying.check(copier),
       }));
       return {
-        steps: [disturb, ...judge],
+        steps: [faults, ...checks],
         end: async () => void (await Promise.all(copiers.map((copier) => copier.end()))),
       };
     },
@@ -63,14 +64,14 @@ export function exactlyOnce(seconds: number): Trial {
 const targetOf = (client: CopierClient) => `copied.${client}`;
 
 class Copying {
-  readonly #stage: Stage;
+  readonly #context: TestContext;
   readonly #copiers: readonly Copier[];
   /** The produced values of each partition, in order. */
   readonly #written: string[][] = Array.from({ length: PARTITIONS }, () => []);
   #isOver = false;
 
-  constructor(stage: Stage, copiers: readonly Copier[]) {
-    this.#stage = stage;
+  constructor(context: TestContext, copiers: readonly Copier[]) {
+    this.#context = context;
     this.#copiers = copiers;
   }
 
@@ -83,8 +84,8 @@ class Copying {
       await sleep(PAUSE_MS);
       const copier = this.#copiers[kills % this.#copiers.length]!;
       if (kills % 3 === 0) copier.kill();
-      else if (kills % 3 === 1) await this.#killLeader(TRANSACTIONS_TOPIC, copier.errand.name);
-      else await this.#killLeader(copier.errand.target, '');
+      else if (kills % 3 === 1) await this.#killLeader(TRANSACTIONS_TOPIC, copier.job.name);
+      else await this.#killLeader(copier.job.target, '');
     }
     this.#isOver = true;
     await writing;
@@ -93,16 +94,16 @@ class Copying {
   }
 
   /** Waits until the copier has copied everything, and checks that no record is duplicated, lost or out of order. */
-  async judge(copier: Copier): Promise<string> {
-    const { target } = copier.errand;
-    let lastNews = performance.now();
+  async check(copier: Copier): Promise<string> {
+    const { target } = copier.job;
+    let lastProgress = performance.now();
     for (let partition = 0; partition < PARTITIONS; partition++) {
       const expected = this.#written[partition]!;
       let found: string[] = [];
-      while (found.length < expected.length && performance.now() - lastNews < PATIENCE_MS) {
+      while (found.length < expected.length && performance.now() - lastProgress < TIMEOUT_MS) {
         const known = found.length;
         found = await this.#read(target, partition);
-        if (found.length > known) lastNews = performance.now();
+        if (found.length > known) lastProgress = performance.now();
         if (found.length < expected.length) await sleep(1_000);
       }
       const at = found.findIndex((value, i) => value !== expected[i]);
@@ -110,7 +111,7 @@ class Copying {
         const where = at < 0 ? found.length : at;
         const what = `${found.length} of ${expected.length} records in partition ${partition}`;
         const next = `record ${where} is ${found[where]}, not ${expected[where]}`;
-        throw new Error(`${what}; ${next}; it said: ${copier.complaint.slice(-300)}`);
+        throw new Error(`${what}; ${next}; standard error: ${copier.errorOutput.slice(-300)}`);
       }
     }
     await copier.end();
@@ -120,15 +121,15 @@ class Copying {
   async #read(topic: string, partition: number): Promise<string[]> {
     const options = ['-C', '-e', '-q', '-t', topic, '-p', String(partition), '-o', 'beginning', '-f', '%s\\n'];
     const settings = ['-X', 'isolation.level=read_committed', ...kcatSecurity()];
-    const output = await runProgram('kcat', ['-b', this.#stage.cluster.bootstrap, ...settings, ...options]);
+    const output = await runProgram('kcat', ['-b', this.#context.cluster.bootstrap, ...settings, ...options]);
     return output.toString().split('\n').filter(Boolean);
   }
 
   async #write(): Promise<void> {
     for (let next = 0; !this.#isOver; next += RECORDS_AT_ONCE) {
-      const { witness } = this.#stage;
+      const { reference } = this.#context;
       const [written] = await Promise.all([
-        witness.spread(SOURCE, RECORDS_AT_ONCE, PARTITIONS, next),
+        reference.spread(SOURCE, RECORDS_AT_ONCE, PARTITIONS, next),
         sleep(WRITE_EVERY_MS),
       ]);
       for (const [i, { partition }] of written.entries()) this.#written[partition]!.push(String(next + i));
@@ -137,12 +138,12 @@ class Copying {
 
   /** Kills and restarts the leader of the partition to which `name` hashes. */
   async #killLeader(topic: string, name: string): Promise<void> {
-    const { cluster, witness } = this.#stage;
-    const leaders = await witness.leaders(topic);
+    const { cluster, reference } = this.#context;
+    const leaders = await reference.leaders(topic);
     const node = String(leaders[shardOf(name, leaders.length)]);
     await cluster.command('node', 'kill', node);
     await sleep(1_000);
     await cluster.command('node', 'start', node);
-    await Promise.all([SOURCE, topic].map((each) => witness.inSync(each)));
+    await Promise.all([SOURCE, topic].map((each) => reference.inSync(each)));
   }
 }

@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { shardOf } from '@moldau/coordinator';
+import type { ConformanceTest, TestContext } from './conformance-test.ts';
+import { checkMembers } from './members/check-members.ts';
 import { GroupMember, type MemberClient, type MemberEvent, memberPrograms } from './members/group-member.ts';
-import { judgeMembers } from './members/judge-members.ts';
-import type { Stage, Trial } from './trial.ts';
 
 const PARTITIONS = 32;
 const MEMBERS = 8;
 const PAUSE_MS = 4_000;
 const RECORDS_AT_ONCE = 64;
 const WRITE_EVERY_MS = 50;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 interface Kind {
   /** The name of the test, and also of its topic and its group. */
@@ -38,51 +38,51 @@ const kinds: readonly Kind[] = [
  * Different clients form one group. Members join, leave and crash, and the coordinator and partition leaders are
  * killed. Every record must be processed, and no partition may have two owners at once.
  */
-export function groupChurns(seconds: number): Trial[] {
+export function groupChurns(seconds: number): ConformanceTest[] {
   return kinds.map((kind) => churnOf(kind, seconds));
 }
 
-function churnOf(kind: Kind, seconds: number): Trial {
-  let present: readonly MemberClient[] = [];
+function churnOf(kind: Kind, seconds: number): ConformanceTest {
+  let available: readonly MemberClient[] = [];
   return {
     name: kind.name,
     async install() {
       const installed = await Promise.allSettled(kind.clients.map((client) => memberPrograms[client]()));
-      present = kind.clients.filter((_, i) => installed[i]!.status === 'fulfilled');
-      if (present.length === 0) throw new Error('none of its clients can be had');
+      available = kind.clients.filter((_, i) => installed[i]!.status === 'fulfilled');
+      if (available.length === 0) throw new Error('none of the clients could be installed');
       return '';
     },
-    async begin(stage) {
-      await stage.witness.createTopic(kind.name, { partitions: PARTITIONS });
-      const scenario = `${MEMBERS} members of ${present.join(', ')} share ${PARTITIONS} partitions`;
-      const run = () => new Churn(stage, { ...kind, clients: present }).run(seconds * 1_000);
+    async begin(context) {
+      await context.reference.createTopic(kind.name, { partitions: PARTITIONS });
+      const scenario = `${MEMBERS} members of ${available.join(', ')} share ${PARTITIONS} partitions`;
+      const run = () => new Churn(context, { ...kind, clients: available }).run(seconds * 1_000);
       return { steps: [{ scenario, apis: [kind.request], run }], end: async () => {} };
     },
   };
 }
 
 class Churn {
-  readonly #stage: Stage;
+  readonly #context: TestContext;
   readonly #kind: Kind;
   readonly #events: MemberEvent[] = [];
   #members: GroupMember[] = [];
   #joined = 0;
   #isOver = false;
 
-  constructor(stage: Stage, kind: Kind) {
-    this.#stage = stage;
+  constructor(context: TestContext, kind: Kind) {
+    this.#context = context;
     this.#kind = kind;
   }
 
   async run(ms: number): Promise<string> {
     const writing = this.#write();
     for (let i = 0; i < MEMBERS; i++) await this.#join();
-    await this.#untilAllBelong();
+    await this.#untilAllJoined();
     const start = performance.now();
-    const disturbances = [this.#leave, this.#crash, this.#killCoordinator, this.#leave, this.#crash, this.#killLeader];
+    const faultSequence = [this.#leave, this.#crash, this.#killCoordinator, this.#leave, this.#crash, this.#killLeader];
     for (let i = 0; performance.now() - start < ms; i++) {
       await sleep(PAUSE_MS);
-      await disturbances[i % disturbances.length]!.call(this);
+      await faultSequence[i % faultSequence.length]!.call(this);
       this.#expectAlive();
       while (this.#members.length < MEMBERS) await this.#join();
     }
@@ -90,7 +90,7 @@ class Churn {
     const written = await writing;
     await this.#untilHandled(written);
     await Promise.all(this.#members.map((member) => member.leave()));
-    const { faults, handled, repeated, takenFromSilent } = judgeMembers(this.#events, written);
+    const { faults, handled, repeated, takenFromSilent } = checkMembers(this.#events, written);
     const idle = this.#kind.clients.filter((client) => !this.#hasRead(client));
     if (idle.length > 0) throw new Error(`${idle.join()} handled nothing`);
     if (faults.length > 0) throw new Error(`${faults.length} faults: ${faults.slice(0, 5).join('; ')}`);
@@ -99,9 +99,9 @@ class Churn {
   }
 
   /** Waits for the first event of every member. Some clients take longer to start than the rest of a short test. */
-  async #untilAllBelong(): Promise<void> {
-    const belong = () => new Set(this.#events.map(({ member }) => member)).size === MEMBERS;
-    for (const deadline = performance.now() + PATIENCE_MS; !belong() && performance.now() < deadline; ) {
+  async #untilAllJoined(): Promise<void> {
+    const haveAllJoined = () => new Set(this.#events.map(({ member }) => member)).size === MEMBERS;
+    for (const deadline = performance.now() + TIMEOUT_MS; !haveAllJoined() && performance.now() < deadline; ) {
       this.#expectAlive();
       await sleep(100);
     }
@@ -120,7 +120,7 @@ class Churn {
     const member = this.#joined++;
     const client = this.#clientOf(member);
     const { name, protocol } = this.#kind;
-    const group = [this.#stage.cluster.bootstrap, name, name, protocol];
+    const group = [this.#context.cluster.bootstrap, name, name, protocol];
     const command = await memberPrograms[client]();
     this.#members.push(new GroupMember(client, command, group, (event) => this.#events.push({ ...event, member })));
   }
@@ -135,30 +135,30 @@ class Churn {
   }
 
   async #killCoordinator(): Promise<void> {
-    const leaders = await this.#stage.witness.leaders('__consumer_offsets');
+    const leaders = await this.#context.reference.leaders('__consumer_offsets');
     await this.#kill(leaders[shardOf(this.#kind.name, leaders.length)]!);
   }
 
   async #killLeader(): Promise<void> {
-    const [leader] = await this.#stage.witness.leaders(this.#kind.name);
+    const [leader] = await this.#context.reference.leaders(this.#kind.name);
     await this.#kill(leader!);
   }
 
   async #kill(node: number): Promise<void> {
-    const { cluster, witness } = this.#stage;
+    const { cluster, reference } = this.#context;
     await cluster.command('node', 'kill', String(node));
     await sleep(1_000);
     await cluster.command('node', 'start', String(node));
-    await Promise.all([this.#kind.name, '__consumer_offsets'].map((topic) => witness.inSync(topic)));
+    await Promise.all([this.#kind.name, '__consumer_offsets'].map((topic) => reference.inSync(topic)));
   }
 
   /** Produces until the test ends. Resolves to the number of records in each partition. */
   async #write(): Promise<number[]> {
     const written = Array.from({ length: PARTITIONS }, () => 0);
     while (!this.#isOver) {
-      const { witness } = this.#stage;
+      const { reference } = this.#context;
       const [offsets] = await Promise.all([
-        witness.spread(this.#kind.name, RECORDS_AT_ONCE, PARTITIONS),
+        reference.spread(this.#kind.name, RECORDS_AT_ONCE, PARTITIONS),
         sleep(WRITE_EVERY_MS),
       ]);
       for (const { partition, offset } of offsets) written[partition] = Math.max(written[partition]!, offset + 1);
@@ -167,7 +167,7 @@ class Churn {
   }
 
   async #untilHandled(ends: readonly number[]): Promise<void> {
-    const deadline = performance.now() + PATIENCE_MS;
+    const deadline = performance.now() + TIMEOUT_MS;
     while (performance.now() < deadline) {
       const reached = ends.map(() => 0);
       for (const event of this.#events)
@@ -179,6 +179,6 @@ class Churn {
 
   #expectAlive(): void {
     const dead = this.#members.find(({ isAlive }) => !isAlive);
-    if (dead !== undefined) throw new Error(`${dead.client} ended by itself: ${dead.complaint}`);
+    if (dead !== undefined) throw new Error(`${dead.client} exited unexpectedly: ${dead.errorOutput}`);
   }
 }

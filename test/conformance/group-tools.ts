@@ -1,5 +1,5 @@
 import { shardOf } from '@moldau/coordinator';
-import { type ToolRun, toolTrial } from './tool-trial.ts';
+import { type ToolRun, toolTest } from './tool-test.ts';
 
 const TOPIC = 'group-tools';
 const GROUP = 'tools';
@@ -37,8 +37,8 @@ const committed = (offset: number) => new RegExp(`^tools +group-tools +0 +${offs
 
 /** Prints the group's records in `__consumer_offsets` with one of Kafka's formatters. */
 const formatted = (formatter: string, prints: RegExp) => {
-  const place = `--topic __consumer_offsets --partition ${SHARD} --offset earliest --timeout-ms 2000`;
-  return consume(`${place} --formatter org.apache.kafka.tools.consumer.${formatter}`, prints);
+  const source = `--topic __consumer_offsets --partition ${SHARD} --offset earliest --timeout-ms 2000`;
+  return consume(`${source} --formatter org.apache.kafka.tools.consumer.${formatter}`, prints);
 };
 
 const runs: readonly ToolRun[] = [
@@ -135,7 +135,7 @@ const runs: readonly ToolRun[] = [
 ];
 
 /** Runs Apache Kafka's consumer group tools, and the tools that decode `__consumer_offsets`. */
-export const groupTools = toolTrial('group-tools', runs, async ({ witness }) => {
-  await witness.createTopic(TOPIC, { partitions: 1 });
-  await witness.spread(TOPIC, RECORDS, 1);
+export const groupTools = toolTest('group-tools', runs, async ({ reference }) => {
+  await reference.createTopic(TOPIC, { partitions: 1 });
+  await reference.spread(TOPIC, RECORDS, 1);
 });

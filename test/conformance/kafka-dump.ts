@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import type { AdapterSession } from './adapter-session.ts';
 import { java, startJava } from './clients/java.ts';
+import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { dumpFiles } from './dump-files.ts';
-import { codecs, type SentRecord } from './foreign-client.ts';
-import type { Stage, Trial } from './trial.ts';
+import { codecs, type SentRecord } from './third-party-client.ts';
 
 interface Files {
   readonly what: string;
@@ -64,11 +64,11 @@ const files: readonly Files[] = [
 const TOPIC = 'kafka-dump';
 
 /** Apache Kafka's DumpLogSegments reads the files of a node that was killed and came back. */
-export const kafkaDump: Trial = {
+export const kafkaDump: ConformanceTest = {
   name: 'kafka-dump',
   install: () => java.install(),
-  async begin({ cluster, witness }) {
-    const dir = await outliveKill({ cluster, witness });
+  async begin({ cluster, reference }) {
+    const dir = await writeAcrossKill({ cluster, reference });
     const session = await startJava();
     const steps = files.map((some) => ({
       scenario: `read ${some.what}`,
@@ -80,21 +80,21 @@ export const kafkaDump: Trial = {
 };
 
 /** Writes several segments, with leader epochs before and after a kill. Returns the directory of the killed node. */
-async function outliveKill({ cluster, witness }: Stage): Promise<string> {
-  await witness.createTopic(TOPIC, { partitions: 1, configs: { 'segment.bytes': String(2 ** 20) } });
-  for (const codec of codecs) await witness.write(TOPIC, codec, noise());
-  await witness.abort(TOPIC);
-  const [leader] = await witness.leaders(TOPIC);
+async function writeAcrossKill({ cluster, reference }: TestContext): Promise<string> {
+  await reference.createTopic(TOPIC, { partitions: 1, configs: { 'segment.bytes': String(2 ** 20) } });
+  for (const codec of codecs) await reference.write(TOPIC, codec, randomRecords());
+  await reference.abort(TOPIC);
+  const [leader] = await reference.leaders(TOPIC);
   await cluster.command('node', 'kill', String(leader));
-  await witness.write(TOPIC, 'none', noise());
+  await reference.write(TOPIC, 'none', randomRecords());
   await cluster.command('node', 'start', String(leader));
-  await witness.inSync(TOPIC);
-  await witness.write(TOPIC, 'none', noise());
+  await reference.inSync(TOPIC);
+  await reference.write(TOPIC, 'none', randomRecords());
   return cluster.nodes.find(({ id }) => id === leader)!.dir;
 }
 
 /** Returns 800 KB of incompressible records. */
-function noise(): SentRecord[] {
+function randomRecords(): SentRecord[] {
   const parts = { partition: 0, key: null, headers: [], timestamp: undefined };
   return Array.from({ length: 100 }, () => ({ ...parts, value: randomBytes(8000) }));
 }

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mavenJars } from '../kit/installation.ts';
-import type { Stage, Trial } from './trial.ts';
+import type { ConformanceTest, TestContext } from './conformance-test.ts';
 
 const SOURCE = 'streams-lines';
 const TARGET = 'streams-counts';
@@ -13,22 +13,22 @@ const INSTANCES = 2;
 const WORDS = 50;
 const LINES_AT_ONCE = 30;
 const WRITE_EVERY_MS = 100;
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 /**
  * Kafka Streams counts words with `exactly_once_v2`. One of its instances is killed, and restores its store from the
  * changelog topic.
  */
-export function kafkaStreams(seconds: number): Trial {
+export function kafkaStreams(seconds: number): ConformanceTest {
   return {
     name: 'kafka-streams',
     async install() {
       await streamsJars();
       return VERSION;
     },
-    async begin(stage) {
-      for (const topic of [SOURCE, TARGET]) await stage.witness.createTopic(topic, { partitions: PARTITIONS });
-      const counting = new Counting(stage);
+    async begin(context) {
+      for (const topic of [SOURCE, TARGET]) await context.reference.createTopic(topic, { partitions: PARTITIONS });
+      const counting = new Counting(context);
       const scenario = `${INSTANCES} instances count words exactly once, one is killed`;
       const run = () => counting.run(seconds * 1_000);
       return { steps: [{ scenario, apis: ['EndTxn'], run }], end: () => counting.end() };
@@ -41,13 +41,13 @@ function streamsJars(): Promise<string> {
 }
 
 class Counting {
-  readonly #stage: Stage;
+  readonly #context: TestContext;
   readonly #instances: (ChildProcess | undefined)[] = [];
   readonly #written = new Map<string, number>();
-  #complaint = '';
+  #errorOutput = '';
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(context: TestContext) {
+    this.#context = context;
   }
 
   async run(ms: number): Promise<string> {
@@ -63,7 +63,7 @@ class Counting {
       await this.#start(0);
       isKilled = true;
     }
-    for (const deadline = performance.now() + PATIENCE_MS; ; await sleep(1_000)) {
+    for (const deadline = performance.now() + TIMEOUT_MS; ; await sleep(1_000)) {
       const counts = await this.#counts();
       const wrong = [...this.#written].filter(([word, count]) => counts.get(word) !== count);
       if (wrong.length === 0) return `${lines} lines`;
@@ -71,7 +71,7 @@ class Counting {
       if (tooMany === undefined && performance.now() < deadline) continue;
       const [word, count] = tooMany ?? wrong[0]!;
       const what = `${word} was written ${count} times and counted ${counts.get(word)} times`;
-      throw new Error(`${what}; ${this.#complaint.slice(-500)}`);
+      throw new Error(`${what}; ${this.#errorOutput.slice(-500)}`);
     }
   }
 
@@ -80,16 +80,16 @@ class Counting {
   }
 
   #directory(instance: number): string {
-    return join(this.#stage.cluster.directory, `streams-${instance}`);
+    return join(this.#context.cluster.directory, `streams-${instance}`);
   }
 
   async #start(instance: number): Promise<void> {
     const options = ['-Xmx200m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', join(await streamsJars(), '*')];
     const program = join(import.meta.dirname, 'streams/WordCount.java');
-    const words = [this.#stage.cluster.bootstrap, this.#directory(instance), SOURCE, TARGET];
+    const words = [this.#context.cluster.bootstrap, this.#directory(instance), SOURCE, TARGET];
     const child = spawn('java', [...options, program, ...words], { stdio: ['ignore', 'ignore', 'pipe'] });
     child.stderr!.on('data', (chunk: Buffer) => {
-      this.#complaint = `${this.#complaint}${chunk}`.slice(-2_000);
+      this.#errorOutput = `${this.#errorOutput}${chunk}`.slice(-2_000);
     });
     this.#instances[instance] = child;
   }
@@ -115,13 +115,13 @@ class Counting {
       headers: [],
       timestamp: undefined,
     }));
-    await this.#stage.witness.write(SOURCE, 'none', records);
+    await this.#context.reference.write(SOURCE, 'none', records);
     for (const word of values.flat()) this.#written.set(word, (this.#written.get(word) ?? 0) + 1);
   }
 
   /** Returns the latest committed count of each word. */
   async #counts(): Promise<Map<string, number>> {
-    const records = await this.#stage.witness.readCommitted(TARGET);
+    const records = await this.#context.reference.readCommitted(TARGET);
     return new Map(records.map(({ key, value }) => [String(key), Number(value!.readBigInt64BE())]));
   }
 }

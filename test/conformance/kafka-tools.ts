@@ -1,6 +1,6 @@
 import { shardOf } from '@moldau/coordinator';
 import { leaveHanging } from '../kit/leave-hanging.ts';
-import { type ToolRun, toolTrial } from './tool-trial.ts';
+import { type ToolRun, toolTest } from './tool-test.ts';
 
 const TOPIC = 'kafka-tools';
 /** The partition of `__transaction_state` for the transactional id 'tools', with the default partition count. */
@@ -191,7 +191,7 @@ const runs: readonly ToolRun[] = [
   },
 ];
 
-export const kafkaTools = toolTrial('kafka-tools', runs, async ({ cluster }) => {
+export const kafkaTools = toolTest('kafka-tools', runs, async ({ cluster }) => {
   cluster.file(OFFSETS_FILE, DELETE_FIRST_RECORD);
   await leaveHanging(cluster.bootstrap, HANGING);
 });

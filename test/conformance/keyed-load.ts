@@ -50,9 +50,9 @@ export class KeyedLoad {
         const isDeletion = number % DELETES_EVERY === 0;
         return { number, isDeletion, key, value: isDeletion ? null : `${number} `.padEnd(valueBytes, 'x') };
       });
-      const told = await producer.sendMany(batch.map(({ key, value }) => ({ topic, key, value })));
+      const acknowledged = await producer.sendMany(batch.map(({ key, value }) => ({ topic, key, value })));
       batch.forEach(({ key, number, isDeletion, value }, i) => {
-        this.#newest.set(key, { offset: told[i]!.offset, number: isDeletion ? -1 : number, sent: number });
+        this.#newest.set(key, { offset: acknowledged[i]!.offset, number: isDeletion ? -1 : number, sent: number });
         this.bytes += key.length + (value?.length ?? 0);
       });
       if (!isLate()) await sleep(100);
@@ -67,7 +67,7 @@ export class KeyedLoad {
       const found = await this.read();
       // Skip the keys with a newer record in flight, because the reader may have seen either value.
       for (const [key, { sent }] of before) if (this.#sent.get(key) !== sent) before.delete(key);
-      judge(before, found, 'a reader during the compaction');
+      checkLatest(before, found, 'a reader during the compaction');
     }
     return times;
   }
@@ -81,33 +81,40 @@ export class KeyedLoad {
     const last = new Map<string, KeyedRecord>();
     await using consumer = this.#cluster.consumer({ topics: [topic], from: 'beginning' });
     while (ends.some(({ partition, offset }) => (consumer.position({ topic, partition }) ?? 0) < offset))
-      for (const record of await consumer.poll({ timeoutMs: POLL_MS })) note(last, record);
+      for (const record of await consumer.poll({ timeoutMs: POLL_MS })) keepLatest(last, record);
     return last;
   }
 
   /**
    * Throws if a record is missing, or is not at its acknowledged offset. Returns the number of keys that have a value.
    */
-  judge(found: ReadonlyMap<string, KeyedRecord>, who: string): number {
-    return judge(this.#newest, found, who);
+  check(found: ReadonlyMap<string, KeyedRecord>, reader: string): number {
+    return checkLatest(this.#newest, found, reader);
   }
 }
 
-export function note(last: Map<string, KeyedRecord>, record: Pick<ConsumerRecord, 'offset' | 'key' | 'value'>): void {
+export function keepLatest(
+  last: Map<string, KeyedRecord>,
+  record: Pick<ConsumerRecord, 'offset' | 'key' | 'value'>,
+): void {
   const { offset, key, value } = record;
   last.set(String(key), { offset, number: value === null ? -1 : Number.parseInt(value.toString('latin1', 0, 20), 10) });
 }
 
-function judge(wanted: ReadonlyMap<string, KeyedRecord>, found: ReadonlyMap<string, KeyedRecord>, who: string): number {
+function checkLatest(
+  expected: ReadonlyMap<string, KeyedRecord>,
+  found: ReadonlyMap<string, KeyedRecord>,
+  reader: string,
+): number {
   let values = 0;
-  for (const [key, { offset, number }] of wanted) {
-    const there = found.get(key);
+  for (const [key, { offset, number }] of expected) {
+    const actual = found.get(key);
     // A tombstone expires eventually, and then no record of its key remains.
-    if (number < 0 && (there === undefined || there.number < 0)) continue;
+    if (number < 0 && (actual === undefined || actual.number < 0)) continue;
     if (number >= 0) values++;
-    if (there?.offset === offset && there.number === number) continue;
-    const [was, is] = [{ offset, number }, there].map((record) => JSON.stringify(record));
-    throw new Error(`${who} has ${is} of ${key}, which was written last as ${was}`);
+    if (actual?.offset === offset && actual.number === number) continue;
+    const [was, is] = [{ offset, number }, actual].map((record) => JSON.stringify(record));
+    throw new Error(`${reader} has ${is} for ${key}, but the latest acknowledged record is ${was}`);
   }
   return values;
 }

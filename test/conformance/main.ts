@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { aclTools } from './acl-tools.ts';
-import { clientTrial } from './client-trial.ts';
+import { authentication } from './authentication.ts';
+import { clientTest } from './client-test.ts';
 import { franzGo } from './clients/franz-go.ts';
 import { java } from './clients/java.ts';
 import { kafkaJs } from './clients/kafkajs.ts';
@@ -20,18 +21,17 @@ import { kafkaDump } from './kafka-dump.ts';
 import { kafkaStreams } from './kafka-streams.ts';
 import { kafkaTools } from './kafka-tools.ts';
 import { leaderKills } from './leader-kills.ts';
-import { logins } from './logins.ts';
 import { monitoring } from './monitoring/monitoring.ts';
 import { quotaTools } from './quota-tools.ts';
+import { ReferenceClient } from './reference-client.ts';
 import { countRequests, type RequestCounts, requestsBetween } from './request-counts.ts';
 import { requestTable } from './request-table.ts';
 import { type Row, report, summary } from './rows.ts';
-import { runTrial } from './run-trial.ts';
+import { runTest } from './run-test.ts';
 import { sarama } from './sarama/sarama.ts';
 import { secure } from './secure.ts';
 import { SECURED } from './secured.ts';
 import { storedBytes } from './stored-bytes.ts';
-import { Witness } from './witness.ts';
 
 const clients = [kcat, debianKafkaPython, kafkaPython, confluentKafka, kafkaJs, platformatic, java, franzGo];
 
@@ -47,65 +47,65 @@ const {
   allowMissing,
   secure: isSecured,
 } = commandLine('conformance', {
-  client: { type: 'string', array: true, describe: 'only this one; may be given several times' },
+  client: { type: 'string', array: true, describe: 'run only this client or tool; may be repeated' },
   suite: {
     choices: ['clients', 'faults', 'timed', 'ecosystem'] as const,
-    describe: 'only this part; CI runs the first two at once',
+    describe: 'run only this suite; CI runs clients and faults at the same time',
   },
   'install-only': {
     type: 'boolean',
     default: false,
     describe: 'install the clients and run nothing; the suite ecosystem only with --suite or --client',
   },
-  json: { type: 'boolean', default: false, describe: 'an object for each row' },
-  seconds: { type: 'number', default: 30, describe: 'how long groups are disturbed' },
-  megabytes: { type: 'number', default: 10, describe: 'how much is written to a compacted topic' },
-  kills: { type: 'number', default: 2, describe: 'how often a node is killed while that is compacted' },
-  'quota-seconds': { type: 'number', default: 10, describe: 'how long a producer is held to its quota' },
-  secure: { type: 'boolean', default: false, describe: 'the trials of groups and transactions, on a secured cluster' },
+  json: { type: 'boolean', default: false, describe: 'print each row as JSON' },
+  seconds: { type: 'number', default: 30, describe: 'how long the suite faults injects faults' },
+  megabytes: { type: 'number', default: 10, describe: 'how much to produce to the compacted topic' },
+  kills: { type: 'number', default: 2, describe: 'how many times a node is killed during compaction' },
+  'quota-seconds': { type: 'number', default: 10, describe: 'how long the throttled producer runs' },
+  secure: { type: 'boolean', default: false, describe: 'run the suite faults on a secured cluster' },
   'allow-missing': { type: 'boolean', default: false, describe: 'skip clients that cannot be installed' },
 });
-const disturbed = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
+const faults = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
 const quotas = quotaTools(quotaSeconds);
 /** These take minutes and need large downloads, so CI neither runs nor installs them. */
 const ecosystem = [debezium, sarama];
 const all = [
-  ...clients.map(clientTrial),
+  ...clients.map(clientTest),
   kafkaTools,
   groupTools,
   quotas,
   aclTools,
-  logins,
+  authentication,
   storedBytes(clients),
   kafkaDump,
   leaderKills,
   diskFull,
-  ...disturbed,
+  ...faults,
   compaction({ megabytes, kills }),
   monitoring,
   secure,
   ...ecosystem,
 ];
 /** These measure rates or depend on the moment of a fault or of a token's expiry, so they need the machine to themselves. */
-const timed = [quotas, logins, leaderKills, diskFull];
+const timed = [quotas, authentication, leaderKills, diskFull];
 const suites = {
-  clients: all.filter((trial) => ![...disturbed, ...timed, ...ecosystem].includes(trial)),
-  faults: disturbed,
+  clients: all.filter((test) => ![...faults, ...timed, ...ecosystem].includes(test)),
+  faults,
   timed,
   ecosystem,
 };
 if (isSecured && suite !== undefined && suite !== 'faults') exitWithUsageError('--secure runs only the suite faults');
-const trials = isSecured ? disturbed : suite === undefined ? all : suites[suite];
-const unknown = client?.filter((name) => !trials.some((trial) => trial.name === name)) ?? [];
+const tests = isSecured ? faults : suite === undefined ? all : suites[suite];
+const unknown = client?.filter((name) => !tests.some((test) => test.name === name)) ?? [];
 if (unknown.length > 0)
-  exitWithUsageError(`no client ${unknown.join()}; there are ${trials.map(({ name }) => name).join(', ')}`);
+  exitWithUsageError(`unknown client ${unknown.join()}; choose from ${tests.map(({ name }) => name).join(', ')}`);
 const omitted = installOnly && suite === undefined ? ecosystem : [];
-const chosen = trials.filter((trial) => client?.includes(trial.name) ?? !omitted.includes(trial));
+const chosen = tests.filter((test) => client?.includes(test.name) ?? !omitted.includes(test));
 const rows: Row[] = [];
 const requests = new Map<string, RequestCounts>();
 process.env.PYTHONPATH = join(import.meta.dirname, 'clients');
 // Install all clients concurrently while the cluster starts, because most of the time is spent on downloads.
-const installations = chosen.map((trial) => ({ trial, version: trial.install() }));
+const installations = chosen.map((test) => ({ test, version: test.install() }));
 for (const { version } of installations) version.catch(() => {}); // failures are reported below
 if (installOnly) {
   const results = await Promise.allSettled(installations.map(({ version }) => version));
@@ -116,29 +116,29 @@ if (installOnly) {
 }
 const cluster = await ScratchCluster.start();
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void cluster.stop().then(() => process.exit(1)));
-let sound = false;
+let hasPassed = false;
 try {
   if (isSecured) {
     await cluster.command('secure');
     Object.assign(process.env, { [SECURED]: cluster.directory });
   }
-  await using witness = await Witness.connect(cluster.bootstrap);
-  for (const { trial, version } of installations) {
+  await using reference = await ReferenceClient.connect(cluster.bootstrap);
+  for (const { test, version } of installations) {
     const before = await countRequests(cluster.nodes);
-    for await (const row of runTrial(trial, version, { cluster, witness, allowMissing })) {
+    for await (const row of runTest(test, version, { cluster, reference, allowMissing })) {
       rows.push(row);
       process.stdout.write(report(row, json));
     }
-    if (clients.some(({ name }) => name === trial.name))
-      requests.set(trial.name, requestsBetween(before, await countRequests(cluster.nodes)));
+    if (clients.some(({ name }) => name === test.name))
+      requests.set(test.name, requestsBetween(before, await countRequests(cluster.nodes)));
   }
-  sound = rows.every(({ result }) => result !== 'failed');
+  hasPassed = rows.every(({ result }) => result !== 'failed');
 } finally {
-  await cluster.stop({ keep: !sound });
-  if (!sound) process.stderr.write(`logs and files of the nodes: ${cluster.directory}\n`);
+  await cluster.stop({ keep: !hasPassed });
+  if (!hasPassed) process.stderr.write(`logs and data of the nodes: ${cluster.directory}\n`);
 }
 if (requests.size > 0 && !json) process.stdout.write(requestTable(requests));
 // Repeat the failures, because CI keeps only the end of its log.
 if (!json) for (const row of rows) if (row.result === 'failed') process.stdout.write(report(row, json));
 process.stdout.write(`${summary(rows)}\n`);
-process.exit(sound ? 0 : 1); // a client may have left sockets open
+process.exit(hasPassed ? 0 : 1); // a client may have left sockets open

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { batchBytes, decodeBatch, isControl } from '@moldau/records';
-import { type KeyedRecord, note } from './keyed-load.ts';
+import { type KeyedRecord, keepLatest } from './keyed-load.ts';
 
 interface StoredTopic {
   readonly bytes: number;
@@ -19,7 +19,7 @@ export function newestOnDisk(dir: string, topic: string): StoredTopic {
       const batches = readFileSync(join(dir, partition, name));
       bytes += batches.length;
       for (let at = 0; at < batches.length; at += batchBytes(batches, at))
-        if (!isControl(batches, at)) for (const record of decodeBatch(batches, at)) note(newest, record);
+        if (!isControl(batches, at)) for (const record of decodeBatch(batches, at)) keepLatest(newest, record);
     }
   }
   return { bytes, newest };

@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import type { AdapterSession } from './adapter-session.ts';
 import { java, startJava } from './clients/java.ts';
-import { runTool, type ToolRun } from './tool-trial.ts';
-import type { Stage, Step, Trial } from './trial.ts';
+import type { ConformanceTest, Step, TestContext } from './conformance-test.ts';
+import { runTool, type ToolRun } from './tool-test.ts';
 
 const TOPIC = 'quota-tools';
 const LIMIT = 1_000_000;
@@ -65,30 +65,30 @@ const after: readonly ToolRun[] = [
 ];
 
 /** `seconds` is how long the throttled producer runs. */
-export function quotaTools(seconds: number): Trial {
+export function quotaTools(seconds: number): ConformanceTest {
   return {
     name: 'quota-tools',
     install: () => java.install(),
-    async begin(stage) {
+    async begin(context) {
       const session = await startJava();
-      await stage.witness.createTopic(TOPIC, { partitions: 1 });
+      await context.reference.createTopic(TOPIC, { partitions: 1 });
       const stepOf = (run: ToolRun): Step => ({
         scenario: run.command,
         apis: [run.api!],
-        run: () => runTool(session, run, stage.cluster),
+        run: () => runTool(session, run, context.cluster),
       });
-      const held = {
+      const throttled = {
         scenario: `kafka-producer-perf-test keeps to its quota for ${seconds} s`,
         apis: ['Produce'],
-        run: () => holdToQuota(session, stage, seconds),
+        run: () => checkThrottling(session, context, seconds),
       };
-      return { steps: [...before.map(stepOf), held, ...after.map(stepOf)], end: () => session.close() };
+      return { steps: [...before.map(stepOf), throttled, ...after.map(stepOf)], end: () => session.close() };
     },
   };
 }
 
 /** Measures the throughput by the growth of the log end offset, so that the producer's startup time is excluded. */
-async function holdToQuota(session: AdapterSession, { cluster }: Stage, seconds: number): Promise<string> {
+async function checkThrottling(session: AdapterSession, { cluster }: TestContext, seconds: number): Promise<string> {
   await using client = await connect({ bootstrap: cluster.bootstrap, clientId: 'honest' });
   await client.admin.createTopic({ name: `${TOPIC}-beside`, assignment: [await replicasOfTopic()] });
   const options = `--topic ${TOPIC} --num-records ${(seconds * LIMIT) / RECORD_BYTES} --record-size ${RECORD_BYTES} --throughput -1`;
@@ -104,12 +104,12 @@ async function holdToQuota(session: AdapterSession, { cluster }: Stage, seconds:
     isOver = true;
   });
   ran.catch(() => {}); // a failure is reported below
-  const honest = client.producer({ lingerMs: 0 });
+  const unthrottled = client.producer({ lingerMs: 0 });
   const waits: number[] = [];
   const seen: { at: number; records: number }[] = [];
   while (!isOver) {
     const began = performance.now();
-    await honest.send({ topic: `${TOPIC}-beside`, value: Buffer.alloc(RECORD_BYTES) });
+    await unthrottled.send({ topic: `${TOPIC}-beside`, value: Buffer.alloc(RECORD_BYTES) });
     waits.push(performance.now() - began);
     const [end] = await client.admin.listOffsets([{ topic: TOPIC, partition: 0, at: 'end' }]);
     seen.push({ at: performance.now(), records: end!.offset });
@@ -121,10 +121,10 @@ async function holdToQuota(session: AdapterSession, { cluster }: Stage, seconds:
   const steady = seen.filter(({ records }) => records * RECORD_BYTES > 2 * LIMIT && records < seen.at(-1)!.records);
   const [first, last] = [steady[0]!, steady.at(-1)!];
   const share = ((last.records - first.records) * RECORD_BYTES * 1000) / (last.at - first.at) / LIMIT;
-  const told = Number([...output.matchAll(/([\d.]+) records\/sec/g)].at(-1)?.[1]) * RECORD_BYTES;
+  const reported = Number([...output.matchAll(/([\d.]+) records\/sec/g)].at(-1)?.[1]) * RECORD_BYTES;
   const accounts = (await client.admin.quotaUse()).map(({ entity }) => entity.clientId);
   const median = waits.sort((a, b) => a - b)[waits.length >> 1]!;
-  const note = `${(100 * share).toFixed(1)} % of its quota, ${((100 * told) / LIMIT).toFixed(1)} % by its own count from the start; a send beside it took ${median.toFixed(1)} ms at the median, ${waits.at(-1)!.toFixed(0)} ms at most`;
+  const note = `${(100 * share).toFixed(1)} % of its quota, ${((100 * reported) / LIMIT).toFixed(1)} % by its own count from the start; another client's send took ${median.toFixed(1)} ms at the median, ${waits.at(-1)!.toFixed(0)} ms at most`;
   if (Math.abs(share - 1) > TOLERANCE || accounts.join() !== 'greedy')
     throw new Error(`${note}; accounts: ${accounts}`);
   return note;

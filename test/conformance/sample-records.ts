@@ -1,4 +1,4 @@
-import type { SentRecord } from './foreign-client.ts';
+import type { SentRecord } from './third-party-client.ts';
 
 export const PARTITIONS = 3;
 

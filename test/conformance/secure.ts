@@ -11,18 +11,18 @@ import { java } from './clients/java.ts';
 import { kcat } from './clients/kcat.ts';
 import { type Pasted, pastes } from './clients/pasted-lines.ts';
 import { kafkaPython } from './clients/python.ts';
+import type { ConformanceTest, Step } from './conformance-test.ts';
 import { installPrometheus } from './monitoring/prometheus.ts';
 import { scrapeSecured } from './monitoring/scrape-secured.ts';
 import { metricsPage } from './request-counts.ts';
 import { sdkSecurity } from './secured.ts';
-import type { Step, Trial } from './trial.ts';
 
 const TOPIC = 'from-before';
-const WRONG_PASSWORD = 'planted-wrong-password';
+const WRONG_PASSWORD = 'deliberately-wrong-password';
 const moldau = join(import.meta.dirname, '../../node_modules/.bin/moldau');
 
 /** Runs `moldau up` and `moldau secure`, and then connects each client with the lines that were printed for it. */
-export const secure: Trial = {
+export const secure: ConformanceTest = {
   name: 'secure',
   async install() {
     await Promise.all([...[kcat, java, kafkaPython, franzGo].map((client) => client.install()), installPrometheus()]);
@@ -38,13 +38,13 @@ export const secure: Trial = {
         step('a cluster is secured while it is written to, and keeps every record', () => run.secure()),
         ...clients.map((client) => step(`${client} connects by the printed lines`, () => run.connect(client))),
         ...clients.map((client) =>
-          step(`${client} is refused without them, and with a wrong password`, () => run.refuse(client)),
+          step(`${client} is rejected without them, and with a wrong password`, () => run.expectRejected(client)),
         ),
         step('Prometheus scrapes it with prometheus-secure.yaml', () => scrapeSecured(cluster)),
         step('--renew changes the certificates of running nodes, and a killed one comes back secured', () =>
           run.renew(),
         ),
-        step('no secret is in any log, error, metric, setting or dump', () => run.search()),
+        step('no secret is in any log, error, metric, setting or dump', () => run.searchForSecrets()),
       ],
       end: () => cluster.stop(),
     };
@@ -56,7 +56,7 @@ class SecuredRun {
   readonly #pasted = new Map<string, Pasted>();
   readonly #secrets = new Set([WRONG_PASSWORD]);
   /** The output of every program of this run. */
-  #said = '';
+  #output = '';
   #printed = '';
 
   constructor(cluster: ScratchCluster) {
@@ -84,7 +84,7 @@ class SecuredRun {
       await open.close({ timeoutMs: 0 });
     }
     await writing;
-    this.#noteSecrets();
+    this.#recordSecrets();
     await using admin = await connect({ bootstrap, ...sdkSecurity(directory) });
     const missing = new Set(acknowledged);
     const consumer = admin.consumer({ topics: [TOPIC], from: 'beginning' });
@@ -93,33 +93,34 @@ class SecuredRun {
       if (records.length === 0) throw new Error(`${missing.size} acknowledged records are gone`);
       for (const { value } of records) missing.delete(String(value));
     }
-    if (acknowledged.length === 0) throw new Error('nothing was written meanwhile');
+    if (acknowledged.length === 0) throw new Error('no record was acknowledged while the cluster was being secured');
     return `${acknowledged.length} records`;
   }
 
   async connect(client: string): Promise<undefined> {
     const { bootstrap, directory } = this.#cluster;
     const block = new RegExp(`^${client}:\\n((?:  .*\\n)+)`, 'm').exec(this.#printed)?.[1];
-    if (block === undefined) throw new Error('no lines were printed for it');
+    if (block === undefined) throw new Error('moldau secure printed no lines for this client');
     const pasted = await pastes[client]!({ lines: block.replace(/^ {2}/gm, '').trim(), bootstrap, directory });
     this.#pasted.set(client, pasted);
-    const said = await this.#succeed(...pasted.withLines);
-    if (!said.includes(TOPIC)) throw new Error(`it does not find the topic: ${said}`);
+    const output = await this.#succeed(...pasted.withLines);
+    if (!output.includes(TOPIC)) throw new Error(`the client does not list the topic: ${output}`);
   }
 
-  async refuse(client: string): Promise<string> {
+  async expectRejected(client: string): Promise<string> {
     const { withLines, without } = this.#pasted.get(client)!;
     const plain = await this.#fail(...without);
     const files = ['admin.properties', 'security/admin.password', 'security/kcat.conf'].map((name) =>
       join(this.#cluster.directory, name),
     );
-    const right = files.map((file) => readFileSync(file, 'utf8'));
-    files.forEach((file, index) => void writeFileSync(file, right[index]!.replace(right[1]!, WRONG_PASSWORD)));
+    const originals = files.map((file) => readFileSync(file, 'utf8'));
+    files.forEach((file, index) => void writeFileSync(file, originals[index]!.replace(originals[1]!, WRONG_PASSWORD)));
     const wrong = await this.#fail(...withLines).finally(() =>
-      files.forEach((file, index) => void writeFileSync(file, right[index]!)),
+      files.forEach((file, index) => void writeFileSync(file, originals[index]!)),
     );
-    if (!/authenticat/i.test(wrong)) throw new Error(`it does not say that its login was refused: ${wrong}`);
-    if (!this.#logs().includes('requires TLS: set security.protocol')) throw new Error('no node says why it refuses');
+    if (!/authenticat/i.test(wrong)) throw new Error(`the client does not report an authentication failure: ${wrong}`);
+    if (!this.#logs().includes('requires TLS: set security.protocol'))
+      throw new Error('no node logged why it rejected the connection');
     return plain.trim().split('\n')[0]!.slice(0, 240);
   }
 
@@ -128,7 +129,7 @@ class SecuredRun {
     const pids = () => this.#cluster.nodes.map(({ pid }) => pid).join();
     const [before, known] = [pids(), this.#secrets.size];
     await this.#succeed(moldau, 'secure', '--renew', '--dir', directory);
-    this.#noteSecrets();
+    this.#recordSecrets();
     if (pids() !== before || this.#secrets.size === known) throw new Error('nodes were restarted, or keep their keys');
     await this.#cluster.command('node', 'kill', '2');
     await this.#cluster.command('node', 'start', '2');
@@ -136,13 +137,13 @@ class SecuredRun {
     await until('doctor warns of nothing', async () => {
       // The restarted node can lead its partitions again once it is in sync.
       await this.#try(moldau, 'elect-leaders', ...this.#asAdmin());
-      const { said } = await this.#try(moldau, 'doctor', ...this.#asAdmin());
-      if (!said.includes('3 brokers') || said.includes('warning')) throw new Error(`doctor says: ${said}`);
+      const { output } = await this.#try(moldau, 'doctor', ...this.#asAdmin());
+      if (!output.includes('3 brokers') || output.includes('warning')) throw new Error(`doctor says: ${output}`);
       return true;
     });
   }
 
-  async search(): Promise<string> {
+  async searchForSecrets(): Promise<string> {
     const { directory, nodes } = this.#cluster;
     await this.#succeed(moldau, 'configs', 'describe', 'broker', '1', ...this.#asAdmin());
     const dump = await this.#succeed(moldau, 'log', 'dump', join(nodes[0]!.dir, '__cluster_metadata-0'), '--records');
@@ -151,9 +152,9 @@ class SecuredRun {
     if (!pages.every((page) => page.includes('tls_certificate_expires_seconds')))
       throw new Error(`no metrics: ${pages[0]}`);
     const commandLines = nodes.map(({ pid }) => readFileSync(`/proc/${pid}/cmdline`, 'utf8'));
-    const all = [this.#said, this.#logs(), ...pages, ...commandLines].join('\n');
+    const all = [this.#output, this.#logs(), ...pages, ...commandLines].join('\n');
     const shown = [...this.#secrets].find((secret) => all.includes(secret));
-    if (shown !== undefined) throw new Error(`a secret shows behind: ${all.split(shown)[0]!.slice(-200)}`);
+    if (shown !== undefined) throw new Error(`a secret appears after: ${all.split(shown)[0]!.slice(-200)}`);
     return `${this.#secrets.size} secrets, ${all.length} characters`;
   }
 
@@ -162,7 +163,7 @@ class SecuredRun {
   }
 
   /** Records the passwords, and one line of each private key. */
-  #noteSecrets(): void {
+  #recordSecrets(): void {
     for (const file of globSync(join(this.#cluster.directory, 'security/{*.password,*.key,node-*.pem}'))) {
       const lines = readFileSync(file, 'utf8').split('\n');
       this.#secrets.add(lines[2] ?? lines[0]!);
@@ -174,25 +175,28 @@ class SecuredRun {
   }
 
   async #succeed(program: string, ...options: string[]): Promise<string> {
-    const { code, said } = await this.#try(program, ...options);
-    if (code !== 0) throw new Error(`exit ${code}: ${said.slice(-1000)}`);
-    return said;
+    const { code, output } = await this.#try(program, ...options);
+    if (code !== 0) throw new Error(`exit ${code}: ${output.slice(-1000)}`);
+    return output;
   }
 
   async #fail(program: string, ...options: string[]): Promise<string> {
-    const { code, said } = await this.#try(program, ...options);
-    if (code === 0 || code === null || said.includes(TOPIC)) throw new Error(`exit ${code}: ${said.slice(-1000)}`);
-    return said;
+    const { code, output } = await this.#try(program, ...options);
+    if (code === 0 || code === null || output.includes(TOPIC)) throw new Error(`exit ${code}: ${output.slice(-1000)}`);
+    return output;
   }
 
-  async #try(program: string, ...options: string[]): Promise<{ readonly code: number | null; readonly said: string }> {
+  async #try(
+    program: string,
+    ...options: string[]
+  ): Promise<{ readonly code: number | null; readonly output: string }> {
     const child = spawn(program, options, {
       stdio: ['ignore', 'pipe', 'pipe'],
       timeout: 120_000,
       killSignal: 'SIGKILL',
     });
-    const [output, errors, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
-    this.#said += output + errors;
-    return { code, said: output + errors };
+    const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+    this.#output += stdout + stderr;
+    return { code, output: stdout + stderr };
   }
 }

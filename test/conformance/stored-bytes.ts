@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
-import { type Codec, codecs, type ForeignClient, type Session } from './foreign-client.ts';
+import type { ConformanceTest } from './conformance-test.ts';
 import { sampleRecords } from './sample-records.ts';
-import type { Trial } from './trial.ts';
+import { type Codec, codecs, type Session, type ThirdPartyClient } from './third-party-client.ts';
 import { WireTap } from './wire-tap.ts';
 
 interface Wire {
@@ -22,14 +22,14 @@ const CODEC_BITS = 0b111;
  * Checks that the log contains exactly the bytes that each client sent, except for the base offset and the leader
  * epoch, which the leader assigns. The node advertises a proxy that records the requests.
  */
-export function storedBytes(clients: readonly ForeignClient[]): Trial {
-  let present: readonly ForeignClient[] = [];
+export function storedBytes(clients: readonly ThirdPartyClient[]): ConformanceTest {
+  let available: readonly ThirdPartyClient[] = [];
   return {
     name: 'stored-bytes',
     async install() {
       // A client that cannot be installed is reported by its own test.
       const installed = await Promise.allSettled(clients.map((client) => client.install()));
-      present = clients.filter((_, index) => installed[index]!.status === 'fulfilled');
+      available = clients.filter((_, index) => installed[index]!.status === 'fulfilled');
       return '';
     },
     async begin() {
@@ -37,7 +37,7 @@ export function storedBytes(clients: readonly ForeignClient[]): Trial {
       const advertised = `advertised.listeners=PLAINTEXT://${tap.address}`;
       const cluster = await ScratchCluster.start(['--nodes', '1', '--set', advertised]);
       tap.broker = cluster.bootstrap;
-      const steps = present.map((client) => ({
+      const steps = available.map((client) => ({
         scenario: `${client.name}: stored as sent, every codec`,
         apis: [],
         run: () => compareAll(client, { tap, cluster }),
@@ -51,7 +51,7 @@ export function storedBytes(clients: readonly ForeignClient[]): Trial {
   };
 }
 
-async function compareAll(client: ForeignClient, wire: Wire): Promise<string> {
+async function compareAll(client: ThirdPartyClient, wire: Wire): Promise<string> {
   const session = await client.connect(wire.tap.address);
   try {
     let batches = 0;
@@ -64,7 +64,7 @@ async function compareAll(client: ForeignClient, wire: Wire): Promise<string> {
 
 /** Resolves to the number of stored batches. */
 async function compareStored(
-  client: ForeignClient,
+  client: ThirdPartyClient,
   session: Session,
   codec: Codec,
   { tap, cluster }: Wire,
@@ -75,18 +75,18 @@ async function compareStored(
   await session.produce(
     topic,
     codec,
-    records.map((record) => client.sayable?.(record) ?? record),
+    records.map((record) => client.toSupported?.(record) ?? record),
   );
-  const said = tap.take();
+  const captured = tap.take();
   const logs = globSync(`${cluster.nodes[0]!.dir}/${topic}-0/*.log`).map((path) => readFileSync(path));
   const batches = logs.flatMap((log) => [...batchesOf(log)]);
-  const changed = batches.findIndex((batch) => !wasSaid(batch, said));
+  const changed = batches.findIndex((batch) => !wasSent(batch, captured));
   if (changed >= 0) throw new Error(`${codec}: batch ${changed} of ${batches.length} is not what the client sent`);
   const count = batches.reduce((sum, batch) => sum + batch.readInt32BE(COUNT_AT), 0);
   if (count !== records.length) throw new Error(`${codec}: ${records.length} records sent, ${count} stored`);
   // A client may leave an incompressible batch uncompressed, but at least one of these batches is compressible.
   if (!batches.some((batch) => (batch.readInt16BE(ATTRIBUTES_AT) & CODEC_BITS) === codecs.indexOf(codec)))
-    throw new Error(`${codec}: the client did not use it`);
+    throw new Error(`${codec}: the client did not use this codec`);
   return batches.length;
 }
 
@@ -98,8 +98,8 @@ function* batchesOf(log: Buffer): Generator<Buffer> {
   }
 }
 
-function wasSaid(batch: Buffer, said: readonly Buffer[]): boolean {
-  return said.some((bytes) => {
+function wasSent(batch: Buffer, captured: readonly Buffer[]): boolean {
+  return captured.some((bytes) => {
     const start = bytes.indexOf(batch.subarray(MAGIC_AT)) - MAGIC_AT;
     return (
       start >= 0 && bytes.compare(batch, LENGTH_AT, LEADER_EPOCH_AT, start + LENGTH_AT, start + LEADER_EPOCH_AT) === 0

@@ -6,10 +6,10 @@ export class WireTap {
   /** The broker's `host:port`. It is set later, because the broker starts with the proxy as its advertised address. */
   broker = '';
   readonly #server: Server;
-  #said: Buffer[][] = [];
+  #captured: Buffer[][] = [];
 
   private constructor(server: Server) {
-    this.#server = server.on('connection', (client) => this.#pass(client));
+    this.#server = server.on('connection', (client) => this.#forward(client));
   }
 
   static async listen(): Promise<WireTap> {
@@ -25,21 +25,21 @@ export class WireTap {
 
   /** Returns the bytes that clients have sent since the last call, with one buffer per connection. */
   take(): Buffer[] {
-    const said = this.#said.map((chunks) => Buffer.concat(chunks));
-    for (const chunks of this.#said) chunks.length = 0;
-    return said;
+    const captured = this.#captured.map((chunks) => Buffer.concat(chunks));
+    for (const chunks of this.#captured) chunks.length = 0;
+    return captured;
   }
 
   close(): void {
     this.#server.close();
   }
 
-  #pass(client: Socket): void {
+  #forward(client: Socket): void {
     if (this.broker === '') return void client.destroy(); // `moldau up` checks that its advertised address accepts connections
     const [host, port] = this.broker.split(':');
     const broker = connect(Number(port), host);
     const chunks: Buffer[] = [];
-    this.#said.push(chunks);
+    this.#captured.push(chunks);
     client.on('data', (chunk: Buffer) => chunks.push(chunk));
     client.pipe(broker).pipe(client);
     for (const [one, other] of [

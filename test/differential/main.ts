@@ -9,14 +9,14 @@ import { java } from '../conformance/clients/java.ts';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { until } from '../kit/until.ts';
 import { type Comparison, compareApi } from './compare-api.ts';
+import { changeBroker } from './fixture.ts';
 import { Peer } from './peer.ts';
 import { scenarios } from './scenarios.ts';
-import { changeBroker } from './stage.ts';
-import { occasionOf, reasonOf, type Served, supportPage } from './support-page.ts';
+import { caseNameOf, reasonOf, type Served, supportPage } from './support-page.ts';
 
 const DIFFERING_MAX = 0.01;
 /** These APIs report leader epochs, so they are compared again after a restart, which begins a new epoch. */
-const tellEpochs: ReadonlySet<ApiName> = new Set(['fetch', 'listOffsets', 'offsetForLeaderEpoch']);
+const reportEpochs: ReadonlySet<ApiName> = new Set(['fetch', 'listOffsets', 'offsetForLeaderEpoch']);
 /** Requests go to the first node, unless a case is for the follower. */
 const NODES = 2;
 /** One broker coordinates all groups and transactions, and a new group does not wait for more members. */
@@ -25,26 +25,30 @@ const settings = {
   'transaction.state.log.num.partitions': 1,
   'group.initial.rebalance.delay.ms': 0,
 };
-const guarded = {
+const withAuthorizer = {
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users': 'User:ANONYMOUS',
 };
 const page = join(import.meta.dirname, '../../docs/reference/kafka-protocol.md');
 
 const { api, json, authorizer } = commandLine('differential', {
-  api: { type: 'string', array: true, describe: 'only this API, such as Fetch; may be given several times' },
-  authorizer: { type: 'boolean', default: false, describe: 'with --api: both keep ACLs, and a super user asks' },
-  json: { type: 'boolean', default: false, describe: 'an object for each answer that differs' },
+  api: { type: 'string', array: true, describe: 'compare only this API, such as Fetch; may be repeated' },
+  authorizer: {
+    type: 'boolean',
+    default: false,
+    describe: 'with --api: enable the authorizers, and send the requests as a super user',
+  },
+  json: { type: 'boolean', default: false, describe: 'print each comparison as JSON' },
 });
 const wanted = api?.map((name) => name.toLowerCase());
 const chosen = scenarios.filter(({ name }) => wanted?.includes(name.toLowerCase()) ?? true);
 if (chosen.length === 0 || chosen.length < (wanted?.length ?? 0)) {
-  exitWithUsageError(`--api: one of ${scenarios.map(({ name }) => apis[name].name).join(', ')}`);
+  exitWithUsageError(`--api must be one of ${scenarios.map(({ name }) => apis[name].name).join(', ')}`);
 }
 
-if (authorizer && wanted === undefined) exitWithUsageError('--authorizer: name the APIs, as --api CreateAcls');
+if (authorizer && wanted === undefined) exitWithUsageError('--authorizer needs --api, such as --api CreateAcls');
 
-const given = { ...settings, ...(authorizer && guarded) };
+const given = { ...settings, ...(authorizer && withAuthorizer) };
 const kafkaVersion = await java.install();
 const systems = await Promise.all([startKafka(NODES, given), startMoldau(NODES, 'page-cache', given)]);
 const stop = () => Promise.all(systems.map((system) => system.stop()));
@@ -61,19 +65,19 @@ try {
     const first = Math.max(versions.min, ...ranges.map(({ minVersion }) => minVersion));
     const last = Math.min(...ranges.map(({ maxVersion }) => maxVersion));
     for (let version = first; version <= last; version++) {
-      const answers = await compareApi({ kafka, moldau }, scenario, version);
-      for (const answer of answers) tell(answer);
-      comparisons.push(...answers);
+      const results = await compareApi({ kafka, moldau }, scenario, version);
+      for (const result of results) report(result);
+      comparisons.push(...results);
     }
   }
   const restart = async () => {
     for (const peer of [kafka, moldau]) peer.close();
     await Promise.all(systems.map((system) => system.restart()));
   };
-  for (const scenario of chosen.filter(({ name }) => tellEpochs.has(name))) {
-    const answers = await compareApi({ kafka, moldau }, scenario, apis[scenario.name].versions.max, restart);
-    for (const answer of answers) tell(answer);
-    comparisons.push(...answers);
+  for (const scenario of chosen.filter(({ name }) => reportEpochs.has(name))) {
+    const results = await compareApi({ kafka, moldau }, scenario, apis[scenario.name].versions.max, restart);
+    for (const result of results) report(result);
+    comparisons.push(...results);
   }
   if (wanted === undefined) writeFileSync(page, supportPage(kafkaVersion, served, comparisons));
 } finally {
@@ -92,18 +96,18 @@ async function servedBy(peer: Peer): Promise<Served> {
   const client = { clientSoftwareName: 'differential', clientSoftwareVersion: '1' };
   const producer = () => peer.request('initProducerId', { transactionalId: null, transactionTimeoutMs: 1000 }, 5);
   await until(`${peer.name} has producer ids`, async () => (await producer()).errorCode === Errors.NONE);
-  await until(`the other broker of ${peer.name} answers`, () => peer.other!.request('apiVersions', client, 4));
-  const { apiKeys } = await until(`${peer.name} answers`, () => peer.request('apiVersions', client, 4));
+  await until(`the other broker of ${peer.name} responds`, () => peer.other!.request('apiVersions', client, 4));
+  const { apiKeys } = await until(`${peer.name} responds`, () => peer.request('apiVersions', client, 4));
   return new Map(apiKeys.map(({ apiKey, ...range }) => [apiKey, range]));
 }
 
-function tell(comparison: Comparison): void {
+function report(comparison: Comparison): void {
   const { api, version, differences, failure } = comparison;
   if (json) {
     process.stdout.write(`${JSON.stringify({ ...comparison, reason: reasonOf(comparison) })}\n`);
     return;
   }
-  const request = `${apis[api].name} ${version}, ${occasionOf(comparison)}`;
+  const request = `${apis[api].name} ${version}, ${caseNameOf(comparison)}`;
   if (failure !== undefined) process.stdout.write(`failed   ${request}: ${failure}\n`);
   for (const { path, kafka, moldau } of differences.slice(0, 1)) {
     const [theirs, ours] = [kafka, moldau].map((value) => JSON.stringify(value)?.slice(0, 100));

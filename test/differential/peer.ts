@@ -34,9 +34,9 @@ export class Peer {
   /** Sends a frame. Resolves to the response frame, or to undefined if the broker closes the connection. */
   async exchange(frame: Buffer): Promise<Buffer | undefined> {
     this.#socket ??= await this.#connect();
-    const answer = this.#answer(this.#socket);
+    const response = this.#readFrame(this.#socket);
     this.#socket.write(frame);
-    return await within(`an answer of ${this.name}`, answer, 30_000);
+    return await within(`a response from ${this.name}`, response, 30_000);
   }
 
   /** Sends a setup request, by default in the newest version. Throws if the broker closes the connection. */
@@ -49,7 +49,7 @@ export class Peer {
     const header = { apiVersion: version, correlationId: 1, clientId: 'differential' };
     // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
     const frame = await this.exchange(requestFrame(api as any, header, request as any));
-    if (frame === undefined) throw new Error(`${this.name} closed the connection instead of answering ${name}`);
+    if (frame === undefined) throw new Error(`${this.name} closed the connection instead of responding to ${name}`);
     const { bodyAt } = readResponseHeader(api, version, frame, SIZE_BYTES);
     // biome-ignore lint/suspicious/noExplicitAny: as above
     return decodeResponse(api as any, version, frame, bodyAt) as ResponseOf<Name>;
@@ -76,13 +76,13 @@ export class Peer {
     return socket;
   }
 
-  #answer(socket: Socket): Promise<Buffer | undefined> {
+  #readFrame(socket: Socket): Promise<Buffer | undefined> {
     return new Promise((resolve) => {
       let bytes = Buffer.alloc(0);
-      const finish = (answer?: Buffer) => {
+      const finish = (response?: Buffer) => {
         socket.off('data', take);
         socket.off('close', closed);
-        resolve(answer);
+        resolve(response);
       };
       const closed = () => finish();
       const take = (chunk: Buffer) => {

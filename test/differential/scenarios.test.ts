@@ -5,7 +5,7 @@ import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { knownDifferences } from './known-differences.ts';
 import { scenarios } from './scenarios.ts';
 
-const QUESTIONS_MIN = 20;
+const CASES_MIN = 20;
 
 test('every API that a broker serves has its scenario', async () => {
   await using cluster = await startCluster({ brokers: 1 });
@@ -15,22 +15,22 @@ test('every API that a broker serves has its scenario', async () => {
     clientSoftwareVersion: '1',
   });
   conversation.close();
-  const asked = scenarios.map(({ name }) => apis[name].key);
-  expect(new Set(asked)).toEqual(new Set(apiKeys.map(({ apiKey }) => apiKey)));
+  const covered = scenarios.map(({ name }) => apis[name].key);
+  expect(new Set(covered)).toEqual(new Set(apiKeys.map(({ apiKey }) => apiKey)));
 }, 60_000);
 
 test.each(scenarios.map((scenario) => [scenario.name, scenario] as const))(
-  '%s is asked enough',
-  (name, { questions }) => {
+  '%s has enough cases in every version',
+  (name, { cases }) => {
     const { min, max } = apis[name].versions;
     for (let version = min; version <= max; version++) {
-      const asked = questions.filter(({ from, to }) => version >= from && version <= to);
-      expect(asked.length, `version ${version}`).toBeGreaterThanOrEqual(QUESTIONS_MIN);
+      const covered = cases.filter(({ from, to }) => version >= from && version <= to);
+      expect(covered.length, `version ${version}`).toBeGreaterThanOrEqual(CASES_MIN);
     }
   },
 );
 
-test.each(Object.entries(knownDifferences))('what is known to differ in %s is still asked', (api, reasons) => {
-  const asked = scenarios.find(({ name }) => name === api)!.questions.map(({ what }) => what);
-  expect(asked).toEqual(expect.arrayContaining(Object.keys(reasons)));
+test.each(Object.entries(knownDifferences))('each known difference of %s still has its case', (api, reasons) => {
+  const covered = scenarios.find(({ name }) => name === api)!.cases.map(({ what }) => what);
+  expect(covered).toEqual(expect.arrayContaining(Object.keys(reasons)));
 });

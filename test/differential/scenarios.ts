@@ -7,10 +7,10 @@ import { fetch } from './scenarios/fetch.ts';
 import * as groupOffsets from './scenarios/group-offsets.ts';
 import * as groups from './scenarios/groups.ts';
 import { listOffsets } from './scenarios/list-offsets.ts';
-import { loginScenarios } from './scenarios/logins.ts';
 import { metadata } from './scenarios/metadata.ts';
 import * as partitions from './scenarios/partitions.ts';
 import { produce } from './scenarios/produce.ts';
+import { saslScenarios } from './scenarios/sasl.ts';
 import { securityScenarios } from './scenarios/security.ts';
 import * as settings from './scenarios/settings.ts';
 import * as topics from './scenarios/topics.ts';
@@ -25,7 +25,7 @@ export const scenarios: readonly Scenario[] = [
   listOffsets,
   metadata,
   apiVersions,
-  ...loginScenarios,
+  ...saslScenarios,
   ...securityScenarios,
   ...[topics, partitions, settings, cluster, groups, groupOffsets, classicGroups, consumerGroups, transactions].flatMap(
     (file) => Object.values(file),

@@ -1,7 +1,7 @@
 import { apiByKey, apis } from '@moldau/kafka-protocol';
 import type { Comparison } from './compare-api.ts';
 import { knownDifferences } from './known-differences.ts';
-import { abilities, chosenDefaults, chosenDifferences, varyingFields, wordings } from './varying-fields.ts';
+import { capabilities, intendedDefaults, intendedDifferences, textFields, varyingFields } from './varying-fields.ts';
 
 export interface VersionRange {
   readonly minVersion: number;
@@ -13,13 +13,13 @@ export type Served = ReadonlyMap<number, VersionRange>;
 const CELL_MAX = 60;
 
 /** Returns undefined for a difference that is not in the list of known differences. */
-export function reasonOf({ api, question }: Comparison): string | undefined {
-  return knownDifferences[api]?.[question];
+export function reasonOf({ api, question: name }: Comparison): string | undefined {
+  return knownDifferences[api]?.[name];
 }
 
 /** Returns the name of the case, with a note if it ran after a restart. */
-export function occasionOf({ question, afterRestart }: Comparison): string {
-  return afterRestart ? `${question}, after a restart` : question;
+export function caseNameOf({ question: name, afterRestart }: Comparison): string {
+  return afterRestart ? `${name}, after a restart` : name;
 }
 
 /** Returns docs/reference/kafka-protocol.md: the supported API versions, and every difference with its reason. */
@@ -49,50 +49,50 @@ export function supportPage(
     const { path, kafka, moldau } = differences[0]!;
     return [
       `${apis[api].name} ${version}`,
-      occasionOf(comparison),
+      caseNameOf(comparison),
       path,
       cell(kafka),
       cell(moldau),
       reasonOf(comparison) ?? '**not explained yet**',
     ];
   });
-  return `# What we speak of the Kafka protocol
+  return `# Kafka protocol
 
-\`npm run differential\` writes this page. It asks Moldau and Apache Kafka ${kafkaVersion}, two nodes each, the same in every version of
-every API, byte for byte but for ids, and compares the answers field by field: ${comparisons.length} compared, ${differing.length} differ.
-What tells of leader epochs is asked again after a restart, and a wait where Kafka answers at once is a difference, too.
+\`npm run differential\` generates this page. It sends the same requests to Moldau and to Apache Kafka ${kafkaVersion}, each with two nodes, in
+every version of every API, and compares the responses field by field. Of ${comparisons.length} responses, ${differing.length} differ. The APIs that report leader
+epochs are compared again after a restart. It also counts as a difference when one broker waits and the other responds at once.
 
 ## APIs and versions
 
-${table(['key', 'API', 'Moldau', `Apache Kafka ${kafkaVersion}`, 'compared', 'differ'], apiRows)}
-Apache Kafka alone serves ${missing.map(nameOf).join(', ')}.
+${table(['Key', 'API', 'Moldau', `Apache Kafka ${kafkaVersion}`, 'Compared', 'Different'], apiRows)}
+Only Apache Kafka supports the API keys ${missing.map(nameOf).join(', ')}.
 
 ## Differences
 
-${table(['request', 'what is special about it', 'first field', 'Apache Kafka', 'Moldau', 'why'], differenceRows)}
-What differs by nature in every version is asked in the newest one only.
+${table(['Request', 'Case', 'First differing field', 'Apache Kafka', 'Moldau', 'Reason'], differenceRows)}
+Most cases that would differ in every version are sent only in the newest one.
 
-A batch of more than 1,000,000 records is refused with MESSAGE_TOO_LARGE, however few bytes it has: whoever reads it has to
-unpack them all. Kafka has no such bound; its producer, like ours, splits a batch after this error and sends it in parts.
+Moldau rejects a batch of more than 1,000,000 records with MESSAGE_TOO_LARGE, however small it is, because every consumer would have
+to decode them all. Kafka has no such limit. After this error, the Java producer and Moldau's SDK split the batch and send the parts.
 
 ## What is not compared
 
-Of these fields only whether there is a value:
+For these fields, only the presence of a value is compared:
 
 ${table(
-  ['field', 'why'],
+  ['Field', 'Reason'],
   Object.entries(varyingFields).map(([field, why]) => [`\`${field}\``, why]),
 )}
-Of ${wordings.map((field) => `\`${field}\``).join(', ')} the words; of ${Object.keys(abilities)
+The text of ${textFields.map((field) => `\`${field}\``).join(', ')} is not compared. In ${Object.keys(capabilities)
     .map((field) => `\`${field}\``)
-    .join(', ')} the entries that only one of the two has.
-AddPartitionsToTxn is left out of that list too: from version 4 on only the brokers of Apache Kafka ask it.
+    .join(', ')}, entries that only one broker has are ignored.
+The ApiVersions entry of AddPartitionsToTxn is ignored too, because only Kafka brokers send its versions 4 and later.
 
-${Object.entries(chosenDifferences)
+${Object.entries(intendedDifferences)
   .map(([field, why]) => `\`${field}\`: ${why}.`)
   .join('\n')}
 
-${Object.entries(chosenDefaults)
+${Object.entries(intendedDefaults)
   .map(([setting, why]) => `The default of \`${setting}\`: ${why}.`)
   .join('\n')}
 `;

@@ -13,24 +13,24 @@ export const varyingFields: Readonly<Record<string, string>> = {
   memberId: 'id',
   'joinGroup.leader': 'id',
   replicaDirectoryId: 'id',
-  controllerId: 'Kafka names any broker, Moldau the active controller',
+  controllerId: 'Kafka returns a random broker, and Moldau the active controller',
   port: 'port',
-  logDir: 'place on the disk',
+  logDir: 'path',
   logAppendTimeMs: 'time',
   transactionStartTimeMs: 'time',
   lastFetchTimestamp: 'time',
   lastCaughtUpTimestamp: 'time',
-  memberEpoch: 'each counts the epochs of a group in its own way',
-  groupEpoch: 'each counts the epochs of a group in its own way',
-  assignmentEpoch: 'each counts the epochs of a group in its own way',
+  memberEpoch: 'each system counts group epochs in its own way',
+  groupEpoch: 'each system counts group epochs in its own way',
+  assignmentEpoch: 'each system counts group epochs in its own way',
   usableBytes: 'both write to the same disk',
-  'apiVersions.finalizedFeaturesEpoch': 'grows with time: the end of the metadata log',
-  'describeQuorum.highWatermark': 'grows with time: the end of the metadata log',
-  'describeQuorum.logEndOffset': 'grows with time: the end of the metadata log',
+  'apiVersions.finalizedFeaturesEpoch': 'the end of the metadata log, which keeps growing',
+  'describeQuorum.highWatermark': 'the end of the metadata log, which keeps growing',
+  'describeQuorum.logEndOffset': 'the end of the metadata log, which keeps growing',
 };
 
 /** The lists that Kafka returns in hash order. Both lists are sorted by the given fields before the comparison. */
-export const hashed: Readonly<Record<string, readonly string[]>> = {
+export const hashOrdered: Readonly<Record<string, readonly string[]>> = {
   'apiVersions.supportedFeatures': ['name'],
   'apiVersions.finalizedFeatures': ['name'],
   'metadata.brokers': ['nodeId'],
@@ -50,28 +50,28 @@ export const hashed: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The fields that differ on purpose in every response, by path, with the reason. */
-export const chosenDifferences: Readonly<Record<string, string>> = {
+export const intendedDifferences: Readonly<Record<string, string>> = {
   'apiVersions.supportedFeatures.minVersion':
-    'Moldau always has eligible leader replicas, so it does not go back to levels without them',
+    'Moldau always has eligible leader replicas, so it supports no feature level without them',
 };
 
 /** The topic settings whose default differs on purpose, with the reason. An explicitly set value is still compared. */
-export const chosenDefaults: Readonly<Record<string, string>> = {
+export const intendedDefaults: Readonly<Record<string, string>> = {
   'max.decompressed.message.bytes':
-    'Kafka unpacks a batch to 2 GiB, so a few kilobytes can take all memory of a broker',
+    'Kafka decompresses a batch to as much as 2 GiB, so a few kilobytes can exhaust the memory of a broker',
 };
 
 /** The keys of the APIs whose newest versions Kafka uses only between brokers. The API table shows both ranges. */
 export const servedInPart: ReadonlySet<unknown> = new Set([apis.addPartitionsToTxn.key]);
 
 /** Fields with text for people. The text may differ or be absent, but null and '' still count as different. */
-export const wordings: readonly string[] = ['errorMessage', 'batchIndexErrorMessage', 'documentation'];
+export const textFields: readonly string[] = ['errorMessage', 'batchIndexErrorMessage', 'documentation'];
 
 /**
  * Lists of a broker's capabilities, with the field that identifies an entry. Only the entries that both brokers have
  * are compared. The API table shows which APIs a broker lacks.
  */
-export const abilities: Readonly<Record<string, string>> = {
+export const capabilities: Readonly<Record<string, string>> = {
   'apiVersions.apiKeys': 'apiKey',
   'apiVersions.supportedFeatures': 'name',
   'apiVersions.finalizedFeatures': 'name',

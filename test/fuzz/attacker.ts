@@ -5,15 +5,15 @@ const SIZE_BYTES = 4;
 /**
  * A long poll or a Produce with acks=0 gets no prompt response. After this time, the next frame uses a new connection.
  */
-const PATIENCE_MS = 500;
+const RESPONSE_TIMEOUT_MS = 500;
 /** The wait after a frame whose size is wrong, because the node may wait for bytes that never arrive. */
-const LIE_MS = 10;
+const WRONG_SIZE_TIMEOUT_MS = 10;
 
 export interface Tally {
   frames: number;
   bytes: number;
   /** The number of responses. A response means that the request reached its handler. */
-  answered: number;
+  responded: number;
   /** The number of connections that the node closed. */
   closed: number;
   abandoned: number;
@@ -26,7 +26,7 @@ export class Attacker {
   readonly #tally: Tally;
   #socket: Socket | undefined;
   #received: Buffer = Buffer.alloc(0);
-  #patienceEnds = Number.POSITIVE_INFINITY;
+  #deadline = Number.POSITIVE_INFINITY;
   readonly #done: () => void;
 
   constructor(port: number, next: () => Attack | undefined, tally: Tally, done: () => void) {
@@ -39,52 +39,52 @@ export class Attacker {
 
   /** Abandons the connection if the response is overdue. Call this every few milliseconds. */
   tick(now: number): void {
-    if (now < this.#patienceEnds) return;
+    if (now < this.#deadline) return;
     this.#tally.abandoned++;
-    this.#leave();
+    this.#disconnect();
     this.#attack();
   }
 
   #attack(): void {
     const attack = this.#next();
-    this.#patienceEnds = Number.POSITIVE_INFINITY;
+    this.#deadline = Number.POSITIVE_INFINITY;
     if (attack === undefined) {
-      this.#leave();
+      this.#disconnect();
       return this.#done();
     }
     this.#tally.frames++;
     this.#tally.bytes += attack.bytes.length;
     this.#socket ??= this.#connect();
     this.#socket.write(attack.bytes);
-    this.#patienceEnds = performance.now() + (attack.isWhole ? PATIENCE_MS : LIE_MS);
+    this.#deadline = performance.now() + (attack.isWhole ? RESPONSE_TIMEOUT_MS : WRONG_SIZE_TIMEOUT_MS);
   }
 
   #connect(): Socket {
     const socket = connect({ port: this.#port, host: '127.0.0.1', noDelay: true, allowHalfOpen: true });
     socket.on('error', () => {}); // only the close event matters
-    socket.on('data', (chunk) => this.#take(chunk));
+    socket.on('data', (chunk) => this.#onData(chunk));
     socket.on('end', () => socket.resetAndDestroy()); // avoids a minute in TIME_WAIT
     socket.on('close', () => {
       if (socket !== this.#socket) return;
       this.#tally.closed++;
-      this.#leave();
+      this.#disconnect();
       this.#attack();
     });
     return socket;
   }
 
-  #take(chunk: Buffer): void {
+  #onData(chunk: Buffer): void {
     this.#received = this.#received.length === 0 ? chunk : Buffer.concat([this.#received, chunk]);
     while (this.#received.length >= SIZE_BYTES) {
       const end = SIZE_BYTES + this.#received.readInt32BE(0);
       if (this.#received.length < end) return;
       this.#received = this.#received.subarray(end);
-      this.#tally.answered++;
+      this.#tally.responded++;
       this.#attack();
     }
   }
 
-  #leave(): void {
+  #disconnect(): void {
     const socket = this.#socket;
     this.#socket = undefined;
     this.#received = Buffer.alloc(0);

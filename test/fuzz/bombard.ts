@@ -17,7 +17,7 @@ export async function bombard(
   { frames, seed }: { readonly frames: number; readonly seed: string },
 ): Promise<Tally> {
   const random = new SeededRandom(seed);
-  const tally: Tally = { frames: 0, bytes: 0, answered: 0, closed: 0, abandoned: 0 };
+  const tally: Tally = { frames: 0, bytes: 0, responded: 0, closed: 0, abandoned: 0 };
   while (tally.frames < frames && !node.hasExited) {
     const { topics, served } = await prepare(node.port);
     const requests = new ValidRequests(random, topics);
@@ -58,8 +58,8 @@ export async function prepare(port: number, { wide = 0 } = {}): Promise<{ topics
     configs: [],
   }));
   await conversation.request('createTopics', { topics: wanted });
-  const asked = { topics: wanted.map(({ name }) => ({ name })), allowAutoTopicCreation: false };
-  const { topics } = await conversation.request('metadata', asked);
+  const request = { topics: wanted.map(({ name }) => ({ name })), allowAutoTopicCreation: false };
+  const { topics } = await conversation.request('metadata', request);
   const { apiKeys } = await conversation.request('apiVersions', {
     clientSoftwareName: 'fuzz',
     clientSoftwareVersion: '1',

@@ -6,12 +6,12 @@ import { apis, requestFrame } from '@moldau/kafka-protocol';
 import { SeededRandom } from '@moldau/simulator';
 import { within } from '../kit/until.ts';
 import { bombard, prepare } from './bombard.ts';
-import { sendInLanes } from './damaged-lanes.ts';
 import { heavyRequests } from './heavy-requests.ts';
-import { HonestClient } from './honest-client.ts';
-import { sendSealedNonsense } from './sealed-records.ts';
-import { announceLargeFrames, callAsStrangers, exchange, sendAtOnce } from './strangers.ts';
-import { type Answer, WatchedNode } from './watched-node.ts';
+import { sendInvalidRecords } from './invalid-records.ts';
+import { sendInLanes } from './malformed-lanes.ts';
+import { announceLargeFrames, connectWithWrongProtocols, exchange, sendAtOnce } from './raw-connections.ts';
+import { type Measurement, WatchedNode } from './watched-node.ts';
+import { WellBehavedClient } from './well-behaved-client.ts';
 
 export type Check = (holds: boolean, what: string) => void;
 
@@ -20,11 +20,11 @@ interface Frames {
   readonly seed: string;
 }
 
-const TURN_MS_MAX = 50;
+const ITERATION_MS_MAX = 50;
 /**
  * The limit for requests with the longest allowed lists. An algorithm that is quadratic in a list would take seconds.
  */
-const HEAVY_TURN_MS_MAX = 500;
+const HEAVY_ITERATION_MS_MAX = 500;
 /** The number of partitions in the topic that those requests name. */
 const WIDE = 5000;
 /** The limit of heap growth, in bytes per received byte. */
@@ -34,11 +34,11 @@ const HANDLED_MIN = 0.3;
 /** The number of frames that are sent before measuring, because JIT compilation also uses memory. */
 const WARM_UP = 5000;
 /** The number of batches whose records are corrupted before the checksum is computed. */
-const SEALED = 1000;
+const INVALID_BATCHES = 1000;
 /** The number of lanes that get one malformed frame each. */
 const LANES = 300;
 /** The number of small requests that are sent in one burst. */
-const CROWD = 50_000;
+const BURST = 50_000;
 
 /** Sends malformed input to a node, and checks everything that must remain true. */
 export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: Check): Promise<void> {
@@ -47,26 +47,29 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
   ticketless.write('MLD1');
   const idle = [silent, ticketless, connectHttp2(`http://127.0.0.1:${node.port}`)]; // an idle gRPC client
   const idleEnds = Promise.all(idle.map((connection) => once(connection, 'close')));
-  const { before, tally, received, harm, records } = await sendDamagedFrames(node, { frames, seed });
-  check(harm === undefined, `honest client: ${harm ?? `${records} records there and back`}`);
-  check(tally.answered >= HANDLED_MIN * tally.frames, `${tally.answered} of ${tally.frames} frames reached a handler`);
+  const { before, tally, received, failure, records } = await sendDamagedFrames(node, { frames, seed });
+  check(failure === undefined, `well-behaved client: ${failure ?? `${records} records produced and consumed`}`);
+  check(
+    tally.responded >= HANDLED_MIN * tally.frames,
+    `${tally.responded} of ${tally.frames} frames reached a handler`,
+  );
   if (node.hasExited) return;
 
   const after = await settled(node, before.heapBytes + GROWTH_MAX * received);
   const growth = (after.heapBytes - before.heapBytes) / received;
-  await checkLongestTurn(node, after.iteration, { frames, seed }, check);
+  await checkLongestIteration(node, after.iteration, { frames, seed }, check);
   check(growth < GROWTH_MAX, `the heap grew by ${growth.toFixed(2)} bytes for each of ${received} received`);
 
-  const sealed = await sendSealedNonsense(node.port, new SeededRandom(`${seed}/sealed`), SEALED);
+  const batches = await sendInvalidRecords(node.port, new SeededRandom(`${seed}/sealed`), INVALID_BATCHES);
   check(
-    sealed.acknowledged > 0 && sealed.refused > 0,
-    `readers get past the ${sealed.acknowledged} of ${SEALED} batches with changed records that were acknowledged`,
+    batches.acknowledged > 0 && batches.rejected > 0,
+    `consumers read past the ${batches.acknowledged} of ${INVALID_BATCHES} batches with corrupted records that were acknowledged`,
   );
 
-  const { answered, failed } = await sendInLanes(node.port, new SeededRandom(`${seed}/lanes`), LANES);
+  const { responded, failed } = await sendInLanes(node.port, new SeededRandom(`${seed}/lanes`), LANES);
   check(
-    answered > 0 && failed > 0,
-    `of ${LANES} lanes with damage ${answered} were answered, and ${failed} told why not`,
+    responded > 0 && failed > 0,
+    `of ${LANES} lanes with malformed input, ${responded} got a response and ${failed} an error`,
   );
 
   const heavy = heavyRequests(await prepare(node.port, { wide: WIDE }));
@@ -74,74 +77,74 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
   let worst = { what: '', ms: 0 };
   for (const { what, frame } of heavy) {
     await exchange(node.port, frame);
-    if (node.hasExited) return check(false, `the node ended at ${what}, or at the request before`);
+    if (node.hasExited) return check(false, `the node exited at ${what}, or at the request before`);
     const { iteration } = await node.measure('peek');
     if (iteration.ms > worst.ms) worst = { what, ms: iteration.ms };
   }
   check(
-    worst.ms < HEAVY_TURN_MS_MAX,
-    `${heavy.length} requests with lists as long as can be: at most ${worst.ms.toFixed(0)} ms (${worst.what})`,
+    worst.ms < HEAVY_ITERATION_MS_MAX,
+    `${heavy.length} requests with lists of the maximum length: at most ${worst.ms.toFixed(0)} ms (${worst.what})`,
   );
 
-  const faults = await callAsStrangers(node);
-  check(faults.length === 0, `strangers are told from clients: ${faults.join(', ') || 'all'}`);
+  const faults = await connectWithWrongProtocols(node);
+  check(faults.length === 0, `clients of the wrong protocol are identified in the log: ${faults.join(', ') || 'all'}`);
   const held = await announceLargeFrames(node);
-  check(held <= GROWTH_MAX, `${held.toFixed(2)} bytes are held for each that has arrived of a large frame`);
+  check(held <= GROWTH_MAX, `an incomplete large frame uses ${held.toFixed(2)} bytes per received byte`);
   await within('the end of idle connections', idleEnds);
-  check(true, 'connections that say nothing are closed');
+  check(true, 'idle connections are closed');
 }
 
 /** Sends the malformed frames and a burst of small requests, while a well-behaved client produces and consumes. */
 async function sendDamagedFrames(node: WatchedNode, { frames, seed }: Frames) {
-  const honest = await HonestClient.start(node.port);
+  const client = await WellBehavedClient.start(node.port);
   await bombard(node, { frames: WARM_UP, seed: `${seed}/warm-up` });
   const before = await node.measure('reset');
-  const sentBefore = honest.bytesSent;
+  const sentBefore = client.bytesSent;
   const tally = await bombard(node, { frames, seed });
   const metadata = requestFrame(apis.metadata, { apiVersion: 13, correlationId: 1, clientId: null }, { topics: [] });
-  if (!node.hasExited) await sendAtOnce(node, metadata, CROWD);
-  const harm = await honest.stop();
-  const received = tally.bytes + CROWD * metadata.length + honest.bytesSent - sentBefore;
-  return { before, tally, received, harm, records: honest.records };
+  if (!node.hasExited) await sendAtOnce(node, metadata, BURST);
+  const failure = await client.stop();
+  const received = tally.bytes + BURST * metadata.length + client.bytesSent - sentBefore;
+  return { before, tally, received, failure, records: client.records };
 }
 
 /**
  * On a virtual machine, a thread's CPU time includes stalls of the host. So a long event-loop iteration fails the check
  * only if it recurs on a fresh node, which gets the same frames and still has the same code to compile.
  */
-async function checkLongestTurn(
+async function checkLongestIteration(
   node: WatchedNode,
-  first: Answer['iteration'],
+  first: Measurement['iteration'],
   frames: Frames,
   check: Check,
 ): Promise<void> {
-  const turns = [first];
-  if (first.ms >= TURN_MS_MAX) {
+  const iterations = [first];
+  if (first.ms >= ITERATION_MS_MAX) {
     const second = await WatchedNode.start(node.port + PORTS_PER_NODE, node.sets);
     try {
       await sendDamagedFrames(second, frames);
-      if (second.hasExited) return check(false, `a second node ended: ${second.complaints.join('\n')}`);
-      turns.push((await second.measure('peek')).iteration);
+      if (second.hasExited) return check(false, `a second node exited: ${second.errors.join('\n')}`);
+      iterations.push((await second.measure('peek')).iteration);
     } finally {
       await second.stop({ keep: false });
     }
   }
-  const described = turns.map(
+  const described = iterations.map(
     ({ ms, kernelMs, collectingMs }) =>
       `${ms.toFixed(1)} ms of CPU (${kernelMs.toFixed(1)} in the kernel, ${collectingMs.toFixed(1)} to collect garbage)`,
   );
   check(
-    turns.at(-1)!.ms < TURN_MS_MAX,
-    `the longest turn of the loop took ${described.join(', and on a second node ')}`,
+    iterations.at(-1)!.ms < ITERATION_MS_MAX,
+    `the longest event-loop iteration took ${described.join(', and on a second node ')}`,
   );
 }
 
 /** Measures until the heap is below the limit, for up to 5 s. Closed connections stay in memory for a moment. */
-export async function settled(node: WatchedNode, heapBytesMax: number): Promise<Answer> {
-  let answer = await node.measure('collect');
-  for (let left = 20; left > 0 && answer.heapBytes >= heapBytesMax; left--) {
+export async function settled(node: WatchedNode, heapBytesMax: number): Promise<Measurement> {
+  let measurement = await node.measure('collect');
+  for (let left = 20; left > 0 && measurement.heapBytes >= heapBytesMax; left--) {
     await sleep(250);
-    answer = await node.measure('collect');
+    measurement = await node.measure('collect');
   }
-  return answer;
+  return measurement;
 }

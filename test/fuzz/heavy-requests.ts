@@ -63,13 +63,13 @@ class RequestMaker {
     this.#variant = variant;
   }
 
-  struct(fields: Struct, place: number): Record<string, unknown> {
+  struct(fields: Struct, position: number): Record<string, unknown> {
     const present = Object.entries(fields).filter(([, field]) => isIn(field, this.#version));
-    return Object.fromEntries(present.map(([name, field]) => [name, this.#value(name, field, place)]));
+    return Object.fromEntries(present.map(([name, field]) => [name, this.#value(name, field, position)]));
   }
 
-  #value(name: string, field: Field, place: number): unknown {
-    const other = this.#variant === 'different' ? place : 0;
+  #value(name: string, field: Field, position: number): unknown {
+    const other = this.#variant === 'different' ? position : 0;
     switch (field.kind) {
       case 'bool':
         return false;
@@ -81,10 +81,10 @@ class RequestMaker {
       case 'records':
         return Buffer.alloc(0);
       case 'struct':
-        return this.struct(field.fields!, place);
+        return this.struct(field.fields!, position);
       case 'array':
         return Array.from({ length: this.#length(field) }, (_, i) =>
-          this.#value(name, field.item!, field === this.#list.field ? i : place),
+          this.#value(name, field.item!, field === this.#list.field ? i : position),
         );
       default:
         if (name === 'acks') return -1;

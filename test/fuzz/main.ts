@@ -1,21 +1,21 @@
 // Sends thousands of malformed Kafka requests to a real node. A well-behaved client must be unaffected.
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
-import { fuzzBeforeLogin, LOGIN_SETTINGS } from './before-login.ts';
+import { fuzzBeforeAuthentication, SASL_SETTINGS } from './before-authentication.ts';
 import { type Check, fuzz } from './fuzz.ts';
 import { WatchedNode } from './watched-node.ts';
 
 /** Long enough for the well-behaved client on a busy machine, where it shares this process with the fuzzing clients. */
 const IDLE_MS = 10_000;
 /** Authentication attempts are fewer than frames, because each needs its own connection. */
-const FRAMES_PER_LOGIN = 40;
+const FRAMES_PER_AUTHENTICATION = 40;
 
 const { frames, seed, port, onlyLogins } = commandLine('fuzz', {
-  frames: { type: 'number', default: 20_000, describe: 'damaged requests to send' },
-  seed: { type: 'string', default: '1', describe: 'what the damage is drawn from' },
-  port: { type: 'number', default: 27_000, describe: 'the first of six for the nodes' },
-  'only-logins': { type: 'boolean', default: false, describe: 'only what comes before a login' },
+  frames: { type: 'number', default: 20_000, describe: 'the number of malformed requests to send' },
+  seed: { type: 'string', default: '1', describe: 'the seed of the mutations' },
+  port: { type: 'number', default: 27_000, describe: 'the first of six ports for the nodes' },
+  'only-logins': { type: 'boolean', default: false, describe: 'fuzz only the SASL authentication' },
 });
-if (!Number.isInteger(frames) || frames < 1) exitWithUsageError('--frames: a number of frames is wanted');
+if (!Number.isInteger(frames) || frames < 1) exitWithUsageError('--frames must be a positive integer');
 
 let passed = 0;
 let failed = 0;
@@ -29,13 +29,15 @@ async function against(sets: readonly string[], attack: (node: WatchedNode) => P
   const node = await WatchedNode.start(port, sets);
   await attack(node).catch((error: Error) => check(false, String(error.stack)));
   check(!node.hasExited, 'the node is alive');
-  const { complaints } = node;
-  check(complaints.length === 0, `${complaints.length} errors in its log ${complaints.slice(0, 20).join('\n')}`);
+  const { errors } = node;
+  check(errors.length === 0, `${errors.length} errors in its log ${errors.slice(0, 20).join('\n')}`);
   if (failed > 0) process.stdout.write(`seed ${seed}; the node's files are in ${node.directory}\n`);
   await node.stop({ keep: failed > 0 });
 }
 
 if (!onlyLogins) await against([`connections.max.idle.ms=${IDLE_MS}`], (node) => fuzz(node, { frames, seed }, check));
-await against(LOGIN_SETTINGS, (node) => fuzzBeforeLogin(node, Math.ceil(frames / FRAMES_PER_LOGIN), seed, check));
+await against(SASL_SETTINGS, (node) =>
+  fuzzBeforeAuthentication(node, Math.ceil(frames / FRAMES_PER_AUTHENTICATION), seed, check),
+);
 process.stdout.write(`${passed} passed, ${failed} failed\n`);
 process.exit(failed > 0 ? 1 : 0);

@@ -11,7 +11,7 @@ const SIZE_BYTES = 4;
 /** The size, API key, version, correlation id, client id 'fuzz' with its length, and the count of tagged fields. */
 const HEADER_BYTES = SIZE_BYTES + 10 + 'fuzz'.length + 1;
 /** Extreme lengths and counts, encoded as fixed-width integers and as varints. */
-const lies = [
+const extremeLengths = [
   'ffffffff',
   '7fffffff',
   '80000000',
@@ -35,16 +35,16 @@ const flipBits: Mutation = (random, frame) => {
 
 const truncate: Mutation = (random, frame) => frame.subarray(0, random.integer(frame.length));
 
-const lie: Mutation = (random, frame) => {
-  const told = Buffer.from(lies[random.integer(lies.length)]!, 'hex');
+const overwriteLength: Mutation = (random, frame) => {
+  const length = Buffer.from(extremeLengths[random.integer(extremeLengths.length)]!, 'hex');
   const at = random.integer(frame.length);
-  return Buffer.concat([frame.subarray(0, at), told, frame.subarray(at + told.length)]);
+  return Buffer.concat([frame.subarray(0, at), length, frame.subarray(at + length.length)]);
 };
 
 const splice: Mutation = (random, frame, other) =>
   Buffer.concat([frame.subarray(0, random.integer(frame.length)), other.subarray(random.integer(other.length))]);
 
-const mutations = [flipBits, flipBits, truncate, lie, lie, splice];
+const mutations = [flipBits, flipBits, truncate, overwriteLength, overwriteLength, splice];
 
 /** Flips bits, truncates the bytes, overwrites some with an extreme length, or splices in bytes of `other`. */
 export const damage: Mutation = (random, bytes, other) =>

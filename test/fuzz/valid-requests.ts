@@ -17,12 +17,13 @@ export interface ServedApi {
 const settings = ['retention.ms', 'cleanup.policy', 'max.message.bytes', 'no.such.setting'];
 const values = ['-1', '1000', 'compact', 'delete', ''];
 /** Topic names that the requests create and delete at random, unlike the known topics. */
-const passing = ['passing-0', 'passing-1', 'passing-2', '', 'not a/legal name'];
+const transientTopics = ['passing-0', 'passing-1', 'passing-2', '', 'not a/legal name'];
 /**
  * Fields that set a wait or a size. They stay small, because a valid request could wait for hours or create thousands
  * of partitions.
  */
-const modest = /^(?:numPartitions|count|replicationFactor|partition|partitionIndex|index|partitions)$|(?:Ms|Bytes)$/;
+const smallFields =
+  /^(?:numPartitions|count|replicationFactor|partition|partitionIndex|index|partitions)$|(?:Ms|Bytes)$/;
 const numbers = [-1, 0, 1, 2, 100, 2 ** 31 - 1];
 const ITEMS_MAX = 3;
 
@@ -85,14 +86,14 @@ export class ValidRequests {
   #string(api: Api, name: string): string {
     if (/^(?:value|configValue)$/.test(name)) return this.#oneOf(values);
     if (api.name.includes('Config') && /^(?:name|configurationKeys)$/.test(name)) return this.#oneOf(settings);
-    const isPassing = /^(?:Create|Delete)Topics$/.test(api.name) || this.#random.integer(4) === 0;
-    return isPassing ? this.#oneOf(passing) : this.#oneOf(this.#topics).name;
+    const isTransient = /^(?:Create|Delete)Topics$/.test(api.name) || this.#random.integer(4) === 0;
+    return isTransient ? this.#oneOf(transientTopics) : this.#oneOf(this.#topics).name;
   }
 
   #number(name: string, kind: string): number {
     if (name === 'acks') return this.#random.integer(20) === 0 ? 0 : -1;
     if (name === 'resourceType') return 2;
-    if (modest.test(name)) return this.#random.integer(3);
+    if (smallFields.test(name)) return this.#random.integer(3);
     const number = this.#oneOf(numbers);
     return kind === 'int8' ? number % 100 : kind.endsWith('16') ? Math.max(0, number % 1000) : number;
   }

@@ -2,7 +2,7 @@
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 import { PerformanceObserver } from 'node:perf_hooks';
-import type { Answer, Question } from './watched-node.ts';
+import type { MeasureMode, Measurement } from './watched-node.ts';
 
 /**
  * A sample is taken once per event-loop iteration, but at most this often. A measurement can be too large by this much.
@@ -47,9 +47,9 @@ subscribe('net.server.socket', (message) => {
   socket.once('close', () => handles.delete(handle));
 });
 
-process.on('message', (question: Question) => {
+process.on('message', (mode: MeasureMode) => {
   sample();
-  if (question !== 'peek') gc!(); // not the node's own work, so it is not measured
+  if (mode !== 'peek') gc!(); // not the node's own work, so it is not measured
   used = process.threadCpuUsage();
   usedAt = performance.now();
   const { heapUsed, external } = process.memoryUsage();
@@ -58,8 +58,8 @@ process.on('message', (question: Question) => {
   const iteration = { ms, kernelMs, collectingMs: collecting };
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   const usage = { cpuMs: (userCPUTime + systemCPUTime) / 1000, peakBytes: maxRSS * 1024 };
-  process.send!({ heapBytes: heapUsed + external, ...usage, received, iteration } satisfies Answer);
-  if (question !== 'reset') return;
+  process.send!({ heapBytes: heapUsed + external, ...usage, received, iteration } satisfies Measurement);
+  if (mode !== 'reset') return;
   longest = none;
   collecting = 0;
 });

@@ -9,9 +9,9 @@ import { until } from '../kit/until.ts';
  * `collect` runs the garbage collector before measuring, and `peek` does not. `reset` collects, and then restarts the
  * search for the longest iteration.
  */
-export type Question = 'collect' | 'reset' | 'peek';
+export type MeasureMode = 'collect' | 'reset' | 'peek';
 
-export interface Answer {
+export interface Measurement {
   /** The heap and external memory in use. */
   readonly heapBytes: number;
   /** The CPU time of all threads since the start. */
@@ -93,10 +93,10 @@ export class WatchedNode {
     return this.#process.exitCode !== null || this.#process.signalCode !== null;
   }
 
-  async measure(question: Question): Promise<Answer> {
-    this.#process.send(question);
-    const [answer] = await once(this.#process, 'message');
-    return answer;
+  async measure(mode: MeasureMode): Promise<Measurement> {
+    this.#process.send(mode);
+    const [measurement] = await once(this.#process, 'message');
+    return measurement;
   }
 
   get logText(): string {
@@ -108,7 +108,7 @@ export class WatchedNode {
   }
 
   /** The logged errors, and any output of the runtime that is not a log line, such as a stack trace. */
-  get complaints(): string[] {
+  get errors(): string[] {
     const lines = this.logText.split('\n').filter((line) => line !== '');
     return lines.filter((line) => !line.startsWith('{') || (JSON.parse(line) as LogLine).level >= ERROR);
   }

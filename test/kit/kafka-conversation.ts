@@ -43,10 +43,10 @@ export class KafkaConversation {
     // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
     this.#socket.write(requestFrame(api as any, header, request as any));
     if (meanwhile !== undefined) {
-      await within(`the answer to ${name} begins`, once(this.#socket.pause(), 'readable'));
+      await within(`the response to ${name} begins`, once(this.#socket.pause(), 'readable'));
       await meanwhile();
     }
-    const frame = await within(`the answer to ${name}`, this.#frame());
+    const frame = await within(`the response to ${name}`, this.#frame());
     const { correlationId, bodyAt } = readResponseHeader(api, version, frame, 4);
     if (correlationId !== header.correlationId) throw new Error(`${name} received the response to another request`);
     // biome-ignore lint/suspicious/noExplicitAny: as above

@@ -2,7 +2,7 @@ import { Errors } from '@moldau/core';
 import { KafkaConversation } from './kafka-conversation.ts';
 import { until } from './until.ts';
 
-const NEWEST_SERVED = 5;
+const INIT_PRODUCER_ID_VERSION = 5;
 
 /** The fields that identify a transactional producer in its requests. */
 export interface NamedProducer {
@@ -27,8 +27,8 @@ export async function kafkaProducerId(
   const coordinator = await KafkaConversation.open(found.port);
   const { producerId, producerEpoch } = await until('the producer has an id', async () => {
     const request = { transactionalId, transactionTimeoutMs: 60_000 };
-    const answer = await coordinator.request('initProducerId', request, NEWEST_SERVED);
-    return answer.errorCode === Errors.NONE && answer;
+    const response = await coordinator.request('initProducerId', request, INIT_PRODUCER_ID_VERSION);
+    return response.errorCode === Errors.NONE && response;
   });
   return { coordinator, producer: { transactionalId, producerId, producerEpoch } };
 }

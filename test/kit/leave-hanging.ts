@@ -7,7 +7,7 @@ import { until } from './until.ts';
 
 const HOUR_MS = 3_600_000;
 /** The newest Produce version in which a producer must add its partitions to the transaction explicitly. */
-const ANNOUNCING = 11;
+const PRODUCE_VERSION = 11;
 const BROKER = 4;
 const [SET, DELETE] = [0, 1];
 
@@ -35,7 +35,7 @@ export async function leaveHanging(bootstrap: string, topic: string): Promise<vo
   try {
     await changeVerification(leader, SET);
     await until('the leader accepts a record outside any known transaction', async () => {
-      const { responses } = await leader.request('produce', request, ANNOUNCING);
+      const { responses } = await leader.request('produce', request, PRODUCE_VERSION);
       return responses[0]!.partitionResponses[0]!.errorCode === Errors.NONE;
     });
     await changeVerification(leader, DELETE);
@@ -48,5 +48,6 @@ async function changeVerification(node: KafkaConversation, configOperation: numb
   const configs = [{ name: 'transaction.partition.verification.enable', configOperation, value: 'false' }];
   const resources = [{ resourceType: BROKER, resourceName: '', configs }];
   const { responses } = await node.request('incrementalAlterConfigs', { resources, validateOnly: false });
-  if (responses[0]!.errorCode !== Errors.NONE) throw new Error(`cannot change verification: ${responses[0]!.errorMessage}`);
+  if (responses[0]!.errorCode !== Errors.NONE)
+    throw new Error(`cannot change verification: ${responses[0]!.errorMessage}`);
 }

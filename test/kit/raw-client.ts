@@ -67,17 +67,17 @@ export class RawClient implements Disposable {
     const handshake = await this.request('saslHandshake', { mechanism: exchange.mechanism });
     if (handshake === 'closed' || handshake.errorCode !== 0) return handshake;
     for (let token = exchange.first; ; ) {
-      const answer = await this.request('saslAuthenticate', { authBytes: token });
-      const next = answer === 'closed' || answer.errorCode !== 0 ? undefined : exchange.next(answer.authBytes);
-      if (next === undefined) return answer;
+      const response = await this.request('saslAuthenticate', { authBytes: token });
+      const next = response === 'closed' || response.errorCode !== 0 ? undefined : exchange.next(response.authBytes);
+      if (next === undefined) return response;
       token = next;
     }
   }
 
   /** Lists the topics that the connection's principal may describe. */
   async topics(): Promise<(string | null)[] | 'closed'> {
-    const answer = await this.request('metadata', ALL_TOPICS);
-    return answer === 'closed' ? answer : answer.topics.map(({ name }) => name);
+    const response = await this.request('metadata', ALL_TOPICS);
+    return response === 'closed' ? response : response.topics.map(({ name }) => name);
   }
 
   [Symbol.dispose](): void {

@@ -21,10 +21,10 @@ export function runProgram(
       env: { ...process.env, ...env },
     });
     const output: Buffer[] = [];
-    let said = '';
+    let stderr = '';
     child.stdout.on('data', (chunk: Buffer) => output.push(chunk));
     child.stderr.on('data', (chunk: Buffer) => {
-      said = `${said}${chunk}`.slice(-2000);
+      stderr = `${stderr}${chunk}`.slice(-2000);
     });
     child.stdin.on('error', () => {}); // the program exited early, and its exit code is reported
     child.stdin.end(input);
@@ -32,7 +32,7 @@ export function runProgram(
     child.on('close', (code, signal) => {
       if (code === 0) return resolve(Buffer.concat(output));
       const end = signal === null ? `exit ${code}` : `ended by ${signal} after ${timeoutMs} ms`;
-      reject(new Error(`${program} ${options.slice(0, 6).join(' ')}: ${end}: ${said.trim()}`));
+      reject(new Error(`${program} ${options.slice(0, 6).join(' ')}: ${end}: ${stderr.trim()}`));
     });
   });
 }

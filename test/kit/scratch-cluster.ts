@@ -35,19 +35,19 @@ const SETTINGS = [
 export class ScratchCluster {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-conformance-'));
   readonly #up: ChildProcess;
-  readonly #gone: Promise<void>;
+  readonly #exited: Promise<void>;
   readonly #env: NodeJS.ProcessEnv;
 
   private constructor(
     options: readonly string[],
     prepare: (directory: string) => void,
-    { port = 0, env }: Surroundings,
+    { port = 0, env }: LaunchOptions,
   ) {
     prepare(this.directory);
     this.#env = { ...process.env, ...env };
     const words = ['up', '--port', String(port), '--dir', this.directory, ...options];
     this.#up = spawn(moldau, words, { stdio: ['ignore', 'pipe', 'inherit'], env: this.#env });
-    this.#gone = new Promise((resolve) => this.#up.once('exit', () => resolve()));
+    this.#exited = new Promise((resolve) => this.#up.once('exit', () => resolve()));
     process.once('exit', () => this.#up.kill()); // in case an error skips stop()
   }
 
@@ -55,9 +55,9 @@ export class ScratchCluster {
   static async start(
     options: readonly string[] = SETTINGS,
     prepare: (directory: string) => void = () => {},
-    surroundings: Surroundings = {},
+    launchOptions: LaunchOptions = {},
   ): Promise<ScratchCluster> {
-    const cluster = new ScratchCluster(options, prepare, surroundings);
+    const cluster = new ScratchCluster(options, prepare, launchOptions);
     for await (const line of createInterface({ input: cluster.#up.stdout! }))
       if (line.startsWith('ready in')) return cluster;
     await cluster.stop();
@@ -92,7 +92,7 @@ export class ScratchCluster {
   /** `keep` leaves the data and the logs of the nodes for inspection. */
   async stop({ keep = false } = {}): Promise<void> {
     this.#up.kill('SIGTERM');
-    await this.#gone;
+    await this.#exited;
     if (!keep) rmSync(this.directory, { recursive: true, force: true });
   }
 }

@@ -19,19 +19,19 @@ export class SmallDisk {
   }
 
   grow(megabytes: number): void {
-    const said = this.#resize(megabytes * 1024);
-    if (said !== '') throw new Error(`mount: ${said}`);
+    const failure = this.#resize(megabytes * 1024);
+    if (failure !== '') throw new Error(`mount: ${failure}`);
   }
 
   /** Shrinks the disk until only `kilobytes` are free. */
   shrink(kilobytes: number): void {
-    let said = '';
+    let failure = '';
     for (let attempt = 0; attempt < SHRINK_ATTEMPTS; attempt++) {
       const { blocks, bfree, bsize } = statfsSync(this.#path);
-      said = this.#resize(((blocks - bfree) * bsize) / 1024 + kilobytes);
-      if (said === '') return; // otherwise the node has written more since statfs
+      failure = this.#resize(((blocks - bfree) * bsize) / 1024 + kilobytes);
+      if (failure === '') return; // otherwise the node has written more since statfs
     }
-    throw new Error(`mount: ${said}`);
+    throw new Error(`mount: ${failure}`);
   }
 
   /** Doubles the disk while `work` runs. Undoing writes can need extra space, because older data is written again. */

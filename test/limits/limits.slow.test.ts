@@ -54,7 +54,7 @@ function useNode(limits: ProcessLimits): () => Started {
     await http(port + 2, '/api/v1/cluster'); // The first request loads the console.
     return () => node.stop({ keep: false });
   }, TIMEOUT_MS);
-  afterAll(() => expect(started.node.complaints).toEqual([]));
+  afterAll(() => expect(started.node.errors).toEqual([]));
   return () => started;
 }
 

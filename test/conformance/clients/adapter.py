@@ -32,12 +32,12 @@ def read(partition, offset, timestamp, key, value, headers):
 
 def serve(session):
     """Dispatches each call to a method of `session`. Whatever libraries print goes to stderr."""
-    answers = os.fdopen(os.dup(1), "w", buffering=1)
+    responses = os.fdopen(os.dup(1), "w", buffering=1)
     os.dup2(2, 1)
     for line in sys.stdin:
         name, *arguments = json.loads(line)
         try:
-            answer = {"result": getattr(session, name)(*arguments)}
+            response = {"result": getattr(session, name)(*arguments)}
         except Exception as error:  # the caller reports every error
-            answer = {"error": f"{type(error).__name__}: {error}"}
-        answers.write(json.dumps(answer) + "\n")
+            response = {"error": f"{type(error).__name__}: {error}"}
+        responses.write(json.dumps(response) + "\n")

@@ -56,8 +56,8 @@ class Session:
 
     def pour(self, topic, first, count, delivery_ms):
         if self.pouring is None:
-            patience = {"delivery.timeout.ms": delivery_ms} if delivery_ms else {}
-            self.pouring = Producer({**settings, **patience, "enable.idempotence": True,
+            timeout = {"delivery.timeout.ms": delivery_ms} if delivery_ms else {}
+            self.pouring = Producer({**settings, **timeout, "enable.idempotence": True,
                                      "statistics.interval.ms": 1000, "stats_cb": self.keep_statistics})
         before = len(self.failed)
         for number in range(first, first + count):
@@ -90,13 +90,13 @@ class Session:
     def readInGroup(self, topic, group, count):
         member = Consumer({**settings, "group.id": group, "auto.offset.reset": "earliest"})
         member.subscribe([topic])
-        places = []
-        while len(places) < count:
+        positions = []
+        while len(positions) < count:
             one = member.poll(1.0)
             if one is not None and not one.error():
-                places.append({"partition": one.partition(), "offset": one.offset()})
+                positions.append({"partition": one.partition(), "offset": one.offset()})
         member.close()
-        return places
+        return positions
 
     def offsetAt(self, topic, partition, timestamp):
         return self.consumer.offsets_for_times([TopicPartition(topic, partition, timestamp)], 30)[0].offset

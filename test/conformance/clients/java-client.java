@@ -36,7 +36,7 @@ import org.apache.kafka.common.utils.internals.Exit;
 /** Implements the line protocol of adapter-session.ts. It also runs Kafka's tools inside this process. */
 class JavaClient {
     static final ObjectMapper json = new ObjectMapper();
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration POLL_TIMEOUT = Duration.ofSeconds(30);
 
     final String bootstrap;
     final Admin admin;
@@ -53,25 +53,25 @@ class JavaClient {
     }
 
     public static void main(String[] arguments) throws IOException {
-        PrintStream answers = System.out;
+        PrintStream responses = System.out;
         System.setOut(System.err);
         JavaClient client = arguments.length == 0 ? null : new JavaClient(arguments[0]);
         Scanner calls = new Scanner(System.in, "UTF-8");
         while (calls.hasNextLine()) {
             JsonNode call = json.readTree(calls.nextLine());
-            Map<String, Object> answer;
+            Map<String, Object> response;
             try {
-                Object result = call.get(0).asText().equals("tool") ? runTool(call) : client.answer(call);
-                answer = result == null ? Map.of() : Map.of("result", result);
+                Object result = call.get(0).asText().equals("tool") ? runTool(call) : client.handle(call);
+                response = result == null ? Map.of() : Map.of("result", result);
             } catch (Exception error) {
-                answer = Map.of("error", String.valueOf(error));
+                response = Map.of("error", String.valueOf(error));
             }
-            answers.println(json.writeValueAsString(answer));
+            responses.println(json.writeValueAsString(response));
         }
         System.exit(0);
     }
 
-    Object answer(JsonNode call) throws Exception {
+    Object handle(JsonNode call) throws Exception {
         String topic = call.path(1).asText();
         switch (call.get(0).asText()) {
             case "createTopic":
@@ -105,8 +105,8 @@ class JavaClient {
             case "readInGroup":
                 return readInGroup(topic, call.get(2).asText(), call.get(3).asInt());
             case "offsetAt":
-                TopicPartition place = new TopicPartition(topic, call.get(2).asInt());
-                var found = consumer.offsetsForTimes(Map.of(place, call.get(3).asLong())).get(place);
+                TopicPartition topicPartition = new TopicPartition(topic, call.get(2).asInt());
+                var found = consumer.offsetsForTimes(Map.of(topicPartition, call.get(3).asLong())).get(topicPartition);
                 return found == null ? -1 : found.offset();
             default:
                 throw new IllegalArgumentException(call.get(0).asText());
@@ -161,12 +161,12 @@ class JavaClient {
         return Map.of("failed", failed.size(), "retries", (long) retries);
     }
 
-    Object consume(TopicPartition place, int count) {
-        consumer.assign(List.of(place));
-        consumer.seekToBeginning(List.of(place));
+    Object consume(TopicPartition topicPartition, int count) {
+        consumer.assign(List.of(topicPartition));
+        consumer.seekToBeginning(List.of(topicPartition));
         List<Object> records = new ArrayList<>();
         while (records.size() < count) {
-            var some = consumer.poll(PATIENCE);
+            var some = consumer.poll(POLL_TIMEOUT);
             if (some.isEmpty()) throw new IllegalStateException(records.size() + " of " + count + " records");
             for (ConsumerRecord<byte[], byte[]> record : some) {
                 List<Object> headers = new ArrayList<>();
@@ -181,14 +181,14 @@ class JavaClient {
     Object readInGroup(String topic, String group, int count) {
         Map<String, Object> settings =
             Map.of("bootstrap.servers", bootstrap, "group.id", group, "auto.offset.reset", "earliest");
-        List<Object> places = new ArrayList<>();
+        List<Object> positions = new ArrayList<>();
         try (var member = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             member.subscribe(List.of(topic));
-            while (places.size() < count)
+            while (positions.size() < count)
                 for (var record : member.poll(Duration.ofMillis(100)))
-                    places.add(Map.of("partition", record.partition(), "offset", record.offset()));
+                    positions.add(Map.of("partition", record.partition(), "offset", record.offset()));
         }
-        return places;
+        return positions;
     }
 
     /** Jackson encodes byte arrays as base64. */

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mavenJars } from '../../kit/installation.ts';
 import { AdapterSession } from '../adapter-session.ts';
-import type { ForeignClient } from '../foreign-client.ts';
+import type { ThirdPartyClient } from '../third-party-client.ts';
 
 const pom = join(import.meta.dirname, 'pom.xml');
 const version = /<version>(\d+\.\d+\.\d+)</.exec(readFileSync(pom, 'utf8'))![1]!;
 
 /** Apache Kafka's own client. It uses the newest version of every API. */
-export const java: ForeignClient = {
+export const java: ThirdPartyClient = {
   name: 'java',
   async install() {
     await kafkaJars();

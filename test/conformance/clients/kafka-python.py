@@ -56,28 +56,28 @@ class Session:
         return offsets
 
     def consume(self, topic, partition, count):
-        place = TopicPartition(topic, partition)
-        self.consumer.assign([place])
-        self.consumer.seek_to_beginning(place)
+        topic_partition = TopicPartition(topic, partition)
+        self.consumer.assign([topic_partition])
+        self.consumer.seek_to_beginning(topic_partition)
         records = []
         while len(records) < count:
-            for one in self.consumer.poll(timeout_ms=1000).get(place, []):
+            for one in self.consumer.poll(timeout_ms=1000).get(topic_partition, []):
                 records.append(read(partition, one.offset, one.timestamp, one.key, one.value, one.headers))
         return records
 
     def readInGroup(self, topic, group, count):
         member = KafkaConsumer(topic, group_id=group, bootstrap_servers=bootstrap, auto_offset_reset="earliest")
-        places = []
+        positions = []
         for one in member:
-            places.append({"partition": one.partition, "offset": one.offset})
-            if len(places) == count:
+            positions.append({"partition": one.partition, "offset": one.offset})
+            if len(positions) == count:
                 break
         member.close()
-        return places
+        return positions
 
     def offsetAt(self, topic, partition, timestamp):
-        place = TopicPartition(topic, partition)
-        found = self.consumer.offsets_for_times({place: timestamp})[place]
+        topic_partition = TopicPartition(topic, partition)
+        found = self.consumer.offsets_for_times({topic_partition: timestamp})[topic_partition]
         return -1 if found is None else found.offset
 
 

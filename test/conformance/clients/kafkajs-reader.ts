@@ -1,5 +1,5 @@
 import type { IHeaders, Kafka, KafkaMessage } from 'kafkajs';
-import type { ReadRecord } from '../foreign-client.ts';
+import type { ReadRecord } from '../third-party-client.ts';
 
 /** The internal cluster object on which the KafkaJS consumer is built. */
 interface InnerCluster {
@@ -44,7 +44,7 @@ export class KafkaJsReader {
       const partitions = [{ partition, fetchOffset: String(records.length), maxBytes: MAX_BYTES }];
       const { responses } = await leader.fetch({ isolationLevel: 1, topics: [{ topic, partitions }] });
       const messages = responses[0]!.partitions[0]!.messages;
-      if (messages.length === 0) throw new Error(`${records.length} of ${count} records are there`);
+      if (messages.length === 0) throw new Error(`${records.length} of ${count} records were fetched`);
       records.push(...messages.map((message) => toRecord(partition, message)));
     }
     return records;

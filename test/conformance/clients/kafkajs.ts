@@ -1,8 +1,15 @@
 import { createRequire } from 'node:module';
 import { type Compression, compress, decompress } from '@moldau/records';
 import kafkajs, { type Admin, type EachMessageHandler, type Kafka, type Producer } from 'kafkajs';
-import type { Codec, ForeignClient, Place, PourOptions, SentRecord, Session } from '../foreign-client.ts';
 import { PARTITIONS } from '../sample-records.ts';
+import type {
+  Codec,
+  PourOptions,
+  RecordPosition,
+  SentRecord,
+  Session,
+  ThirdPartyClient,
+} from '../third-party-client.ts';
 import { KafkaJsReader } from './kafkajs-reader.ts';
 
 const { CompressionCodecs, CompressionTypes, ConfigResourceTypes, logLevel } = kafkajs;
@@ -27,7 +34,7 @@ for (const codec of ['snappy', 'lz4', 'zstd'] satisfies Compression[])
   });
 
 /** The most widely used Node client. It uses almost no flexible API version. */
-export const kafkaJs: ForeignClient = {
+export const kafkaJs: ThirdPartyClient = {
   name: 'kafkajs',
   install: async () => (createRequire(import.meta.url)('kafkajs/package.json') as { version: string }).version,
   async connect(bootstrap) {
@@ -45,7 +52,7 @@ export const kafkaJs: ForeignClient = {
     await reader.connect();
     return new KafkaJsSession(kafka, admin, reader, statistics);
   },
-  sayable: (record) => ({ ...record, headers: record.headers.filter(([, value]) => value !== null) }),
+  toSupported: (record) => ({ ...record, headers: record.headers.filter(([, value]) => value !== null) }),
 };
 
 class KafkaJsSession implements Session {
@@ -140,19 +147,19 @@ class KafkaJsSession implements Session {
     const consumer = this.#kafka.consumer({ groupId });
     await consumer.connect();
     await consumer.subscribe({ topic, fromBeginning: true });
-    const places: Place[] = [];
+    const positions: RecordPosition[] = [];
     await new Promise<void>((resolve, reject) => {
       consumer.on(consumer.events.CRASH, ({ payload }) => {
         if (!payload.restart) reject(payload.error);
       });
       const eachMessage: EachMessageHandler = async ({ partition, message }) => {
-        places.push({ partition, offset: Number(message.offset) });
-        if (places.length === count) resolve();
+        positions.push({ partition, offset: Number(message.offset) });
+        if (positions.length === count) resolve();
       };
       consumer.run({ eachMessage }).catch(reject);
     });
     await consumer.disconnect();
-    return places;
+    return positions;
   }
 
   async offsetAt(topic: string, partition: number, timestamp: number) {

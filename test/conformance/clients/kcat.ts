@@ -3,15 +3,15 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { debianPackage } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
-import type { ForeignClient, ReadRecord, SentRecord, Session } from '../foreign-client.ts';
 import { PARTITIONS } from '../sample-records.ts';
+import type { ReadRecord, SentRecord, Session, ThirdPartyClient } from '../third-party-client.ts';
 
 // These delimiters are unlikely to occur in a record, so keys and values can contain any bytes.
 const BETWEEN_RECORDS = '<~record~>';
 const AFTER_KEY = '<~key~>';
 
 /** kcat 1.7 on librdkafka 2.0: an old client that is still widely used. */
-export const kcat: ForeignClient = {
+export const kcat: ThirdPartyClient = {
   name: 'kcat',
   async install() {
     await debianPackage('kcat', 'kcat', '-V');
@@ -19,7 +19,7 @@ export const kcat: ForeignClient = {
   },
   connect: async (bootstrap) => new KcatSession(bootstrap),
   // kcat sets timestamps itself, cannot send both empty and null values, and takes headers as command-line arguments.
-  sayable: (record) => ({
+  toSupported: (record) => ({
     ...record,
     timestamp: undefined,
     key: orNull(record.key),
@@ -30,8 +30,8 @@ export const kcat: ForeignClient = {
 
 /** Starts a producer that keeps retrying after errors (-E). Its debug output (-d) reveals the retries. */
 function openPipe(bootstrap: string, topic: string, partition: number) {
-  const place = ['-b', bootstrap, '-t', topic, '-p', String(partition)];
-  const program = spawn('kcat', ['-P', '-E', ...place, '-X', 'enable.idempotence=true', '-d', 'msg'], {
+  const destination = ['-b', bootstrap, '-t', topic, '-p', String(partition)];
+  const program = spawn('kcat', ['-P', '-E', ...destination, '-X', 'enable.idempotence=true', '-d', 'msg'], {
     stdio: ['pipe', 'ignore', 'pipe'],
   });
   const pipe = { program, retries: 0, ended: new Promise<number | null>((resolve) => program.once('close', resolve)) };
@@ -69,9 +69,9 @@ class KcatSession implements Session {
     for (let from = 0; from < records.length; ) {
       const options = optionsFor(records[from]!);
       const next = records.findIndex((one, at) => at > from && optionsFor(one).join() !== options.join());
-      const stretch = records.slice(from, next < 0 ? undefined : next);
-      from += stretch.length;
-      const input = stretch.flatMap(({ key, value }) => [key, AFTER_KEY, value, BETWEEN_RECORDS]);
+      const sequence = records.slice(from, next < 0 ? undefined : next);
+      from += sequence.length;
+      const input = sequence.flatMap(({ key, value }) => [key, AFTER_KEY, value, BETWEEN_RECORDS]);
       await this.#run(
         ['-P', '-Z', '-t', topic, '-z', codec, '-K', AFTER_KEY, '-D', BETWEEN_RECORDS, ...options],
         Buffer.concat(input.map((part) => Buffer.from(part ?? ''))),
@@ -113,8 +113,8 @@ class KcatSession implements Session {
   }
 
   async offsetAt(topic: string, partition: number, timestamp: number) {
-    const answer = await this.#run(['-Q', '-t', `${topic}:${partition}:${timestamp}`]);
-    return Number(/offset (-?\d+)/.exec(answer.toString())![1]);
+    const output = await this.#run(['-Q', '-t', `${topic}:${partition}:${timestamp}`]);
+    return Number(/offset (-?\d+)/.exec(output.toString())![1]);
   }
 
   async close() {}

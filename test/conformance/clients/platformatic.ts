@@ -1,7 +1,14 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { cachedFolder, install } from '../../kit/installation.ts';
-import type { Codec, ForeignClient, Place, ReadRecord, SentRecord, Session } from '../foreign-client.ts';
+import type {
+  Codec,
+  ReadRecord,
+  RecordPosition,
+  SentRecord,
+  Session,
+  ThirdPartyClient,
+} from '../third-party-client.ts';
 
 const PACKAGE = '@platformatic/kafka';
 const VERSION = '2.15.0';
@@ -56,7 +63,7 @@ interface Batch {
 }
 
 /** A recent client for Node. */
-export const platformatic: ForeignClient = {
+export const platformatic: ThirdPartyClient = {
   name: 'platformatic',
   async install() {
     await platformaticEntrance();
@@ -143,11 +150,11 @@ class PlatformaticSession implements Session {
     this.#consumer.topics.track(topic);
     const records: ReadRecord[] = [];
     while (records.length < count) {
-      const place = { partition, fetchOffset: BigInt(records.length), partitionMaxBytes: MAX_BYTES };
-      const topics = [{ topicId: id, partitions: [{ ...place, currentLeaderEpoch: -1, lastFetchedEpoch: -1 }] }];
+      const position = { partition, fetchOffset: BigInt(records.length), partitionMaxBytes: MAX_BYTES };
+      const topics = [{ topicId: id, partitions: [{ ...position, currentLeaderEpoch: -1, lastFetchedEpoch: -1 }] }];
       const { responses } = await this.#consumer.fetch({ node: partitions[partition]!.leader, topics });
       const batches = responses[0]?.partitions[0]?.records ?? [];
-      if (batches.length === 0) throw new Error(`${records.length} of ${count} records are there`);
+      if (batches.length === 0) throw new Error(`${records.length} of ${count} records were fetched`);
       records.push(...batches.flatMap((batch) => toRecords(partition, batch)));
     }
     return records;
@@ -157,13 +164,13 @@ class PlatformaticSession implements Session {
     const consumer = new this.#library.Consumer({ ...this.#options, groupId });
     const begin = { mode: 'committed', fallbackMode: 'earliest' };
     const stream = await consumer.consume({ autocommit: true, topics: [topic], ...begin });
-    const places: Place[] = [];
+    const positions: RecordPosition[] = [];
     for await (const { partition, offset } of stream) {
-      places.push({ partition, offset: Number(offset) });
-      if (places.length === count) break;
+      positions.push({ partition, offset: Number(offset) });
+      if (positions.length === count) break;
     }
     await consumer.close(true);
-    return places;
+    return positions;
   }
 
   async offsetAt(topic: string, partition: number, timestamp: number) {

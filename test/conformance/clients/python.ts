@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { debianPackage, pythonPackage } from '../../kit/installation.ts';
 import { AdapterSession } from '../adapter-session.ts';
-import type { ForeignClient, SentRecord } from '../foreign-client.ts';
+import type { SentRecord, ThirdPartyClient } from '../third-party-client.ts';
 
-interface PythonClient extends Pick<ForeignClient, 'name' | 'sayable'> {
+interface PythonClient extends Pick<ThirdPartyClient, 'name' | 'toSupported'> {
   readonly version: string;
   /** The file name of the client's adapter, in this folder. */
   readonly adapter: string;
@@ -16,7 +16,7 @@ function pythonClient({
   adapter,
   python,
   ...client
-}: PythonClient): ForeignClient & { interpreter(): Promise<string> } {
+}: PythonClient): ThirdPartyClient & { interpreter(): Promise<string> } {
   return {
     ...client,
     interpreter: () => python(version),
@@ -49,7 +49,7 @@ export const kafkaPython = pythonClient({
   version: '3.0.12',
   adapter: 'kafka-python.py',
   python: fromIndex('kafka-python[lz4,snappy,zstd]'),
-  sayable: withoutNullHeaders,
+  toSupported: withoutNullHeaders,
 });
 
 /** The version of `apt install python3-kafka`. It is never idempotent, and by default it does not retry. */
@@ -58,7 +58,7 @@ export const debianKafkaPython = pythonClient({
   version: '2.0.2',
   adapter: 'kafka-python.py',
   python: fromDebian,
-  sayable: withoutNullHeaders,
+  toSupported: withoutNullHeaders,
 });
 
 export const confluentKafka = pythonClient({

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Consumer, connect } from '@moldau/client';
 import { mavenJars } from '../../kit/installation.ts';
-import type { Stage, Step, Trial } from '../trial.ts';
+import type { ConformanceTest, Step, TestContext } from '../conformance-test.ts';
 import { CONNECT_VERSION, ConnectWorkers, connectJars } from './connect-workers.ts';
 import { installPostgres, Postgres } from './postgres.ts';
 import { RowLedger, type TableRow } from './row-ledger.ts';
@@ -17,15 +17,15 @@ const MIN_OUTAGE_MS = 8_000;
 const DELIVERY_TIMEOUT_MS = 120_000;
 
 /** Debezium copies a PostgreSQL table to a topic exactly once, while each node and then the worker of its task is killed. */
-export const debezium: Trial = {
+export const debezium: ConformanceTest = {
   name: 'debezium',
   async install() {
     await Promise.all([installPostgres(), connectJars().then(debeziumJars)]);
     return VERSION;
   },
-  async begin(stage) {
-    const postgres = await Postgres.start(join(stage.cluster.directory, 'postgres.log'));
-    const capture = new Capture(stage, postgres);
+  async begin(context) {
+    const postgres = await Postgres.start(join(context.cluster.directory, 'postgres.log'));
+    const capture = new Capture(context, postgres);
     const step = (scenario: string, run: () => Promise<string>): Step => ({
       scenario,
       apis: ['EndTxn'],
@@ -33,7 +33,7 @@ export const debezium: Trial = {
     });
     const steps = [
       step('the snapshot and the first changes arrive', () => capture.start()),
-      ...stage.cluster.nodes.map(({ id }) =>
+      ...context.cluster.nodes.map(({ id }) =>
         step(`rows arrive while node ${id} is killed`, () => capture.killNode(id)),
       ),
       step('rows arrive after the worker of the task is killed', () => capture.killWorker()),
@@ -49,7 +49,7 @@ function debeziumJars(): Promise<string> {
 
 /** One run of the connector, with a steady load of inserts and a consumer that follows the topic. */
 class Capture {
-  readonly #stage: Stage;
+  readonly #context: TestContext;
   readonly #postgres: Postgres;
   readonly #resources = new AsyncDisposableStack();
   readonly #workers = new ConnectWorkers();
@@ -61,8 +61,8 @@ class Capture {
   #load: Promise<void> = Promise.resolve();
   #failure: Error | undefined;
 
-  constructor(stage: Stage, postgres: Postgres) {
-    this.#stage = stage;
+  constructor(context: TestContext, postgres: Postgres) {
+    this.#context = context;
     this.#postgres = this.#resources.use(postgres);
     this.#resources.use(this.#workers);
   }
@@ -77,14 +77,14 @@ class Capture {
   }
 
   async start(): Promise<string> {
-    const { cluster, witness } = this.#stage;
+    const { cluster, reference } = this.#context;
     await this.#postgres.query('create table orders (id integer primary key, note text not null)');
     await this.#insert(SNAPSHOT_ROWS);
     await this.#workers.start(cluster, await debeziumJars());
     await this.#workers.createConnector(CONNECTOR, connectorConfig(this.#postgres));
     await this.#until('Connect has not created the topic', async () => {
       await sleep(250);
-      return (await witness.leaders(TOPIC)).length > 0;
+      return (await reference.leaders(TOPIC)).length > 0;
     });
     const client = this.#resources.use(await connect({ bootstrap: cluster.bootstrap }));
     this.#subscribe = () => client.consumer({ topics: [TOPIC], from: 'beginning', isolationLevel: 'read_committed' });
@@ -97,14 +97,14 @@ class Capture {
   }
 
   async killNode(id: number): Promise<string> {
-    const { cluster, witness } = this.#stage;
+    const { cluster, reference } = this.#context;
     await cluster.command('node', 'kill', String(id));
     const [note] = await Promise.all([this.#awaitNewRow(), sleep(MIN_OUTAGE_MS)]).finally(() =>
       cluster.command('node', 'start', String(id)),
     );
     // With two of three replicas out of sync, the next kill would stop all writes to a partition.
     const topics = [TOPIC, 'connect-offsets', 'connect-configs', '__transaction_state', '__consumer_offsets'];
-    for (const topic of topics) await witness.inSync(topic);
+    for (const topic of topics) await reference.inSync(topic);
     return note;
   }
 
@@ -155,13 +155,14 @@ class Capture {
     return `the next row took ${((performance.now() - start) / 1_000).toFixed(1)} s`;
   }
 
-  /** `isDone` sets the pace. Throws `complaint` after the timeout, and earlier if the task or the load has failed. */
-  async #until(complaint: string, isDone: () => Promise<boolean>): Promise<void> {
+  /** `isDone` sets the pace. Throws `timeoutMessage` after the timeout, and earlier if the task or the load has failed. */
+  async #until(timeoutMessage: string, isDone: () => Promise<boolean>): Promise<void> {
     for (const deadline = performance.now() + DELIVERY_TIMEOUT_MS; !(await isDone()); ) {
       if (this.#failure !== undefined) throw this.#failure;
       const task = await this.#workers.task(CONNECTOR);
       if (task?.state === 'FAILED') throw new Error(`the task has failed: ${task.trace?.slice(0, 1_000)}`);
-      if (performance.now() > deadline) throw new Error(`${complaint}; the task is ${task?.state ?? 'not started'}`);
+      if (performance.now() > deadline)
+        throw new Error(`${timeoutMessage}; the task is ${task?.state ?? 'not started'}`);
     }
   }
 

@@ -34,10 +34,10 @@ def run():
             finally:
                 signal.alarm(0)
             if random.random() < 0.1:
-                raise KafkaException(KafkaError(KafkaError._APPLICATION, "as planned", txn_requires_abort=True))
+                raise KafkaException(KafkaError(KafkaError._APPLICATION, "intentional abort", txn_requires_abort=True))
             producer.commit_transaction(30)
     except KafkaException as error:
-        print("begins again:", error, file=sys.stderr, flush=True)
+        print("retrying after:", error, file=sys.stderr, flush=True)
         if error.args[0].txn_requires_abort():
             producer.abort_transaction(30)
     finally:
@@ -48,4 +48,4 @@ while True:
     try:
         run()
     except KafkaException as error:
-        print("begins again:", error, file=sys.stderr, flush=True)
+        print("retrying after:", error, file=sys.stderr, flush=True)

@@ -6,7 +6,7 @@ import { javaOptions } from '../clients/java.ts';
 import { SECURED } from '../secured.ts';
 
 /** The source and target of a copier. `name` is both its group id and its transactional id. */
-export interface Errand {
+export interface CopyJob {
   readonly bootstrap: string;
   readonly name: string;
   readonly source: string;
@@ -16,7 +16,7 @@ export interface Errand {
 type Command = readonly [program: string, ...options: string[]];
 
 const program = (name: string) => join(import.meta.dirname, name);
-const inOrder = ({ bootstrap, name, source, target }: Errand) => [bootstrap, name, source, target];
+const inOrder = ({ bootstrap, name, source, target }: CopyJob) => [bootstrap, name, source, target];
 
 /** The command for each client. A copier copies records in transactions, aborts some, and runs until it is killed. */
 export const copierPrograms = {
@@ -30,40 +30,40 @@ export const copierPrograms = {
     ...['--input-topic', source, '--input-partition', '0', '--output-topic', target, '--transaction-size', '50'],
     ...['--group-mode', '--use-group-metadata', '--enable-random-aborts'],
   ],
-  'confluent-kafka': async (errand): Promise<Command> => [
+  'confluent-kafka': async (job): Promise<Command> => [
     join(await pythonPackage('confluent-kafka==2.16.2'), 'bin/python3'),
     program('confluent-kafka.py'),
-    ...inOrder(errand),
+    ...inOrder(job),
   ],
-  kafkajs: async (errand): Promise<Command> => [process.execPath, program('kafkajs.ts'), ...inOrder(errand)],
-  'franz-go': async (errand): Promise<Command> => [await builtAdapter(), errand.bootstrap, 'copy', ...inOrder(errand)],
-  moldau: async (errand): Promise<Command> => [process.execPath, program('moldau.ts'), ...inOrder(errand)],
-} satisfies Record<string, (errand: Errand) => Promise<Command>>;
+  kafkajs: async (job): Promise<Command> => [process.execPath, program('kafkajs.ts'), ...inOrder(job)],
+  'franz-go': async (job): Promise<Command> => [await builtAdapter(), job.bootstrap, 'copy', ...inOrder(job)],
+  moldau: async (job): Promise<Command> => [process.execPath, program('moldau.ts'), ...inOrder(job)],
+} satisfies Record<string, (job: CopyJob) => Promise<Command>>;
 
 export type CopierClient = keyof typeof copierPrograms;
 
 /** A copier process that is restarted whenever it exits. */
 export class Copier {
   readonly client: CopierClient;
-  readonly errand: Errand;
+  readonly job: CopyJob;
   starts = 0;
   #process: ChildProcess | undefined;
-  #said = '';
+  #stderr = '';
   #isOver = false;
 
-  constructor(client: CopierClient, errand: Errand) {
+  constructor(client: CopierClient, job: CopyJob) {
     this.client = client;
-    this.errand = errand;
+    this.job = job;
   }
 
   async start(): Promise<void> {
-    const [name, ...options] = await copierPrograms[this.client](this.errand);
+    const [name, ...options] = await copierPrograms[this.client](this.job);
     if (this.#isOver) return;
     this.starts++;
     const child = spawn(name, options, { stdio: ['ignore', 'ignore', 'pipe'] });
     this.#process = child;
     child.stderr!.on('data', (chunk: Buffer) => {
-      this.#said = `${this.#said}${chunk}`.slice(-2000);
+      this.#stderr = `${this.#stderr}${chunk}`.slice(-2000);
     });
     child.once('close', () => {
       if (this.#process === child) void this.start();
@@ -71,8 +71,8 @@ export class Copier {
   }
 
   /** The end of the copier's standard error. */
-  get complaint(): string {
-    return this.#said.trim();
+  get errorOutput(): string {
+    return this.#stderr.trim();
   }
 
   kill(): void {

@@ -18,7 +18,7 @@ const producer = kafka.producer({
  * restart.
  */
 function giveUp(error: unknown): never {
-  process.stderr.write(`gives up: ${error}\n`);
+  process.stderr.write(`exiting after: ${error}\n`);
   process.exit(1);
 }
 await Promise.all([consumer.connect(), producer.connect()]);
@@ -35,10 +35,10 @@ await consumer.run({
         await transaction.send({ topic: target, messages: some.map(({ key, value }) => ({ key, value, partition })) });
         const topics = [{ topic: source, partitions: [{ partition, offset: next }] }];
         await transaction.sendOffsets({ consumerGroupId: name, topics });
-        if (Math.random() < 0.1) throw new Error('as planned');
+        if (Math.random() < 0.1) throw new Error('intentional abort');
         await transaction.commit();
       } catch (error) {
-        process.stderr.write(`begins again: ${error}\n`);
+        process.stderr.write(`retrying after: ${error}\n`);
         await transaction.abort().catch(giveUp);
         throw error;
       }

@@ -18,8 +18,8 @@ for (;;)
       await producer.transaction((tx) => {
         for (const { partition, key, value } of records) tx.send({ topic: target, partition, key, value });
         tx.commit(consumer, records);
-        if (Math.random() < 0.1) throw new Error('as planned');
+        if (Math.random() < 0.1) throw new Error('intentional abort');
       });
   } catch (error) {
-    process.stderr.write(`begins again: ${error}\n`);
+    process.stderr.write(`retrying after: ${error}\n`);
   }

@@ -41,30 +41,30 @@ export class GroupMember {
   readonly client: MemberClient;
   readonly #process: ChildProcess;
   readonly #gone: Promise<void>;
-  #said = '';
+  #stderr = '';
 
   constructor(
     client: MemberClient,
     [name, ...options]: Command,
     group: readonly string[],
-    tell: (event: Told) => void,
+    onEvent: (event: ReportedEvent) => void,
   ) {
     this.client = client;
     this.#process = spawn(name, [...options, ...group], { stdio: 'pipe' });
     this.#process.stdin!.on('error', () => {}); // the close event reports the failure
     this.#process.stderr!.on('data', (chunk: Buffer) => {
-      this.#said = `${this.#said}${chunk}`.slice(-2000);
+      this.#stderr = `${this.#stderr}${chunk}`.slice(-2000);
     });
     // Parse only complete lines. A killed member may leave half a line, which could name the wrong partition.
     let rest = '';
     this.#process.stdout!.on('data', (chunk: Buffer) => {
       const lines = `${rest}${chunk}`.split('\n');
       rest = lines.pop()!;
-      for (const event of lines.map(parse)) if (event !== undefined) tell(event);
+      for (const event of lines.map(parse)) if (event !== undefined) onEvent(event);
     });
     this.#gone = new Promise((resolve) => {
       this.#process.once('close', () => {
-        tell({ at: Date.now(), type: 'gone' });
+        onEvent({ at: Date.now(), type: 'gone' });
         resolve();
       });
     });
@@ -75,8 +75,8 @@ export class GroupMember {
   }
 
   /** The end of the member's standard error. */
-  get complaint(): string {
-    return this.#said.trim();
+  get errorOutput(): string {
+    return this.#stderr.trim();
   }
 
   async leave(): Promise<void> {
@@ -93,9 +93,9 @@ export class GroupMember {
 }
 
 type Without<Event> = Event extends unknown ? Omit<Event, 'member'> : never;
-export type Told = Without<MemberEvent>;
+export type ReportedEvent = Without<MemberEvent>;
 
-function parse(line: string): Told | undefined {
+function parse(line: string): ReportedEvent | undefined {
   const [time, type, ...rest] = line.split(' ');
   const at = Number(time);
   if (type === 'assigned' || type === 'revoked')

@@ -5,11 +5,11 @@ import { kafkaJsSecurity } from '../secured.ts';
 
 const SESSION_MS = 6000;
 /** The coordinator receives a heartbeat up to this long before its response arrives. */
-const ANSWER_MS = 500;
+const RESPONSE_DELAY_MS = 500;
 
 const [bootstrap, groupId, topic] = process.argv.slice(2) as [string, string, string];
-const tell = (at: number, ...event: unknown[]) => process.stdout.write(`${at} ${event.join(' ')}\n`);
-const say = (...event: unknown[]) => tell(Date.now(), ...event);
+const printAt = (at: number, ...event: unknown[]) => process.stdout.write(`${at} ${event.join(' ')}\n`);
+const print = (...event: unknown[]) => printAt(Date.now(), ...event);
 
 /** A range assignor that is compatible with those of other clients. */
 const range: PartitionAssigner = ({ cluster }) => ({
@@ -56,8 +56,8 @@ const consumer = kafka.consumer({
 });
 let owned: number[] = [];
 let lastRead = Date.now();
-const giveUp = (at = Date.now()) => {
-  if (owned.length > 0) tell(at, 'revoked', owned.join());
+const revoke = (at = Date.now()) => {
+  if (owned.length > 0) printAt(at, 'revoked', owned.join());
   owned = [];
 };
 // After an error KafkaJS waits for its fetches, 5 s for an idle one, and sends no heartbeat. A failed coordinator
@@ -65,35 +65,35 @@ const giveUp = (at = Date.now()) => {
 let isSilent = false;
 const silence = setTimeout(() => {
   isSilent = true;
-  say('silent');
-}, SESSION_MS - ANSWER_MS);
-const heard = () => {
-  if (isSilent) say('heard');
+  print('silent');
+}, SESSION_MS - RESPONSE_DELAY_MS);
+const onHeartbeat = () => {
+  if (isSilent) print('heard');
   isSilent = false;
   silence.refresh();
 };
-consumer.on(consumer.events.HEARTBEAT, heard);
+consumer.on(consumer.events.HEARTBEAT, onHeartbeat);
 consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
-  heard();
+  onHeartbeat();
   // After some errors KafkaJS rejoins without an event. In that case its ownership ended with its last record.
-  giveUp(lastRead);
+  revoke(lastRead);
   owned = payload.memberAssignment[topic] ?? [];
-  say('assigned', owned.join());
+  print('assigned', owned.join());
 });
-consumer.on(consumer.events.REBALANCING, () => giveUp());
+consumer.on(consumer.events.REBALANCING, () => revoke());
 await consumer.connect();
 await consumer.subscribe({ topic, fromBeginning: true });
 await consumer.run({
   eachBatch: async ({ batch: { partition, messages } }) => {
     if (!owned.includes(partition)) return;
-    say('read', partition, messages[0]!.offset, messages.at(-1)!.offset);
+    print('read', partition, messages[0]!.offset, messages.at(-1)!.offset);
     lastRead = Date.now();
   },
 });
 process.stdin.once('data', async () => {
   // KafkaJS delivers no more batches from here on, but leaving may take longer than its session timeout.
-  setImmediate(() => giveUp());
+  setImmediate(() => revoke());
   await consumer.disconnect();
-  giveUp();
+  revoke();
   process.exit(0);
 });

@@ -9,44 +9,46 @@ import { KafkaConversation } from '../../kit/kafka-conversation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import type { ScratchCluster } from '../../kit/scratch-cluster.ts';
 import { until } from '../../kit/until.ts';
-import type { Stage, Trial } from '../trial.ts';
+import type { ConformanceTest, TestContext } from '../conformance-test.ts';
 import { installPrometheus, MONITORING, Prometheus } from './prometheus.ts';
-import { alertInputs, alertRules, boardQueries, noneIsEmpty } from './queries.ts';
+import { alertInputs, alertRules, dashboardQueries, noneIsEmpty } from './queries.ts';
 
 const TOPIC = 'monitoring.web';
 const PARTITIONS = 3;
 const NEWEST_WITH_NAMES = 9;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const POLL_MS = 500;
 
 /** Group names that must reach Prometheus unchanged. */
 const HOSTILE = ['"><img src=x onerror=alert(1)>', '{{7*7}}', '__proto__', 'a"} 1\nkafka_brokers{b="\\', 'žluť 😀'];
 /** Group names that the nodes must sanitize and still keep distinct. */
-const UNSHOWN = ['a\0b', 'a\u202eb', 'a\rb', `${'x'.repeat(30_000)}1`, `${'x'.repeat(30_000)}2`];
+const UNPRINTABLE = ['a\0b', 'a\u202eb', 'a\rb', `${'x'.repeat(30_000)}1`, `${'x'.repeat(30_000)}2`];
 
 /** promtool warns about some metric names, which are those of Kafka or kafka_exporter. */
-const KNOWN_REMARKS = [
+const KNOWN_WARNINGS = [
   /^kafka_\w+ non-histogram and non-summary metrics should not have "(_count|_sum)" suffix$/,
   /^kafka_\w+_connection_count label names should be written in 'snake_case' not 'camelCase'$/,
   /^kafka_\w+_totaltimems non-summary metrics should not have "quantile" label$/,
 ];
 
 /** Runs Prometheus with the files of deploy/monitoring against a cluster under load. */
-export const monitoring: Trial = {
+export const monitoring: ConformanceTest = {
   name: 'monitoring',
   install: installPrometheus,
-  async begin(stage) {
-    const { cluster } = stage;
+  async begin(context) {
+    const { cluster } = context;
     const prometheus = await Prometheus.start(cluster, 'prometheus.yaml');
-    const endTraffic = await startTraffic(stage);
+    const endTraffic = await startTraffic(context);
     const step = (scenario: string, run: () => Promise<string | undefined>) => ({ scenario, apis: [], run });
     return {
       steps: [
-        step('each alert rings in its case and is silent in the other', testRules),
-        step('promtool reads the pages of all nodes', () => checkPages(cluster)),
-        step('no query of the boards and no input of an alert is empty', () => askAll(prometheus)),
-        step('hostile names of groups stay text', () => findHostile(prometheus)),
-        step('the series of the cluster go on when their broker is killed', () => killSpeaker(stage, prometheus)),
+        step('each alert fires in one test case and stays silent in another', testRules),
+        step('promtool accepts the metrics of all nodes', () => checkPages(cluster)),
+        step('no dashboard query and no input of an alert is empty', () => checkQueries(prometheus)),
+        step('hostile group names are escaped', () => checkGroupNames(prometheus)),
+        step("the cluster's series continue when the broker that reports them is killed", () =>
+          killReporter(context, prometheus),
+        ),
       ],
       async end() {
         await Promise.all([prometheus.stop(), endTraffic()]);
@@ -56,15 +58,15 @@ export const monitoring: Trial = {
 };
 
 /** Starts a producer and a group member. Resolves to a function that stops them. */
-async function startTraffic({ cluster, witness }: Stage): Promise<() => Promise<void>> {
-  await witness.createTopic(TOPIC, { partitions: PARTITIONS });
-  for (const group of [...HOSTILE, ...UNSHOWN]) await until('a commit is taken', () => commit(cluster, group));
+async function startTraffic({ cluster, reference }: TestContext): Promise<() => Promise<void>> {
+  await reference.createTopic(TOPIC, { partitions: PARTITIONS });
+  for (const group of [...HOSTILE, ...UNPRINTABLE]) await until('a commit succeeds', () => commit(cluster, group));
   const client = await connect({ bootstrap: cluster.bootstrap });
   const consumer = client.consumer({ group: 'monitoring.shop', topics: [TOPIC], from: 'beginning' });
   let isOver = false;
   const running = (async () => {
     while (!isOver) {
-      await witness.spread(TOPIC, PARTITIONS, PARTITIONS);
+      await reference.spread(TOPIC, PARTITIONS, PARTITIONS);
       if ((await consumer.poll({ timeoutMs: POLL_MS })).length > 0) await consumer.commit();
       await sleep(POLL_MS);
     }
@@ -78,20 +80,20 @@ async function startTraffic({ cluster, witness }: Stage): Promise<() => Promise<
 
 /** Commits an offset through the Kafka protocol, which accepts any group name. */
 async function commit({ nodes }: ScratchCluster, groupId: string): Promise<boolean> {
-  const ask = async <Answer>(port: number, question: (node: KafkaConversation) => Promise<Answer>) => {
+  const withConnection = async <Response>(port: number, send: (node: KafkaConversation) => Promise<Response>) => {
     const node = await KafkaConversation.open(port);
-    return await question(node).finally(() => node.close());
+    return await send(node).finally(() => node.close());
   };
   const any = Number(nodes[0]!.client.split(':')[1]);
-  const { coordinators } = await ask(any, (node) =>
+  const { coordinators } = await withConnection(any, (node) =>
     node.request('findCoordinator', { keyType: 0, coordinatorKeys: [groupId] }),
   );
   if (coordinators[0]?.errorCode !== Errors.NONE) return false;
   const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 0, committedMetadata: null }] }];
-  const answer = await ask(coordinators[0].port, (node) =>
+  const response = await withConnection(coordinators[0].port, (node) =>
     node.request('offsetCommit', { groupId, memberId: '', topics }, NEWEST_WITH_NAMES),
   );
-  return answer.topics[0]?.partitions[0]?.errorCode === Errors.NONE;
+  return response.topics[0]?.partitions[0]?.errorCode === Errors.NONE;
 }
 
 async function testRules(): Promise<string> {
@@ -111,11 +113,11 @@ async function checkPages({ nodes }: ScratchCluster): Promise<string> {
   for (const url of nodes.flatMap(({ http }) => [`http://${http}/metrics`, `http://${http}/metrics/cluster`])) {
     const input = await (await fetch(url)).text();
     const { stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], { input, encoding: 'utf8' });
-    const isDeprecated = (remark: string) => input.includes(`# HELP ${remark.split(' ')[0]} Deprecated: `);
-    const remarks = `${stdout}${stderr}`
+    const isDeprecated = (warning: string) => input.includes(`# HELP ${warning.split(' ')[0]} Deprecated: `);
+    const warnings = `${stdout}${stderr}`
       .split('\n')
-      .filter((line) => line && !isDeprecated(line) && !KNOWN_REMARKS.some((known) => known.test(line)));
-    deepStrictEqual(remarks, []);
+      .filter((line) => line && !isDeprecated(line) && !KNOWN_WARNINGS.some((known) => known.test(line)));
+    deepStrictEqual(warnings, []);
     const series = input.match(/^\w.*(?= \S+$)/gm) ?? [];
     if (new Set(series).size < series.length) throw new Error(`${url} has a series twice`);
     lines += series.length;
@@ -123,44 +125,44 @@ async function checkPages({ nodes }: ScratchCluster): Promise<string> {
   return `${lines} series`;
 }
 
-async function askAll(prometheus: Prometheus): Promise<string> {
+async function checkQueries(prometheus: Prometheus): Promise<string> {
   const hasRates = async () => (await prometheus.query('count_over_time(up[1m]) >= 2')).length === 6;
-  await until('all nodes were scraped twice', hasRates, PATIENCE_MS, POLL_MS);
-  const [boards, inputs] = [boardQueries(), alertInputs(await alertRules(prometheus))];
-  await until('no query is empty', () => noneIsEmpty(prometheus, [...boards, ...inputs]), PATIENCE_MS, POLL_MS);
+  await until('all nodes were scraped twice', hasRates, TIMEOUT_MS, POLL_MS);
+  const [dashboards, inputs] = [dashboardQueries(), alertInputs(await alertRules(prometheus))];
+  await until('no query is empty', () => noneIsEmpty(prometheus, [...dashboards, ...inputs]), TIMEOUT_MS, POLL_MS);
   const broken = (await alertRules(prometheus)).filter(({ health }) => health === 'err');
   deepStrictEqual(broken, []);
-  return `${boards.length} queries, ${inputs.length} inputs`;
+  return `${dashboards.length} queries, ${inputs.length} inputs`;
 }
 
-async function findHostile(prometheus: Prometheus): Promise<undefined> {
+async function checkGroupNames(prometheus: Prometheus): Promise<undefined> {
   const lags = await prometheus.query(`kafka_consumergroup_lag_sum{topic="${TOPIC}",consumergroup!="monitoring.shop"}`);
   const names = lags.map(({ metric }) => metric.consumergroup!);
   const isMarked = (name: string) => /^(a\ufffdb|x{239})~[\da-f]{16}$/.test(name);
   deepStrictEqual(names.filter((name) => !isMarked(name)).sort(), HOSTILE.toSorted());
-  deepStrictEqual(names.filter(isMarked).length, UNSHOWN.length);
+  deepStrictEqual(names.filter(isMarked).length, UNPRINTABLE.length);
   deepStrictEqual((await prometheus.query('kafka_brokers')).length, 1);
 }
 
-async function killSpeaker({ cluster, witness }: Stage, prometheus: Prometheus): Promise<string> {
+async function killReporter({ cluster, reference }: TestContext, prometheus: Prometheus): Promise<string> {
   const series = `{__name__=~"kafka_(consumergroup_lag|topic_partition_current_offset)",topic="${TOPIC}"}`;
   const labels = async (query: string) =>
     (await prometheus.query(query)).map(({ metric }) => JSON.stringify(metric)).sort();
   const before = await labels(series);
   await cluster.command('node', 'kill', '1');
   try {
-    const goesOn = async () => {
+    const hasContinued = async () => {
       const isTakenOver = (await prometheus.query('kafka_brokers == 2')).length === 1;
       deepStrictEqual(await labels(series), before);
       return isTakenOver;
     };
-    await until('another broker tells the same series', goesOn, PATIENCE_MS, POLL_MS);
+    await until('another broker reports the same series', hasContinued, TIMEOUT_MS, POLL_MS);
     const isNoticed = async () =>
       (await alertRules(prometheus)).some(({ name, state }) => name === 'NodeDown' && state === 'pending');
-    await until('NodeDown begins to count', isNoticed, PATIENCE_MS, POLL_MS);
+    await until('NodeDown is pending', isNoticed, TIMEOUT_MS, POLL_MS);
   } finally {
     await cluster.command('node', 'start', '1');
   }
-  await witness.inSync(TOPIC);
+  await reference.inSync(TOPIC);
   return `${before.length} series`;
 }

@@ -55,12 +55,12 @@ export class Prometheus {
   /** `configuration` is the name of a file in deploy/monitoring. */
   static async start(cluster: ScratchCluster, configuration: string): Promise<Prometheus> {
     const prometheus = new Prometheus(cluster, configuration);
-    const said = prometheus.#process.stderr!;
+    const stderr = prometheus.#process.stderr!;
     let last = '';
-    for await (last of createInterface({ input: said })) {
+    for await (last of createInterface({ input: stderr })) {
       prometheus.#address = /msg="Listening on" address=(\S+)/.exec(last)?.[1] ?? '';
       if (prometheus.#address === '') continue;
-      setImmediate(() => said.resume());
+      setImmediate(() => stderr.resume());
       return prometheus;
     }
     await prometheus.stop();
@@ -68,11 +68,11 @@ export class Prometheus {
   }
 
   async query(query: string): Promise<Series[]> {
-    return (await this.ask<{ result: Series[] }>('query', { query })).result;
+    return (await this.call<{ result: Series[] }>('query', { query })).result;
   }
 
   /** Calls the HTTP API of Prometheus, and throws if it responds with an error. */
-  async ask<Data>(path: string, parameters: Record<string, string> = {}): Promise<Data> {
+  async call<Data>(path: string, parameters: Record<string, string> = {}): Promise<Data> {
     const response = await fetch(`http://${this.#address}/api/v1/${path}?${new URLSearchParams(parameters)}`);
     if (!response.ok) throw new Error(`${parameters.query ?? path}: ${await response.text()}`);
     return ((await response.json()) as { data: Data }).data;

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MONITORING, type Prometheus } from './prometheus.ts';
 
-interface Board {
+interface Dashboard {
   readonly templating: { readonly list: readonly { name: string; type: string; query: string; allValue?: string }[] };
   readonly panels: readonly { readonly targets: readonly { readonly expr: string }[] }[];
 }
@@ -10,9 +10,9 @@ interface Board {
 /**
  * Returns the queries that Grafana sends when a dashboard opens: those of its variables, and of its panels with "All".
  */
-export function boardQueries(): string[] {
+export function dashboardQueries(): string[] {
   return globSync(join(MONITORING, 'grafana/*.json')).flatMap((path) => {
-    const { templating, panels } = JSON.parse(readFileSync(path, 'utf8')) as Board;
+    const { templating, panels } = JSON.parse(readFileSync(path, 'utf8')) as Dashboard;
     const variables = templating.list.filter(({ type }) => type === 'query');
     const values = new Map([
       ['__rate_interval', '1m'],
@@ -34,7 +34,7 @@ export interface AlertRule {
 
 /** Returns the alert rules that Prometheus has loaded. */
 export async function alertRules(prometheus: Prometheus): Promise<AlertRule[]> {
-  return (await prometheus.ask<{ groups: { rules: AlertRule[] }[] }>('rules')).groups.flatMap(({ rules }) => rules);
+  return (await prometheus.call<{ groups: { rules: AlertRule[] }[] }>('rules')).groups.flatMap(({ rules }) => rules);
 }
 
 /** Returns the selectors that the alerts use. An alert on a series that does not exist would never fire. */

@@ -3,7 +3,7 @@ import { until } from '../../kit/until.ts';
 import { Prometheus } from './prometheus.ts';
 import { noneIsEmpty } from './queries.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const POLL_MS = 500;
 
 /**
@@ -17,7 +17,7 @@ export async function scrapeSecured(cluster: ScratchCluster): Promise<undefined>
     'count(kafka_topic_partition_current_offset) == count(kafka_topic_partition_leader)',
   ];
   try {
-    await until('all pages are read', () => noneIsEmpty(prometheus, queries), PATIENCE_MS, POLL_MS);
+    await until('all endpoints are scraped', () => noneIsEmpty(prometheus, queries), TIMEOUT_MS, POLL_MS);
   } finally {
     await prometheus.stop();
   }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { BackgroundProgram } from '../background-program.ts';
-import { type Step, type Trial, Unsayable } from '../trial.ts';
+import { type ConformanceTest, type Step, Unsupported } from '../conformance-test.ts';
 import { type GoTestResult, parseGoTestOutput } from './go-test-output.ts';
 import { ProxiedCluster } from './proxied-cluster.ts';
 import { buildSaramaTests, buildToxiproxy, SARAMA_VERSION, type SaramaBuild } from './sarama-build.ts';
@@ -13,7 +13,7 @@ const KAFKA_VERSION = '4.3.1';
 const EXPECTED_SKIP = /requires docker compose exec|TestReadOnlyAndAllCommittedMessages is periodically failing/;
 
 /** Sarama's own functional tests, on a cluster of their own. Each is one step. */
-export const sarama: Trial = {
+export const sarama: ConformanceTest = {
   name: 'sarama',
   async install() {
     await Promise.all([buildSaramaTests(), buildToxiproxy()]);
@@ -48,5 +48,5 @@ function expectPass(result: GoTestResult | undefined): undefined {
   if (result?.outcome === undefined) throw new Error('the test did not finish');
   if (result.outcome === 'PASS') return undefined;
   const lines = result.lines.join(' ').slice(-1_000);
-  throw result.outcome === 'SKIP' && EXPECTED_SKIP.test(lines) ? new Unsayable(lines) : new Error(lines);
+  throw result.outcome === 'SKIP' && EXPECTED_SKIP.test(lines) ? new Unsupported(lines) : new Error(lines);
 }

@@ -4,24 +4,24 @@ import { encodeBatch } from '@moldau/records';
 import { authorizationRequests, type Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
 import { HIDDEN_TOPIC } from './users.ts';
 
-export interface Question {
+export interface Case {
   readonly name: ApiName;
   readonly what: string;
-  readonly ask: (things: Resources, version: number) => object;
+  readonly build: (resources: Resources, version: number) => object;
   /** The only version to test. By default, all versions that both brokers support are tested. */
   readonly version?: number;
   /** If set, only denials are compared. The text explains why the responses to an allowed request differ. */
-  readonly onlyRefusals?: string;
+  readonly onlyDenials?: string;
 }
 
 function special<Name extends ApiName>(
   name: Name,
   version: number,
   what: string,
-  ask: (things: Resources) => RequestInputOf<Name>,
-  onlyRefusals?: string,
-): Question {
-  return { name, version, what, ask, ...(onlyRefusals && { onlyRefusals }) };
+  build: (resources: Resources) => RequestInputOf<Name>,
+  onlyDenials?: string,
+): Case {
+  return { name, version, what, build, ...(onlyDenials && { onlyDenials }) };
 }
 
 const ofBroker = { resourceType: 4, resourceName: '1' };
@@ -56,22 +56,22 @@ const others = [
     12,
     'that creates',
     ({ topic }) => ({ topics: [{ name: topic }] }),
-    'Kafka answers before the topic is made',
+    'Kafka responds before the topic is created',
   ),
   special('listOffsets', 9, 'beside a hidden topic', ({ topic }) => ({
     replicaId: -1,
     topics: [HIDDEN_TOPIC, topic].map((name) => ({ name, partitions: [{ partitionIndex: 0, timestamp: -2 }] })),
   })),
-  special('addPartitionsToTxn', 3, 'beside a hidden topic', (things) => ({
-    ...authorizationRequests.addPartitionsToTxn!(things, 3),
-    v3AndBelowTopics: [HIDDEN_TOPIC, things.topic].map((name) => ({ name, partitions: [0] })),
+  special('addPartitionsToTxn', 3, 'beside a hidden topic', (resources) => ({
+    ...authorizationRequests.addPartitionsToTxn!(resources, 3),
+    v3AndBelowTopics: [HIDDEN_TOPIC, resources.topic].map((name) => ({ name, partitions: [0] })),
   })),
   special(
     'fetch',
     12,
     'as a replica',
-    (things) => ({ ...authorizationRequests.fetch!(things, 12), replicaId: 7 }),
-    'our replicas do not ask so',
+    (resources) => ({ ...authorizationRequests.fetch!(resources, 12), replicaId: 7 }),
+    "Moldau's replicas do not use Fetch",
   ),
   special('produce', 11, 'in a transaction', ({ topic, transactionalId }) => ({
     transactionalId,
@@ -92,9 +92,10 @@ const others = [
   special('deleteTopics', 6, 'by id', ({ topicId }) => ({ topics: [{ name: null, topicId }], timeoutMs: 5000 })),
 ];
 
-const usual = Object.entries(authorizationRequests).map(([name, ask]): Question => {
-  const onlyRefusals = name === 'metadata' && 'before version 4 it creates, and Kafka answers before the topic is made';
-  return { name: name as ApiName, what: 'as usual', ask, ...(onlyRefusals && { onlyRefusals }) };
+const usual = Object.entries(authorizationRequests).map(([name, build]): Case => {
+  const onlyDenials =
+    name === 'metadata' && 'before version 4 it creates the topic, and Kafka responds before the topic is created';
+  return { name: name as ApiName, what: 'as usual', build, ...(onlyDenials && { onlyDenials }) };
 });
 
-export const questions: readonly Question[] = [...lists, ...usual, ...others];
+export const cases: readonly Case[] = [...lists, ...usual, ...others];

@@ -7,21 +7,21 @@ import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { startKafka } from '../../bench/systems/start-kafka.ts';
 import { java } from '../../conformance/clients/java.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
-import { type Question, questions } from './cases.ts';
+import { type Case, cases } from './cases.ts';
 import { differenceOf, isDenied } from './decisions.ts';
 import { knownDifference } from './known-differences.ts';
 import { absent, PASSWORD, ROOT, Side } from './side.ts';
 import { PLAIN_USERS, users } from './users.ts';
 
 const { api } = commandLine('differential:rights', {
-  api: { type: 'string', array: true, describe: 'only this API, such as Fetch; may be given several times' },
+  api: { type: 'string', array: true, describe: 'compare only this API, such as Fetch; may be repeated' },
 });
-const chosen = questions.filter(({ name }) => api?.some((one) => one.toLowerCase() === name.toLowerCase()) ?? true);
+const chosen = cases.filter(({ name }) => api?.some((one) => one.toLowerCase() === name.toLowerCase()) ?? true);
 if (chosen.length === 0)
-  exitWithUsageError(`--api: one of ${[...new Set(questions.map(({ name }) => apis[name].name))].join(', ')}`);
+  exitWithUsageError(`--api must be one of ${[...new Set(cases.map(({ name }) => apis[name].name))].join(', ')}`);
 
-const logins = [ROOT, ...users].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
-const jaas = `org.apache.kafka.common.security.plain.PlainLoginModule required ${logins};`;
+const credentials = [ROOT, ...users].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
+const jaas = `org.apache.kafka.common.security.plain.PlainLoginModule required ${credentials};`;
 const HOUR = 3_600_000;
 const settings = {
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
@@ -60,44 +60,44 @@ const sides = [new Side('kafka', forUsers!), new Side('moldau', ours.bootstrap)]
 const stop = () => Promise.all([theirs.stop(), ours.stop()]);
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop().then(() => process.exit(1)));
 
-const counts = { compared: 0, refused: 0, differ: 0, unexplained: 0 };
+const counts = { compared: 0, denied: 0, differ: 0, unexplained: 0 };
 /** For each difference: the versions and users with which it occurred. */
 const differences = new Map<string, string[]>();
 try {
   const served = await Promise.all(sides.map((side) => side.prepare()));
-  for (const question of chosen) {
-    const { key, versions } = apis[question.name];
-    const newest = question.version ?? Math.min(...served.map((newestOf) => newestOf.get(key)!));
-    for (let version = question.version ?? versions.min; version <= newest; version++)
+  for (const testCase of chosen) {
+    const { key, versions } = apis[testCase.name];
+    const newest = testCase.version ?? Math.min(...served.map((newestOf) => newestOf.get(key)!));
+    for (let version = testCase.version ?? versions.min; version <= newest; version++)
       for (const user of version === newest ? users : PLAIN_USERS)
-        for (const isThere of [true, false]) await compare(question, version, user, isThere);
+        for (const exists of [true, false]) await compare(testCase, version, user, exists);
   }
 } finally {
-  for (const [difference, who] of differences)
-    process.stdout.write(`differs  ${difference} (${who.length} times, first ${who[0]})\n`);
+  for (const [difference, occurrences] of differences)
+    process.stdout.write(`differs  ${difference} (${occurrences.length} times, first ${occurrences[0]})\n`);
   for (const side of sides) side.close();
   await stop();
 }
-const asked = `${new Set(chosen.map(({ name }) => name)).size} APIs, ${users.length} users, Kafka ${kafkaVersion}`;
-const { compared, refused, differ, unexplained } = counts;
+const scope = `${new Set(chosen.map(({ name }) => name)).size} APIs, ${users.length} users, Kafka ${kafkaVersion}`;
+const { compared, denied, differ, unexplained } = counts;
 process.stdout.write(
-  `${asked}: ${compared} compared, ${refused} refused, ${differ} differ, ${unexplained} unexplained\n`,
+  `${scope}: ${compared} compared, ${denied} denied, ${differ} differ, ${unexplained} unexplained\n`,
 );
 process.exit(unexplained > 0 ? 1 : 0);
 
-async function compare(question: Question, version: number, user: string, isThere: boolean): Promise<void> {
-  const { name, what, ask, onlyRefusals } = question;
+async function compare(testCase: Case, version: number, user: string, exists: boolean): Promise<void> {
+  const { name, what, build, onlyDenials } = testCase;
   const nothing = absent(counts.compared++);
   const [kafka, moldau] = await Promise.all(
     sides.map(async (side) => {
-      const request = ask(isThere ? await side.present(name) : nothing, version);
-      const answer = await (await side.as(user)).request(name, request as never, version);
-      if (name === 'deleteTopics' && isThere && !isDenied(answer)) await side.deleted();
-      return answer;
+      const request = build(exists ? await side.present(name) : nothing, version);
+      const response = await (await side.as(user)).request(name, request as never, version);
+      if (name === 'deleteTopics' && exists && !isDenied(response)) await side.deleted();
+      return response;
     }),
   );
-  if (isDenied(kafka)) counts.refused++;
-  const found = differenceOf(name, kafka, moldau, onlyRefusals !== undefined)?.replaceAll(nothing.topic, 'absent');
+  if (isDenied(kafka)) counts.denied++;
+  const found = differenceOf(name, kafka, moldau, onlyDenials !== undefined)?.replaceAll(nothing.topic, 'absent');
   if (found === undefined) return;
   const reason = knownDifference(name, found);
   counts.differ++;
@@ -105,6 +105,6 @@ async function compare(question: Question, version: number, user: string, isTher
   const line = `${apis[name].name} ${what}: ${found}: ${reason ?? 'not explained yet'}`;
   differences.set(line, [
     ...(differences.get(line) ?? []),
-    `version ${version}, ${user}, ${isThere ? 'present' : 'absent'}`,
+    `version ${version}, ${user}, ${exists ? 'present' : 'absent'}`,
   ]);
 }

@@ -2,10 +2,10 @@ import { Errors, type TopicId } from '@moldau/core';
 import { type ApiName, apis } from '@moldau/kafka-protocol';
 import type { Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
 import { until } from '../../kit/until.ts';
+import { createGroup } from '../group-fixtures.ts';
 import { Peer } from '../peer.ts';
-import type { Stage } from '../scenario.ts';
-import { stageGroup } from '../staged-groups.ts';
-import { stageTransaction } from '../staged-transactions.ts';
+import type { Fixture } from '../scenario.ts';
+import { createTransaction } from '../transaction-fixtures.ts';
 import { entries, HIDDEN_TOPIC } from './users.ts';
 
 export const ROOT = 'root';
@@ -13,7 +13,7 @@ export const PASSWORD = 'differential';
 
 /** The name of the topic, the group and the transactional id that exist. */
 const PRESENT = 'present';
-const DOOMED = 'present-doomed';
+const DISPOSABLE = 'present-doomed';
 const NO_SUCH_ID = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 
 /** One of the two brokers, with a connection for each user. */
@@ -22,7 +22,7 @@ export class Side {
   readonly #address: string;
   readonly #peers = new Map<string, Peer>();
   #present!: Resources;
-  #doomedId: TopicId | undefined;
+  #disposableId: TopicId | undefined;
   #classicGroup: string | undefined;
 
   constructor(name: string, address: string) {
@@ -36,16 +36,16 @@ export class Side {
     const peer = new Peer(this.#name, this.#address);
     await peer.request('saslHandshake', { mechanism: 'PLAIN' });
     const { errorCode } = await peer.request('saslAuthenticate', { authBytes: Buffer.from(`\0${user}\0${PASSWORD}`) });
-    if (errorCode !== Errors.NONE) throw new Error(`${this.#name} does not let ${user} in: error ${errorCode}`);
+    if (errorCode !== Errors.NONE) throw new Error(`${this.#name} failed to authenticate ${user}: error ${errorCode}`);
     this.#peers.set(user, peer);
     return peer;
   }
 
   /** Creates the ACLs and the resources. Resolves to the newest version of each API, by API key. */
   async prepare(): Promise<Map<number, number>> {
-    const root = await until(`${this.#name} lets a user in`, () => this.as(ROOT));
+    const root = await until(`${this.#name} authenticates a user`, () => this.as(ROOT));
     const creations = entries.map((entry) => ({ ...entry, resourcePatternType: entry.patternType }));
-    await until(`${this.#name} takes entries`, async () => {
+    await until(`${this.#name} accepts ACLs`, async () => {
       const { results } = await root.request('createAcls', { creations });
       return results.every(({ errorCode }) => errorCode === Errors.NONE);
     });
@@ -57,8 +57,8 @@ export class Side {
         return coordinators[0]!.errorCode === Errors.NONE;
       });
     this.#present = { topic: PRESENT, topicId, group: PRESENT, transactionalId: PRESENT };
-    await until(`${this.#name} has a group`, () => stageGroup(root, 'consumer', PRESENT, this.#stage));
-    await stageTransaction(root, 'open', PRESENT, this.#stage);
+    await until(`${this.#name} has a group`, () => createGroup(root, 'consumer', PRESENT, this.#fixture));
+    await createTransaction(root, 'open', PRESENT, this.#fixture);
     const { apiKeys } = await root.request('apiVersions', {}, 2);
     return new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, Math.min(maxVersion, newest(apiKey))]));
   }
@@ -66,27 +66,29 @@ export class Side {
   /** Returns existing resources for a request of this API. */
   async present(name: ApiName): Promise<Resources> {
     if (name === 'describeGroups') {
-      this.#classicGroup ??= (await stageGroup(await this.as(ROOT), 'classic', 'present-classic', this.#stage)).groupId;
+      this.#classicGroup ??= (
+        await createGroup(await this.as(ROOT), 'classic', 'present-classic', this.#fixture)
+      ).groupId;
       return { ...this.#present, group: this.#classicGroup };
     }
     if (name !== 'deleteTopics') return this.#present;
-    this.#doomedId ??= await this.#create(DOOMED);
-    return { ...this.#present, topic: DOOMED, topicId: this.#doomedId };
+    this.#disposableId ??= await this.#create(DISPOSABLE);
+    return { ...this.#present, topic: DISPOSABLE, topicId: this.#disposableId };
   }
 
   /** Call this after a user has deleted the topic that `present` returned. It waits until the topic is gone. */
   async deleted(): Promise<void> {
     const root = await this.as(ROOT);
-    await until(`${this.#name} has forgotten ${DOOMED}`, async () => (await root.topicId(DOOMED)) === undefined);
-    this.#doomedId = undefined;
+    await until(`${this.#name} has deleted ${DISPOSABLE}`, async () => (await root.topicId(DISPOSABLE)) === undefined);
+    this.#disposableId = undefined;
   }
 
   close(): void {
     for (const peer of this.#peers.values()) peer.close();
   }
 
-  get #stage(): Stage {
-    return this.#present as unknown as Stage;
+  get #fixture(): Fixture {
+    return this.#present as unknown as Fixture;
   }
 
   async #create(name: string): Promise<TopicId> {

@@ -33,7 +33,7 @@ const onAll = (permission: number, more: Partial<Rule> = {}) =>
  * For each permission, one user has only that permission and one has all others. This detects an API that checks the
  * wrong one.
  */
-const bySingleRight = types.flatMap((type) =>
+const bySinglePermission = types.flatMap((type) =>
   Object.values(Operation)
     .filter((operation) => OPERATIONS_OF[type]! & (1 << operation))
     .flatMap((operation): [string, Rule[]][] => {
@@ -60,7 +60,7 @@ const rulesByUser = new Map<string, Rule[]>([
     ),
   ],
   ['no_cluster', onAll(ALLOW).filter(({ resourceType }) => resourceType !== CLUSTER)],
-  ...bySingleRight,
+  ...bySinglePermission,
 ]);
 
 export const users = [...rulesByUser.keys()];

@@ -1,11 +1,11 @@
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, scenario } from '../scenario.ts';
+import { type RequestBuilder, scenario } from '../scenario.ts';
 
-function client(clientSoftwareName: string, clientSoftwareVersion = '1.0'): Ask<'apiVersions'> {
+function client(clientSoftwareName: string, clientSoftwareVersion = '1.0'): RequestBuilder<'apiVersions'> {
   return () => ({ clientSoftwareName, clientSoftwareVersion });
 }
 
-function meant(more: Partial<RequestInputOf<'apiVersions'>>): Ask<'apiVersions'> {
+function meant(more: Partial<RequestInputOf<'apiVersions'>>): RequestBuilder<'apiVersions'> {
   return () => ({ clientSoftwareName: 'client', clientSoftwareVersion: '1.0', ...more });
 }
 

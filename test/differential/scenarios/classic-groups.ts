@@ -1,14 +1,14 @@
 import { type RequestInputOf, writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
-import { type Ask, about, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
-import { INSTANCE, type StagedGroup } from '../staged-groups.ts';
-import { byEverybody } from './members.ts';
+import { type GroupFixture, INSTANCE } from '../group-fixtures.ts';
+import { type Fixture, newest, ofFollower, type RequestBuilder, scenario, since, withGroup } from '../scenario.ts';
+import { byEveryCaller } from './members.ts';
 
 const SESSION_MS = 10_000;
 /** The timeout of a rebalance that a case triggers and that no other member joins. */
 const REBALANCE_MS = 500;
 
 export const heartbeat = scenario('heartbeat', {
-  ...byEverybody<'heartbeat'>(3, ({ groupId, memberId, epoch, groupInstanceId }) => {
+  ...byEveryCaller<'heartbeat'>(3, ({ groupId, memberId, epoch, groupInstanceId }) => {
     return { groupId, memberId, generationId: epoch, groupInstanceId };
   }),
   'an empty group id': () => ({ groupId: '', memberId: 'member', generationId: 1 }),
@@ -21,20 +21,20 @@ const leaving = (groupId: string, members: readonly Member[]) => {
   return { groupId, memberId: members[0]?.memberId ?? '', members };
 };
 
-const itself = ({ memberId }: StagedGroup): Member => ({ memberId });
+const itself = ({ memberId }: GroupFixture): Member => ({ memberId });
 
 export const leaveGroup = scenario('leaveGroup', {
-  ...byEverybody<'leaveGroup'>(3, ({ groupId, memberId, groupInstanceId }) =>
+  ...byEveryCaller<'leaveGroup'>(3, ({ groupId, memberId, groupInstanceId }) =>
     leaving(groupId, [{ memberId, groupInstanceId }]),
   ),
   'an empty group id': () => leaving('', [{ memberId: 'member' }]),
-  'the member twice': about('classic', ({ group }) => leaving(group.groupId, [itself(group), itself(group)]), 3),
-  'the member and a stranger': about(
+  'the member twice': withGroup('classic', ({ group }) => leaving(group.groupId, [itself(group), itself(group)]), 3),
+  'the member and a stranger': withGroup(
     'classic',
     ({ group }) => leaving(group.groupId, [itself(group), { memberId: 'a' }]),
     3,
   ),
-  'no members': about('classic', ({ group }) => leaving(group.groupId, []), 3),
+  'no members': withGroup('classic', ({ group }) => leaving(group.groupId, []), 3),
   'another broker': ofFollower(0, () => leaving('elsewhere', [{ memberId: 'member' }])),
 });
 
@@ -42,14 +42,14 @@ type Sync = RequestInputOf<'syncGroup'>;
 
 const assignment = writeAssignment({ assignedPartitions: [{ topic: 'web', partitions: [1] }] }, 1);
 const syncing = (more: Partial<Sync> = {}) =>
-  about<'syncGroup'>('classic', ({ group: { groupId, memberId, epoch } }) => {
+  withGroup<'syncGroup'>('classic', ({ group: { groupId, memberId, epoch } }) => {
     const protocol = { protocolType: 'consumer', protocolName: 'range' };
     const assignments = [{ memberId, assignment }];
     return { groupId, memberId, generationId: epoch, ...protocol, assignments, ...more };
   });
 
 export const syncGroup = scenario('syncGroup', {
-  ...byEverybody<'syncGroup'>(3, ({ groupId, memberId, epoch, groupInstanceId }) => {
+  ...byEveryCaller<'syncGroup'>(3, ({ groupId, memberId, epoch, groupInstanceId }) => {
     const member = { groupId, memberId, generationId: epoch, groupInstanceId };
     return { ...member, protocolType: 'consumer', protocolName: 'range', assignments: [] };
   }),
@@ -68,28 +68,31 @@ export const syncGroup = scenario('syncGroup', {
 type Join = RequestInputOf<'joinGroup'>;
 
 const range = (topic: string) => ({ name: 'range', metadata: writeSubscription({ topics: [topic] }, 1) });
-const joiner = (stage: Stage, more: Partial<Join>): Join => ({
-  groupId: stage.group.groupId,
+const joiner = (fixture: Fixture, more: Partial<Join>): Join => ({
+  groupId: fixture.group.groupId,
   sessionTimeoutMs: SESSION_MS,
   rebalanceTimeoutMs: REBALANCE_MS,
   memberId: '',
   protocolType: 'consumer',
-  protocols: [range(stage.topic)],
+  protocols: [range(fixture.topic)],
   ...more,
 });
 /** Joins a group that does not exist yet. */
 const alone = (more: Partial<Join> = {}, from = 0) =>
-  about<'joinGroup'>('unknown', (stage) => joiner(stage, more), from);
-const again = (more: (stage: Stage<'joinGroup'>) => Partial<Join> = () => ({})) =>
-  about<'joinGroup'>('classic', (stage) => joiner(stage, { memberId: stage.group.memberId, ...more(stage) }));
+  withGroup<'joinGroup'>('unknown', (fixture) => joiner(fixture, more), from);
+const again = (more: (fixture: Fixture<'joinGroup'>) => Partial<Join> = () => ({})) =>
+  withGroup<'joinGroup'>('classic', (fixture) =>
+    joiner(fixture, { memberId: fixture.group.memberId, ...more(fixture) }),
+  );
 /** Joins with the member id of the previous response. */
-const asTold: Ask<'joinGroup'> = (stage) => joiner(stage, { memberId: stage.last!.memberId, groupId: 'as told' });
+const withAssignedId: RequestBuilder<'joinGroup'> = (fixture) =>
+  joiner(fixture, { memberId: fixture.last!.memberId, groupId: 'assigned id' });
 
 export const joinGroup = scenario('joinGroup', {
-  'a new member': (stage) => joiner(stage, { groupId: 'as told' }),
-  'with the id it was given': asTold,
+  'a new member': (fixture) => joiner(fixture, { groupId: 'assigned id' }),
+  'with the id it was given': withAssignedId,
   'a new group': alone(),
-  'an id that nobody gave': alone({ memberId: 'mine' }),
+  'an unassigned id': alone({ memberId: 'mine' }),
   'an empty group id': alone({ groupId: '' }),
   'a session of no time': alone({ sessionTimeoutMs: 0 }),
   'a session too short': alone({ sessionTimeoutMs: 5_999 }),
@@ -98,11 +101,11 @@ export const joinGroup = scenario('joinGroup', {
   'no protocol type': alone({ protocolType: '' }),
   'a protocol without a name': alone({ protocols: [{ name: '', metadata: Buffer.alloc(0) }] }),
   'a protocol that is no consumer': alone({ protocolType: 'connect', protocols: [range('a')] }),
-  'metadata that nobody can read': alone({ protocols: [{ name: 'range', metadata: Buffer.from('?') }] }),
+  'unreadable metadata': alone({ protocols: [{ name: 'range', metadata: Buffer.from('?') }] }),
   'a static member': alone({ groupInstanceId: INSTANCE }, 5),
-  'a static member with an id that nobody gave': alone({ groupInstanceId: INSTANCE, memberId: 'mine' }, 5),
+  'a static member with an unassigned id': alone({ groupInstanceId: INSTANCE, memberId: 'mine' }, 5),
   'an instance with an empty name': alone({ groupInstanceId: '' }, 5),
-  'a group that has offsets': about('offsets', (stage) => joiner(stage, {})),
+  'a group that has offsets': withGroup('offsets', (fixture) => joiner(fixture, {})),
   'a member that is not in the group': again(() => ({ memberId: 'stranger' })),
   'the leader again': again(),
   'the leader with another protocol': newest(
@@ -117,19 +120,19 @@ export const joinGroup = scenario('joinGroup', {
     protocols: [{ ...range(topic), name: 'sticky' }],
   })),
   'a newcomer with another protocol type': again(() => ({ memberId: '', protocolType: 'connect' })),
-  'a newcomer': since(4, (stage) => joiner(stage, { groupId: 'as told' })),
-  'the instance after a restart': about(
+  'a newcomer': since(4, (fixture) => joiner(fixture, { groupId: 'assigned id' })),
+  'the instance after a restart': withGroup(
     'static',
-    (stage) => joiner(stage, { groupInstanceId: INSTANCE, protocols: [range(stage.topic)] }),
+    (fixture) => joiner(fixture, { groupInstanceId: INSTANCE, protocols: [range(fixture.topic)] }),
     5,
   ),
-  'the instance with another member': about(
+  'the instance with another member': withGroup(
     'static',
-    (stage) => joiner(stage, { groupInstanceId: INSTANCE, memberId: 'stranger' }),
+    (fixture) => joiner(fixture, { groupInstanceId: INSTANCE, memberId: 'stranger' }),
     5,
   ),
-  'a group of the newer kind, of another protocol type': about('consumer', (stage) =>
-    joiner(stage, { protocolType: 'connect' }),
+  'a KIP-848 group, of another protocol type': withGroup('consumer', (fixture) =>
+    joiner(fixture, { protocolType: 'connect' }),
   ),
-  'another broker': ofFollower(0, (stage) => joiner(stage, { groupId: 'elsewhere' })),
+  'another broker': ofFollower(0, (fixture) => joiner(fixture, { groupId: 'elsewhere' })),
 });

@@ -1,11 +1,11 @@
 import type { ProducerId } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, newest, scenario, since } from '../scenario.ts';
+import { newest, type RequestBuilder, scenario, since } from '../scenario.ts';
 
 const OTHER_NODE = 99;
 
 type Producer = RequestInputOf<'initProducerId'>;
-const producer = (more: Partial<Producer> = {}): Ask<'initProducerId'> => {
+const producer = (more: Partial<Producer> = {}): RequestBuilder<'initProducerId'> => {
   return () => ({ transactionalId: null, transactionTimeoutMs: 60_000, ...more });
 };
 const known = (producerId: number, producerEpoch: number) =>
@@ -35,10 +35,10 @@ export const initProducerId = scenario('initProducerId', {
 });
 
 type Directories = RequestInputOf<'describeLogDirs'>['topics'];
-const replicas = (partitions: readonly number[], name?: string): Ask<'describeLogDirs'> => {
+const replicas = (partitions: readonly number[], name?: string): RequestBuilder<'describeLogDirs'> => {
   return ({ topic }) => ({ topics: [{ topic: name ?? topic, partitions }] });
 };
-const directories = (topics: Directories): Ask<'describeLogDirs'> => {
+const directories = (topics: Directories): RequestBuilder<'describeLogDirs'> => {
   return () => ({ topics });
 };
 
@@ -57,7 +57,7 @@ export const describeLogDirs = scenario('describeLogDirs', {
   'an unknown topic': replicas([0], 'unknown'),
   'an unknown topic without partitions': replicas([], 'unknown'),
   'an empty name': replicas([0], ''),
-  'a name that is not legal': replicas([0], 'a/b'),
+  'an illegal name': replicas([0], 'a/b'),
   'a name of 250 letters': replicas([0], 'x'.repeat(250)),
   'no topics': directories([]),
   'the largest partition': replicas([2 ** 31 - 1]),
@@ -70,7 +70,7 @@ export const describeLogDirs = scenario('describeLogDirs', {
   }),
 });
 
-const quorum = (topicName: string, ...partitionIndexes: readonly number[]): Ask<'describeQuorum'> => {
+const quorum = (topicName: string, ...partitionIndexes: readonly number[]): RequestBuilder<'describeQuorum'> => {
   return () => ({
     topics: [{ topicName, partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex })) }],
   });
@@ -90,7 +90,7 @@ export const describeQuorum = scenario('describeQuorum', {
   'an unknown topic without partitions': quorum('unknown'),
   'two partitions of an unknown topic': quorum('unknown', 1, 0),
   'an empty name': quorum('', 0),
-  'a name that is not legal': quorum('a/b', 0),
+  'an illegal name': quorum('a/b', 0),
   capitals: quorum(METADATA.toUpperCase(), 0),
   'a name of 250 letters': quorum('x'.repeat(250), 0),
   'no topics': () => ({ topics: [] }),
@@ -108,7 +108,11 @@ export const describeQuorum = scenario('describeQuorum', {
 });
 
 type Update = RequestInputOf<'updateFeatures'>['featureUpdates'][number];
-const feature = (name: string, maxVersionLevel: number, more: Partial<Update> = {}): Ask<'updateFeatures'> => {
+const feature = (
+  name: string,
+  maxVersionLevel: number,
+  more: Partial<Update> = {},
+): RequestBuilder<'updateFeatures'> => {
   return () => ({ featureUpdates: [{ feature: name, maxVersionLevel, ...more }], timeoutMs: 20_000 });
 };
 const UPGRADE = 1;
@@ -147,8 +151,8 @@ export const updateFeatures = scenario('updateFeatures', {
   }),
   'a level of quorums that is too high': feature('kraft.version', 99),
   'a negative level of quorums': feature('kraft.version', -1),
-  'replicas that may lead, too high': feature('eligible.leader.replicas.version', 99),
-  'replicas that may lead, negative': feature('eligible.leader.replicas.version', -1),
+  'eligible leader replicas, too high': feature('eligible.leader.replicas.version', 99),
+  'eligible leader replicas, negative': feature('eligible.leader.replicas.version', -1),
   'an unknown kind of change': since(1, feature('metadata.version', 20, { upgradeType: 9 })),
   'no kind of change': since(1, feature('metadata.version', 20, { upgradeType: 0 })),
   'nothing to change': () => ({ featureUpdates: [] }),
@@ -164,16 +168,16 @@ export const updateFeatures = scenario('updateFeatures', {
   'in capitals': feature('METADATA.VERSION', 20),
 });
 
-const cluster = (more: Partial<RequestInputOf<'describeCluster'>> = {}): Ask<'describeCluster'> => {
+const cluster = (more: Partial<RequestInputOf<'describeCluster'>> = {}): RequestBuilder<'describeCluster'> => {
   return () => ({ includeClusterAuthorizedOperations: false, ...more });
 };
 const endpoints = (endpointType: number) => cluster({ endpointType });
 
 export const describeCluster = scenario('describeCluster', {
   'the cluster': cluster(),
-  'what it may be used for': cluster({ includeClusterAuthorizedOperations: true }),
+  'the authorized operations': cluster({ includeClusterAuthorizedOperations: true }),
   'fenced brokers too': cluster({ includeFencedBrokers: true }),
-  'everything there is to ask': cluster({ includeClusterAuthorizedOperations: true, includeFencedBrokers: true }),
+  'every option': cluster({ includeClusterAuthorizedOperations: true, includeFencedBrokers: true }),
   brokers: endpoints(1),
   controllers: endpoints(2),
   'endpoints of type 0': endpoints(0),
@@ -183,12 +187,12 @@ export const describeCluster = scenario('describeCluster', {
   'endpoints of type 127': endpoints(127),
   'endpoints of a negative type': endpoints(-1),
   'endpoints of the most negative type': endpoints(-128),
-  'controllers and what they may be used for': cluster({ endpointType: 2, includeClusterAuthorizedOperations: true }),
+  'controllers and the authorized operations': cluster({ endpointType: 2, includeClusterAuthorizedOperations: true }),
   'fenced controllers': cluster({ endpointType: 2, includeFencedBrokers: true }),
   'fenced endpoints of type 0': cluster({ endpointType: 0, includeFencedBrokers: true }),
   'fenced endpoints of type 3': cluster({ endpointType: 3, includeFencedBrokers: true }),
-  'type 0 and what it may be used for': cluster({ endpointType: 0, includeClusterAuthorizedOperations: true }),
-  'type 3 and what it may be used for': cluster({ endpointType: 3, includeClusterAuthorizedOperations: true }),
+  'type 0 and the authorized operations': cluster({ endpointType: 0, includeClusterAuthorizedOperations: true }),
+  'type 3 and the authorized operations': cluster({ endpointType: 3, includeClusterAuthorizedOperations: true }),
   'the cluster again': cluster(),
 });
 
@@ -220,12 +224,12 @@ export const unregisterBroker = scenario(
   ),
 );
 
-const producers = (partitionIndexes: readonly number[], name?: string): Ask<'describeProducers'> => {
+const producers = (partitionIndexes: readonly number[], name?: string): RequestBuilder<'describeProducers'> => {
   return ({ topic }) => ({ topics: [{ name: name ?? topic, partitionIndexes }] });
 };
 
 export const describeProducers = scenario('describeProducers', {
-  'a partition that nobody writes to by number': producers([0]),
+  'a partition without idempotent producers': producers([0]),
   'an empty partition': producers([1]),
   'all partitions': producers([0, 1, 2]),
   'another order': producers([2, 0, 1]),
@@ -240,7 +244,7 @@ export const describeProducers = scenario('describeProducers', {
   'two partitions of an unknown topic': producers([1, 0], 'unknown'),
   'an unknown topic without partitions': producers([], 'unknown'),
   'an empty name': producers([0], ''),
-  'a name that is not legal': producers([0], 'a/b'),
+  'an illegal name': producers([0], 'a/b'),
   'a name of 250 letters': producers([0], 'x'.repeat(250)),
   'no topics': () => ({ topics: [] }),
   'the topic and an unknown one': ({ topic }) => ({
@@ -252,7 +256,7 @@ export const describeProducers = scenario('describeProducers', {
 });
 
 type Page = Partial<RequestInputOf<'describeTopicPartitions'>>;
-const page = (more: Page | ((topic: string) => Page) = {}): Ask<'describeTopicPartitions'> => {
+const page = (more: Page | ((topic: string) => Page) = {}): RequestBuilder<'describeTopicPartitions'> => {
   return ({ topic }) => ({ topics: [{ name: topic }], ...(typeof more === 'function' ? more(topic) : more) });
 };
 const names = (...topics: readonly string[]) => page({ topics: topics.map((name) => ({ name })) });
@@ -265,7 +269,7 @@ export const describeTopicPartitions = scenario('describeTopicPartitions', {
   'the topic and two unknown ones': page((topic) => ({ topics: ['z', topic, 'a'].map((name) => ({ name })) })),
   'the topic twice': page((topic) => ({ topics: [topic, topic].map((name) => ({ name })) })),
   'an empty name': names(''),
-  'a name that is not legal': names('a/b'),
+  'an illegal name': names('a/b'),
   'a name of 250 letters': names('x'.repeat(250)),
   'one partition a page': page({ responsePartitionLimit: 1 }),
   'two partitions a page': page({ responsePartitionLimit: 2 }),
@@ -278,7 +282,7 @@ export const describeTopicPartitions = scenario('describeTopicPartitions', {
     cursor: { topicName: topic, partitionIndex: 1 },
   })),
   'behind the last partition': page((topic) => ({ cursor: { topicName: topic, partitionIndex: 3 } })),
-  'a negative place': page((topic) => ({ cursor: { topicName: topic, partitionIndex: -1 } })),
+  'a negative cursor': page((topic) => ({ cursor: { topicName: topic, partitionIndex: -1 } })),
   'behind the topic': page({ cursor: { topicName: 'zzz', partitionIndex: 0 } }),
   'before the topic': page({ cursor: { topicName: 'aaa', partitionIndex: 0 } }),
   'all topics, the second page': page((topic) => ({ topics: [], cursor: { topicName: topic, partitionIndex: 1 } })),

@@ -1,6 +1,6 @@
 import type { TopicId } from '@moldau/core';
 import { apis, type RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
+import { type Fixture, newest, ofFollower, type RequestBuilder, scenario, since } from '../scenario.ts';
 
 type Request = RequestInputOf<'fetch'>;
 type Partition = Request['topics'][number]['partitions'][number];
@@ -8,9 +8,9 @@ type Partition = Request['topics'][number]['partitions'][number];
 const UNKNOWN_ID = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 const MAX_BYTES = 1_000_000;
 /** Partition 0 contains at least this many bytes. */
-const STAGE_BYTES = 200;
+const FIXTURE_BYTES = 200;
 /** A wait that is long enough to detect which broker waits. */
-const PATIENTLY = { maxWaitMs: 2000, minBytes: 1000 };
+const LONG_POLL = { maxWaitMs: 2000, minBytes: 1000 };
 const FETCH_MAX = apis.fetch.versions.max;
 /** The id of a fetch session that does not exist. */
 const NO_SESSION = 12_345;
@@ -23,13 +23,13 @@ function request(topics: Request['topics'], more: Partial<Request> = {}): Reques
   return { maxWaitMs: 0, minBytes: 0, maxBytes: MAX_BYTES, topics, forgottenTopicsData: [], ...more };
 }
 
-function of(partitions: readonly Partition[], more: Partial<Request> = {}): Ask<'fetch'> {
+function of(partitions: readonly Partition[], more: Partial<Request> = {}): RequestBuilder<'fetch'> {
   return ({ topic, topicId }) => request([{ topic, topicId, partitions }], more);
 }
 
 /** Builds the next request in the fetch session of the previous response. */
 function inSession(sessionEpoch: number, partitions: readonly Partition[] = [], forgotten: readonly number[] = []) {
-  return since(7, ({ topic, topicId, last }: Stage<'fetch'>) =>
+  return since(7, ({ topic, topicId, last }: Fixture<'fetch'>) =>
     request(partitions.length > 0 ? [{ topic, topicId, partitions }] : [], {
       sessionId: last?.sessionId ?? 0,
       sessionEpoch,
@@ -39,7 +39,10 @@ function inSession(sessionEpoch: number, partitions: readonly Partition[] = [], 
 }
 
 /** Fetches from the topic whose leader has moved. `epoch` and `last` are indexes into its leader epochs. */
-function ofMoved(fetchOffset: number, more: Partial<Partition> & { epoch?: number; last?: number } = {}): Ask<'fetch'> {
+function ofMoved(
+  fetchOffset: number,
+  more: Partial<Partition> & { epoch?: number; last?: number } = {},
+): RequestBuilder<'fetch'> {
   const { epoch, last, ...rest } = more;
   return ({ moved: { topic, topicId, epochs } }) => {
     const currentLeaderEpoch = epoch === undefined ? -1 : epochs[epoch]!;
@@ -71,25 +74,25 @@ export const fetch = scenario('fetch', {
   'committed records only': of([partition(0, 0)], { isolationLevel: 1 }),
   'the wait runs out': of([partition(0, 6)], { maxWaitMs: 50, minBytes: 1 }),
   'more bytes wanted than there are': of([partition(0, 0)], { maxWaitMs: 50, minBytes: 100_000 }),
-  'no partitions, though there is time': of([], PATIENTLY),
-  'an unknown partition, though there is time': newest(of([partition(9, 0)], PATIENTLY)),
-  'beyond the end, though there is time': newest(of([partition(0, 7)], PATIENTLY)),
-  'as many bytes as there are': of([partition(0, 0)], { ...PATIENTLY, minBytes: STAGE_BYTES }),
-  'more bytes wanted than there is room for': of([partition(0, 0)], { ...PATIENTLY, maxBytes: 1 }),
-  'more bytes wanted, and time': newest(of([partition(0, 0)], { ...PATIENTLY, minBytes: MAX_BYTES })),
+  'no partitions, though there is time': of([], LONG_POLL),
+  'an unknown partition, though there is time': newest(of([partition(9, 0)], LONG_POLL)),
+  'beyond the end, though there is time': newest(of([partition(0, 7)], LONG_POLL)),
+  'as many bytes as there are': of([partition(0, 0)], { ...LONG_POLL, minBytes: FIXTURE_BYTES }),
+  'more bytes wanted than there is room for': of([partition(0, 0)], { ...LONG_POLL, maxBytes: 1 }),
+  'more bytes wanted, and time': newest(of([partition(0, 0)], { ...LONG_POLL, minBytes: MAX_BYTES })),
   'the same partition twice': newest(of([partition(0, 0), partition(0, 5)])),
-  'the present epoch': of([partition(0, 0, { currentLeaderEpoch: 0 })]),
-  'an epoch to come': of([partition(0, 0, { currentLeaderEpoch: 5 })]),
+  'the current epoch': of([partition(0, 0, { currentLeaderEpoch: 0 })]),
+  'a future epoch': of([partition(0, 0, { currentLeaderEpoch: 5 })]),
   'a consumer that last read epoch 0': of([partition(0, 6, { lastFetchedEpoch: 0 })]),
   'a consumer that names the epoch after a restart': of([partition(0, 3, { lastFetchedEpoch: 2 })]),
-  'a consumer that last read an epoch to come': of([partition(0, 6, { lastFetchedEpoch: 3, currentLeaderEpoch: 0 })]),
+  'a consumer that last read a future epoch': of([partition(0, 6, { lastFetchedEpoch: 3, currentLeaderEpoch: 0 })]),
   'a rack': of([partition(0, 5)], { rackId: 'a' }),
   'after moves: all records': ofMoved(0),
-  'after moves: the present epoch': ofMoved(0, { epoch: 3 }),
+  'after moves: the current epoch': ofMoved(0, { epoch: 3 }),
   'after moves: a former epoch': ofMoved(0, { epoch: 2 }),
   'after moves: the last record, read in its epoch': ofMoved(6, { last: 2 }),
-  'after moves: in the middle, read in the present epoch': since(12, ofMoved(3, { epoch: 3, last: 3 })),
-  'after moves: at the end, read in the present epoch': since(12, ofMoved(6, { epoch: 3, last: 3 })),
+  'after moves: in the middle, read in the current epoch': since(12, ofMoved(3, { epoch: 3, last: 3 })),
+  'after moves: at the end, read in the current epoch': since(12, ofMoved(6, { epoch: 3, last: 3 })),
   'after moves: a reader whose epoch ended before its offset': since(12, ofMoved(5, { last: 0 })),
   'after moves: a reader whose epoch ended at its offset': since(12, ofMoved(5, { last: 1 })),
   'the follower: all records': ofFollower(0, ofMoved(0)),

@@ -1,8 +1,8 @@
 import type { TopicId } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, about, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
-import { lostTopic } from '../staged-groups.ts';
-import { byEverybody } from './members.ts';
+import { deletedTopic } from '../group-fixtures.ts';
+import { type Fixture, newest, ofFollower, type RequestBuilder, scenario, since, withGroup } from '../scenario.ts';
+import { byEveryCaller } from './members.ts';
 
 const GONE = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 const METADATA_MAX = 4096;
@@ -11,22 +11,22 @@ type Commit = RequestInputOf<'offsetCommit'>;
 type Committed = Partial<Commit['topics'][number]['partitions'][number]>;
 
 const at = (more: Committed = {}) => ({ partitionIndex: 0, committedOffset: 3, committedMetadata: '', ...more });
-const placed = ({ topic, topicId }: Stage, ...partitions: Committed[]) => {
+const placed = ({ topic, topicId }: Fixture, ...partitions: Committed[]) => {
   return { name: topic, topicId, partitions: partitions.map(at) };
 };
 /** Commits as an admin client does, for a group without members. */
 const commit = (...partitions: Committed[]) =>
-  about<'offsetCommit'>('offsets', (stage) => {
-    return { groupId: stage.group.groupId, memberId: '', topics: [placed(stage, ...partitions)] };
+  withGroup<'offsetCommit'>('offsets', (fixture) => {
+    return { groupId: fixture.group.groupId, memberId: '', topics: [placed(fixture, ...partitions)] };
   });
 const commitElsewhere = (name: string, topicId: TopicId) =>
-  about<'offsetCommit'>('offsets', ({ group }) => {
+  withGroup<'offsetCommit'>('offsets', ({ group }) => {
     return { groupId: group.groupId, memberId: '', topics: [{ name, topicId, partitions: [at()] }] };
   });
 
 export const offsetCommit = scenario('offsetCommit', {
-  ...byEverybody<'offsetCommit'>(7, ({ groupId, memberId, epoch, groupInstanceId }, stage) => {
-    return { groupId, memberId, generationIdOrMemberEpoch: epoch, groupInstanceId, topics: [placed(stage, {})] };
+  ...byEveryCaller<'offsetCommit'>(7, ({ groupId, memberId, epoch, groupInstanceId }, fixture) => {
+    return { groupId, memberId, generationIdOrMemberEpoch: epoch, groupInstanceId, topics: [placed(fixture, {})] };
   }),
   'an offset': commit({}),
   'with metadata and a leader epoch': commit({ committedMetadata: 'note', committedLeaderEpoch: 0 }),
@@ -37,30 +37,30 @@ export const offsetCommit = scenario('offsetCommit', {
   'offset 0': commit({ committedOffset: 0 }),
   'a negative offset': commit({ committedOffset: -1 }),
   'beyond the end of the log': commit({ committedOffset: 1000 }),
-  'a leader epoch to come': commit({ committedLeaderEpoch: 1000 }),
+  'a future leader epoch': commit({ committedLeaderEpoch: 1000 }),
   'an unknown partition': newest(commit({}, { partitionIndex: 9 })),
   'a negative partition': commit({ partitionIndex: -1 }),
   'a partition twice': commit({ committedOffset: 4 }, { committedOffset: 1 }),
   'no partitions': newest(commit()),
   'an unknown topic': commitElsewhere('unknown', GONE),
   'an empty topic name': commitElsewhere('', GONE),
-  'no topics': about('offsets', ({ group }) => ({ groupId: group.groupId, memberId: '', topics: [] })),
-  'an empty group id': (stage) => ({ groupId: '', memberId: '', topics: [placed(stage, {})] }),
+  'no topics': withGroup('offsets', ({ group }) => ({ groupId: group.groupId, memberId: '', topics: [] })),
+  'an empty group id': (fixture) => ({ groupId: '', memberId: '', topics: [placed(fixture, {})] }),
   'all partitions, though another member has some': newest(
-    about('shared', (stage) => {
-      const { groupId, memberId, epoch } = stage.group;
+    withGroup('shared', (fixture) => {
+      const { groupId, memberId, epoch } = fixture.group;
       const partitions = [0, 1, 2].map((partitionIndex) => ({ partitionIndex }));
-      return { groupId, memberId, generationIdOrMemberEpoch: epoch, topics: [placed(stage, ...partitions)] };
+      return { groupId, memberId, generationIdOrMemberEpoch: epoch, topics: [placed(fixture, ...partitions)] };
     }),
   ),
-  'a topic that was deleted': about('bereft', (stage) => {
-    const topics = [{ name: lostTopic(stage), topicId: GONE, partitions: [at()] }];
-    return { groupId: stage.group.groupId, memberId: '', topics };
+  'a topic that was deleted': withGroup('topic deleted', (fixture) => {
+    const topics = [{ name: deletedTopic(fixture), topicId: GONE, partitions: [at()] }];
+    return { groupId: fixture.group.groupId, memberId: '', topics };
   }),
-  'kept for a minute': about('offsets', (stage) => {
-    return { groupId: stage.group.groupId, memberId: '', retentionTimeMs: 60_000, topics: [placed(stage, {})] };
+  'kept for a minute': withGroup('offsets', (fixture) => {
+    return { groupId: fixture.group.groupId, memberId: '', retentionTimeMs: 60_000, topics: [placed(fixture, {})] };
   }),
-  'another broker': ofFollower(0, (stage) => ({ groupId: 'elsewhere', memberId: '', topics: [placed(stage, {})] })),
+  'another broker': ofFollower(0, (fixture) => ({ groupId: 'elsewhere', memberId: '', topics: [placed(fixture, {})] })),
 });
 
 type Fetch = RequestInputOf<'offsetFetch'>;
@@ -76,19 +76,19 @@ const fetching = (
   return { groupId, topics: named, groups: [{ groupId, topics, ...member }], requireStable };
 };
 const fetched = (partitionIndexes: readonly number[], from = 0, requireStable = false) =>
-  about<'offsetFetch'>(
+  withGroup<'offsetFetch'>(
     'offsets',
     ({ topic, topicId, group }) =>
       fetching(group.groupId, [{ name: topic, topicId, partitionIndexes }], { requireStable }),
     from,
   );
 const fetchedElsewhere = (name: string) =>
-  about<'offsetFetch'>('offsets', ({ group }) =>
+  withGroup<'offsetFetch'>('offsets', ({ group }) =>
     fetching(group.groupId, [{ name, topicId: GONE, partitionIndexes: [0] }]),
   );
 
 export const offsetFetch = scenario('offsetFetch', {
-  ...byEverybody<'offsetFetch'>(9, ({ groupId, memberId, epoch }, { topic, topicId }) => {
+  ...byEveryCaller<'offsetFetch'>(9, ({ groupId, memberId, epoch }, { topic, topicId }) => {
     return fetching(groupId, [{ name: topic, topicId, partitionIndexes: [0] }], { memberId, memberEpoch: epoch });
   }),
   'an offset': fetched([0]),
@@ -101,20 +101,22 @@ export const offsetFetch = scenario('offsetFetch', {
   'no partitions': fetched([]),
   'an unknown topic': fetchedElsewhere('unknown'),
   'an empty topic name': fetchedElsewhere(''),
-  'all topics': about('offsets', ({ group }) => fetching(group.groupId, null), 2),
-  'all topics, of which one was deleted': newest(about('bereft', ({ group }) => fetching(group.groupId, null))),
-  'all topics, of which one was deleted and made again': about(
-    'renewed',
+  'all topics': withGroup('offsets', ({ group }) => fetching(group.groupId, null), 2),
+  'all topics, of which one was deleted': newest(
+    withGroup('topic deleted', ({ group }) => fetching(group.groupId, null)),
+  ),
+  'all topics, of which one was deleted and made again': withGroup(
+    'topic recreated',
     ({ group }) => fetching(group.groupId, null),
     2,
   ),
-  'a topic that was deleted and made again': about('renewed', (stage) =>
-    fetching(stage.group.groupId, [{ name: lostTopic(stage), topicId: GONE, partitionIndexes: [0] }]),
+  'a topic that was deleted and made again': withGroup('topic recreated', (fixture) =>
+    fetching(fixture.group.groupId, [{ name: deletedTopic(fixture), topicId: GONE, partitionIndexes: [0] }]),
   ),
-  'no topics': about('offsets', ({ group }) => fetching(group.groupId, [])),
-  'all topics of an unknown group': about('unknown', ({ group }) => fetching(group.groupId, null), 2),
+  'no topics': withGroup('offsets', ({ group }) => fetching(group.groupId, [])),
+  'all topics of an unknown group': withGroup('unknown', ({ group }) => fetching(group.groupId, null), 2),
   'an empty group id': ({ topic, topicId }) => fetching('', [{ name: topic, topicId, partitionIndexes: [0] }]),
-  'several groups': about(
+  'several groups': withGroup(
     'offsets',
     ({ group }) => {
       const groups = [group.groupId, 'unknown', ''].map((groupId) => ({ groupId, topics: null }));
@@ -131,11 +133,11 @@ type Delete = RequestInputOf<'offsetDelete'>;
 const deleting = (groupId: string, name: string, ...partitions: number[]): Delete => {
   return { groupId, topics: [{ name, partitions: partitions.map((partitionIndex) => ({ partitionIndex })) }] };
 };
-const deleted = (partitions: readonly number[], name?: string): ReturnType<typeof about<'offsetDelete'>> =>
-  about('offsets', ({ group, topic }) => deleting(group.groupId, name ?? topic, ...partitions));
-const deletedIn = (kind: Parameters<typeof about>[0], name?: string) =>
-  about<'offsetDelete'>(kind, ({ group, topic }) => deleting(group.groupId, name ?? topic, 0));
-const noPartitions: Ask<'offsetDelete'> = ({ topic }) => deleting('', topic);
+const deleted = (partitions: readonly number[], name?: string): ReturnType<typeof withGroup<'offsetDelete'>> =>
+  withGroup('offsets', ({ group, topic }) => deleting(group.groupId, name ?? topic, ...partitions));
+const deletedIn = (kind: Parameters<typeof withGroup>[0], name?: string) =>
+  withGroup<'offsetDelete'>(kind, ({ group, topic }) => deleting(group.groupId, name ?? topic, 0));
+const noPartitions: RequestBuilder<'offsetDelete'> = ({ topic }) => deleting('', topic);
 
 export const offsetDelete = scenario('offsetDelete', {
   'an offset': deleted([0]),
@@ -147,7 +149,7 @@ export const offsetDelete = scenario('offsetDelete', {
   'no partitions': deleted([]),
   'an unknown topic': deleted([0], 'unknown'),
   'an empty topic name': deleted([0], ''),
-  'no topics': about('offsets', ({ group }) => ({ groupId: group.groupId, topics: [] })),
+  'no topics': withGroup('offsets', ({ group }) => ({ groupId: group.groupId, topics: [] })),
   'an unknown group': deletedIn('unknown'),
   'a group that reads the topic': deletedIn('classic'),
   'a consumer group that reads the topic': deletedIn('consumer'),

@@ -1,12 +1,12 @@
-import { type Ask, about, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
-import type { GroupKind } from '../staged-groups.ts';
+import type { GroupKind } from '../group-fixtures.ts';
+import { type Fixture, newest, ofFollower, type RequestBuilder, scenario, since, withGroup } from '../scenario.ts';
 
 const GROUP = 0;
 const TRANSACTION = 1;
 const SHARE = 2;
 
 /** Builds a request with the fields of both the old and the batched versions. */
-const found = (keyType: number, ...keys: string[]): Ask<'findCoordinator'> => {
+const found = (keyType: number, ...keys: string[]): RequestBuilder<'findCoordinator'> => {
   return () => ({ key: keys[0] ?? '', keyType, coordinatorKeys: keys });
 };
 
@@ -41,26 +41,26 @@ export const findCoordinator = scenario('findCoordinator', {
   'a dot': found(GROUP, '.'),
 });
 
-const described = (...more: string[]): Ask<'describeGroups'> => {
+const described = (...more: string[]): RequestBuilder<'describeGroups'> => {
   return ({ group }) => ({ groups: [group.groupId, ...more], includeAuthorizedOperations: false });
 };
-const operations: Ask<'describeGroups'> = ({ group }) => {
+const operations: RequestBuilder<'describeGroups'> = ({ group }) => {
   return { groups: [group.groupId], includeAuthorizedOperations: true };
 };
-const named = (...groups: string[]): Ask<'describeGroups'> => {
+const named = (...groups: string[]): RequestBuilder<'describeGroups'> => {
   return () => ({ groups, includeAuthorizedOperations: false });
 };
 
 export const describeGroups = scenario('describeGroups', {
-  'an unknown group': about('unknown', described()),
-  'a group of offsets alone': about('offsets', described()),
-  'a group with a member': about('classic', described()),
-  'a group with a static member': about('static', described()),
-  'a group of the newer kind': about('consumer', described()),
-  'with what the client may do': about('classic', operations, 3),
-  'an unknown group, with what the client may do': about('unknown', operations, 3),
-  'a group and an unknown one': about('classic', described('unknown')),
-  'a group and an empty name': about('classic', described('')),
+  'an unknown group': withGroup('unknown', described()),
+  'a group of offsets alone': withGroup('offsets', described()),
+  'a group with a member': withGroup('classic', described()),
+  'a group with a static member': withGroup('static', described()),
+  'a KIP-848 group': withGroup('consumer', described()),
+  'with authorized operations': withGroup('classic', operations, 3),
+  'an unknown group, with authorized operations': withGroup('unknown', operations, 3),
+  'a group and an unknown one': withGroup('classic', described('unknown')),
+  'a group and an empty name': withGroup('classic', described('')),
   'an empty name': named(''),
   'two unknown groups': named('one', 'two'),
   'an unknown group twice': named('one', 'one'),
@@ -78,17 +78,17 @@ export const describeGroups = scenario('describeGroups', {
 
 /** Lists the groups after one of this kind has been created. */
 const listed = (kind: GroupKind, statesFilter: readonly string[] = [], typesFilter: readonly string[] = []) =>
-  about<'listGroups'>(kind, () => ({ statesFilter, typesFilter }), typesFilter.length > 0 ? 5 : 0);
+  withGroup<'listGroups'>(kind, () => ({ statesFilter, typesFilter }), typesFilter.length > 0 ? 5 : 0);
 
 export const listGroups = scenario('listGroups', {
   'no group yet': listed('unknown'),
   'a group of offsets alone': listed('offsets'),
   'a classic group': listed('classic'),
   'a static group': listed('static'),
-  'a group of the newer kind': listed('consumer'),
+  'a KIP-848 group': listed('consumer'),
   'more of them': listed('offsets'),
   'more classic ones': listed('classic'),
-  'more of the newer kind': listed('consumer'),
+  'more KIP-848 groups': listed('consumer'),
   'empty ones': listed('unknown', ['Empty']),
   'stable ones': listed('unknown', ['Stable']),
   'stable ones, in small letters': listed('unknown', ['stable']),
@@ -100,7 +100,7 @@ export const listGroups = scenario('listGroups', {
   'a known and an unknown state': listed('unknown', ['Empty', 'Sleepy']),
   'the same state twice': listed('unknown', ['Empty', 'Empty']),
   'classic ones': listed('unknown', [], ['classic']),
-  'ones of the newer kind, in capitals': listed('unknown', [], ['CONSUMER']),
+  'KIP-848 groups, in capitals': listed('unknown', [], ['CONSUMER']),
   'stable classic ones': listed('unknown', ['Stable'], ['classic']),
   'an unknown type': listed('unknown', [], ['odd']),
   'an empty type': listed('unknown', [], ['']),
@@ -111,21 +111,21 @@ export const listGroups = scenario('listGroups', {
 });
 
 const deleted = (...more: string[]) => {
-  return ({ group }: Stage<'deleteGroups'>) => ({ groupsNames: [group.groupId, ...more] });
+  return ({ group }: Fixture<'deleteGroups'>) => ({ groupsNames: [group.groupId, ...more] });
 };
-const deletedByName = (...groupsNames: string[]): Ask<'deleteGroups'> => {
+const deletedByName = (...groupsNames: string[]): RequestBuilder<'deleteGroups'> => {
   return () => ({ groupsNames });
 };
 
 export const deleteGroups = scenario('deleteGroups', {
-  'an unknown group': about('unknown', deleted()),
-  'a group of offsets alone': about('offsets', deleted()),
-  'a group with a member': about('classic', deleted()),
-  'a group with a static member': about('static', deleted()),
-  'a group of the newer kind': about('consumer', deleted()),
-  'a group and an unknown one': about('offsets', deleted('unknown')),
-  'a group in use and an unknown one': about('classic', deleted('unknown')),
-  'a group and an empty name': newest(about('offsets', deleted(''))),
+  'an unknown group': withGroup('unknown', deleted()),
+  'a group of offsets alone': withGroup('offsets', deleted()),
+  'a group with a member': withGroup('classic', deleted()),
+  'a group with a static member': withGroup('static', deleted()),
+  'a KIP-848 group': withGroup('consumer', deleted()),
+  'a group and an unknown one': withGroup('offsets', deleted('unknown')),
+  'a group in use and an unknown one': withGroup('classic', deleted('unknown')),
+  'a group and an empty name': newest(withGroup('offsets', deleted(''))),
   'an empty name': deletedByName(''),
   'two unknown groups': deletedByName('one', 'two'),
   'an unknown group twice': deletedByName('one', 'one'),

@@ -1,23 +1,23 @@
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, newest, ofFollower, type Stage, scenario } from '../scenario.ts';
-import { STAGE_TIME } from '../stage.ts';
+import { FIXTURE_TIME } from '../fixture.ts';
+import { type Fixture, newest, ofFollower, type RequestBuilder, scenario } from '../scenario.ts';
 
 type Request = RequestInputOf<'listOffsets'>;
 type Partition = Request['topics'][number]['partitions'][number];
 
 const CONSUMER = -1;
 
-function of(partitions: readonly Partition[], more: Partial<Request> = {}): Ask<'listOffsets'> {
+function of(partitions: readonly Partition[], more: Partial<Request> = {}): RequestBuilder<'listOffsets'> {
   return ({ topic }) => ({ replicaId: CONSUMER, isolationLevel: 0, topics: [{ name: topic, partitions }], ...more });
 }
 
-function at(timestamp: number, partitionIndex = 0, more: Partial<Partition> = {}): Ask<'listOffsets'> {
+function at(timestamp: number, partitionIndex = 0, more: Partial<Partition> = {}): RequestBuilder<'listOffsets'> {
   return of([{ partitionIndex, timestamp, ...more }]);
 }
 
 /** Queries the topic whose leader has moved. `epoch` is an index into its leader epochs. */
 function ofMoved(timestamp: number, { epoch, replicaId = CONSUMER }: { epoch?: number; replicaId?: number } = {}) {
-  return ({ moved: { topic, epochs } }: Stage<'listOffsets'>) => {
+  return ({ moved: { topic, epochs } }: Fixture<'listOffsets'>) => {
     const currentLeaderEpoch = epoch === undefined ? -1 : epochs[epoch]!;
     return { replicaId, topics: [{ name: topic, partitions: [{ partitionIndex: 0, timestamp, currentLeaderEpoch }] }] };
   };
@@ -32,14 +32,14 @@ export const listOffsets = scenario('listOffsets', {
   'earliest yet to be uploaded': at(-6),
   'a timestamp without a meaning': at(-7),
   'before all records': at(0),
-  'the time of the first record': at(STAGE_TIME),
-  'between two records': at(STAGE_TIME + 1500),
-  'the time of the last record': at(STAGE_TIME + 5000),
-  'after all records': at(STAGE_TIME + 5001),
+  'the time of the first record': at(FIXTURE_TIME),
+  'between two records': at(FIXTURE_TIME + 1500),
+  'the time of the last record': at(FIXTURE_TIME + 5000),
+  'after all records': at(FIXTURE_TIME + 5001),
   'latest of an empty partition': at(-1, 1),
   'earliest of an empty partition': at(-2, 1),
   'the largest timestamp of an empty partition': at(-3, 1),
-  'a time in an empty partition': at(STAGE_TIME, 1),
+  'a time in an empty partition': at(FIXTURE_TIME, 1),
   'committed records only': of([{ partitionIndex: 0, timestamp: -1 }], { isolationLevel: 1 }),
   'an unknown partition': at(-1, 9),
   'a negative partition': at(-1, -1),
@@ -47,12 +47,12 @@ export const listOffsets = scenario('listOffsets', {
     replicaId: CONSUMER,
     topics: [{ name: 'unknown', partitions: [{ partitionIndex: 0, timestamp: -1 }] }],
   }),
-  'a name that is not legal': () => ({
+  'an illegal name': () => ({
     replicaId: CONSUMER,
     topics: [{ name: 'not a/name', partitions: [{ partitionIndex: 0, timestamp: -1 }] }],
   }),
-  'the present epoch': at(-1, 0, { currentLeaderEpoch: 0 }),
-  'an epoch to come': at(-1, 0, { currentLeaderEpoch: 5 }),
+  'the current epoch': at(-1, 0, { currentLeaderEpoch: 0 }),
+  'a future epoch': at(-1, 0, { currentLeaderEpoch: 5 }),
   'several partitions in another order': newest(
     of([2, 0, 1].map((partitionIndex) => ({ partitionIndex, timestamp: -1 }))),
   ),
@@ -65,14 +65,14 @@ export const listOffsets = scenario('listOffsets', {
   'after moves: latest': ofMoved(-1),
   'after moves: earliest': ofMoved(-2),
   'after moves: the largest timestamp': ofMoved(-3),
-  'after moves: the first record': ofMoved(STAGE_TIME),
-  'after moves: a record in the middle': ofMoved(STAGE_TIME + 3000),
-  'after moves: the last record': ofMoved(STAGE_TIME + 5000),
-  'after moves: after all records': ofMoved(STAGE_TIME + 6000),
-  'after moves: the present epoch': ofMoved(-1, { epoch: 3 }),
+  'after moves: the first record': ofMoved(FIXTURE_TIME),
+  'after moves: a record in the middle': ofMoved(FIXTURE_TIME + 3000),
+  'after moves: the last record': ofMoved(FIXTURE_TIME + 5000),
+  'after moves: after all records': ofMoved(FIXTURE_TIME + 6000),
+  'after moves: the current epoch': ofMoved(-1, { epoch: 3 }),
   'after moves: a former epoch': ofMoved(-1, { epoch: 2 }),
-  'the follower: asked by a consumer': ofFollower(0, ofMoved(-1)),
-  'the follower: asked by a debugger': ofFollower(0, ofMoved(-1, { replicaId: -2 })),
-  'the follower: earliest, asked by a debugger': ofFollower(0, ofMoved(-2, { replicaId: -2 })),
-  'asked by a debugger': of([{ partitionIndex: 0, timestamp: -1 }], { replicaId: -2 }),
+  'the follower: from a consumer': ofFollower(0, ofMoved(-1)),
+  'the follower: from a debugging consumer': ofFollower(0, ofMoved(-1, { replicaId: -2 })),
+  'the follower: earliest, from a debugging consumer': ofFollower(0, ofMoved(-2, { replicaId: -2 })),
+  'from a debugging consumer': of([{ partitionIndex: 0, timestamp: -1 }], { replicaId: -2 }),
 });

@@ -1,18 +1,18 @@
 import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
-import { about, type Question, type Stage } from '../scenario.ts';
-import { type GroupKind, INSTANCE, type StagedGroup } from '../staged-groups.ts';
+import { type GroupFixture, type GroupKind, INSTANCE } from '../group-fixtures.ts';
+import { type Case, type Fixture, withGroup } from '../scenario.ts';
 
 /** The member that a request claims to come from. */
-export interface Caller extends StagedGroup {
+export interface Caller extends GroupFixture {
   readonly groupInstanceId: string | null;
 }
 
-type Change = (group: StagedGroup) => Partial<Caller>;
+type Change = (group: GroupFixture) => Partial<Caller>;
 
-const strangers: Readonly<Record<string, Change>> = {
+const nonMembers: Readonly<Record<string, Change>> = {
   'an unknown member': () => ({ memberId: 'stranger', epoch: 1 }),
-  nobody: () => ({ memberId: '', epoch: -1 }),
-  'nobody, with an epoch': () => ({ memberId: '', epoch: 1 }),
+  'an empty member id': () => ({ memberId: '', epoch: -1 }),
+  'an empty member id, with an epoch': () => ({ memberId: '', epoch: 1 }),
 };
 
 const members: Readonly<Record<string, Change>> = {
@@ -20,7 +20,7 @@ const members: Readonly<Record<string, Change>> = {
   'the member, an epoch ago': ({ epoch }) => ({ epoch: epoch - 1 }),
   'the member, an epoch ahead': ({ epoch }) => ({ epoch: epoch + 1 }),
   'the member without an epoch': () => ({ epoch: -1 }),
-  ...strangers,
+  ...nonMembers,
 };
 
 const instances: Readonly<Record<string, Change>> = {
@@ -32,26 +32,26 @@ const instances: Readonly<Record<string, Change>> = {
 };
 
 const callers: Readonly<Partial<Record<GroupKind, Readonly<Record<string, Change>>>>> = {
-  unknown: strangers,
-  offsets: strangers,
+  unknown: nonMembers,
+  offsets: nonMembers,
   classic: members,
   consumer: members,
   static: instances,
 };
 
 /** Returns a case for each valid and invalid caller. `staticSince` is the first version with static membership. */
-export function byEverybody<Name extends ApiName>(
+export function byEveryCaller<Name extends ApiName>(
   staticSince: number,
-  ask: (caller: Caller, stage: Stage<Name>) => RequestInputOf<Name>,
-): Record<string, Omit<Question<Name>, 'what'>> {
-  const questions = Object.entries(callers).flatMap(([kind, changes]) =>
-    Object.entries(changes).map(([who, change]) => {
-      const asked = (stage: Stage<Name>) => {
-        return ask({ ...stage.group, groupInstanceId: null, ...change(stage.group) }, stage);
+  build: (caller: Caller, fixture: Fixture<Name>) => RequestInputOf<Name>,
+): Record<string, Omit<Case<Name>, 'what'>> {
+  const cases = Object.entries(callers).flatMap(([kind, changes]) =>
+    Object.entries(changes).map(([caller, change]) => {
+      const buildForCaller = (fixture: Fixture<Name>) => {
+        return build({ ...fixture.group, groupInstanceId: null, ...change(fixture.group) }, fixture);
       };
       const from = kind === 'static' ? staticSince : 0;
-      return [`${who} of a group: ${kind}`, about(kind as GroupKind, asked, from)] as const;
+      return [`${caller} in a group: ${kind}`, withGroup(kind as GroupKind, buildForCaller, from)] as const;
     }),
   );
-  return Object.fromEntries(questions);
+  return Object.fromEntries(cases);
 }

@@ -1,31 +1,31 @@
 import { type TopicId, ZERO_UUID } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, newest, scenario, since } from '../scenario.ts';
+import { newest, type RequestBuilder, scenario, since } from '../scenario.ts';
 
 type Request = RequestInputOf<'metadata'>;
 
 const UNKNOWN_ID = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 
-function ask(topics: Request['topics'], more: Partial<Request> = {}): Request {
+function request(topics: Request['topics'], more: Partial<Request> = {}): Request {
   return { topics, allowAutoTopicCreation: false, ...more };
 }
 
-function named(...names: readonly string[]): Ask<'metadata'> {
-  return () => ask(names.map((name) => ({ name })));
+function named(...names: readonly string[]): RequestBuilder<'metadata'> {
+  return () => request(names.map((name) => ({ name })));
 }
 
 export const metadata = scenario('metadata', {
-  'the topic': ({ topic }) => ask([{ name: topic }]),
-  'all topics': since(1, () => ask(null)),
-  'an empty list': () => ask([]),
-  'the topic twice': ({ topic }) => ask([{ name: topic }, { name: topic }]),
-  'the topic and what it may be used for': since(8, ({ topic }) =>
-    ask([{ name: topic }], { includeTopicAuthorizedOperations: true }),
+  'the topic': ({ topic }) => request([{ name: topic }]),
+  'all topics': since(1, () => request(null)),
+  'an empty list': () => request([]),
+  'the topic twice': ({ topic }) => request([{ name: topic }, { name: topic }]),
+  'the topic and its authorized operations': since(8, ({ topic }) =>
+    request([{ name: topic }], { includeTopicAuthorizedOperations: true }),
   ),
-  'what the cluster may be used for': since(8, () => ask([], { includeClusterAuthorizedOperations: true })),
+  "the cluster's authorized operations": since(8, () => request([], { includeClusterAuthorizedOperations: true })),
   'an unknown topic': since(4, named('unknown')),
-  'an unknown topic after the topic': since(4, ({ topic }) => ask([{ name: topic }, { name: 'unknown' }])),
-  'an unknown topic before the topic': since(4, ({ topic }) => ask([{ name: 'unknown' }, { name: topic }])),
+  'an unknown topic after the topic': since(4, ({ topic }) => request([{ name: topic }, { name: 'unknown' }])),
+  'an unknown topic before the topic': since(4, ({ topic }) => request([{ name: 'unknown' }, { name: topic }])),
   'an empty name': named(''),
   'a dot': named('.'),
   'two dots': named('..'),
@@ -44,12 +44,12 @@ export const metadata = scenario('metadata', {
   'a percent sign': named('%41'),
   'a name of 250 letters': named('x'.repeat(250)),
   'a name of 249 letters with a bad one': named(`${'x'.repeat(248)}!`),
-  'a topic that comes to be': newest(({ version }) =>
-    ask([{ name: `fresh-${version}` }], { allowAutoTopicCreation: true }),
+  'an auto-created topic': newest(({ version }) =>
+    request([{ name: `fresh-${version}` }], { allowAutoTopicCreation: true }),
   ),
-  'the topic by its id': since(12, ({ topicId }) => ask([{ topicId, name: null }])),
-  'an unknown id': since(12, () => ask([{ topicId: UNKNOWN_ID, name: null }])),
-  'neither id nor name': newest(() => ask([{ topicId: ZERO_UUID, name: null }])),
-  'id and name': since(12, ({ topicId, topic }) => ask([{ topicId, name: topic }])),
-  'an id where names are wanted': since(10, ({ topicId }) => ask([{ topicId, name: null }]), 11),
+  'the topic by its id': since(12, ({ topicId }) => request([{ topicId, name: null }])),
+  'an unknown id': since(12, () => request([{ topicId: UNKNOWN_ID, name: null }])),
+  'neither id nor name': newest(() => request([{ topicId: ZERO_UUID, name: null }])),
+  'id and name': since(12, ({ topicId, topic }) => request([{ topicId, name: topic }])),
+  'an id where names are wanted': since(10, ({ topicId }) => request([{ topicId, name: null }]), 11),
 });

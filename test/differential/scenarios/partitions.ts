@@ -1,5 +1,5 @@
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, newest, ofFollower, type Stage, scenario, since } from '../scenario.ts';
+import { type Fixture, newest, ofFollower, type RequestBuilder, scenario, since } from '../scenario.ts';
 
 const TIMEOUT_MS = 20_000;
 const NODE = 1;
@@ -7,7 +7,7 @@ const OTHER_NODE = 99;
 
 type Offsets = readonly { partitionIndex: number; offset: number }[];
 
-const below = (partitions: Offsets, name?: string): Ask<'deleteRecords'> => {
+const below = (partitions: Offsets, name?: string): RequestBuilder<'deleteRecords'> => {
   return ({ topic }) => ({ topics: [{ name: name ?? topic, partitions }], timeoutMs: TIMEOUT_MS });
 };
 
@@ -22,7 +22,7 @@ export const deleteRecords = scenario('deleteRecords', {
   'a negative partition': below([{ partitionIndex: -1, offset: 0 }]),
   'an unknown topic': below([{ partitionIndex: 0, offset: 0 }], 'unknown'),
   'an empty name': below([{ partitionIndex: 0, offset: 0 }], ''),
-  'a name that is not legal': below([{ partitionIndex: 0, offset: 0 }], 'a/b'),
+  'an illegal name': below([{ partitionIndex: 0, offset: 0 }], 'a/b'),
   'no partitions': below([]),
   'no topics': () => ({ topics: [], timeoutMs: TIMEOUT_MS }),
   'an empty partition': below([{ partitionIndex: 1, offset: -1 }]),
@@ -40,19 +40,19 @@ export const deleteRecords = scenario('deleteRecords', {
 
 type Epochs = RequestInputOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'];
 
-const epochs = (partitions: Epochs, name?: string, replicaId = -1): Ask<'offsetForLeaderEpoch'> => {
+const epochs = (partitions: Epochs, name?: string, replicaId = -1): RequestBuilder<'offsetForLeaderEpoch'> => {
   return ({ topic }) => ({ replicaId, topics: [{ topic: name ?? topic, partitions }] });
 };
 const epoch = (leaderEpoch: number, partition = 0, currentLeaderEpoch = -1) =>
   epochs([{ partition, leaderEpoch, currentLeaderEpoch }]);
 
 /** Queries the topic whose leader has moved. `index` and `current` are indexes into its leader epochs. */
-const ofMoved = (asked: number, { more = 0, current }: { more?: number; current?: number } = {}) => {
-  return ({ moved: { topic, epochs: known } }: Stage<'offsetForLeaderEpoch'>) => {
+const ofMoved = (index: number, { more = 0, current }: { more?: number; current?: number } = {}) => {
+  return ({ moved: { topic, epochs: known } }: Fixture<'offsetForLeaderEpoch'>) => {
     const currentLeaderEpoch = current === undefined ? -1 : known[current]!;
     return {
       replicaId: -1,
-      topics: [{ topic, partitions: [{ partition: 0, leaderEpoch: known[asked]! + more, currentLeaderEpoch }] }],
+      topics: [{ topic, partitions: [{ partition: 0, leaderEpoch: known[index]! + more, currentLeaderEpoch }] }],
     };
   };
 };
@@ -63,32 +63,32 @@ export const offsetForLeaderEpoch = scenario('offsetForLeaderEpoch', {
   'after moves: the second epoch here': ofMoved(1),
   'after moves: the last epoch with a record': ofMoved(2),
   'after moves: an epoch without a record': ofMoved(2, { more: 1 }),
-  'after moves: the present epoch': ofMoved(3),
-  'after moves: an epoch to come': ofMoved(3, { more: 1 }),
-  'after moves: the first epoch, asked in the present': ofMoved(0, { current: 3 }),
-  'after moves: the first epoch, asked in a former': ofMoved(0, { current: 1 }),
+  'after moves: the current epoch': ofMoved(3),
+  'after moves: a future epoch': ofMoved(3, { more: 1 }),
+  'after moves: the first epoch, requested in the current epoch': ofMoved(0, { current: 3 }),
+  'after moves: the first epoch, requested in an old epoch': ofMoved(0, { current: 1 }),
   'the follower: the first epoch': ofFollower(0, ofMoved(0)),
-  'the present epoch': epoch(0),
-  'an epoch to come': epoch(1),
+  'the current epoch': epoch(0),
+  'a future epoch': epoch(1),
   'an epoch far away': epoch(1000),
   'no epoch': epoch(-1),
   'a negative epoch': epoch(-5),
   'an empty partition': epoch(0, 1),
-  'an empty partition, an epoch to come': epoch(1, 1),
+  'an empty partition, a future epoch': epoch(1, 1),
   'an unknown partition': epoch(0, 9),
   'a negative partition': epoch(0, -1),
   'an unknown topic': epochs([{ partition: 0, leaderEpoch: 0 }], 'unknown'),
   'an empty name': epochs([{ partition: 0, leaderEpoch: 0 }], ''),
-  'a name that is not legal': epochs([{ partition: 0, leaderEpoch: 0 }], 'a/b'),
-  'a client that knows the present epoch': epoch(0, 0, 0),
+  'an illegal name': epochs([{ partition: 0, leaderEpoch: 0 }], 'a/b'),
+  'a client that knows the current epoch': epoch(0, 0, 0),
   'a client ahead of us': epoch(0, 0, 1),
   'a client far ahead of us': epoch(0, 1, 1000),
-  'a client ahead that asks for no epoch': epoch(-1, 0, 1),
+  'a client ahead that requests no epoch': epoch(-1, 0, 1),
   'no partitions': epochs([]),
   'no topics': () => ({ topics: [] }),
   'partitions in another order': epochs([2, 0, 1].map((partition) => ({ partition, leaderEpoch: 0 }))),
   'the same partition twice': epochs([0, 0].map((partition) => ({ partition, leaderEpoch: 0 }))),
-  'asked by a debugger': epochs([{ partition: 0, leaderEpoch: 0 }], undefined, -2),
+  'from a debugging consumer': epochs([{ partition: 0, leaderEpoch: 0 }], undefined, -2),
   'two topics': ({ topic }) => ({
     replicaId: -1,
     topics: ['unknown', topic].map((name) => ({ topic: name, partitions: [{ partition: 0, leaderEpoch: 0 }] })),
@@ -97,15 +97,15 @@ export const offsetForLeaderEpoch = scenario('offsetForLeaderEpoch', {
 
 type Grown = RequestInputOf<'createPartitions'>['topics'][number];
 
-function grow(more: Partial<Grown>, { validateOnly = false, times = 1 } = {}): Ask<'createPartitions'> {
+function grow(more: Partial<Grown>, { validateOnly = false, times = 1 } = {}): RequestBuilder<'createPartitions'> {
   return ({ topic }) => ({
     topics: Array.from({ length: times }, () => ({ name: topic, count: 4, assignments: null, ...more })),
     timeoutMs: TIMEOUT_MS,
     validateOnly,
   });
 }
-const placed = (count: number, ...places: readonly (readonly number[])[]) =>
-  grow({ count, assignments: places.map((brokerIds) => ({ brokerIds })) });
+const placed = (count: number, ...replicaLists: readonly (readonly number[])[]) =>
+  grow({ count, assignments: replicaLists.map((brokerIds) => ({ brokerIds })) });
 
 export const createPartitions = scenario('createPartitions', {
   'as many as there are': grow({ count: 3 }),
@@ -116,7 +116,7 @@ export const createPartitions = scenario('createPartitions', {
   'only validated, and fewer': grow({ count: 1 }, { validateOnly: true }),
   'an unknown topic': grow({ name: 'unknown' }),
   'an empty name': grow({ name: '' }),
-  'a name that is not legal': grow({ name: 'a/b' }),
+  'an illegal name': grow({ name: 'a/b' }),
   'no topics': grow({}, { times: 0 }),
   'the topic twice': grow({}, { times: 2 }),
   'one more': grow({ count: 4 }),
@@ -136,7 +136,7 @@ type Elected = RequestInputOf<'electLeaders'>['topicPartitions'];
 const PREFERRED = 0;
 const UNCLEAN = 1;
 
-function elect(partitions: readonly number[], electionType = PREFERRED, name?: string): Ask<'electLeaders'> {
+function elect(partitions: readonly number[], electionType = PREFERRED, name?: string): RequestBuilder<'electLeaders'> {
   return ({ topic }) => election([{ topic: name ?? topic, partitions }], electionType);
 }
 
@@ -155,7 +155,7 @@ export const electLeaders = scenario('electLeaders', {
   'a partition and an unknown one': elect([0, 9]),
   'an unknown topic': elect([0], PREFERRED, 'unknown'),
   'an empty name': elect([0], PREFERRED, ''),
-  'a name that is not legal': elect([0], PREFERRED, 'a/b'),
+  'an illegal name': elect([0], PREFERRED, 'a/b'),
   'no partitions': elect([]),
   'no topics': () => election([]),
   'all partitions': () => election(null),
@@ -173,7 +173,7 @@ export const electLeaders = scenario('electLeaders', {
 
 type Moved = RequestInputOf<'alterPartitionReassignments'>['topics'][number]['partitions'];
 
-const move = (partitions: Moved, name?: string): Ask<'alterPartitionReassignments'> => {
+const move = (partitions: Moved, name?: string): RequestBuilder<'alterPartitionReassignments'> => {
   return ({ topic }) => ({ timeoutMs: TIMEOUT_MS, topics: [{ name: name ?? topic, partitions }] });
 };
 const moveTo = (replicas: readonly number[] | null, partitionIndex = 0, name?: string) =>
@@ -181,7 +181,7 @@ const moveTo = (replicas: readonly number[] | null, partitionIndex = 0, name?: s
 
 export const alterPartitionReassignments = scenario('alterPartitionReassignments', {
   'where it is': moveTo([NODE]),
-  'nothing to call off': moveTo(null),
+  'nothing to cancel': moveTo(null),
   nowhere: moveTo([]),
   'to an unknown broker': moveTo([OTHER_NODE]),
   'to a negative broker': moveTo([-1]),
@@ -189,13 +189,13 @@ export const alterPartitionReassignments = scenario('alterPartitionReassignments
   'twice to one broker': moveTo([NODE, NODE]),
   'to one broker more, unknown': moveTo([NODE, OTHER_NODE]),
   'an unknown partition': moveTo([NODE], 9),
-  'an unknown partition, called off': moveTo(null, 9),
+  'an unknown partition, canceled': moveTo(null, 9),
   'a negative partition': moveTo([NODE], -1),
   'the largest partition': moveTo([NODE], 2 ** 31 - 1),
   'an unknown topic': moveTo([NODE], 0, 'unknown'),
-  'an unknown topic, called off': moveTo(null, 0, 'unknown'),
+  'an unknown topic, canceled': moveTo(null, 0, 'unknown'),
   'an empty name': moveTo([NODE], 0, ''),
-  'a name that is not legal': moveTo([NODE], 0, 'a/b'),
+  'an illegal name': moveTo([NODE], 0, 'a/b'),
   'no partitions': move([]),
   'no topics': newest(() => ({ timeoutMs: TIMEOUT_MS, topics: [] })),
   'the same partition twice': newest(move([0, 0].map((partitionIndex) => ({ partitionIndex, replicas: [NODE] })))),
@@ -216,7 +216,7 @@ export const alterPartitionReassignments = scenario('alterPartitionReassignments
   }),
 });
 
-const moving = (partitionIndexes: readonly number[], name?: string): Ask<'listPartitionReassignments'> => {
+const moving = (partitionIndexes: readonly number[], name?: string): RequestBuilder<'listPartitionReassignments'> => {
   return ({ topic }) => ({ timeoutMs: TIMEOUT_MS, topics: [{ name: name ?? topic, partitionIndexes }] });
 };
 
@@ -236,7 +236,7 @@ export const listPartitionReassignments = scenario('listPartitionReassignments',
   'an unknown topic': moving([0], 'unknown'),
   'an unknown topic without partitions': moving([], 'unknown'),
   'an empty name': moving([0], ''),
-  'a name that is not legal': moving([0], 'a/b'),
+  'an illegal name': moving([0], 'a/b'),
   'a name of 250 letters': moving([0], 'x'.repeat(250)),
   'two topics': ({ topic }) => ({
     timeoutMs: TIMEOUT_MS,

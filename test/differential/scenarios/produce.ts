@@ -1,8 +1,8 @@
 import type { ProducerId, Timestamp, TopicId } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
-import { type Ask, newest, type Stage, scenario } from '../scenario.ts';
-import { batchOf, STAGE_TIME } from '../stage.ts';
+import { batchOf, FIXTURE_TIME } from '../fixture.ts';
+import { type Fixture, newest, type RequestBuilder, scenario } from '../scenario.ts';
 
 type Batch = Parameters<typeof encodeBatch>[0];
 type Partitions = RequestInputOf<'produce'>['topicData'][number]['partitionData'];
@@ -12,11 +12,14 @@ const TIMEOUT_MS = 10_000;
 const PRODUCER = 4_000_000 as ProducerId;
 
 const record = (value: string | null) => ({
-  timestamp: STAGE_TIME as Timestamp,
+  timestamp: FIXTURE_TIME as Timestamp,
   value: value === null ? null : Buffer.from(value),
 });
 
-function to(partitionData: Partitions, options: { acks?: number; transactionalId?: string } = {}): Ask<'produce'> {
+function to(
+  partitionData: Partitions,
+  options: { acks?: number; transactionalId?: string } = {},
+): RequestBuilder<'produce'> {
   return ({ topic, topicId }) => request([{ name: topic, topicId, partitionData }], options);
 }
 
@@ -27,15 +30,15 @@ function request(
   return { acks: -1, timeoutMs: TIMEOUT_MS, topicData, ...options };
 }
 
-function batch(options: Partial<Batch>): Ask<'produce'> {
+function batch(options: Partial<Batch>): RequestBuilder<'produce'> {
   return to([{ index: 1, records: encodeBatch({ records: [record('x'), record('y')], ...options }) }]);
 }
 
-function from(producerId: ProducerId, baseSequence: number, producerEpoch = 0): Ask<'produce'> {
+function from(producerId: ProducerId, baseSequence: number, producerEpoch = 0): RequestBuilder<'produce'> {
   return to([{ index: 2, records: encodeBatch({ records: [record('p')], producerId, producerEpoch, baseSequence }) }]);
 }
 
-function damaged(damage: (batch: Buffer) => Buffer): Ask<'produce'> {
+function damaged(damage: (batch: Buffer) => Buffer): RequestBuilder<'produce'> {
   return to([{ index: 1, records: damage(batchOf(['damaged'])) }]);
 }
 
@@ -46,7 +49,7 @@ function withByte(at: number, value: number): (batch: Buffer) => Buffer {
   };
 }
 
-const unknown = ({ version }: Stage) => ({ name: `unknown-${version}`, topicId: UNKNOWN_ID });
+const unknown = ({ version }: Fixture) => ({ name: `unknown-${version}`, topicId: UNKNOWN_ID });
 
 export const produce = scenario('produce', {
   'one record': to([{ index: 0, records: batchOf(['one']) }]),
@@ -60,8 +63,8 @@ export const produce = scenario('produce', {
     ]),
   ),
   'a negative partition': to([{ index: -1, records: batchOf(['a']) }]),
-  'an unknown topic': (stage) =>
-    request([{ ...unknown(stage), partitionData: [{ index: 0, records: batchOf(['a']) }] }]),
+  'an unknown topic': (fixture) =>
+    request([{ ...unknown(fixture), partitionData: [{ index: 0, records: batchOf(['a']) }] }]),
   'no topics': () => request([]),
   'a topic without partitions': to([]),
   'records empty': to([{ index: 0, records: Buffer.alloc(0) }]),

@@ -1,7 +1,7 @@
 // The effects of each case remain for the later cases, and for the API that describes them.
 import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { AclResource, Operation, Pattern, Permission } from '@moldau/security';
-import { type Ask, newest, scenario } from '../scenario.ts';
+import { newest, type RequestBuilder, scenario } from '../scenario.ts';
 
 type Creation = RequestInputOf<'createAcls'>['creations'][number];
 type Filter = RequestInputOf<'describeAcls'>;
@@ -17,7 +17,7 @@ const entry = (more: Partial<Creation> = {}): Creation => ({
   ...more,
 });
 
-function creations(...all: Partial<Creation>[]): Ask<'createAcls'> {
+function creations(...all: Partial<Creation>[]): RequestBuilder<'createAcls'> {
   return () => ({ creations: all.map(entry) });
 }
 
@@ -61,7 +61,7 @@ const filter = (more: Partial<Filter>): Filter => ({
 const filters: Readonly<Record<string, Partial<Filter>>> = {
   'an unknown name': { resourceNameFilter: 'unguarded' },
   'an empty name': { resourceNameFilter: '' },
-  'an unknown principal': { principalFilter: 'User:nobody' },
+  'an unknown principal': { principalFilter: 'User:unknown' },
   'a principal without a type': { principalFilter: 'alice' },
   'a prefix as a literal name': { resourceNameFilter: 'guard', patternTypeFilter: Pattern.LITERAL },
   'one host': { hostFilter: '10.0.0.7' },
@@ -110,7 +110,7 @@ const change = (names: Names, ...limits: [key: string, limit: number | null][]) 
   ops: limits.map(([key, limit]) => ({ key, value: limit ?? 0, remove: limit === null })),
 });
 
-function quotas(...given: Parameters<typeof change>): Ask<'alterClientQuotas'> {
+function quotas(...given: Parameters<typeof change>): RequestBuilder<'alterClientQuotas'> {
   return () => ({ entries: [change(...given)], validateOnly: false });
 }
 
@@ -127,7 +127,7 @@ const alterClientQuotas = scenario('alterClientQuotas', {
   'the default address': quotas({ ip: null }, ['connection_creation_rate', AMPLE]),
   'two limits': quotas({ user: 'carol' }, bytesIn(1), ['consumer_byte_rate', 2]),
   'a removal': quotas({ user: 'carol' }, bytesIn(null)),
-  'a removal of what is not set': quotas({ user: 'nobody' }, bytesIn(null)),
+  'a removal of what is not set': quotas({ user: 'unknown' }, bytesIn(null)),
   'a removal of an unknown quota': quotas(alice, ['no_such_rate', null]),
   'no limits': quotas(alice),
   'only validated': () => ({ entries: [change({ user: 'dave' }, bytesIn())], validateOnly: true }),
@@ -150,7 +150,7 @@ const alterClientQuotas = scenario('alterClientQuotas', {
 const [THIS, DEFAULT, ANY] = [0, 1, 2];
 type Component = [entityType: string, matchType: number, match?: string];
 
-function described(strict: boolean, ...all: Component[]): Ask<'describeClientQuotas'> {
+function described(strict: boolean, ...all: Component[]): RequestBuilder<'describeClientQuotas'> {
   return () => ({
     components: all.map(([entityType, matchType, match = null]) => ({ entityType, matchType, match })),
     strict,
@@ -162,8 +162,8 @@ const describeClientQuotas = scenario('describeClientQuotas', {
   'strictly nothing': described(true),
   'a user': described(false, ['user', THIS, 'bob']),
   'strictly a user': described(true, ['user', THIS, 'bob']),
-  'a user after refused changes': described(true, ['user', THIS, 'alice']),
-  'an unknown user': described(false, ['user', THIS, 'nobody']),
+  'a user after rejected changes': described(true, ['user', THIS, 'alice']),
+  'an unknown user': described(false, ['user', THIS, 'unknown']),
   'the default user': described(false, ['user', DEFAULT]),
   'any user': described(false, ['user', ANY]),
   'strictly any user': described(true, ['user', ANY]),
@@ -194,7 +194,10 @@ const upsertion = (more: Partial<Upsertion>): Upsertion => ({
   ...more,
 });
 
-function credentials(set: Partial<Upsertion>[], ...gone: [string, number][]): Ask<'alterUserScramCredentials'> {
+function credentials(
+  set: Partial<Upsertion>[],
+  ...gone: [string, number][]
+): RequestBuilder<'alterUserScramCredentials'> {
   return () => ({ upsertions: set.map(upsertion), deletions: gone.map(([name, mechanism]) => ({ name, mechanism })) });
 }
 
@@ -224,7 +227,7 @@ const alterUserScramCredentials = scenario('alterUserScramCredentials', {
   'a removal of mechanism 0': credentials([], ['bob', 0]),
 });
 
-function users(...names: string[]): Ask<'describeUserScramCredentials'> {
+function users(...names: string[]): RequestBuilder<'describeUserScramCredentials'> {
   return () => ({ users: names.map((name) => ({ name })) });
 }
 
@@ -235,19 +238,19 @@ const describeUserScramCredentials = scenario('describeUserScramCredentials', {
   'a user with one': users('bob'),
   'a user that was removed': users('carol'),
   'a user that was made beside a bad one': users('dave'),
-  'a user that was refused': users('erin'),
-  'an unknown user': users('nobody'),
+  'a user that was rejected': users('erin'),
+  'an unknown user': users('unknown'),
   'an empty name': users(''),
   'capital letters': users('Alice'),
   'a principal': users('User:alice'),
   'a star': users('*'),
   'a blank behind': users('alice '),
   'a name with a comma and an equals sign': users('a,b=c'),
-  'that name as a login writes it': users('a=2Cb=3Dc'),
+  'that name as SCRAM escapes it': users('a=2Cb=3Dc'),
   'two users': users('bob', 'alice'),
-  'a known and an unknown one': users('alice', 'nobody'),
+  'a known and an unknown one': users('alice', 'unknown'),
   'a user twice': users('alice', 'alice'),
-  'an unknown user twice': users('nobody', 'nobody'),
+  'an unknown user twice': users('unknown', 'unknown'),
   'one twice and one once': users('alice', 'bob', 'alice'),
 });
 

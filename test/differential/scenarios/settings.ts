@@ -1,6 +1,6 @@
 import { formatSetting, idleSettings, nodeSettings, type Setting } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, newest, scenario } from '../scenario.ts';
+import { newest, type RequestBuilder, scenario } from '../scenario.ts';
 
 const TOPIC = 2;
 const BROKER = 4;
@@ -13,7 +13,7 @@ type Described = RequestInputOf<'describeConfigs'>;
 function describe(
   configurationKeys: readonly string[] | null,
   { type = TOPIC, name, ...more }: Partial<Described> & { type?: number; name?: string } = {},
-): Ask<'describeConfigs'> {
+): RequestBuilder<'describeConfigs'> {
   return ({ topic }) => ({
     resources: [{ resourceType: type, resourceName: name ?? topic, configurationKeys }],
     ...more,
@@ -42,7 +42,7 @@ export const describeConfigs = scenario('describeConfigs', {
   'every setting of the topic': newest(describe(null)),
   'an unknown topic': describe(null, { name: 'unknown' }),
   'an empty name': describe(null, { name: '' }),
-  'a name that is not legal': describe(null, { name: 'a/b' }),
+  'an illegal name': describe(null, { name: 'a/b' }),
   'a setting of the broker': newest(describe(['log.retention.hours'], { type: BROKER, name: NODE })),
   'a setting of the broker with its synonyms': newest(
     describe(['num.io.threads'], {
@@ -93,7 +93,7 @@ const changes: Readonly<Record<string, readonly Change[]>> = {
   'an empty number': [['retention.ms', '']],
   'out of its range': [['min.insync.replicas', '0']],
   'beyond 64 bits': [['retention.ms', '99999999999999999999']],
-  'no truth': [['preallocate', 'maybe']],
+  'not a boolean': [['preallocate', 'maybe']],
   'an unknown word': [['compression.type', 'rar']],
   'no value': [['retention.ms', null]],
   'an empty name': [['', '1']],
@@ -119,7 +119,7 @@ const resources: Readonly<Record<string, Resource>> = {
 function alter(
   configs: readonly Change[],
   { type = TOPIC, name, validateOnly = false }: Resource = {},
-): Ask<'alterConfigs'> {
+): RequestBuilder<'alterConfigs'> {
   return ({ topic }) => ({
     resources: [
       {
@@ -141,13 +141,13 @@ function change(
   configOperation: number,
   configs: readonly Change[],
   resource?: Resource,
-): Ask<'incrementalAlterConfigs'> {
-  const ask = alter(configs, resource);
-  return (stage) => {
-    const { resources: asked, ...rest } = ask(stage as never);
+): RequestBuilder<'incrementalAlterConfigs'> {
+  const build = alter(configs, resource);
+  return (fixture) => {
+    const { resources: altered, ...rest } = build(fixture as never);
     return {
       ...rest,
-      resources: asked.map(({ configs: given, ...of }) => ({
+      resources: altered.map(({ configs: given, ...of }) => ({
         ...of,
         configs: given.map((config) => ({ ...config, configOperation })),
       })),
@@ -209,7 +209,7 @@ export const incrementalAlterConfigs = scenario('incrementalAlterConfigs', {
 
 type Filter = readonly number[];
 const types =
-  (...resourceTypes: Filter): Ask<'listConfigResources'> =>
+  (...resourceTypes: Filter): RequestBuilder<'listConfigResources'> =>
   () => ({ resourceTypes });
 
 export const listConfigResources = scenario('listConfigResources', {

@@ -1,6 +1,6 @@
 import { type TopicId, ZERO_UUID } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import { type Ask, newest, scenario, since } from '../scenario.ts';
+import { newest, type RequestBuilder, scenario, since } from '../scenario.ts';
 
 type NewTopic = RequestInputOf<'createTopics'>['topics'][number];
 
@@ -10,18 +10,25 @@ const NODE = 1;
 
 let made = 0;
 
-function create(more: Partial<NewTopic> | ((topic: string) => Partial<NewTopic>) = {}, times = 1): Ask<'createTopics'> {
+function create(
+  more: Partial<NewTopic> | ((topic: string) => Partial<NewTopic>) = {},
+  times = 1,
+): RequestBuilder<'createTopics'> {
   const suffix = made++;
   return ({ version, topic }) => {
     const usual = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
-    const asked = { name: `made-${version}-${suffix}`, ...usual, ...(typeof more === 'function' ? more(topic) : more) };
-    return { topics: Array.from({ length: times }, () => asked), timeoutMs: TIMEOUT_MS, validateOnly: false };
+    const newTopic = {
+      name: `made-${version}-${suffix}`,
+      ...usual,
+      ...(typeof more === 'function' ? more(topic) : more),
+    };
+    return { topics: Array.from({ length: times }, () => newTopic), timeoutMs: TIMEOUT_MS, validateOnly: false };
   };
 }
 
-function validate(more: Partial<NewTopic> = {}): Ask<'createTopics'> {
-  const ask = create(more);
-  return (stage) => ({ ...ask(stage), validateOnly: true });
+function validate(more: Partial<NewTopic> = {}): RequestBuilder<'createTopics'> {
+  const build = create(more);
+  return (fixture) => ({ ...build(fixture), validateOnly: true });
 }
 
 const config = (name: string, value: string | null) => create({ configs: [{ name, value }] });
@@ -75,7 +82,7 @@ function remove(...topics: readonly { name?: string | null; topicId?: TopicId }[
 }
 
 const named =
-  (...names: readonly string[]): Ask<'deleteTopics'> =>
+  (...names: readonly string[]): RequestBuilder<'deleteTopics'> =>
   () =>
     remove(...names.map((name) => ({ name })));
 

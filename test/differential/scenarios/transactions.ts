@@ -1,9 +1,17 @@
 import type { TopicId } from '@moldau/core';
 import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import type { NamedProducer } from '../../kit/kafka-producer-id.ts';
-import { type Ask, newest, ofFollower, type Stage, scenario, since, within } from '../scenario.ts';
-import type { GroupKind } from '../staged-groups.ts';
-import { announcement, noProducer, transactionKinds } from '../staged-transactions.ts';
+import type { GroupKind } from '../group-fixtures.ts';
+import {
+  type Fixture,
+  newest,
+  ofFollower,
+  type RequestBuilder,
+  scenario,
+  since,
+  withTransaction,
+} from '../scenario.ts';
+import { addPartitionsRequest, noProducer, transactionKinds } from '../transaction-fixtures.ts';
 
 const GONE = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
 const METADATA_MAX = 4096;
@@ -12,38 +20,39 @@ const METADATA_MAX = 4096;
 const mistakes: Readonly<Record<string, (producer: NamedProducer) => Partial<NamedProducer>>> = {
   'another producer id': ({ producerId }) => ({ producerId: producerId + 1_000_000 }),
   'no producer id': () => ({ producerId: -1 }),
-  'an epoch to come': ({ producerEpoch }) => ({ producerEpoch: producerEpoch + 5 }),
+  'a future epoch': ({ producerEpoch }) => ({ producerEpoch: producerEpoch + 5 }),
   'an empty transactional id': () => ({ transactionalId: '' }),
 };
 
-function inEveryState<Name extends ApiName>(what: string, ask: Ask<Name>, group?: GroupKind) {
-  return Object.fromEntries(transactionKinds.map((kind) => [`${what}: ${kind}`, within(kind, ask, group)]));
+function inEveryState<Name extends ApiName>(what: string, build: RequestBuilder<Name>, group?: GroupKind) {
+  return Object.fromEntries(transactionKinds.map((kind) => [`${what}: ${kind}`, withTransaction(kind, build, group)]));
 }
 
 /**
  * Returns cases for the request in every transaction state, with every mistake, and at a broker that is not the
  * coordinator.
  */
-function byEveryProducer<Name extends ApiName>(what: string, ask: Ask<Name>, group?: GroupKind) {
+function byEveryProducer<Name extends ApiName>(what: string, build: RequestBuilder<Name>, group?: GroupKind) {
   const mistaken = (['empty', 'with offsets'] as const).flatMap((kind) =>
     Object.entries(mistakes).map(([mistake, make]) => {
-      const wrong: Ask<Name> = (stage) => ask({ ...stage, producer: { ...stage.producer, ...make(stage.producer) } });
-      return [`${mistake}: ${kind}`, within(kind, wrong, group)] as const;
+      const wrong: RequestBuilder<Name> = (fixture) =>
+        build({ ...fixture, producer: { ...fixture.producer, ...make(fixture.producer) } });
+      return [`${mistake}: ${kind}`, withTransaction(kind, wrong, group)] as const;
     }),
   );
   const stranger = { ...noProducer, transactionalId: 'elsewhere' };
   return {
-    ...inEveryState(what, ask, group),
+    ...inEveryState(what, build, group),
     ...Object.fromEntries(mistaken),
-    'another broker': ofFollower<Name>(0, (stage) => ask({ ...stage, producer: stranger })),
+    'another broker': ofFollower<Name>(0, (fixture) => build({ ...fixture, producer: stranger })),
   };
 }
 
 type Filters = Partial<RequestInputOf<'listTransactions'>>;
-const own = (filters: Filters = {}): Ask<'listTransactions'> => {
+const own = (filters: Filters = {}): RequestBuilder<'listTransactions'> => {
   return ({ producer }) => ({ stateFilters: [], producerIdFilters: [producer.producerId], ...filters });
 };
-const filtered = (from: number, filters: Filters) => ({ ...within('open', own(filters)), from });
+const filtered = (from: number, filters: Filters) => ({ ...withTransaction('open', own(filters)), from });
 
 export const listTransactions = scenario('listTransactions', {
   ...inEveryState('by its producer id', own()),
@@ -61,44 +70,44 @@ export const listTransactions = scenario('listTransactions', {
   'another broker': ofFollower(0, own()),
 });
 
-const named = (...others: string[]): Ask<'describeTransactions'> => {
+const named = (...others: string[]): RequestBuilder<'describeTransactions'> => {
   return ({ producer }) => ({ transactionalIds: [producer.transactionalId, ...others] });
 };
 
 export const describeTransactions = scenario('describeTransactions', {
   ...inEveryState('one', named()),
   ...inEveryState('one and an unknown one', named('unknown')),
-  'one and an empty name': within('open', named('')),
+  'one and an empty name': withTransaction('open', named('')),
   'an unknown one twice': () => ({ transactionalIds: ['unknown', 'unknown'] }),
   none: () => ({ transactionalIds: [] }),
   'another broker': ofFollower(0, () => ({ transactionalIds: ['elsewhere'] })),
 });
 
-const adding = (partitions: readonly number[], name?: string): Ask<'addPartitionsToTxn'> => {
-  return ({ producer, topic }) => announcement(producer, name ?? topic, partitions);
+const adding = (partitions: readonly number[], name?: string): RequestBuilder<'addPartitionsToTxn'> => {
+  return ({ producer, topic }) => addPartitionsRequest(producer, name ?? topic, partitions);
 };
 
 export const addPartitionsToTxn = scenario('addPartitionsToTxn', {
   ...byEveryProducer('a partition', adding([1])),
-  'a partition that it has': within('open', adding([0])),
-  'an unknown partition': within('empty', adding([9])),
-  'a negative partition': within('empty', adding([-1])),
-  'an unknown topic': within('empty', adding([0], 'unknown')),
-  'an empty topic name': within('empty', adding([0], '')),
+  'a partition that it has': withTransaction('open', adding([0])),
+  'an unknown partition': withTransaction('empty', adding([9])),
+  'a negative partition': withTransaction('empty', adding([-1])),
+  'an unknown topic': withTransaction('empty', adding([0], 'unknown')),
+  'an empty topic name': withTransaction('empty', adding([0], '')),
 });
 
-const joining = (groupId: string): Ask<'addOffsetsToTxn'> => {
+const joining = (groupId: string): RequestBuilder<'addOffsetsToTxn'> => {
   return ({ producer }) => ({ ...producer, groupId });
 };
 
 export const addOffsetsToTxn = scenario('addOffsetsToTxn', {
   ...byEveryProducer('a group', joining('any')),
-  'another group': within('with offsets', joining('other')),
-  'an empty group id': within('empty', joining('')),
-  'a long group id': within('empty', joining('g'.repeat(1000))),
+  'another group': withTransaction('with offsets', joining('other')),
+  'an empty group id': withTransaction('empty', joining('')),
+  'a long group id': withTransaction('empty', joining('g'.repeat(1000))),
 });
 
-const ending = (committed: boolean): Ask<'endTxn'> => {
+const ending = (committed: boolean): RequestBuilder<'endTxn'> => {
   return ({ producer }) => ({ ...producer, committed });
 };
 
@@ -110,40 +119,40 @@ export const endTxn = scenario('endTxn', {
 type Commit = RequestInputOf<'txnOffsetCommit'>;
 type Committed = Partial<Commit['topics'][number]['partitions'][number]>;
 
-const offsets = ({ producer, group, topic, topicId }: Stage, committed: Committed = {}): Commit => {
+const offsets = ({ producer, group, topic, topicId }: Fixture, committed: Committed = {}): Commit => {
   const partitions = [{ partitionIndex: 0, committedOffset: 3, committedMetadata: '', ...committed }];
   const member = { groupId: group.groupId || 'any', memberId: group.memberId, generationIdOrMemberEpoch: group.epoch };
   return { ...producer, ...member, topics: [{ name: topic, topicId, partitions }] };
 };
 const committing = (committed: Committed) =>
-  within<'txnOffsetCommit'>('with offsets', (stage) => offsets(stage, committed), 'offsets');
+  withTransaction<'txnOffsetCommit'>('with offsets', (fixture) => offsets(fixture, committed), 'offsets');
 const asMember = (group: GroupKind, change: (commit: Commit) => Partial<Commit> = () => ({})) => {
-  const ask: Ask<'txnOffsetCommit'> = (stage) => ({ ...offsets(stage), ...change(offsets(stage)) });
-  return { ...within('with offsets', ask, group), from: 3 };
+  const build: RequestBuilder<'txnOffsetCommit'> = (fixture) => ({ ...offsets(fixture), ...change(offsets(fixture)) });
+  return { ...withTransaction('with offsets', build, group), from: 3 };
 };
 const later = ({ generationIdOrMemberEpoch: epoch = 0 }: Commit) => ({ generationIdOrMemberEpoch: epoch + 1 });
 
 export const txnOffsetCommit = scenario('txnOffsetCommit', {
-  ...byEveryProducer<'txnOffsetCommit'>('an offset', (stage) => offsets(stage), 'offsets'),
+  ...byEveryProducer<'txnOffsetCommit'>('an offset', (fixture) => offsets(fixture), 'offsets'),
   'without metadata': committing({ committedMetadata: null }),
   'metadata beyond its limit': committing({ committedMetadata: 'm'.repeat(METADATA_MAX + 1) }),
   'an unknown partition': committing({ partitionIndex: 9 }),
-  'an unknown group': within('with offsets', (stage) => offsets(stage), 'unknown'),
-  'an unknown topic': within('with offsets', (stage) => {
-    return offsets({ ...stage, topic: 'unknown', topicId: GONE });
+  'an unknown group': withTransaction('with offsets', (fixture) => offsets(fixture), 'unknown'),
+  'an unknown topic': withTransaction('with offsets', (fixture) => {
+    return offsets({ ...fixture, topic: 'unknown', topicId: GONE });
   }),
   'a classic member': asMember('classic'),
-  'a classic member of a generation to come': asMember('classic', later),
+  'a classic member of a future generation': asMember('classic', later),
   'a stranger in a classic group': asMember('classic', () => ({ memberId: 'stranger' })),
-  'nobody in a classic group': asMember('classic', () => ({ memberId: '', generationIdOrMemberEpoch: -1 })),
-  'a member of the newer kind': asMember('consumer'),
-  'a member of the newer kind, of an epoch to come': asMember('consumer', later),
-  'a stranger in a group of the newer kind': asMember('consumer', () => ({ memberId: 'stranger' })),
+  'an empty member id in a classic group': asMember('classic', () => ({ memberId: '', generationIdOrMemberEpoch: -1 })),
+  'a KIP-848 member': asMember('consumer'),
+  'a KIP-848 member, of a future epoch': asMember('consumer', later),
+  'a stranger in a KIP-848 group': asMember('consumer', () => ({ memberId: 'stranger' })),
 });
 
 type Marker = Partial<RequestInputOf<'writeTxnMarkers'>['markers'][number]>;
 
-const marker = (more: Marker, partitionIndexes = [0], name?: string): Ask<'writeTxnMarkers'> => {
+const marker = (more: Marker, partitionIndexes = [0], name?: string): RequestBuilder<'writeTxnMarkers'> => {
   const usual = { producerId: 7, producerEpoch: 5, coordinatorEpoch: 5, transactionResult: false };
   return ({ topic }) => ({ markers: [{ ...usual, topics: [{ name: name ?? topic, partitionIndexes }], ...more }] });
 };

@@ -19,7 +19,7 @@ import (
 func copyForever(bootstrap, name, source, target string) {
 	for {
 		if err := copySession(bootstrap, name, source, target); err != nil {
-			fmt.Fprintln(os.Stderr, "begins again:", err)
+			fmt.Fprintln(os.Stderr, "retrying after:", err)
 		}
 	}
 }

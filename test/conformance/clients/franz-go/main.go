@@ -52,7 +52,7 @@ func main() {
 	}
 	s.admin = kadm.NewClient(client)
 	calls := bufio.NewReader(os.Stdin)
-	answers := json.NewEncoder(os.Stdout)
+	responses := json.NewEncoder(os.Stdout)
 	for {
 		line, err := calls.ReadBytes('\n')
 		if err != nil {
@@ -62,19 +62,19 @@ func main() {
 		if err := json.Unmarshal(line, &call); err != nil {
 			panic(err)
 		}
-		answer := map[string]any{}
-		if result, err := s.answer(call); err != nil {
-			answer["error"] = err.Error()
+		response := map[string]any{}
+		if result, err := s.handle(call); err != nil {
+			response["error"] = err.Error()
 		} else {
-			answer["result"] = result
+			response["result"] = result
 		}
-		if err := answers.Encode(answer); err != nil {
+		if err := responses.Encode(response); err != nil {
 			panic(err)
 		}
 	}
 }
 
-func (s *session) answer(call []json.RawMessage) (any, error) {
+func (s *session) handle(call []json.RawMessage) (any, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Second)
 	defer cancel()
 	name := read[string](call, 0)
@@ -224,17 +224,17 @@ func (s *session) readInGroup(ctx context.Context, topic, group string, count in
 		return nil, err
 	}
 	defer client.Close()
-	places := []map[string]int64{}
-	for len(places) < count {
+	positions := []map[string]int64{}
+	for len(positions) < count {
 		fetches := client.PollFetches(ctx)
 		if err := fetches.Err(); err != nil {
-			return nil, fmt.Errorf("%d of %d records, then %w", len(places), count, err)
+			return nil, fmt.Errorf("%d of %d records, then %w", len(positions), count, err)
 		}
 		fetches.EachRecord(func(one *kgo.Record) {
-			places = append(places, map[string]int64{"partition": int64(one.Partition), "offset": one.Offset})
+			positions = append(positions, map[string]int64{"partition": int64(one.Partition), "offset": one.Offset})
 		})
 	}
-	return places, client.CommitUncommittedOffsets(ctx)
+	return positions, client.CommitUncommittedOffsets(ctx)
 }
 
 func toHeader(header [2]any) kgo.RecordHeader {

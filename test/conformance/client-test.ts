@@ -1,18 +1,18 @@
-import type { ForeignClient } from './foreign-client.ts';
+import type { ConformanceTest } from './conformance-test.ts';
 import { scenarios } from './scenarios.ts';
-import type { Trial } from './trial.ts';
+import type { ThirdPartyClient } from './third-party-client.ts';
 
 /** Runs all scenarios with one client. */
-export function clientTrial(client: ForeignClient): Trial {
+export function clientTest(client: ThirdPartyClient): ConformanceTest {
   return {
     name: client.name,
     install: () => client.install(),
-    async begin({ cluster, witness }) {
+    async begin({ cluster, reference }) {
       const session = await client.connect(cluster.bootstrap);
       const steps = scenarios.map(({ name, apis, run }) => ({
         scenario: name,
         apis,
-        run: async () => void (await run({ client, session, witness })),
+        run: async () => void (await run({ client, session, reference })),
       }));
       return { steps, end: () => session.close() };
     },

@@ -1,7 +1,7 @@
 import { type ApiName, apis, type Field } from '@moldau/kafka-protocol';
 import fc from 'fast-check';
 import { arbitraryMessage } from '../../packages/kafka-protocol/src/testing/arbitrary-message.ts';
-import type { Question } from './scenario.ts';
+import type { Case } from './scenario.ts';
 
 const COUNT = 10;
 const SEED = 1;
@@ -19,7 +19,7 @@ const harmless: readonly ApiName[] = [
 ];
 
 /** Returns random requests from a fixed seed. Every second request names the fixture's topic. */
-export function generatedQuestions(name: ApiName, version: number): Question[] {
+export function generatedCases(name: ApiName, version: number): Case[] {
   if (!harmless.includes(name)) return [];
   const { fields } = apis[name].request as { readonly fields: Readonly<Record<string, Field>> };
   const requests = fc.sample(arbitraryMessage(fields, version), { numRuns: COUNT, seed: SEED });
@@ -27,7 +27,7 @@ export function generatedQuestions(name: ApiName, version: number): Question[] {
     what: `generated ${i + 1}`,
     from: version,
     to: version,
-    ask: ({ topic }) => simplified(request, i % 2 === 0 ? topic : undefined) as never,
+    build: ({ topic }) => simplified(request, i % 2 === 0 ? topic : undefined) as never,
   }));
 }
 

@@ -1,12 +1,12 @@
 import type { ApiName } from '@moldau/kafka-protocol';
 import {
-  abilities,
-  chosenDefaults,
-  chosenDifferences,
-  hashed,
+  capabilities,
+  hashOrdered,
+  intendedDefaults,
+  intendedDifferences,
   servedInPart,
+  textFields,
   varyingFields,
-  wordings,
 } from './varying-fields.ts';
 
 export interface Difference {
@@ -25,13 +25,13 @@ const DEFAULT_CONFIG = 5;
 const nothing: ReadonlySet<unknown> = new Set([null, undefined, 0, -1, '', 'AAAAAAAAAAAAAAAAAAAAAA']);
 
 /** Returns every difference between two responses. Lists of different lengths count as one difference. */
-export function compareAnswers(api: ApiName, kafka: unknown, moldau: unknown): Difference[] {
+export function compareResponses(api: ApiName, kafka: unknown, moldau: unknown): Difference[] {
   return differences(api, kafka, moldau, '', '');
 }
 
 function differences(api: ApiName, kafka: unknown, moldau: unknown, path: string, field: string): Difference[] {
   if (Object.is(kafka, moldau) || mayDiffer(api, field, kafka, moldau)) return [];
-  if (`${api}.${path.replaceAll(/\[\d+\]/g, '')}` in chosenDifferences) return [];
+  if (`${api}.${path.replaceAll(/\[\d+\]/g, '')}` in intendedDifferences) return [];
   if (Buffer.isBuffer(kafka) && Buffer.isBuffer(moldau))
     return kafka.equals(moldau) ? [] : [{ path, kafka: kafka.toString('hex'), moldau: moldau.toString('hex') }];
   if (Array.isArray(kafka) && Array.isArray(moldau)) {
@@ -40,7 +40,7 @@ function differences(api: ApiName, kafka: unknown, moldau: unknown, path: string
     return ofKafka.flatMap((item, i) => differences(api, item, ofMoldau[i], `${path}[${i}]`, ''));
   }
   if (!isStruct(kafka) || !isStruct(moldau)) return [{ path, kafka, moldau }];
-  const isChosen = String(kafka.name) in chosenDefaults && kafka.configSource === DEFAULT_CONFIG;
+  const isChosen = String(kafka.name) in intendedDefaults && kafka.configSource === DEFAULT_CONFIG;
   const compared = Object.keys(kafka).filter((name) => !(isChosen && name === 'value'));
   return compared.flatMap((name) =>
     differences(api, kafka[name], moldau[name], path === '' ? name : `${path}.${name}`, name),
@@ -48,15 +48,15 @@ function differences(api: ApiName, kafka: unknown, moldau: unknown, path: string
 }
 
 function mayDiffer(api: ApiName, field: string, kafka: unknown, moldau: unknown): boolean {
-  if (wordings.includes(field)) return !nothing.has(kafka) || !nothing.has(moldau);
+  if (textFields.includes(field)) return !nothing.has(kafka) || !nothing.has(moldau);
   const varies = `${api}.${field}` in varyingFields || field in varyingFields;
   return varies && !nothing.has(kafka) && !nothing.has(moldau);
 }
 
 function comparable(api: ApiName, field: string, kafka: readonly unknown[], moldau: readonly unknown[]) {
-  const order = hashed[`${api}.${field}`];
-  const lists = order === undefined ? [kafka, moldau] : [inOrder(kafka, order), inOrder(moldau, order)];
-  const key = abilities[`${api}.${field}`];
+  const order = hashOrdered[`${api}.${field}`];
+  const lists = order === undefined ? [kafka, moldau] : [sorted(kafka, order), sorted(moldau, order)];
+  const key = capabilities[`${api}.${field}`];
   const keyOf = (entry: unknown) => (key === undefined ? undefined : (entry as Struct)[key]);
   const [ofKafka, ofMoldau] = lists.map((entries) => new Set(entries.map(keyOf)));
   const both = ofKafka!.intersection(ofMoldau!).difference(servedInPart);
@@ -65,11 +65,11 @@ function comparable(api: ApiName, field: string, kafka: readonly unknown[], mold
   return [common(lists[0]!), common(lists[1]!)] as const;
 }
 
-function inOrder(entries: readonly unknown[], names: readonly string[]): readonly unknown[] {
+function sorted(entries: readonly unknown[], names: readonly string[]): readonly unknown[] {
   const textOf = (value: unknown) =>
     Array.isArray(value) ? String(value.map((item) => JSON.stringify(item)).sort()) : String(value).padStart(12);
-  const placeOf = (entry: unknown) => names.map((name) => textOf((entry as Struct)[name])).join();
-  return entries.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+  const sortKeyOf = (entry: unknown) => names.map((name) => textOf((entry as Struct)[name])).join();
+  return entries.toSorted((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
 }
 
 function isStruct(value: unknown): value is Struct {

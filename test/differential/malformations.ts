@@ -3,7 +3,7 @@ const VERSION_AT = 6;
 const NO_VERSION = 99;
 
 /** Ways to malform a whole request. Each is applied to every version of every API. */
-export const damages: Readonly<Record<string, (frame: Buffer) => Buffer>> = {
+export const malformations: Readonly<Record<string, (frame: Buffer) => Buffer>> = {
   'a request cut short': (frame) => sized(frame.subarray(0, -1)),
   'a request with a byte too many': (frame) => sized(Buffer.concat([frame, Buffer.alloc(1)])),
   'a version that does not exist': (frame) => {

@@ -4,9 +4,9 @@ import type { Logger } from '@moldau/core';
 import { startCluster } from '@moldau/testing';
 import { readTopic } from '../../packages/testing/src/read-topic.ts';
 import { endingIn, Issuer } from '../authentication/issuer.ts';
+import { type Attempt, type Destination, type Writer, writers } from './authentication/writers.ts';
 import { java } from './clients/java.ts';
-import { type Attempt, type Where, type Writer, writers } from './logins/writers.ts';
-import type { Step, Trial } from './trial.ts';
+import type { ConformanceTest, Step } from './conformance-test.ts';
 
 const TOPIC = 'logins';
 const PASSWORD = 'pässword=of,alice';
@@ -14,7 +14,7 @@ const WRONG = 'wrong-password-4f7c';
 /** The lifetime of the tokens of the OAuth client `brief`. That client produces for twice as long. */
 const BRIEF_SECONDS = 4;
 
-interface Scene extends Where {
+interface AuthenticationContext extends Destination {
   readonly admin: Cluster;
   readonly issuer: Issuer;
   readonly log: string[];
@@ -24,7 +24,7 @@ interface Scene extends Where {
  * Starts a separate cluster on which only alice may produce. Each client authenticates with each SASL mechanism, and
  * must fail with wrong credentials.
  */
-export const logins: Trial = {
+export const authentication: ConformanceTest = {
   name: 'logins',
   async install() {
     for (const writer of writers) await writer.install();
@@ -36,8 +36,8 @@ export const logins: Trial = {
     issuer.clients.set('brief', () => ({ sub: 'alice', ...endingIn(BRIEF_SECONDS) }));
     issuer.clients.set('foreign', () => ({ sub: 'alice', iss: 'https://other.example' }));
     const log: string[] = [];
-    const say = (message: string, fields = {}) => void log.push(`${message} ${JSON.stringify(fields)}`);
-    const logger: Logger = { debug: say, info: say, warn: say, error: say, child: () => logger };
+    const append = (message: string, fields = {}) => void log.push(`${message} ${JSON.stringify(fields)}`);
+    const logger: Logger = { debug: append, info: append, warn: append, error: append, child: () => logger };
     const settings = {
       ...issuer.settings,
       'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
@@ -50,10 +50,10 @@ export const logins: Trial = {
     const cluster = await startCluster({ settings, logger });
     const admin = await cluster.client({ securityProtocol: 'SASL_PLAINTEXT', username: 'admin', password: 'admin' });
     await admin.admin.setUser('alice', PASSWORD);
-    const place = { resourceType: 'topic', resourceName: TOPIC, pattern: 'literal', host: '*' } as const;
-    await admin.admin.addAcls([{ ...place, permission: 'allow', principal: 'User:alice', operation: 'write' }]);
+    const resource = { resourceType: 'topic', resourceName: TOPIC, pattern: 'literal', host: '*' } as const;
+    await admin.admin.addAcls([{ ...resource, permission: 'allow', principal: 'User:alice', operation: 'write' }]);
     await admin.admin.createTopic({ name: TOPIC, partitions: 3 });
-    const scene = { bootstrap: cluster.bootstrap, topic: TOPIC, tokenUrl: `${issuer.url}/token`, admin, issuer, log };
+    const context = { bootstrap: cluster.bootstrap, topic: TOPIC, tokenUrl: `${issuer.url}/token`, admin, issuer, log };
     const noSecrets = async () => {
       assert.deepEqual(
         log.filter((line) => [PASSWORD, WRONG, 'eyJ', 'internal error'].some((word) => line.includes(word))),
@@ -64,10 +64,10 @@ export const logins: Trial = {
     return {
       steps: [
         ...writers.map((writer) =>
-          step(`${writer.name}: PLAIN and SCRAM, wrong passwords`, () => passwords(writer, scene)),
+          step(`${writer.name}: PLAIN and SCRAM, wrong passwords`, () => checkPasswords(writer, context)),
         ),
         ...writers.flatMap((writer) =>
-          writer.takesTokens ? step(`${writer.name}: tokens`, () => tokens(writer, scene)) : [],
+          writer.takesTokens ? step(`${writer.name}: tokens`, () => checkTokens(writer, context)) : [],
         ),
         step('no password or token in the log', noSecrets),
       ],
@@ -83,19 +83,19 @@ function step(scenario: string, run: Step['run']): Step {
   return { scenario, apis: [], run };
 }
 
-async function passwords(writer: Writer, scene: Scene): Promise<string> {
+async function checkPasswords(writer: Writer, context: AuthenticationContext): Promise<string> {
   const attempts = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'].flatMap((mechanism) =>
     [PASSWORD, WRONG].map((password) => ({ mechanism, user: 'alice', password, records: 1 })),
   );
-  const said = await judged(writer, scene, attempts, ({ password }) => password === PASSWORD);
+  const errors = await checkAttempts(writer, context, attempts, ({ password }) => password === PASSWORD);
   // kafka-python 2 sends raw SASL tokens, so it cannot receive an error message.
   if (writer.name !== 'kafka-python-2')
-    for (const words of said) assert.match(words, /the user is unknown or the password is wrong/);
-  return said.at(-1)!.slice(-110);
+    for (const message of errors) assert.match(message, /the user is unknown or the password is wrong/);
+  return errors.at(-1)!.slice(-110);
 }
 
-async function tokens(writer: Writer, scene: Scene): Promise<string> {
-  const { issuer, log } = scene;
+async function checkTokens(writer: Writer, context: AuthenticationContext): Promise<string> {
+  const { issuer, log } = context;
   const attempts = Object.entries({ lasting: 1, brief: 2 * BRIEF_SECONDS * 4, foreign: 1 }).map(([user, records]) => ({
     mechanism: 'OAUTHBEARER',
     user,
@@ -103,30 +103,33 @@ async function tokens(writer: Writer, scene: Scene): Promise<string> {
     records,
   }));
   issuer.given.clear();
-  const [said = ''] = await judged(writer, scene, attempts, ({ user }) => user !== 'foreign');
-  assert.match(said, /invalid_token|the token is not accepted/);
+  const [error = ''] = await checkAttempts(writer, context, attempts, ({ user }) => user !== 'foreign');
+  assert.match(error, /invalid_token|the token is not accepted/);
   assert.ok(log.some((line) => line.includes('the token is from another issuer')));
-  assert.ok(issuer.given.get('brief')! >= 2, 'it has written beyond the end of its first token');
-  return `${issuer.given.get('brief')} tokens of ${BRIEF_SECONDS} s in a row; another issuer: ${said.slice(-70)}`;
+  assert.ok(issuer.given.get('brief')! >= 2, 'the client must keep producing after its first token has expired');
+  return `${issuer.given.get('brief')} tokens of ${BRIEF_SECONDS} s in a row; another issuer: ${error.slice(-70)}`;
 }
 
 /**
  * Checks that valid attempts stored all their records, and invalid ones none. Resolves to the errors of the invalid
  * ones.
  */
-async function judged(
+async function checkAttempts(
   writer: Writer,
-  scene: Scene,
-  logins: readonly Omit<Attempt, 'value'>[],
-  isGood: (attempt: Attempt) => boolean,
+  context: AuthenticationContext,
+  credentials: readonly Omit<Attempt, 'value'>[],
+  isValid: (attempt: Attempt) => boolean,
 ): Promise<string[]> {
-  const attempts = logins.map((login, index) => ({ ...login, value: `${writer.name}-${login.mechanism}-${index}` }));
-  const said = await writer.write(scene, attempts);
-  const values = (await readTopic(scene.admin, TOPIC)).map(({ value }) => String(value));
+  const attempts = credentials.map((one, index) => ({ ...one, value: `${writer.name}-${one.mechanism}-${index}` }));
+  const errors = await writer.write(context, attempts);
+  const values = (await readTopic(context.admin, TOPIC)).map(({ value }) => String(value));
   for (const [index, attempt] of attempts.entries()) {
-    const found = { hasFailed: said[index] !== '', records: values.filter((value) => value === attempt.value).length };
-    const wanted = isGood(attempt) ? { hasFailed: false, records: attempt.records } : { hasFailed: true, records: 0 };
-    assert.deepEqual(found, wanted, `${attempt.value}: ${found.records} records; ${said[index]}`);
+    const found = {
+      hasFailed: errors[index] !== '',
+      records: values.filter((value) => value === attempt.value).length,
+    };
+    const wanted = isValid(attempt) ? { hasFailed: false, records: attempt.records } : { hasFailed: true, records: 0 };
+    assert.deepEqual(found, wanted, `${attempt.value}: ${found.records} records; ${errors[index]}`);
   }
-  return attempts.flatMap((attempt, index) => (isGood(attempt) ? [] : said[index]!.replaceAll(/\s+/g, ' ')));
+  return attempts.flatMap((attempt, index) => (isValid(attempt) ? [] : errors[index]!.replaceAll(/\s+/g, ' ')));
 }

@@ -16,12 +16,12 @@ export const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type Codec = (typeof codecs)[number];
 
 /** The partition and offset of a record. */
-export interface Place {
+export interface RecordPosition {
   readonly partition: number;
   readonly offset: number;
 }
 
-export interface Poured {
+export interface ProducerStats {
   /** The number of records whose delivery failed. */
   readonly failed: number;
   /** From the client's own statistics, or null if it has none. */
@@ -56,24 +56,24 @@ export interface Session {
    */
   pour?(topic: string, first: number, count: number, options?: PourOptions): Promise<readonly number[]>;
   /** Closes the producer of `pour`. */
-  endPour?(): Promise<Poured>;
+  endPour?(): Promise<ProducerStats>;
   /** Consumes exactly `count` records from the start of one partition. */
   consume(topic: string, partition: number, count: number): Promise<ReadRecord[]>;
   /**
    * Joins a group, consumes at least `count` records with the client's usual API, and leaves. It starts at the
    * committed offsets, or at the earliest offsets if there are none.
    */
-  readInGroup?(topic: string, group: string, count: number): Promise<readonly Place[]>;
+  readInGroup?(topic: string, group: string, count: number): Promise<readonly RecordPosition[]>;
   /** Returns the offset of the first record at or after `timestamp`. If there is none, it returns -1 or the log end. */
   offsetAt(topic: string, partition: number, timestamp: number): Promise<number>;
   close(): Promise<void>;
 }
 
-export interface ForeignClient {
+export interface ThirdPartyClient {
   readonly name: string;
   /** Installs the client if it is missing, and resolves to its version. Throws if the installation fails. */
   install(): Promise<string>;
   connect(bootstrap: string): Promise<Session>;
   /** Returns the closest record that this client can produce. Some clients do not support every field. */
-  sayable?(record: SentRecord): SentRecord;
+  toSupported?(record: SentRecord): SentRecord;
 }

@@ -21,7 +21,7 @@ export interface Attempt {
   readonly records: number;
 }
 
-export interface Where {
+export interface Destination {
   readonly bootstrap: string;
   readonly topic: string;
   readonly tokenUrl: string;
@@ -33,10 +33,10 @@ export interface Writer {
   readonly takesTokens?: true;
   install(): Promise<unknown>;
   /** Resolves to the client's error for each attempt, or to an empty string for a success. */
-  write(where: Where, attempts: readonly Attempt[]): Promise<string[]>;
+  write(destination: Destination, attempts: readonly Attempt[]): Promise<string[]>;
 }
 
-const wordsOf = ({ value, mechanism, user, password, records }: Attempt) => [
+const argumentsOf = ({ value, mechanism, user, password, records }: Attempt) => [
   value,
   mechanism,
   user,
@@ -44,32 +44,32 @@ const wordsOf = ({ value, mechanism, user, password, records }: Attempt) => [
   String(records),
 ];
 
-function oneByOne(write: (where: Where, attempt: Attempt) => Promise<unknown>): Writer['write'] {
-  return async (where, attempts) => {
-    const said: string[] = [];
+function oneByOne(write: (destination: Destination, attempt: Attempt) => Promise<unknown>): Writer['write'] {
+  return async (destination, attempts) => {
+    const errors: string[] = [];
     for (const attempt of attempts)
-      said.push(
-        await write(where, attempt).then(
+      errors.push(
+        await write(destination, attempt).then(
           () => '',
           (error: Error) => error.message.replace(/^.*?: exit \d+: /s, ''),
         ),
       );
-    return said;
+    return errors;
   };
 }
 
-function inPython(client: typeof kafkaPython, library: string): Writer {
+function pythonWriter(client: typeof kafkaPython, library: string): Writer {
   const script = join(import.meta.dirname, 'write.py');
   return {
     name: client.name,
     install: client.install,
     write: oneByOne(async ({ bootstrap, topic, tokenUrl }, attempt) =>
-      runProgram(await client.interpreter(), [script, library, bootstrap, topic, ...wordsOf(attempt), tokenUrl]),
+      runProgram(await client.interpreter(), [script, library, bootstrap, topic, ...argumentsOf(attempt), tokenUrl]),
     ),
   };
 }
 
-async function builtInGo(): Promise<string> {
+async function buildGoWriter(): Promise<string> {
   const source = join(import.meta.dirname, '../clients/franz-go');
   const state = createHash('sha256');
   for (const file of ['go.mod', 'login/main.go']) state.update(readFileSync(join(source, file)));
@@ -79,7 +79,10 @@ async function builtInGo(): Promise<string> {
   return join(folder, 'login');
 }
 
-async function inKafkaJs({ bootstrap, topic }: Where, { value, mechanism, user, password }: Attempt): Promise<void> {
+async function writeWithKafkaJs(
+  { bootstrap, topic }: Destination,
+  { value, mechanism, user, password }: Attempt,
+): Promise<void> {
   const sasl = { mechanism: mechanism.toLowerCase() as 'plain', username: user, password };
   const kafka = new kafkajs.Kafka({ brokers: bootstrap.split(','), sasl, logLevel: kafkajs.logLevel.NOTHING });
   const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
@@ -97,33 +100,39 @@ export const writers: readonly Writer[] = [
     takesTokens: true,
     install: java.install,
     async write({ bootstrap, topic, tokenUrl }, attempts) {
-      const words = [join(import.meta.dirname, 'Write.java'), bootstrap, topic, tokenUrl, ...attempts.flatMap(wordsOf)];
+      const words = [
+        join(import.meta.dirname, 'Write.java'),
+        bootstrap,
+        topic,
+        tokenUrl,
+        ...attempts.flatMap(argumentsOf),
+      ];
       return String(await runProgram('java', [...(await javaOptions()), ...words], { timeoutMs: 120_000 })).split('\n');
     },
   },
-  { ...inPython(confluentKafka, 'librdkafka'), takesTokens: true },
+  { ...pythonWriter(confluentKafka, 'librdkafka'), takesTokens: true },
   {
     name: 'kcat',
     install: kcat.install,
     write: oneByOne(({ bootstrap, topic }, { value, mechanism, user, password }) => {
-      const login = [
+      const settings = [
         'security.protocol=SASL_PLAINTEXT',
         `sasl.mechanism=${mechanism}`,
         `sasl.username=${user}`,
         `sasl.password=${password}`,
       ];
-      const words = ['-P', '-b', bootstrap, '-t', topic, ...login.flatMap((setting) => ['-X', setting])];
+      const words = ['-P', '-b', bootstrap, '-t', topic, ...settings.flatMap((setting) => ['-X', setting])];
       return runProgram('kcat', words, { input: Buffer.from(`${value}\n`) });
     }),
   },
-  { name: 'kafkajs', install: async () => {}, write: oneByOne(inKafkaJs) },
-  inPython(kafkaPython, 'kafka-python'),
-  inPython(debianKafkaPython, 'kafka-python'),
+  { name: 'kafkajs', install: async () => {}, write: oneByOne(writeWithKafkaJs) },
+  pythonWriter(kafkaPython, 'kafka-python'),
+  pythonWriter(debianKafkaPython, 'kafka-python'),
   {
     name: 'franz-go',
-    install: builtInGo,
+    install: buildGoWriter,
     write: oneByOne(async ({ bootstrap, topic }, attempt) =>
-      runProgram(await builtInGo(), [bootstrap, topic, ...wordsOf(attempt)]),
+      runProgram(await buildGoWriter(), [bootstrap, topic, ...argumentsOf(attempt)]),
     ),
   },
 ];

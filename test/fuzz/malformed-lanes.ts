@@ -18,7 +18,7 @@ const { Data, Lanes } = methods;
 export async function sendInLanes(port: number, random: SeededRandom, lanes: number) {
   const requests = validRequests(uuidToBytes((await prepare(port)).topics[0]!.topicId as Uuid));
   const transport = new GrpcTransport();
-  const tally = { answered: 0, failed: 0 };
+  const tally = { responded: 0, failed: 0 };
   for (let left = lanes; left > 0; left--) {
     const { method, message } = requests[left % requests.length]!;
     const bytes = random.chance(0.3)
@@ -52,23 +52,24 @@ function framed(message: Buffer): Buffer {
 }
 
 /** A truncated frame, or a fetch that waits, gets no response within this time. */
-const UNANSWERED_MS = 100;
+const RESPONSE_TIMEOUT_MS = 100;
 
 function send(transport: GrpcTransport, port: number, method: string, bytes: Buffer) {
-  return new Promise<'answered' | 'failed' | undefined>((resolve) => {
-    let heard = 0;
+  return new Promise<'responded' | 'failed' | undefined>((resolve) => {
+    let receivedBytes = 0;
     const call = openStream(transport, `127.0.0.1:${port}`, Lanes.Open, 'data', {
       message({ ticket }) {
         const socket = connect({ port, host: '127.0.0.1' });
         socket.on('error', () => {}); // only the end of the call matters
-        socket.setTimeout(UNANSWERED_MS, () => socket.destroy());
+        socket.setTimeout(RESPONSE_TIMEOUT_MS, () => socket.destroy());
         socket.on('data', (chunk: Buffer) => {
-          heard += chunk.length;
-          if (heard > LANE_PREFACE.length) socket.destroy();
+          receivedBytes += chunk.length;
+          if (receivedBytes > LANE_PREFACE.length) socket.destroy();
         });
         socket.write(Buffer.concat([Buffer.from(LANE_PREFACE), ticket, bytes]));
       },
-      closed: ({ kind }) => resolve(kind === 'failed' ? kind : heard > LANE_PREFACE.length ? 'answered' : undefined),
+      closed: ({ kind }) =>
+        resolve(kind === 'failed' ? kind : receivedBytes > LANE_PREFACE.length ? 'responded' : undefined),
     });
     call.send({ method });
   });

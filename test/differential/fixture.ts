@@ -2,25 +2,25 @@ import { Errors, type Timestamp, type TopicId, ZERO_UUID } from '@moldau/core';
 import type { ApiName } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
 import { until } from '../kit/until.ts';
+import { clearGroups, createOffsetsTopic, noGroup } from './group-fixtures.ts';
 import type { Peer } from './peer.ts';
-import type { MovedTopic, Stage } from './scenario.ts';
-import { clearGroups, createOffsetsTopic, noGroup } from './staged-groups.ts';
-import { createTransactionsTopic, noProducer } from './staged-transactions.ts';
+import type { Fixture, MovedTopic } from './scenario.ts';
+import { createTransactionsTopic, noProducer } from './transaction-fixtures.ts';
 
 /** The timestamp of the first record in every fixture. Each later record is one second newer. */
-export const STAGE_TIME = 1_700_000_000_000;
+export const FIXTURE_TIME = 1_700_000_000_000;
 
 const PARTITIONS = 3;
 const TIMEOUT_MS = 30_000;
 
-const asksAboutEpochs: readonly ApiName[] = [
+const epochApis: readonly ApiName[] = [
   'produce',
   'fetch',
   'listOffsets',
   'offsetForLeaderEpoch',
   'describeTopicPartitions',
 ];
-const asksAboutGroups: readonly ApiName[] = [
+const groupApis: readonly ApiName[] = [
   'findCoordinator',
   'describeGroups',
   'listGroups',
@@ -35,7 +35,7 @@ const asksAboutGroups: readonly ApiName[] = [
   'consumerGroupHeartbeat',
   'consumerGroupDescribe',
 ];
-const asksAboutTransactions: readonly ApiName[] = [
+const transactionApis: readonly ApiName[] = [
   'findCoordinator',
   'listTransactions',
   'describeTransactions',
@@ -44,13 +44,13 @@ const asksAboutTransactions: readonly ApiName[] = [
   'endTxn',
   'txnOffsetCommit',
 ];
-const nowhere: MovedTopic = { topic: '', topicId: 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId, epochs: [-1, -1, -1, -1] };
+const noMovedTopic: MovedTopic = { topic: '', topicId: 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId, epochs: [-1, -1, -1, -1] };
 
 /** Three batches: offsets 0 to 1, 2 to 4, and 5. */
-const stageBatches = [['a', 'b'], ['c', 'd', 'e'], ['f']];
+const fixtureBatches = [['a', 'b'], ['c', 'd', 'e'], ['f']];
 
 /** Returns one batch with a record for each value. The timestamps are one second apart. */
-export function batchOf(values: readonly string[], firstTime = STAGE_TIME): Buffer {
+export function batchOf(values: readonly string[], firstTime = FIXTURE_TIME): Buffer {
   const records = values.map((value, i) => ({
     timestamp: (firstTime + 1000 * i) as Timestamp,
     value: Buffer.from(value),
@@ -59,31 +59,31 @@ export function batchOf(values: readonly string[], firstTime = STAGE_TIME): Buff
 }
 
 /** Creates and fills the topics for one version of an API. `mayMove` allows the topic whose leader moves. */
-export async function setStage(peer: Peer, name: ApiName, version: number, mayMove: boolean): Promise<Stage> {
+export async function createFixture(peer: Peer, name: ApiName, version: number, mayMove: boolean): Promise<Fixture> {
   const topic = `${name}-${version}`;
-  if (asksAboutGroups.includes(name) || asksAboutTransactions.includes(name)) await createOffsetsTopic(peer);
-  if (asksAboutTransactions.includes(name)) await createTransactionsTopic(peer);
+  if (groupApis.includes(name) || transactionApis.includes(name)) await createOffsetsTopic(peer);
+  if (transactionApis.includes(name)) await createTransactionsTopic(peer);
   const topicId = await createTopic(peer, topic, Array(PARTITIONS).fill([1]));
   let written = 0;
-  for (const values of stageBatches) written = await write(peer, topicId, values, written);
-  const moved = mayMove && asksAboutEpochs.includes(name) ? await moveAndWrite(peer, `${topic}-moved`) : nowhere;
+  for (const values of fixtureBatches) written = await write(peer, topicId, values, written);
+  const moved = mayMove && epochApis.includes(name) ? await moveAndWrite(peer, `${topic}-moved`) : noMovedTopic;
   return { version, topic, topicId, moved, group: noGroup, producer: noProducer, last: undefined };
 }
 
-async function createTopic(peer: Peer, name: string, places: readonly (readonly number[])[]): Promise<TopicId> {
-  const assignments = places.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
+async function createTopic(peer: Peer, name: string, replicaLists: readonly (readonly number[])[]): Promise<TopicId> {
+  const assignments = replicaLists.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const configs = [{ name: 'retention.ms', value: '-1' }]; // the records have old timestamps
   const created = { name, numPartitions: -1, replicationFactor: -1, assignments, configs };
   await peer.request('createTopics', { topics: [created], timeoutMs: TIMEOUT_MS });
   const topicId = await until(`${peer.name} knows ${name}`, () => peer.topicId(name));
-  await until(`${peer.name} leads ${name}`, () => leads(peer, name, places.length));
+  await until(`${peer.name} leads ${name}`, () => leads(peer, name, replicaLists.length));
   return topicId;
 }
 
 async function write(peer: Peer, topicId: TopicId, values: readonly string[], written: number): Promise<number> {
-  const records = batchOf(values, STAGE_TIME + 1000 * written);
+  const records = batchOf(values, FIXTURE_TIME + 1000 * written);
   const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
-  await until(`${peer.name} takes records`, async () => {
+  await until(`${peer.name} accepts records`, async () => {
     const { responses } = await peer.request('produce', { acks: -1, timeoutMs: TIMEOUT_MS, topicData });
     return responses[0]!.partitionResponses[0]!.errorCode === Errors.NONE; // a new leader may not be ready yet
   });
@@ -95,10 +95,10 @@ async function moveAndWrite(peer: Peer, topic: string): Promise<MovedTopic> {
   const topicId = await createTopic(peer, topic, [[1, 2]]);
   const epochs = [await leaderEpoch(peer, topic, 1)];
   let written = 0;
-  for (const values of stageBatches) {
+  for (const values of fixtureBatches) {
     written = await write(peer, topicId, values, written);
-    await lead(peer, topic, [2, 1]);
-    epochs.push(await lead(peer, topic, [1, 2]));
+    await electLeader(peer, topic, [2, 1]);
+    epochs.push(await electLeader(peer, topic, [1, 2]));
   }
   await until(`the follower of ${peer.name} has all of ${topic}`, async () => {
     const partitions = [{ partitionIndex: 0, timestamp: -1 }];
@@ -112,7 +112,7 @@ async function moveAndWrite(peer: Peer, topic: string): Promise<MovedTopic> {
 }
 
 /** Elects the first of `replicas` as the leader. Resolves to the new leader epoch. */
-async function lead(peer: Peer, topic: string, replicas: readonly number[]): Promise<number> {
+async function electLeader(peer: Peer, topic: string, replicas: readonly number[]): Promise<number> {
   const partitions = [{ partitionIndex: 0, replicas }];
   await peer.request('alterPartitionReassignments', { timeoutMs: TIMEOUT_MS, topics: [{ name: topic, partitions }] });
   const topicPartitions = [{ topic, partitions: [0] }];
@@ -144,10 +144,10 @@ export async function changeBroker(peer: Peer): Promise<void> {
 }
 
 /** Waits until both brokers are ready after a restart. */
-export async function awaitLeaders(peer: Peer, { topic }: Stage): Promise<void> {
+export async function awaitLeaders(peer: Peer, { topic }: Fixture): Promise<void> {
   await until(`${peer.name} leads ${topic} again`, () => leads(peer, topic, PARTITIONS).catch(() => false));
-  const ask = () => peer.other!.request('metadata', { topics: [], allowAutoTopicCreation: false });
-  await until(`both brokers of ${peer.name} answer`, () => ask().catch(() => false));
+  const metadata = () => peer.other!.request('metadata', { topics: [], allowAutoTopicCreation: false });
+  await until(`both brokers of ${peer.name} respond`, () => metadata().catch(() => false));
 }
 
 /** Checks that every partition serves requests. Kafka reports a leader shortly before that leader is ready. */
@@ -158,9 +158,9 @@ async function leads(peer: Peer, name: string, count: number): Promise<boolean> 
 }
 
 /** Deletes all groups and topics, including those that the cases created and those that are still being created. */
-export async function clearStage(peer: Peer): Promise<void> {
+export async function clearFixture(peer: Peer): Promise<void> {
   await clearGroups(peer);
-  await until(`${peer.name} has forgotten its topics`, async () => {
+  await until(`${peer.name} has deleted its topics`, async () => {
     const { topics: all } = await peer.request('metadata', { topics: null, allowAutoTopicCreation: false });
     const topics = all.filter(({ isInternal }) => !isInternal).map(({ name }) => ({ name, topicId: ZERO_UUID }));
     if (topics.length > 0) await peer.request('deleteTopics', { topics, timeoutMs: TIMEOUT_MS });

@@ -2,7 +2,7 @@ import { Errors } from '@moldau/core';
 import type { NamedProducer } from '../kit/kafka-producer-id.ts';
 import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
-import type { Stage } from './scenario.ts';
+import type { Fixture } from './scenario.ts';
 
 /**
  * The state of a producer's transaction. An `open` one includes partition 0, and one `with offsets` includes the case's
@@ -16,7 +16,7 @@ export const transactionKinds = [
   'with offsets',
   'committed',
   'aborted',
-  'committed anew',
+  'committed by KIP-890',
   'fenced',
 ] as const;
 export type TransactionKind = (typeof transactionKinds)[number];
@@ -25,7 +25,7 @@ export const noProducer: NamedProducer = { transactionalId: '', producerId: -1, 
 
 const TIMEOUT_MS = 60_000;
 /** The newest versions before KIP-890, in which a producer adds its partitions explicitly. */
-const ANNOUNCING = { addPartitionsToTxn: 3, endTxn: 4 } as const;
+const BEFORE_KIP_890 = { addPartitionsToTxn: 3, endTxn: 4 } as const;
 const INIT_VERSION = 5;
 
 /** Creates the transaction state topic with one partition, so that the first broker coordinates all transactions. */
@@ -39,28 +39,37 @@ export async function createTransactionsTopic(peer: Peer): Promise<void> {
   });
 }
 
-export async function stageTransaction(
+export async function createTransaction(
   peer: Peer,
   kind: TransactionKind,
   transactionalId: string,
-  { topic, group }: Stage,
+  { topic, group }: Fixture,
 ): Promise<NamedProducer> {
   if (kind === 'unknown') return { transactionalId, producerId: 2_000_000, producerEpoch: 0 };
-  const producer = await succeed(peer, transactionalId);
-  if (kind === 'fenced') await succeed(peer, transactionalId);
+  const producer = await initProducer(peer, transactionalId);
+  if (kind === 'fenced') await initProducer(peer, transactionalId);
   if (kind === 'empty' || kind === 'fenced') return producer;
   if (kind === 'with offsets') await peer.request('addOffsetsToTxn', { ...producer, groupId: group.groupId || 'any' });
-  else await peer.request('addPartitionsToTxn', announcement(producer, topic, [0]), ANNOUNCING.addPartitionsToTxn);
+  else
+    await peer.request(
+      'addPartitionsToTxn',
+      addPartitionsRequest(producer, topic, [0]),
+      BEFORE_KIP_890.addPartitionsToTxn,
+    );
   await untilState(peer, transactionalId, 'Ongoing');
   if (kind === 'open' || kind === 'with offsets') return producer;
   const committed = kind !== 'aborted';
-  await peer.request('endTxn', { ...producer, committed }, kind === 'committed anew' ? undefined : ANNOUNCING.endTxn);
+  await peer.request(
+    'endTxn',
+    { ...producer, committed },
+    kind === 'committed by KIP-890' ? undefined : BEFORE_KIP_890.endTxn,
+  );
   await untilState(peer, transactionalId, committed ? 'CompleteCommit' : 'CompleteAbort');
   return producer;
 }
 
 /** Initializes a new producer with the transactional id, which aborts any open transaction of that id. */
-export function succeed(peer: Peer, transactionalId: string): Promise<NamedProducer> {
+export function initProducer(peer: Peer, transactionalId: string): Promise<NamedProducer> {
   return until(`${peer.name} has a producer named ${transactionalId}`, async () => {
     const request = { transactionalId, transactionTimeoutMs: TIMEOUT_MS };
     const { errorCode, producerId, producerEpoch } = await peer.request('initProducerId', request, INIT_VERSION);
@@ -68,7 +77,7 @@ export function succeed(peer: Peer, transactionalId: string): Promise<NamedProdu
   });
 }
 
-export function announcement(producer: NamedProducer, name: string, partitions: readonly number[]) {
+export function addPartitionsRequest(producer: NamedProducer, name: string, partitions: readonly number[]) {
   return {
     v3AndBelowTransactionalId: producer.transactionalId,
     v3AndBelowProducerId: producer.producerId,

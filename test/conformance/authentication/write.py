@@ -31,7 +31,7 @@ def with_librdkafka():
         time.sleep(0.25)
 
 
-class Refusals(logging.Handler):
+class ExitOnAuthenticationFailure(logging.Handler):
     """kafka-python only logs a failed authentication, and retries until its timeout. This handler exits instead."""
 
     def emit(self, record):
@@ -42,7 +42,7 @@ class Refusals(logging.Handler):
 def with_kafka_python():
     from kafka import KafkaProducer
 
-    logging.getLogger('kafka').addHandler(Refusals(logging.WARNING))
+    logging.getLogger('kafka').addHandler(ExitOnAuthenticationFailure(logging.WARNING))
     producer = KafkaProducer(
         bootstrap_servers=bootstrap.split(','),
         security_protocol='SASL_PLAINTEXT',

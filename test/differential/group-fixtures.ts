@@ -3,10 +3,10 @@ import { Errors, type TopicId, ZERO_UUID } from '@moldau/core';
 import { writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
 import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
-import type { Stage } from './scenario.ts';
+import type { Fixture } from './scenario.ts';
 
 /** The group of a case, and the member that sends the request. */
-export interface StagedGroup {
+export interface GroupFixture {
   readonly groupId: string;
   readonly memberId: string;
   /** The generation of a classic group, or the member epoch. */
@@ -18,18 +18,26 @@ export interface StagedGroup {
  * `consumer` (KIP-848) member. A `shared` group has two KIP-848 members. With `topic deleted` and `topic recreated`,
  * the group has also committed an offset for a second topic, which was then deleted or recreated.
  */
-export type GroupKind = 'unknown' | 'offsets' | 'bereft' | 'renewed' | 'classic' | 'static' | 'consumer' | 'shared';
+export type GroupKind =
+  | 'unknown'
+  | 'offsets'
+  | 'topic deleted'
+  | 'topic recreated'
+  | 'classic'
+  | 'static'
+  | 'consumer'
+  | 'shared';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
 /** The offset that a group has committed for partition 0. The other partitions have none. */
-export const STAGED_OFFSET = { committedOffset: 2, committedLeaderEpoch: 0, committedMetadata: 'staged' } as const;
+export const COMMITTED_OFFSET = { committedOffset: 2, committedLeaderEpoch: 0, committedMetadata: 'staged' } as const;
 export const INSTANCE = 'instance';
 
 const SESSION_MS = 60_000;
 const LEAVING = -1;
 const PARTITIONS = [0, 1, 2];
 
-export const noGroup: StagedGroup = { groupId: '', memberId: '', epoch: -1 };
+export const noGroup: GroupFixture = { groupId: '', memberId: '', epoch: -1 };
 
 /** Creates the offsets topic with one partition, so that the first broker coordinates all groups. */
 export async function createOffsetsTopic(peer: Peer): Promise<void> {
@@ -43,50 +51,60 @@ export async function createOffsetsTopic(peer: Peer): Promise<void> {
   });
 }
 
-export async function stageGroup(peer: Peer, kind: GroupKind, groupId: string, stage: Stage): Promise<StagedGroup> {
+export async function createGroup(
+  peer: Peer,
+  kind: GroupKind,
+  groupId: string,
+  fixture: Fixture,
+): Promise<GroupFixture> {
   if (kind === 'unknown') return { ...noGroup, groupId };
-  await commitStaged(peer, groupId, stage);
+  await commitOffset(peer, groupId, fixture);
   switch (kind) {
     case 'offsets':
       return { ...noGroup, groupId };
-    case 'bereft':
-    case 'renewed':
-      return bereave(peer, groupId, stage, kind);
+    case 'topic deleted':
+    case 'topic recreated':
+      return deleteCommittedTopic(peer, groupId, fixture, kind);
     case 'consumer':
-      return consumerMember(peer, groupId, stage);
+      return consumerMember(peer, groupId, fixture);
     case 'shared':
-      return oneOfTwo(peer, groupId, stage);
+      return oneOfTwo(peer, groupId, fixture);
     default:
-      return classicMember(peer, groupId, stage, kind);
+      return classicMember(peer, groupId, fixture, kind);
   }
 }
 
-export const lostTopic = ({ topic }: Stage): string => `${topic}-lost`;
+export const deletedTopic = ({ topic }: Fixture): string => `${topic}-lost`;
 
-async function bereave(peer: Peer, groupId: string, stage: Stage, kind: GroupKind): Promise<StagedGroup> {
-  const name = lostTopic(stage);
+async function deleteCommittedTopic(
+  peer: Peer,
+  groupId: string,
+  fixture: Fixture,
+  kind: GroupKind,
+): Promise<GroupFixture> {
+  const name = deletedTopic(fixture);
   const create = async () => {
     const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
     await peer.request('createTopics', { topics: [topic], timeoutMs: SESSION_MS });
     return await until(`${peer.name} knows ${name}`, () => peer.topicId(name));
   };
   const topicId = await create();
-  await commitStaged(peer, groupId, { ...stage, topic: name, topicId });
+  await commitOffset(peer, groupId, { ...fixture, topic: name, topicId });
   await peer.request('deleteTopics', { topics: [{ name, topicId: ZERO_UUID }], timeoutMs: SESSION_MS });
-  await until(`${peer.name} has forgotten ${name}`, async () => (await peer.topicId(name)) === undefined);
-  if (kind === 'renewed') await create();
+  await until(`${peer.name} has deleted ${name}`, async () => (await peer.topicId(name)) === undefined);
+  if (kind === 'topic recreated') await create();
   return { ...noGroup, groupId };
 }
 
-async function commitStaged(peer: Peer, groupId: string, { topic, topicId }: Stage): Promise<void> {
-  const partitions = [{ partitionIndex: 0, ...STAGED_OFFSET }];
+async function commitOffset(peer: Peer, groupId: string, { topic, topicId }: Fixture): Promise<void> {
+  const partitions = [{ partitionIndex: 0, ...COMMITTED_OFFSET }];
   const commit = { groupId, memberId: '', topics: [{ name: topic, topicId, partitions }] };
   const { topics } = await peer.request('offsetCommit', commit);
   expectNone(peer, 'commit', topics[0]!.partitions[0]!.errorCode);
 }
 
 /** Creates a stable group in generation 1, and returns its only member. */
-async function classicMember(peer: Peer, groupId: string, { topic }: Stage, kind: GroupKind): Promise<StagedGroup> {
+async function classicMember(peer: Peer, groupId: string, { topic }: Fixture, kind: GroupKind): Promise<GroupFixture> {
   const groupInstanceId = kind === 'static' ? INSTANCE : null;
   const protocols = [{ name: 'range', metadata: writeSubscription({ topics: [topic] }, 3) }];
   const member = { groupId, groupInstanceId, protocolType: 'consumer', protocols };
@@ -114,31 +132,31 @@ async function classicMember(peer: Peer, groupId: string, { topic }: Stage, kind
  * Returns a member that owns all partitions. An earlier member raises the epoch, so that the adjacent epochs have no
  * special meaning.
  */
-async function consumerMember(peer: Peer, groupId: string, stage: Stage): Promise<StagedGroup> {
-  const { memberId } = await consumerInTime(peer, groupId, stage);
+async function consumerMember(peer: Peer, groupId: string, fixture: Fixture): Promise<GroupFixture> {
+  const { memberId } = await joinAndAwaitAssignment(peer, groupId, fixture);
   await peer.request('consumerGroupHeartbeat', { groupId, memberId, memberEpoch: LEAVING });
-  return consumerInTime(peer, groupId, stage);
+  return joinAndAwaitAssignment(peer, groupId, fixture);
 }
 
-async function consumerInTime(peer: Peer, groupId: string, stage: Stage): Promise<StagedGroup> {
-  const member = new StagedMember(peer, groupId, stage.topic);
-  await until(`${groupId} of ${peer.name} has its partitions`, () => member.beat(PARTITIONS.length));
+async function joinAndAwaitAssignment(peer: Peer, groupId: string, fixture: Fixture): Promise<GroupFixture> {
+  const member = new ConsumerMember(peer, groupId, fixture.topic);
+  await until(`${groupId} of ${peer.name} has its partitions`, () => member.heartbeat(PARTITIONS.length));
   return member;
 }
 
 /** Creates two members that share the partitions, and returns the first. */
-async function oneOfTwo(peer: Peer, groupId: string, { topic }: Stage): Promise<StagedGroup> {
-  const [one, other] = [0, 1].map(() => new StagedMember(peer, groupId, topic)) as [StagedMember, StagedMember];
-  await until(`${groupId} of ${peer.name} has its partitions`, () => one.beat(PARTITIONS.length));
+async function oneOfTwo(peer: Peer, groupId: string, { topic }: Fixture): Promise<GroupFixture> {
+  const [one, other] = [0, 1].map(() => new ConsumerMember(peer, groupId, topic)) as [ConsumerMember, ConsumerMember];
+  await until(`${groupId} of ${peer.name} has its partitions`, () => one.heartbeat(PARTITIONS.length));
   await until(`${groupId} of ${peer.name} is shared`, async () => {
-    const hasSome = await other.beat(1);
-    return (await one.beat(PARTITIONS.length - 1)) && hasSome;
+    const hasSome = await other.heartbeat(1);
+    return (await one.heartbeat(PARTITIONS.length - 1)) && hasSome;
   });
   return one;
 }
 
 /** A member that uses the consumer protocol (KIP-848). */
-class StagedMember implements StagedGroup {
+class ConsumerMember implements GroupFixture {
   readonly groupId: string;
   readonly memberId = randomUUID();
   epoch = 0;
@@ -153,18 +171,18 @@ class StagedMember implements StagedGroup {
   }
 
   /** Sends a heartbeat and accepts the assignment. Resolves to true if the member owns `wanted` partitions. */
-  async beat(wanted: number): Promise<boolean> {
+  async heartbeat(wanted: number): Promise<boolean> {
     const joining = { rebalanceTimeoutMs: SESSION_MS, subscribedTopicNames: [this.#topic] };
-    const answer = await this.#peer.request('consumerGroupHeartbeat', {
+    const response = await this.#peer.request('consumerGroupHeartbeat', {
       groupId: this.groupId,
       memberId: this.memberId,
       memberEpoch: this.epoch,
       topicPartitions: this.#owned.map(({ topicId, partitions }) => ({ topicId, partitions: [...partitions] })),
       ...(this.epoch === 0 && joining),
     });
-    expectNone(this.#peer, 'heartbeat', answer.errorCode);
-    this.epoch = answer.memberEpoch;
-    this.#owned = answer.assignment?.topicPartitions ?? this.#owned;
+    expectNone(this.#peer, 'heartbeat', response.errorCode);
+    this.epoch = response.memberEpoch;
+    this.#owned = response.assignment?.topicPartitions ?? this.#owned;
     return (this.#owned[0]?.partitions.length ?? 0) === wanted;
   }
 }
@@ -190,5 +208,5 @@ export async function clearGroups(peer: Peer): Promise<void> {
 }
 
 function expectNone(peer: Peer, what: string, errorCode: number): void {
-  if (errorCode !== Errors.NONE) throw new Error(`${peer.name}, ${what} for a staged group: error ${errorCode}`);
+  if (errorCode !== Errors.NONE) throw new Error(`${peer.name}, ${what} while creating a group: error ${errorCode}`);
 }

@@ -3,8 +3,8 @@ import { runProgram } from '../kit/run-program.ts';
 import type { ScratchCluster } from '../kit/scratch-cluster.ts';
 import type { AdapterSession } from './adapter-session.ts';
 import { java, javaOptions, startJava } from './clients/java.ts';
+import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { GroupMember, memberPrograms } from './members/group-member.ts';
-import type { Stage, Trial } from './trial.ts';
 
 /** One run of an Apache Kafka command-line tool, and its expected output. */
 export interface ToolRun {
@@ -30,17 +30,21 @@ export interface ToolRun {
 }
 
 /** Returns a test that runs the tools in order. */
-export function toolTrial(name: string, runs: readonly ToolRun[], prepare: (stage: Stage) => Promise<void>): Trial {
+export function toolTest(
+  name: string,
+  runs: readonly ToolRun[],
+  prepare: (context: TestContext) => Promise<void>,
+): ConformanceTest {
   return {
     name,
     install: () => java.install(),
-    async begin(stage) {
+    async begin(context) {
       const session = await startJava();
-      await prepare(stage);
+      await prepare(context);
       const steps = runs.map((run) => ({
         scenario: run.command,
         apis: run.api === undefined ? [] : [run.api],
-        run: () => besideMember(run, stage.cluster, () => runTool(session, run, stage.cluster)),
+        run: () => besideMember(run, context.cluster, () => runTool(session, run, context.cluster)),
       }));
       return { steps, end: () => session.close() };
     },
@@ -70,7 +74,7 @@ async function besideMember(
   const joined = Promise.withResolvers<void>();
   const member = new GroupMember('kafkajs', command, [bootstrap, beside.group, beside.topic], ({ type }) => {
     if (type === 'assigned') joined.resolve();
-    if (type === 'gone') joined.reject(new Error(`its member ended: ${member.complaint}`));
+    if (type === 'gone') joined.reject(new Error(`the group member exited: ${member.errorOutput}`));
   });
   await joined.promise;
   await work().finally(() => member.leave());

@@ -5,22 +5,22 @@ import type { SeededRandom } from '@moldau/simulator';
 import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { damage } from './mutations.ts';
 
-const TOPIC = 'sealed-nonsense';
-const LAST = 'an honest record behind them all';
+const TOPIC = 'invalid-records';
+const LAST = 'the last, valid record';
 const codecs: readonly Compression[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 /** The allowed errors for invalid records. A retriable error would make a producer resend them forever. */
-const refusals: readonly number[] = [Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP, Errors.MESSAGE_TOO_LARGE];
+const allowedErrors: readonly number[] = [Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP, Errors.MESSAGE_TOO_LARGE];
 
-export interface Sealed {
+export interface BatchCounts {
   readonly acknowledged: number;
-  readonly refused: number;
+  readonly rejected: number;
 }
 
 /**
  * Sends batches whose records were corrupted before the checksum was computed, as a buggy client would. A consumer must
  * be able to read past every batch that is acknowledged.
  */
-export async function sendSealedNonsense(port: number, random: SeededRandom, batches: number): Promise<Sealed> {
+export async function sendInvalidRecords(port: number, random: SeededRandom, batches: number): Promise<BatchCounts> {
   const conversation = await KafkaConversation.open(port);
   const topics = [{ name: TOPIC, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
   const created = await conversation.request('createTopics', { topics });
@@ -32,27 +32,28 @@ export async function sendSealedNonsense(port: number, random: SeededRandom, bat
   };
   let acknowledged = 0;
   for (let left = batches; left > 0; left--) {
-    const error = await produce(nonsense(random));
+    const error = await produce(invalidBatch(random));
     if (error === Errors.NONE) acknowledged++;
-    else if (!refusals.includes(error)) throw new Error(`nonsense was answered with ${errorInfo(error).name}`);
+    else if (!allowedErrors.includes(error))
+      throw new Error(`a batch with invalid records failed with the unexpected error ${errorInfo(error).name}`);
   }
   const value = Buffer.from(LAST);
   await produce(encodeBatch({ records: [{ timestamp: Date.now() as Timestamp, value }] }));
   conversation.close();
   await readToTheLast(port);
-  return { acknowledged, refused: batches - acknowledged };
+  return { acknowledged, rejected: batches - acknowledged };
 }
 
 async function readToTheLast(port: number): Promise<void> {
   await using client = await connect({ bootstrap: `127.0.0.1:${port}` });
   const consumer = client.consumer({ topics: [TOPIC], from: 'beginning', signal: AbortSignal.timeout(30_000) });
   for await (const { value } of consumer) if (String(value) === LAST) return;
-  throw new Error('a reader does not get to the end');
+  throw new Error('the consumer did not reach the last record');
 }
 
 /** Returns a batch with corrupted records, a random codec and a valid checksum. */
-function nonsense(random: SeededRandom): Buffer {
-  const sound = encodeBatch({
+function invalidBatch(random: SeededRandom): Buffer {
+  const valid = encodeBatch({
     records: Array.from({ length: 1 + random.integer(5) }, () => ({
       timestamp: (Date.now() - random.integer(1000)) as Timestamp,
       key: random.chance(0.5) ? Buffer.alloc(random.integer(20), 'k') : null,
@@ -60,8 +61,8 @@ function nonsense(random: SeededRandom): Buffer {
       headers: random.chance(0.3) ? [['header', Buffer.from('content')]] : [],
     })),
   });
-  const records = damage(random, sound.subarray(HEADER_BYTES), sound);
-  const batch = Buffer.concat([sound.subarray(0, HEADER_BYTES), records]);
+  const records = damage(random, valid.subarray(HEADER_BYTES), valid);
+  const batch = Buffer.concat([valid.subarray(0, HEADER_BYTES), records]);
   batch.writeInt32BE(batch.length - 12, 8);
   sealBatch(batch, 0);
   const codec = codecs[random.integer(codecs.length)]!;

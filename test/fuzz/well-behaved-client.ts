@@ -6,7 +6,7 @@ const TOPIC = 'of-the-honest-client';
 const RECORDS = 10;
 
 /** Repeatedly produces, consumes and compares records, until it is stopped or finds an error. */
-export class HonestClient {
+export class WellBehavedClient {
   readonly #conversation: KafkaConversation;
   readonly #topicId: TopicId;
   #records = 0;
@@ -19,12 +19,12 @@ export class HonestClient {
     this.#work = this.#run().catch((error: Error) => error.message);
   }
 
-  static async start(port: number): Promise<HonestClient> {
+  static async start(port: number): Promise<WellBehavedClient> {
     const conversation = await KafkaConversation.open(port);
     const topics = [{ name: TOPIC, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
     const created = await conversation.request('createTopics', { topics });
     expectNone(created.topics[0]!.errorCode);
-    return new HonestClient(conversation, created.topics[0]!.topicId as TopicId);
+    return new WellBehavedClient(conversation, created.topics[0]!.topicId as TopicId);
   }
 
   /** The number of records that were consumed exactly as they were produced. */
@@ -39,9 +39,9 @@ export class HonestClient {
   /** Stops the client. Resolves to its error message, if there was an error. */
   async stop(): Promise<string | undefined> {
     this.#isStopping = true;
-    const harm = await this.#work;
+    const failure = await this.#work;
     this.#conversation.close();
-    return harm;
+    return failure;
   }
 
   async #run(): Promise<undefined> {
@@ -67,8 +67,8 @@ export class HonestClient {
   async #consume(): Promise<string[]> {
     const partitions = [{ partition: 0, fetchOffset: this.#records as Offset, partitionMaxBytes: 1_000_000 }];
     const topics = [{ topicId: this.#topicId, partitions }];
-    const asked = { maxWaitMs: 30_000, minBytes: 1, topics, forgottenTopicsData: [] };
-    const { errorCode, responses } = await this.#conversation.request('fetch', asked);
+    const request = { maxWaitMs: 30_000, minBytes: 1, topics, forgottenTopicsData: [] };
+    const { errorCode, responses } = await this.#conversation.request('fetch', request);
     expectNone(errorCode);
     const partition = responses[0]!.partitions[0]!;
     expectNone(partition.errorCode);
@@ -77,5 +77,5 @@ export class HonestClient {
 }
 
 function expectNone(errorCode: number): void {
-  if (errorCode !== Errors.NONE) throw new Error(`an honest request failed: ${errorInfo(errorCode).name}`);
+  if (errorCode !== Errors.NONE) throw new Error(`a valid request failed: ${errorInfo(errorCode).name}`);
 }

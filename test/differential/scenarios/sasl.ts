@@ -22,7 +22,7 @@ const tokens = [
 
 const named = (text: string) => (text.length > 100 ? `${text.length} letters` : JSON.stringify(text));
 
-export const loginScenarios = [
+export const saslScenarios = [
   scenario(
     'saslHandshake',
     Object.fromEntries(mechanisms.map((mechanism) => [named(mechanism), () => ({ mechanism })])),

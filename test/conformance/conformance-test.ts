@@ -1,18 +1,18 @@
 import type { ScratchCluster } from '../kit/scratch-cluster.ts';
-import type { Witness } from './witness.ts';
+import type { ReferenceClient } from './reference-client.ts';
 
 /** The cluster and the reference client that all tests share. */
-export interface Stage {
+export interface TestContext {
   readonly cluster: ScratchCluster;
-  readonly witness: Witness;
+  readonly reference: ReferenceClient;
 }
 
 /** The test of one third-party client or tool. `--client` selects it by name. */
-export interface Trial {
+export interface ConformanceTest {
   readonly name: string;
   /** Installs the software if it is missing, and resolves to its version. Throws if the installation fails. */
   install(): Promise<string>;
-  begin(stage: Stage): Promise<Steps>;
+  begin(context: TestContext): Promise<Steps>;
 }
 
 export interface Steps {
@@ -30,4 +30,4 @@ export interface Step {
 }
 
 /** Thrown by a step that the client does not support. The step is reported as skipped. */
-export class Unsayable extends Error {}
+export class Unsupported extends Error {}

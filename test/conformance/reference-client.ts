@@ -1,12 +1,12 @@
 import { type Cluster, connect, type Producer, type RecordMetadata } from '@moldau/client';
-import { type Codec, codecs, type ReadRecord, type SentRecord } from './foreign-client.ts';
 import { PARTITIONS, sampleRecords } from './sample-records.ts';
 import { sdkSecurity } from './secured.ts';
+import { type Codec, codecs, type ReadRecord, type SentRecord } from './third-party-client.ts';
 
 /**
  * Moldau's SDK, which uses gRPC. It verifies what third-party clients did, and produces the records that they consume.
  */
-export class Witness {
+export class ReferenceClient {
   readonly #cluster: Cluster;
   #spreading: Producer | undefined;
   /** The records in each of the topics that `written` names. */
@@ -16,10 +16,10 @@ export class Witness {
     this.#cluster = cluster;
   }
 
-  static async connect(bootstrap: string): Promise<Witness> {
-    const witness = new Witness(await connect({ bootstrap, ...sdkSecurity() }));
-    await Promise.all(codecs.map((codec) => witness.#writeAll(codec)));
-    return witness;
+  static async connect(bootstrap: string): Promise<ReferenceClient> {
+    const reference = new ReferenceClient(await connect({ bootstrap, ...sdkSecurity() }));
+    await Promise.all(codecs.map((codec) => reference.#writeAll(codec)));
+    return reference;
   }
 
   /** Returns the topic to which this client has produced `records` with the codec. */
@@ -78,7 +78,7 @@ export class Witness {
     const records: ReadRecord[] = [];
     while (records.length < count) {
       const more = await consumer.poll({ timeoutMs: 10_000 });
-      if (more.length === 0) throw new Error(`only ${records.length} of ${count} records are there`);
+      if (more.length === 0) throw new Error(`only ${records.length} of ${count} records were consumed`);
       records.push(...more);
     }
     return records;
@@ -86,10 +86,10 @@ export class Witness {
 
   /** Produces a record in a transaction, and aborts the transaction. */
   async abort(topic: string): Promise<void> {
-    const producer = this.#cluster.producer({ transactionalId: `witness of ${topic}` });
-    const outcome = new Error('aborted as it should be');
+    const producer = this.#cluster.producer({ transactionalId: `reference client of ${topic}` });
+    const outcome = new Error('intentional abort');
     const write = producer.transaction(async (tx) => {
-      await tx.send({ topic, value: 'nobody sees this' });
+      await tx.send({ topic, value: 'aborted' });
       throw outcome;
     });
     await write.catch((error) => {

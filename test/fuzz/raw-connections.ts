@@ -2,28 +2,28 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { until, within } from '../kit/until.ts';
-import type { Answer, WatchedNode } from './watched-node.ts';
+import type { Measurement, WatchedNode } from './watched-node.ts';
 
 const MiB = 1024 * 1024;
 const REST_MS = 1000;
 const LANE_AND_NOISE = Buffer.concat([Buffer.from('MLD1'), Buffer.alloc(100_000, 0xa5)]);
 
 /** Clients of the wrong protocol, and how the node's log must describe each. */
-const callers: readonly (readonly [name: string, looksLike: string, call: (port: number) => Socket])[] = [
-  ['an HTTP request', 'an HTTP request', (port) => saying(port, 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n')],
+const clients: readonly (readonly [name: string, looksLike: string, call: (port: number) => Socket])[] = [
+  ['an HTTP request', 'an HTTP request', (port) => connectAndSend(port, 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n')],
   ['a TLS hello', 'a TLS hello', (port) => connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false })],
-  ['an SSH client', 'a frame of impossible size', (port) => saying(port, 'SSH-2.0-OpenSSH_9.2\r\n')],
-  ['noise', 'a frame of impossible size', (port) => saying(port, Buffer.alloc(100_000, 0xa5))],
-  ['a lane with a made-up ticket', 'a lane with a ticket', (port) => saying(port, LANE_AND_NOISE)],
-  ['the same at the peer port', 'a lane with a ticket', (port) => saying(port + 1, LANE_AND_NOISE)],
+  ['an SSH client', 'a frame of impossible size', (port) => connectAndSend(port, 'SSH-2.0-OpenSSH_9.2\r\n')],
+  ['noise', 'a frame of impossible size', (port) => connectAndSend(port, Buffer.alloc(100_000, 0xa5))],
+  ['a lane with a made-up ticket', 'a lane with a ticket', (port) => connectAndSend(port, LANE_AND_NOISE)],
+  ['the same at the peer port', 'a lane with a ticket', (port) => connectAndSend(port + 1, LANE_AND_NOISE)],
 ];
 
 /**
  * Checks that the node disconnects each client, and logs one line that identifies the protocol. Returns the failures.
  */
-export async function callAsStrangers(node: WatchedNode): Promise<string[]> {
+export async function connectWithWrongProtocols(node: WatchedNode): Promise<string[]> {
   const faults: string[] = [];
-  for (const [name, looksLike, call] of callers) {
+  for (const [name, looksLike, call] of clients) {
     const before = node.log.length;
     const from = await closed(call(node.port));
     const lines = () =>
@@ -44,7 +44,7 @@ export async function announceLargeFrames(node: WatchedNode, connections = 100, 
   const start = Buffer.alloc(64 * 1024);
   start.writeInt32BE(claimed);
   const before = await atRest(node);
-  const sockets = Array.from({ length: connections }, () => saying(node.port, start));
+  const sockets = Array.from({ length: connections }, () => connectAndSend(node.port, start));
   await until('the frames have begun to arrive', async () => {
     const { received } = await node.measure('collect');
     return received.filter((bytes) => bytes === start.length).length === connections;
@@ -55,41 +55,44 @@ export async function announceLargeFrames(node: WatchedNode, connections = 100, 
 }
 
 /** Waits until the heap is stable. Memory that earlier requests release later would hide new growth. */
-async function atRest(node: WatchedNode): Promise<Answer> {
-  let former = await node.measure('collect');
-  return await until('memory is at rest', async () => {
+async function atRest(node: WatchedNode): Promise<Measurement> {
+  let latest = await node.measure('collect');
+  return await until('the heap is stable', async () => {
     await sleep(REST_MS);
-    const before = former;
-    former = await node.measure('collect');
-    return Math.abs(former.heapBytes - before.heapBytes) < MiB && former;
+    const before = latest;
+    latest = await node.measure('collect');
+    return Math.abs(latest.heapBytes - before.heapBytes) < MiB && latest;
   });
 }
 
 /** Sends many small requests in one write. Other clients must not have to wait until the node has handled them all. */
 export async function sendAtOnce(node: WatchedNode, request: Buffer, times: number): Promise<void> {
-  const socket = saying(node.port, Buffer.concat(Array.from({ length: times }, () => request)));
+  const socket = connectAndSend(node.port, Buffer.concat(Array.from({ length: times }, () => request)));
   let received = 0;
-  let answer = 0;
-  const answered = new Promise<void>((resolve, reject) => {
-    socket.once('close', () => reject(new Error('a sound request was refused')));
+  let responseBytes = 0;
+  const allResponses = new Promise<void>((resolve, reject) => {
+    socket.once('close', () => reject(new Error('the node closed the connection after a valid request')));
     socket.on('data', (chunk: Buffer) => {
-      if (answer === 0) answer = 4 + chunk.readInt32BE(0);
+      if (responseBytes === 0) responseBytes = 4 + chunk.readInt32BE(0);
       received += chunk.length;
-      if (received >= answer * times) resolve();
+      if (received >= responseBytes * times) resolve();
     });
   });
-  await within(`${times} answers`, answered);
+  await within(`${times} responses`, allResponses);
   socket.destroy();
 }
 
 /** Sends a request, and waits until the node responds or closes the connection. */
 export async function exchange(port: number, request: Buffer): Promise<void> {
-  const socket = saying(port, request);
-  await within('an answer or the end', new Promise((resolve) => socket.once('data', resolve).once('close', resolve)));
+  const socket = connectAndSend(port, request);
+  await within(
+    'a response or the end of the connection',
+    new Promise((resolve) => socket.once('data', resolve).once('close', resolve)),
+  );
   socket.destroy();
 }
 
-function saying(port: number, what: string | Buffer): Socket {
+function connectAndSend(port: number, what: string | Buffer): Socket {
   const socket = connect({ port, host: '127.0.0.1' });
   socket.on('error', () => {}); // only the close event matters
   socket.write(what);
