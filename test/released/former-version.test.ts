@@ -132,7 +132,7 @@ test.skipIf(!hasFormerVersion)(
 
     await close(2);
     await close(1);
-    await until('it is refused', () => nodes.some(({ said }) => said.includes('did not authenticate with TLS')));
+    await until('it is refused', () => nodes.some(({ said }) => said.includes('does not prove itself by TLS')));
     await close(3);
     await write('after');
     const consumer = client.consumer({ topics, from: 'beginning' });

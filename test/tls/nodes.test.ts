@@ -58,7 +58,7 @@ test('W13: a node without a certificate cannot join, vote or replicate', async (
   const presenting = (sslKeystoreLocation: string | null) =>
     clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file, sslKeystoreLocation }));
   const foreign = makeAuthority(join(nodes.directory, 'foreign')).issue({ name: 'node-3' });
-  expect([...(await callOutcomes(nodes))]).toEqual([expect.stringContaining('did not authenticate with TLS')]);
+  expect([...(await callOutcomes(nodes))]).toEqual([expect.stringContaining('does not prove itself by TLS')]);
   expect([...(await callOutcomes(nodes, presenting(null)))]).toEqual(['unreachable']);
   expect([...(await callOutcomes(nodes, presenting(foreign.keystore)))]).toEqual(['unreachable']);
   const alice = presenting(nodes.authority.issue({ name: 'alice' }).keystore);
@@ -68,7 +68,7 @@ test('W13: a node without a certificate cannot join, vote or replicate', async (
   await nodes.logged('peer 127.0.0.1 presented a certificate that is not trusted');
 
   const third = await nodes.start(3, {});
-  await nodes.logged('rejects this node: peer 127.0.0.1 did not authenticate');
+  await nodes.logged('rejects this node: peer 127.0.0.1 does not prove itself');
   await nodes.kill(2); // Node 1 now needs the vote of node 3 for a majority.
   await expect.poll(() => nodes.servers.get(1)!.node.quorum.status().leader, { timeout: 30_000 }).toBeLessThan(0);
   expect([third.isReady, third.node.quorum.status().leader, third.node.loader.image.brokers.size]).toEqual([

@@ -58,7 +58,9 @@ export class PeerAuthenticator {
     const first = await peek(accepted);
     if (!(tls ? isTlsHello(first) : isSaslPreface(first))) {
       if (this.isMigrating) return accepted;
-      const reason = `did not authenticate with ${tls ? 'TLS' : 'SASL'}, which the peer port requires`;
+      // The TLS wording is released, and test/released matches it.
+      const failure = tls ? 'does not prove itself by TLS' : 'did not authenticate with SASL';
+      const reason = `${failure}, which the peer port requires`;
       throw new ConnectionRejected(this.#options.isAlone ? `${reason}; ${ALONE}` : reason, accepted);
     }
     const socket = (await tls?.accept(accepted)) ?? accepted;
