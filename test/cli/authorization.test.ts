@@ -61,8 +61,8 @@ beforeAll(async () => {
   ]);
   await using producer = root.producer();
   await producer.send({ topic: 'web', value: 'hello' });
-  const login = `sasl.jaas.config=${PLAIN} username="reader" password="${PASSWORD}";`;
-  writeFileSync(join(directory, 'reader'), `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n${login}\n`, {
+  const jaas = `sasl.jaas.config=${PLAIN} username="reader" password="${PASSWORD}";`;
+  writeFileSync(join(directory, 'reader'), `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n${jaas}\n`, {
     mode: 0o600,
   });
 });

@@ -251,11 +251,11 @@ test('a user that an init script adds to a secured cluster authenticates with ex
     ...['--add-config', `SCRAM-SHA-256=[password=other],SCRAM-SHA-512=[password=${password}]`],
   ];
   expect(await runInProcess(words, '', '', translate)).toMatchObject({ code: 0, stderr: '' });
-  const login = {
+  const credentials = {
     securityProtocol: 'SASL_PLAINTEXT',
     saslMechanism: 'SCRAM-SHA-512',
     username: 'ana',
     password,
   } as const;
-  await eventually(async () => (await (await secured.client(login)).admin.metadata()).brokers).toHaveLength(1);
+  await eventually(async () => (await (await secured.client(credentials)).admin.metadata()).brokers).toHaveLength(1);
 });

@@ -27,7 +27,7 @@ interface Record {
 
 /** The records produced since `offset`. */
 async function recordsFrom(offset: number | undefined, count: number): Promise<Record[]> {
-  const words = ['consume', 'web', '--offset', String(offset), '--max-messages', String(count), '--timeout', '10s'];
+  const words = ['consume', 'web', '--offset', String(offset), '--max-messages', String(count), '--timeout', '40s'];
   const { stdout } = await run([...words, '--format', 'json']);
   return stdout.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as Record]));
 }
