@@ -5,20 +5,22 @@ import { cpus, loadavg, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { percentile } from './statistics.ts';
 
-/** What the machine can do by itself, so that figures of different days and machines can be told apart. */
+/** The raw speed of the machine, which makes results from different days and machines comparable. */
 export interface Calibration {
   readonly loopbackGBps: number;
   readonly copyGBps: number;
   readonly writeGBps: number;
-  /** Processor time of appending to a file: in memory that lay free, and in memory that was just in use (page-cache.ts). */
+  /** CPU time of appending to a file, in free memory and in recently used memory (see page-cache.ts). */
   readonly appendFreeSecondsPerGB: number;
   readonly appendTouchedSecondsPerGB: number;
-  /** Of 4 KiB each. Below 0.03 ms the disk is unlikely to be asked: then fsync figures show the cost of software only. */
+  /**
+   * For 4 KiB writes. Below 0.03 ms the flush probably does not reach a disk, and fsync results measure only software.
+   */
   readonly fdatasyncP50Ms: number;
   readonly fdatasyncP99Ms: number;
-  /** Processor time that other guests of the host took meanwhile. */
+  /** CPU time that other virtual machines on the host took during the calibration. */
   readonly stealPercent: number;
-  /** Of the last minute before; above 0.2 somebody else is at work, and wall-clock figures say little. */
+  /** The one-minute load average before the calibration. Above 0.2, wall-clock results are unreliable. */
   readonly load: number;
 }
 
@@ -57,18 +59,18 @@ export async function calibrate(): Promise<Calibration> {
   };
 }
 
-/** The function tells the percentage of processor time that other guests of the host have taken since. */
+/** Returns a function that gives the percentage of CPU time stolen by other virtual machines since this call. */
 export function watchSteal(): () => number {
-  const before = processorTimes();
+  const before = cpuTimes();
   return () => {
-    const after = processorTimes();
+    const after = cpuTimes();
     return (100 * (after.steal - before.steal)) / (after.total - before.total);
   };
 }
 
-/** One stream of TCP. */
+/** The throughput of one TCP stream in GB/s. */
 async function loopback(bytes: number): Promise<number> {
-  const server = createServer((socket) => void pour(socket, bytes)).listen(0, '127.0.0.1');
+  const server = createServer((socket) => void writeBytes(socket, bytes)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const start = performance.now();
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').resume();
@@ -77,7 +79,7 @@ async function loopback(bytes: number): Promise<number> {
   return rate(bytes, start);
 }
 
-async function pour(socket: Socket, bytes: number): Promise<void> {
+async function writeBytes(socket: Socket, bytes: number): Promise<void> {
   for (let sent = 0; sent < bytes; sent += CHUNK.length) if (!socket.write(CHUNK)) await once(socket, 'drain');
   socket.end();
 }
@@ -123,8 +125,8 @@ function rate(bytes: number, start: number): number {
   return bytes / GB / ((performance.now() - start) / 1000);
 }
 
-/** In ticks of all processors since the start of the machine. */
-function processorTimes(): { total: number; steal: number } {
+/** The ticks of all CPUs since boot. */
+function cpuTimes(): { total: number; steal: number } {
   const [line = ''] = readFileSync('/proc/stat', 'utf8').split('\n');
   const times = line.split(/ +/).slice(1, 9).map(Number);
   return { total: times.reduce((sum, time) => sum + time, 0), steal: times[7]! };

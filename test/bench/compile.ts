@@ -3,7 +3,9 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { cachedFolder, debianPackage, install } from '../kit/installation.ts';
 
-/** Builds C once for each state of its files and resolves to the result. The first of `sources` includes the others. */
+/**
+ * Compiles C, cached by the contents of the sources, and returns the output path. The first source includes the others.
+ */
 export async function compile(sources: readonly string[], options: readonly string[]): Promise<string> {
   await debianPackage('gcc libc6-dev', 'cc', '--version');
   const name = basename(sources[0]!, '.c');

@@ -33,7 +33,7 @@ const columns = [
   'p99 ms',
 ];
 
-/** Resolves to a table: each kind of cluster, through the Kafka protocol and through gRPC. */
+/** Returns a table with each kind of cluster, measured through the Kafka protocol and through the SDK. */
 export async function measureClusters(seconds: number): Promise<string> {
   const loads = [await Load.kafka(), Load.sdk()];
   const rows: string[][] = [];
@@ -50,11 +50,11 @@ export async function measureClusters(seconds: number): Promise<string> {
 
 async function measureSetting(system: System, load: Load, setting: Setting, seconds: number): Promise<string[][]> {
   const { nodes, acks, durability } = setting;
-  await measureThroughput(system, load, { bytes: 1024, acks, seconds: seconds / 3 }); // compiles what is hot
+  await measureThroughput(system, load, { bytes: 1024, acks, seconds: seconds / 3 }); // warms up the JIT compiler
   const latency = await measureLatency(system, load, { bytes: 1024, acks, seconds }, LATENCY_RATE);
   const rows: string[][] = [];
   for (const bytes of [100, 1024]) {
-    const figures = await measureThroughput(system, load, { bytes, acks, seconds });
+    const throughput = await measureThroughput(system, load, { bytes, acks, seconds });
     const delays = bytes === 1024 ? [latency.p50Ms.toFixed(1), latency.p99Ms.toFixed(1)] : ['', ''];
     rows.push([
       String(nodes),
@@ -62,12 +62,12 @@ async function measureSetting(system: System, load: Load, setting: Setting, seco
       durability,
       load.name,
       `${bytes} B`,
-      figures.produceMBps.toFixed(1),
-      figures.produceRecordsPerSecond.toFixed(0),
-      figures.produceCpuSecondsPerGB.toFixed(1),
-      figures.consumeMBps.toFixed(1),
-      figures.consumeCpuSecondsPerGB.toFixed(1),
-      figures.residentMB.toFixed(0),
+      throughput.produceMBps.toFixed(1),
+      throughput.produceRecordsPerSecond.toFixed(0),
+      throughput.produceCpuSecondsPerGB.toFixed(1),
+      throughput.consumeMBps.toFixed(1),
+      throughput.consumeCpuSecondsPerGB.toFixed(1),
+      throughput.residentMB.toFixed(0),
       ...delays,
     ]);
   }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import { createManyTopics } from '../console/many-topics.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
-import { ConsoleTurns } from './console-turns.ts';
+import { ConsoleProfiler } from './console-profiler.ts';
 import { Load, type Stream } from './load/load.ts';
 import { BATCHING } from './measure.ts';
 import { mean, percentile } from './statistics.ts';
@@ -10,14 +10,14 @@ import { mean, percentile } from './statistics.ts';
 /** The p99 of each run, in ms. */
 type Pair = Readonly<Record<'without' | 'beside', number[]>>;
 
-/** Each view has had its look within so long. */
+/** Every live view refreshes within this time. */
 const SLICE_SECONDS = 2;
-/** Streams that have just been opened or closed are not what is measured. */
+/** Excludes the cost of opening and closing the streams. */
 const SETTLE_MS = 250;
 const STREAMS = 64;
 const SEARCHES = 2;
 const PARTITIONS = 6;
-/** Beside that of the load, so that lists are not empty. */
+/** Idle topics, so that the console's lists are not empty. */
 const TOPICS = 200;
 const VIEWS = 'cluster,brokers,figures,topics,groups';
 const REQUESTS: readonly (readonly [line: string, body?: string])[] = [
@@ -26,28 +26,28 @@ const REQUESTS: readonly (readonly [line: string, body?: string])[] = [
   ['GET cluster'],
   ['GET events?limit=1000'],
   ['GET quorum'],
-  ['PUT users/somebody', '{"password":"for a benchmark"}'],
+  ['PUT users/alice', '{"password":"for a benchmark"}'],
   ['GET topics/load/records'],
   ['GET groups/behind'],
 ];
 
-/** What visitors of one node's console cost the producers of three nodes that flush, at half of their peak. */
+/** Measures how console users on one node slow down the producers of three flushing nodes at half of peak load. */
 export async function measureConsole(seconds: number, pairs = 5): Promise<string> {
   const load = await Load.kafka();
   const lines: string[] = [];
   const rate = await withCluster({}, async (stream, http) => {
     const peak = await load.produce({ ...stream, settings: { acks: 'all', ...BATCHING } }, seconds);
     const half = Math.round(peak.records / peak.seconds / 2);
-    // One producer for all runs: a new one's first records would be the slowest of a short run.
+    // One producer serves all runs, because a new producer's first records would be the slowest of a short run.
     using producing = await load.keepProducing(stream, half);
     const p99 = async (streams: number, length = SLICE_SECONDS) => {
-      using _ = await visit(http, streams, 0);
+      using _ = await simulateUsers(http, streams, 0);
       await sleep(SETTLE_MS);
       await producing.lap();
       await sleep(length * 1000);
       return (await producing.lap()).p99Ms;
     };
-    await p99(STREAMS, seconds); // until then code is compiled, and the disk writes what the peak has left
+    await p99(STREAMS, seconds); // warms up, and lets the disk write the backlog of the peak
     const measured: Pair[] = [];
     for (let pair = 0; pair < pairs; pair++) measured.push(await measurePair(p99, seconds));
     lines.push(
@@ -60,7 +60,7 @@ export async function measureConsole(seconds: number, pairs = 5): Promise<string
   return [...lines, await profileSearches(load, seconds, rate)].join('\n');
 }
 
-/** Both sides take turns in short runs, as ABBA, so that a machine that changes its pace changes it for both. */
+/** Alternates short runs in ABBA order, so that drift of the machine affects both sides alike. */
 async function measurePair(p99: (streams: number) => Promise<number>, seconds: number): Promise<Pair> {
   const pair: Pair = { without: [], beside: [] };
   for (let run = 0; run < 4 * Math.ceil(seconds / SLICE_SECONDS / 2); run++) {
@@ -70,7 +70,7 @@ async function measurePair(p99: (streams: number) => Promise<number>, seconds: n
   return pair;
 }
 
-/** A side is the geometric mean of its runs: none is left out. */
+/** The result of a side is the geometric mean of all its runs. */
 function describe(pairs: readonly Pair[]): string[] {
   const side = (runs: readonly number[]) => Math.exp(mean(runs.map(Math.log)));
   const rise = (from: readonly number[], to: readonly number[]) => 100 * (side(to) / side(from) - 1);
@@ -84,29 +84,32 @@ function describe(pairs: readonly Pair[]): string[] {
   ];
 }
 
-/** The profiler costs time itself, so this is a cluster of its own. */
+/** The profiler has its own overhead, so this uses a separate cluster. */
 async function profileSearches(load: Load, seconds: number, rate: number): Promise<string> {
-  using turns = new ConsoleTurns();
-  const lines = await withCluster(turns.env, async (stream, http, pid) => {
+  using profiler = new ConsoleProfiler();
+  const lines = await withCluster(profiler.env, async (stream, http, pid) => {
     await load.produce(stream, 1, rate);
-    using visitors = await visit(http, STREAMS, SEARCHES);
-    while (visitors.read() === 0) await sleep(50); // the worker has started
-    return await turns.record(pid, async () => {
+    using users = await simulateUsers(http, STREAMS, SEARCHES);
+    while (users.read() === 0) await sleep(50); // the worker has started
+    return await profiler.record(pid, async () => {
       await load.produce(stream, 1, rate);
-      await turns.span(`with ${SEARCHES} searches too`, async () => {
-        const before = visitors.read();
+      await profiler.span(`with ${SEARCHES} searches too`, async () => {
+        const before = users.read();
         await load.produce(stream, seconds, rate);
-        return `${visitors.read() - before} records read`;
+        return `${users.read() - before} records read`;
       });
     });
   });
   return lines.join('\n');
 }
 
-/** The longest turns of single requests to one node with so many topics. Each is the first of its kind. */
+/**
+ * Measures the longest event-loop iterations of single requests to a node with many topics. Each request is the first
+ * of its kind.
+ */
 export async function measureConsoleRequests(topics: number): Promise<string> {
-  using turns = new ConsoleTurns();
-  const cluster = await ScratchCluster.start(['--nodes', '1'], undefined, { env: turns.env });
+  using profiler = new ConsoleProfiler();
+  const cluster = await ScratchCluster.start(['--nodes', '1'], undefined, { env: profiler.env });
   try {
     const { http, pid } = cluster.nodes[0]!;
     await using client = await connect({ bootstrap: cluster.bootstrap });
@@ -116,7 +119,7 @@ export async function measureConsoleRequests(topics: number): Promise<string> {
     await Promise.all(Array.from({ length: 60_000 }, (_, n) => producer.send({ topic: 'load', value: `record ${n}` })));
     const offsets = Array.from({ length: PARTITIONS }, (_, partition) => ({ topic: 'load', partition, offset: 1 }));
     await client.admin.alterGroupOffsets('behind', offsets);
-    const ask = async (line: string, body?: string) => {
+    const send = async (line: string, body?: string) => {
       const [method, path] = line.split(' ') as [string, string];
       const content = body === undefined ? {} : { body, headers: { 'content-type': 'application/json' } };
       const response = await fetch(`http://${http}/api/v1/${path}`, { method, ...content });
@@ -124,11 +127,11 @@ export async function measureConsoleRequests(topics: number): Promise<string> {
       if (!response.ok) throw new Error(`${line}: ${text}`);
       return undefined;
     };
-    const lines = await turns.record(pid, async () => {
-      for (const [line, body] of REQUESTS) await turns.span(line, () => ask(line, body));
-      await turns.span(`${STREAMS} streams open at once`, async () => {
-        using _ = await visit(http, STREAMS, 0);
-        return await ask('GET topics');
+    const lines = await profiler.record(pid, async () => {
+      for (const [line, body] of REQUESTS) await profiler.span(line, () => send(line, body));
+      await profiler.span(`${STREAMS} streams open at once`, async () => {
+        using _ = await simulateUsers(http, STREAMS, 0);
+        return await send('GET topics');
       });
     });
     return [`one node with ${topics} topics; the first request loads the console`, ...lines].join('\n');
@@ -161,21 +164,24 @@ async function withCluster<Result>(
   }
 }
 
-/** Streams as browsers have them, and searches that find nothing and begin again. Disposing of it throws what went wrong. */
-async function visit(http: string, streams: number, searches: number) {
-  const leaving = new AbortController();
+/**
+ * Opens live streams as browsers do, and repeats searches that match nothing. Disposing of the result throws any
+ * failure.
+ */
+async function simulateUsers(http: string, streams: number, searches: number) {
+  const stopping = new AbortController();
   let failure: unknown;
   let read = 0;
   const open = async (path: string) => {
-    const response = await fetch(`http://${http}/api/v1/${path}`, { signal: leaving.signal });
+    const response = await fetch(`http://${http}/api/v1/${path}`, { signal: stopping.signal });
     if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
     return response;
   };
   const failed = (error: unknown) => {
-    if (!leaving.signal.aborted) failure ??= error;
+    if (!stopping.signal.aborted) failure ??= error;
   };
   const search = async () => {
-    while (!leaving.signal.aborted) {
+    while (!stopping.signal.aborted) {
       let before = 0;
       const { body } = await open('topics/load/records?from=beginning&as=text&where=value.contains("nowhere")');
       for await (const text of body!.pipeThrough(new TextDecoderStream())) {
@@ -195,7 +201,7 @@ async function visit(http: string, streams: number, searches: number) {
       return read;
     },
     [Symbol.dispose]() {
-      leaving.abort();
+      stopping.abort();
       if (failure !== undefined) throw failure;
     },
   };

@@ -10,8 +10,8 @@ import { nodeUsage } from './systems/node-usage.ts';
 const RUNS = 5;
 const PACKAGES = join(import.meta.dirname, '../../packages');
 
-/** The programs are text, for Node needs memory of its own to strip types. Each prints a line when it is at rest. */
-const AT_REST = `gc(); setTimeout(() => console.log('at rest'), 1000); process.stdin.resume().on('end', process.exit);`;
+/** The programs are plain JavaScript, because type stripping needs memory too. Each prints a line when it is idle. */
+const WHEN_IDLE = `gc(); setTimeout(() => console.log('idle'), 1000); process.stdin.resume().on('end', process.exit);`;
 const LIBRARIES = `
   const from = (name) => require('node:module').createRequire(process.argv[1] + '/' + name + '/');
   const { Client, Server, ServerCredentials, credentials } = from('rpc')('@grpc/grpc-js');
@@ -20,17 +20,17 @@ const LIBRARIES = `
   from('server')('lmdb').open('state').putSync('key', 'value');
   const same = (bytes) => bytes;
   const server = new Server();
-  server.register('/a/b', (call, answer) => answer(null, call.request), same, same, 'unary');
+  server.register('/a/b', (call, respond) => respond(null, call.request), same, same, 'unary');
   server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (_, port) => {
     const client = new Client('127.0.0.1:' + port, credentials.createInsecure());
-    client.makeUnaryRequest('/a/b', same, same, Buffer.of(1), (error) => { if (error) throw error; ${AT_REST} });
+    client.makeUnaryRequest('/a/b', same, same, Buffer.of(1), (error) => { if (error) throw error; ${WHEN_IDLE} });
   });`;
 
-/** The memory that a node has before any code of Moldau runs in it. */
+/** Measures the memory that a node needs before any Moldau code runs. */
 export async function measureFloor(): Promise<string> {
   const rows: string[][] = [];
   for (const [name, program] of [
-    ['Node alone', AT_REST],
+    ['Node alone', WHEN_IDLE],
     ['with one gRPC call, one line of pino and one key in lmdb', LIBRARIES],
   ] as const) {
     const runs: number[] = [];
@@ -43,8 +43,8 @@ export async function measureFloor(): Promise<string> {
 
 async function residentBytes(program: string): Promise<number> {
   const cwd = mkdtempSync(join(tmpdir(), 'moldau-bench-'));
-  const words = ['--expose-gc', '--max-semi-space-size=1', '-e', program, PACKAGES];
-  const child = spawn(process.execPath, words, { cwd, stdio: ['pipe', 'pipe', 'inherit'] });
+  const args = ['--expose-gc', '--max-semi-space-size=1', '-e', program, PACKAGES];
+  const child = spawn(process.execPath, args, { cwd, stdio: ['pipe', 'pipe', 'inherit'] });
   const ended = once(child, 'exit');
   try {
     await Promise.race([once(child.stdout, 'data'), ended]);

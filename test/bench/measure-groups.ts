@@ -8,14 +8,14 @@ import { percentile, spread } from './statistics.ts';
 const GROUP = 'billing';
 const TOPIC = 'orders';
 const PARTITIONS = 100;
-/** One after the other, each of one partition. */
+/** Consecutive commits of one partition each. */
 const TIMED_COMMITS = 5000;
 const LOADS = 5;
 const AT_A_TIME = 8;
 const NEWEST_WITH_NAMES = 9;
 const SETTINGS = ['log.cleaner.enable=false'].flatMap((setting) => ['--set', setting]);
 
-/** How soon a commit is answered by three nodes, and how long `commits` of one partition take a new coordinator to load. */
+/** Measures offset commit latency on three nodes, and how long a new coordinator takes to load `commits` commits. */
 export async function measureGroups(commits: number): Promise<string> {
   const cluster = await ScratchCluster.start(SETTINGS);
   try {
@@ -36,7 +36,7 @@ export async function measureGroups(commits: number): Promise<string> {
   }
 }
 
-/** Of all nodes. Answers how long the slowest coordinator has loaded. */
+/** Restarts all nodes, and returns the load time of the slowest coordinator. */
 async function restart(cluster: ScratchCluster): Promise<number> {
   const ids = cluster.nodes.map(({ id }) => String(id));
   for (const id of ids) await cluster.command('node', 'stop', id);
@@ -103,7 +103,7 @@ async function commit(member: KafkaConversation, committedOffset: number, partit
   if (failed !== undefined) throw new Error(`a commit failed with error ${failed.errorCode}`);
 }
 
-/** False while some still load. */
+/** Returns false while any coordinator is still loading. */
 async function longestLoad(cluster: ScratchCluster): Promise<number | false> {
   const loads: number[] = [];
   for (const { http } of cluster.nodes) {

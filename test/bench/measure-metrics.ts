@@ -5,13 +5,13 @@ import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { until } from '../kit/until.ts';
 import { percentile } from './statistics.ts';
 
-/** A topic has so many partitions, and a group reads one topic. */
+/** Partitions per topic. Each group reads one topic. */
 const PARTITIONS = 10;
 const TOPICS_AT_ONCE = 50;
 const SCRAPES = 7;
 const NEWEST_WITH_NAMES = 9;
 
-/** How long both pages of the first node take, in a cluster of three nodes with a group for every ten partitions. */
+/** Times both metrics pages of the first node, in a three-node cluster with one group per ten partitions. */
 export async function measureMetrics(partitions: number): Promise<string> {
   const topics = Array.from({ length: Math.ceil(partitions / PARTITIONS) }, (_, number) => `topic-${number}`);
   const cluster = await ScratchCluster.start([]);
@@ -67,7 +67,7 @@ async function commitAll({ nodes }: ScratchCluster, topics: readonly string[]): 
   for (const conversation of conversations) conversation.close();
 }
 
-/** Meanwhile `probe` is asked again and again: how long it waits tells how long the node does nothing else. */
+/** `probe` runs repeatedly during the scrapes. Its latency shows how long the node's event loop is blocked. */
 async function timed(scrape: () => Promise<string>, probe: () => Promise<unknown>): Promise<string> {
   const time = async (work: () => Promise<unknown>, times: number[]) => {
     const start = performance.now();

@@ -7,11 +7,11 @@ import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { spread } from './statistics.ts';
 
 const VISITS = 7;
-/** With a new window Chromium loads pages of its own, which keep two cores busy for half of this time. */
+/** A new Chromium window loads internal pages, which keep two cores busy for half of this time. */
 const WINDOW_MS = 1000;
 const TYPED = 'topic-0777';
 
-/** Resolves to the time from `start` to the end of the first frame in which the table has so many rows, or any. */
+/** A script that measures from `start` to the end of the first frame in which the table has `rows` rows, or any. */
 const drawn = (start: string, rows?: number) => `new Promise((resolve) => {
   const start = ${start};
   const look = () => document.querySelector('table[aria-label=Topics]${rows === undefined ? '' : `[aria-rowcount="${rows + 1}"]`}')
@@ -20,7 +20,7 @@ const drawn = (start: string, rows?: number) => `new Promise((resolve) => {
   requestAnimationFrame(look);
 })`;
 
-/** From the key to the end of the frame that follows its input. */
+/** A script that measures from each key press to the end of the frame after its input event. */
 const TIME_LETTERS = `{
   globalThis.letters = [];
   let pressedAt;
@@ -28,7 +28,10 @@ const TIME_LETTERS = `{
   addEventListener('input', () => requestAnimationFrame(() => setTimeout(() => letters.push(performance.now() - pressedAt))));
 }`;
 
-/** How soon a browser shows so many topics, and how soon it follows a letter in "find". Each visit begins with an empty cache. */
+/**
+ * Measures how soon a browser renders many topics, and how soon it reacts to typing in the search box. Each visit
+ * starts with an empty cache.
+ */
 export async function measurePage(topics: number): Promise<string> {
   const cluster = await ScratchCluster.start(['--nodes', '1']);
   const browser = await startChromium();
@@ -75,7 +78,7 @@ export async function measurePage(topics: number): Promise<string> {
   }
 }
 
-/** The times until the first rows. The window has nothing cached, and has shown nothing but an empty page. */
+/** Times the first rows in a window that has an empty cache and has shown only a blank page. */
 async function visitFromRest(address: string): Promise<number[]> {
   const times: number[] = [];
   for (let left = VISITS; left > 0; left--) {
@@ -87,7 +90,7 @@ async function visitFromRest(address: string): Promise<number[]> {
   return times;
 }
 
-/** What a new window takes to show anything at all. */
+/** Times how long a new window takes to show anything. */
 async function visitBare(address: string): Promise<number[]> {
   const shown = 'new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => resolve(performance.now()))))';
   const times: number[] = [];

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeAuthority } from '../kit/certificates.ts';
 import { Load } from './load/load.ts';
-import { type Figures, measureThroughput } from './measure.ts';
+import { type Throughput, measureThroughput } from './measure.ts';
 import { table } from './report.ts';
 import { spread } from './statistics.ts';
 import { startKafka } from './systems/start-kafka.ts';
@@ -19,7 +19,10 @@ const COLUMNS = {
   consumeCpuSecondsPerGB: 'consume CPU-s/GB',
 } as const;
 
-/** W1 under TLS, beside Apache Kafka under TLS and beside Moldau without. They take turns, in the other order each time. */
+/**
+ * Compares one node's throughput under TLS with Apache Kafka under TLS and with Moldau in plaintext. The order is
+ * reversed in each round.
+ */
 export async function measureTls(seconds: number): Promise<string> {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-bench-'));
   const systems = new Map<string, System>();
@@ -37,40 +40,40 @@ export async function measureTls(seconds: number): Promise<string> {
     systems.set('Moldau, TLS', trusting(await startMoldau(1, 'page-cache', tls)));
     systems.set('Kafka, TLS', trusting(await startKafka(1, { ...QUICK_DELETION, ...tls })));
     systems.set('Moldau, plain', await startMoldau(1, 'page-cache'));
-    return report(await takeTurns(systems, seconds));
+    return report(await runAlternately(systems, seconds));
   } finally {
     await Promise.all([...systems.values()].map((system) => system.stop()));
     rmSync(directory, { recursive: true });
   }
 }
 
-async function takeTurns(systems: ReadonlyMap<string, System>, seconds: number): Promise<Map<string, Figures[]>> {
+async function runAlternately(systems: ReadonlyMap<string, System>, seconds: number): Promise<Map<string, Throughput[]>> {
   const load = await Load.kafka();
-  const results = new Map([...systems.keys()].map((name): [string, Figures[]] => [name, []]));
+  const results = new Map([...systems.keys()].map((name): [string, Throughput[]] => [name, []]));
   for (let round = 0; round < WARM_UPS + RUNS; round++)
     for (const [name, system] of round % 2 === 0 ? systems : [...systems].reverse()) {
       const warmsUp = round < WARM_UPS;
-      const figures = await measureThroughput(system, load, { bytes: 1024, acks: 1, seconds, warmsUp });
-      if (!warmsUp) results.get(name)!.push(figures);
+      const values = await measureThroughput(system, load, { bytes: 1024, acks: 1, seconds, warmsUp });
+      if (!warmsUp) results.get(name)!.push(values);
     }
   return results;
 }
 
-function report(results: ReadonlyMap<string, readonly Figures[]>): string {
+function report(results: ReadonlyMap<string, readonly Throughput[]>): string {
   const metrics = Object.keys(COLUMNS) as (keyof typeof COLUMNS)[];
   const spreads = [...results].map(([name, runs]) => ({
     name,
-    figures: metrics.map((metric) => spread(runs.map((run) => run[metric]))),
+    values: metrics.map((metric) => spread(runs.map((run) => run[metric]))),
   }));
   const short = (value: number) => String(Number(value.toPrecision(3)));
   const [ours, ...others] = spreads;
-  const rows = spreads.map(({ name, figures }) => [
+  const rows = spreads.map(({ name, values }) => [
     name,
-    ...figures.map(({ median, min, max }) => `${short(median)} (${short(min)}-${short(max)})`),
+    ...values.map(({ median, min, max }) => `${short(median)} (${short(min)}-${short(max)})`),
   ]);
-  const ratios = others.map(({ name, figures }) => [
+  const ratios = others.map(({ name, values }) => [
     `ratio to ${name}`,
-    ...figures.map(({ median }, index) => (ours!.figures[index]!.median / median).toFixed(2)),
+    ...values.map(({ median }, index) => (ours!.values[index]!.median / median).toFixed(2)),
   ]);
   return table(['', ...Object.values(COLUMNS)], [...rows, ...ratios], 1);
 }

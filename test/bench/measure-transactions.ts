@@ -8,38 +8,40 @@ import { QUICK_DELETION, type System } from './systems/system.ts';
 
 interface Transactions {
   readonly producers: number;
-  /** In each transaction. */
+  /** Records per transaction. */
   readonly records: number;
-  /** Of each value. */
+  /** The size of each value. */
   readonly bytes: number;
 }
 
-interface Figures extends Latency {
+interface TransactionStats extends Latency {
   readonly perSecond: number;
 }
 
 const RUNS = 5;
-/** One says how long a transaction takes, many how many go. */
+/** One producer shows the latency, and many show the throughput. */
 const LOADS = [
   { producers: 1, records: 1, bytes: 100 },
   { producers: 16, records: 10, bytes: 100 },
 ] as const;
 
-/** Transactions of librdkafka on three nodes, ours and Apache Kafka's in turn, each of both first every other time. */
+/**
+ * Compares librdkafka's transactions on three nodes of Moldau and of Apache Kafka. The order is reversed in each round.
+ */
 export async function measureTransactions(seconds: number): Promise<string> {
   const systems = [await startKafka(3, QUICK_DELETION), await startMoldau(3, 'page-cache')];
   try {
     const lines: string[] = [];
     for (const load of LOADS) {
-      const results = systems.map((): Figures[] => []);
+      const results = systems.map((): TransactionStats[] => []);
       for (let run = 0; run <= RUNS; run++)
         for (const index of run % 2 === 0 ? [0, 1] : [1, 0]) {
-          const figures = await transact(systems[index]!, load, seconds);
-          if (run > 0) results[index]!.push(figures);
+          const stats = await transact(systems[index]!, load, seconds);
+          if (run > 0) results[index]!.push(stats);
         }
-      const median = (index: number, name: keyof Figures) =>
+      const median = (index: number, name: keyof TransactionStats) =>
         percentile(
-          results[index]!.map((figures) => figures[name]),
+          results[index]!.map((stats) => stats[name]),
           0.5,
         );
       const [kafka, moldau] = [0, 1].map((index) => {
@@ -56,16 +58,16 @@ export async function measureTransactions(seconds: number): Promise<string> {
   }
 }
 
-/** Each producer commits one transaction after the other. Then all records are read back and compared. */
+/** Each producer commits consecutive transactions. Then all records are read back and verified. */
 export async function transact(
   system: System,
   { producers, records, bytes }: Transactions,
   seconds: number,
-): Promise<Figures> {
+): Promise<TransactionStats> {
   const program = await librdkafkaProgram('kafka-transactions');
   return await withTopic(system, { bytes }, async ({ bootstrap, topic, partitions }) => {
-    const words = [bootstrap, topic, partitions, bytes, producers, records, seconds].map(String);
-    const output = await runProgram(program, words, { timeoutMs: 1000 * Math.ceil(seconds + 120) });
-    return JSON.parse(output.toString()) as Figures;
+    const args = [bootstrap, topic, partitions, bytes, producers, records, seconds].map(String);
+    const output = await runProgram(program, args, { timeoutMs: 1000 * Math.ceil(seconds + 120) });
+    return JSON.parse(output.toString()) as TransactionStats;
   });
 }

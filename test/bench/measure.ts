@@ -5,39 +5,42 @@ import { usageOf } from './systems/node-usage.ts';
 import { PARTITIONS, type Settings, type System } from './systems/system.ts';
 
 export interface Workload {
-  /** Of each value. */
+  /** The size of each value. */
   readonly bytes: number;
   readonly acks: 1 | 'all';
   readonly seconds: number;
-  /** Of its topic. */
+  /** Topic settings. */
   readonly settings?: Settings;
-  /** Nobody will look at the figures. */
+  /** The results of this run are discarded. */
   readonly warmsUp?: boolean;
 }
 
-/** MB are 10^6 bytes of values, GB 10^9. CPU and memory are those of one node, as a mean of all. */
-export interface Figures {
+/** MB are 10^6 bytes of record values, and GB are 10^9. CPU time and memory are averages per node. */
+export interface Throughput {
   readonly produceMBps: number;
   readonly produceRecordsPerSecond: number;
   readonly produceCpuSecondsPerGB: number;
   readonly consumeMBps: number;
   readonly consumeCpuSecondsPerGB: number;
   readonly residentMB: number;
-  /** NaN where the client does not tell. */
+  /** NaN if the client does not report its CPU time. */
   readonly producerCpuSecondsPerGB: number;
   readonly consumerCpuSecondsPerGB: number;
 }
 
-/** Of a client that sends as much as it can. */
+/** Producer settings for maximum throughput. */
 export const BATCHING = { 'linger.ms': 5, 'batch.size': 1_000_000 } as const;
-/** For each second of a run: about what the nodes of a cluster store in it at most. */
+/** About the most that a cluster stores per second of a run. */
 const TOUCHED_BYTES = 800e6;
-/** Files go soon after their topic, before the next run begins. */
+/** The files of a deleted topic are removed before the next run starts. */
 const DELETION = { 'file.delete.delay.ms': 100 } as const;
 
 let topics = 0;
 
-/** Runs `use` with a new topic, and deletes that afterwards. After a failure it stays, and goes with its cluster. */
+/**
+ * Runs `use` with a new topic, and then deletes the topic. After a failure the topic stays until its cluster is
+ * removed.
+ */
 export async function withTopic<Result>(
   system: System,
   { bytes, settings }: Pick<Workload, 'bytes' | 'settings'>,
@@ -52,8 +55,8 @@ export async function withTopic<Result>(
   return result;
 }
 
-/** As much as goes in, then all of it back out and compared. */
-export function measureThroughput(system: System, load: Load, workload: Workload): Promise<Figures> {
+/** Produces as fast as possible, and then consumes and verifies every record. */
+export function measureThroughput(system: System, load: Load, workload: Workload): Promise<Throughput> {
   const { bytes, acks, seconds, warmsUp } = workload;
   return withTopic(system, workload, async (stream) => {
     if (!warmsUp) touchMemory(TOUCHED_BYTES * seconds);
@@ -77,7 +80,7 @@ export function measureThroughput(system: System, load: Load, workload: Workload
   });
 }
 
-/** From the time a record was due to its acknowledgement, at a rate that the system can bear. */
+/** Measures from the time a record was due to its acknowledgement. The system must be able to sustain `rate`. */
 export function measureLatency(system: System, load: Load, workload: Workload, rate: number): Promise<Latency> {
   const { acks, seconds } = workload;
   return withTopic(system, workload, async (stream) => {

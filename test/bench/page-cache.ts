@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { runProgram } from '../kit/run-program.ts';
 
 /**
- * A virtual machine may give free memory back to its host. Whoever writes to it first then pays several times the price of the
- * write, which presses all ratios towards 1. Reading a sparse file and deleting it leaves memory that the machine has.
+ * A virtual machine may return free memory to its host. The first write to that memory then costs several times as
+ * much, which pushes all ratios toward 1. Reading and deleting a sparse file makes the host back the memory again.
  */
 export function touchMemory(bytes: number): void {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-bench-'));
@@ -17,7 +17,7 @@ export function touchMemory(bytes: number): void {
   rmSync(directory, { recursive: true });
 }
 
-/** Writes the segments of a topic to the disk and drops them from the page cache. That takes no privilege. */
+/** Flushes a topic's segments and evicts them from the page cache. It needs no privileges. */
 export async function evict(directories: readonly string[], topic: string): Promise<void> {
   const segments = globSync(directories.map((directory) => join(directory, `${topic}-*`, '*.log')));
   await runProgram('sync', segments, { timeoutMs: 300_000 });

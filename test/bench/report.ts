@@ -1,10 +1,10 @@
 import type { Calibration } from './calibration.ts';
 
-/** Columns of Markdown that also read well in a terminal. The first `ofWords` of them begin on the left. */
-export function table(columns: readonly string[], rows: readonly (readonly string[])[], ofWords = 0): string {
+/** Formats a Markdown table that is also readable in a terminal. The first `textColumns` columns are left-aligned. */
+export function table(columns: readonly string[], rows: readonly (readonly string[])[], textColumns = 0): string {
   const widths = columns.map((name, column) => Math.max(2, name.length, ...rows.map((row) => row[column]!.length)));
-  const padded = (cell: string, i: number) => (i < ofWords ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]!));
-  const rule = widths.map((width, i) => '-'.repeat(width - 1) + (i < ofWords ? '-' : ':'));
+  const padded = (cell: string, i: number) => (i < textColumns ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]!));
+  const rule = widths.map((width, i) => '-'.repeat(width - 1) + (i < textColumns ? '-' : ':'));
   return [columns, rule, ...rows].map((cells) => `| ${cells.map(padded).join(' | ')} |\n`).join('');
 }
 

@@ -5,18 +5,18 @@ import pack from '../package/tarballs.ts';
 import { percentile } from './statistics.ts';
 
 interface Run {
-  /** From the call of `startCluster` to the first acknowledged record, of each cluster. */
+  /** For each cluster, the time from calling `startCluster` to the first acknowledged record. */
   readonly acks: readonly number[];
   readonly stops: readonly number[];
   /** From the start of the process to its first acknowledged record. */
   readonly firstAckMs: number;
-  /** From the end of the program to that of its process. */
+  /** When the program finished. The parent measures from here to the exit of the process. */
   readonly endedAt: number;
   readonly residentBytes: number;
   readonly handles: number;
 }
 
-/** One cluster after the other, as a test suite has them. */
+/** Starts consecutive clusters, as a test suite does. */
 const program = `
   import { startCluster } from 'moldau/testing';
   const [acks, stops] = [[], []];
@@ -39,15 +39,15 @@ const program = `
   console.log(JSON.stringify({ acks, stops, firstAckMs, residentBytes, handles, endedAt: Date.now() }));
 `;
 
-/** Clusters of three brokers from the installed package: many in one process, and one in each of many processes. */
+/** Times three-broker clusters from the installed package: many in one process, and one in each of many processes. */
 export function measureStartCluster(clusters: number, processes: number): string {
   pack();
   const project = newProject();
   try {
     const run = (count: number) => {
-      const words = ['--input-type=module', '--eval', program, String(count)];
-      const said = JSON.parse(execFileSync(process.execPath, words, { cwd: project, encoding: 'utf8' })) as Run;
-      return { ...said, endMs: Date.now() - said.endedAt };
+      const args = ['--input-type=module', '--eval', program, String(count)];
+      const result = JSON.parse(execFileSync(process.execPath, args, { cwd: project, encoding: 'utf8' })) as Run;
+      return { ...result, endMs: Date.now() - result.endedAt };
     };
     const many = run(clusters);
     const single = Array.from({ length: processes }, () => run(1));

@@ -1,4 +1,4 @@
-/** `part` from 0 to 1; the lower one where it falls between two. */
+/** `part` is from 0 to 1. Between two values, the lower one is returned. */
 export function percentile(values: readonly number[], part: number): number {
   return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * part)]!;
 }
@@ -19,7 +19,7 @@ export function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** The straight line that is nearest to the points, by least squares. They need two different x. */
+/** Fits a line by least squares. The points need at least two different x values. */
 export function fitLine(points: readonly (readonly [x: number, y: number])[]): { slope: number; intercept: number } {
   const [meanX, meanY] = [mean(points.map(([x]) => x)), mean(points.map(([, y]) => y))];
   const slope = mean(points.map(([x, y]) => (x - meanX) * (y - meanY))) / mean(points.map(([x]) => (x - meanX) ** 2));

@@ -6,16 +6,16 @@ import { percentile } from './statistics.ts';
 import { startMoldau } from './systems/start-moldau.ts';
 
 const TOPIC = 'orders';
-/** Each node leads one. */
+/** Each node leads one partition. */
 const PARTITIONS = 3;
-const UNCOUNTED = 200;
-const COUNTED = 500;
-/** The newest versions for a producer that announces its partitions itself. */
-const ANNOUNCING = { addPartitionsToTxn: 3, endTxn: 4 } as const;
+const WARM_UPS = 200;
+const RUNS = 500;
+/** The newest API versions in which the producer itself sends AddPartitionsToTxn. */
+const VERSIONS = { addPartitionsToTxn: 3, endTxn: 4 } as const;
 
 /**
- * How long transactions take on three nodes that flush, one after the other. The SDK asks no broker about an empty one, so those
- * are sent in Kafka's protocol.
+ * Times consecutive transactions on three flushing nodes. The SDK sends no request for an empty transaction, so those
+ * use the Kafka protocol.
  */
 export async function timeTransactions(): Promise<string> {
   const system = await startMoldau(3, 'fsync');
@@ -24,7 +24,7 @@ export async function timeTransactions(): Promise<string> {
     await client.admin.createTopic({ name: TOPIC, partitions: PARTITIONS });
     const { brokers } = await client.admin.metadata();
     const { coordinator, producer } = await kafkaProducerId(brokers[0]!.port, 'empty');
-    const marked = await timed((turn) => commitPartition(coordinator, producer, turn % PARTITIONS));
+    const marked = await timed((index) => commitPartition(coordinator, producer, index % PARTITIONS));
     let latest = producer;
     const bare = await timed(async () => {
       latest = await commitNothing(coordinator, latest);
@@ -44,33 +44,35 @@ export async function timeTransactions(): Promise<string> {
   }
 }
 
-async function timed(transact: (turn: number) => Promise<void>): Promise<string> {
+async function timed(transact: (index: number) => Promise<void>): Promise<string> {
   const delays: number[] = [];
-  for (let turn = 0; turn < UNCOUNTED + COUNTED; turn++) {
+  for (let index = 0; index < WARM_UPS + RUNS; index++) {
     const start = performance.now();
-    await transact(turn);
-    if (turn >= UNCOUNTED) delays.push(performance.now() - start);
+    await transact(index);
+    if (index >= WARM_UPS) delays.push(performance.now() - start);
   }
   const [p50, p99] = [0.5, 0.99].map((part) => percentile(delays, part).toFixed(1));
   return `p50 ${p50} ms, p99 ${p99} ms`;
 }
 
-/** All steps of a transaction but its records. It begins when the marker of the last one is committed: that time counts, too. */
+/**
+ * Runs a transaction without records. The time includes waiting until the previous transaction's marker is committed.
+ */
 async function commitPartition(coordinator: KafkaConversation, producer: NamedProducer, partition: number) {
-  const announcement = {
+  const addPartitions = {
     v3AndBelowTransactionalId: producer.transactionalId,
     v3AndBelowProducerId: producer.producerId,
     v3AndBelowProducerEpoch: producer.producerEpoch,
     v3AndBelowTopics: [{ name: TOPIC, partitions: [partition] }],
   };
   await accepted(async () => {
-    const answer = await coordinator.request('addPartitionsToTxn', announcement, ANNOUNCING.addPartitionsToTxn);
-    return { errorCode: answer.resultsByTopicV3AndBelow[0]!.resultsByPartition[0]!.partitionErrorCode };
+    const response = await coordinator.request('addPartitionsToTxn', addPartitions, VERSIONS.addPartitionsToTxn);
+    return { errorCode: response.resultsByTopicV3AndBelow[0]!.resultsByPartition[0]!.partitionErrorCode };
   });
-  await accepted(() => coordinator.request('endTxn', { ...producer, committed: true }, ANNOUNCING.endTxn));
+  await accepted(() => coordinator.request('endTxn', { ...producer, committed: true }, VERSIONS.endTxn));
 }
 
-/** One record of the coordinator, which raises the epoch. */
+/** Commits a transaction without partitions. The coordinator writes one record, which bumps the epoch. */
 async function commitNothing(coordinator: KafkaConversation, producer: NamedProducer): Promise<NamedProducer> {
   const { producerId, producerEpoch } = await accepted(() =>
     coordinator.request('endTxn', { ...producer, committed: true }),
@@ -78,12 +80,12 @@ async function commitNothing(coordinator: KafkaConversation, producer: NamedProd
   return { ...producer, producerId, producerEpoch };
 }
 
-/** Asks again while the last transaction is still ending. */
-async function accepted<Answer extends { readonly errorCode: number }>(ask: () => Promise<Answer>): Promise<Answer> {
+/** Retries while the previous transaction is still completing. */
+async function accepted<Response extends { readonly errorCode: number }>(send: () => Promise<Response>): Promise<Response> {
   for (;;) {
-    const answer = await ask();
-    if (answer.errorCode === Errors.NONE) return answer;
-    if (answer.errorCode !== Errors.CONCURRENT_TRANSACTIONS)
-      throw new Error(`a transaction failed with error ${answer.errorCode}`);
+    const response = await send();
+    if (response.errorCode === Errors.NONE) return response;
+    if (response.errorCode !== Errors.CONCURRENT_TRANSACTIONS)
+      throw new Error(`a transaction failed with error ${response.errorCode}`);
   }
 }

@@ -1,4 +1,4 @@
-/* What the programs that load a cluster through librdkafka share: numbered records, clients, latencies, the reading back. */
+/* Shared by the librdkafka load programs: numbered records, client setup, latency histograms and verification. */
 #include <inttypes.h>
 #include <librdkafka/rdkafka.h>
 #include <math.h>
@@ -13,17 +13,17 @@
 
 #define CONTENTS 1000
 #define BATCH 10000
-#define PATIENCE_MS 60000
-/* The bits of a record's number above these name its producer. */
+#define TIMEOUT_MS 60000
+/* The bits of a record's number above this position identify its producer. */
 #define PRODUCER_SHIFT 40
-/* Each bucket of latencies is this much wider than the one before; the last begins after an hour. */
+/* Each latency bucket is this much wider than the previous one. The last begins after an hour. */
 #define BUCKET_GROWTH 1.005
 #define BUCKETS 4500
 
 typedef struct {
   int partitions;
   size_t bytes;
-  /* CONTENTS values back to back; the number of the record goes over the first eight bytes. */
+  /* CONTENTS consecutive values. The record's number overwrites the first eight bytes of its value. */
   char *contents;
 } Records;
 
@@ -32,14 +32,14 @@ typedef struct {
   int64_t count, longest;
 } Latencies;
 
-static void give_up(const char *what) {
+static void fail(const char *what) {
   fprintf(stderr, "%s\n", what);
   _exit(1);
 }
 
 static void end_with_parent(void) { prctl(PR_SET_PDEATHSIG, SIGKILL); }
 
-/* Nobody waits for the clients to close. */
+/* Exits without closing the clients. */
 static void finish(void) {
   fflush(stdout);
   _exit(0);
@@ -51,9 +51,9 @@ static int64_t now_us(void) {
   return (int64_t)time.tv_sec * 1000000 + time.tv_nsec / 1000;
 }
 
-/* Half of each value is noise, so that compression is honest. */
+/* Half of each value is random, so that compression ratios are realistic. */
 static Records describe_records(int partitions, size_t bytes) {
-  if (partitions < 1 || bytes < sizeof(int64_t)) give_up("one partition or more, and 8 bytes or more");
+  if (partitions < 1 || bytes < sizeof(int64_t)) fail("one partition or more, and 8 bytes or more");
   Records records = {partitions, bytes, malloc(CONTENTS * bytes)};
   uint32_t noise = 1;
   for (size_t i = 0; i < CONTENTS * bytes; i++) {
@@ -67,21 +67,24 @@ static char *content_of(const Records *records, int64_t number) {
   return records->contents + number % CONTENTS * records->bytes;
 }
 
-/* Record n of a producer goes to partition n modulo their count. A full queue makes it wait. Writes into `records`. */
+/*
+ * Record n of a producer goes to partition n modulo the partition count. Blocks while the queue is full. Modifies
+ * `records`.
+ */
 static void send_record(rd_kafka_topic_t *topic, Records *records, int64_t producer, int64_t n, int64_t due) {
   int64_t number = producer << PRODUCER_SHIFT | n;
   char *value = memcpy(content_of(records, number), &number, sizeof number);
   if (rd_kafka_produce(topic, (int)(n % records->partitions), RD_KAFKA_MSG_F_COPY | RD_KAFKA_MSG_F_BLOCK, value,
                        records->bytes, NULL, 0, (void *)due))
-    give_up(rd_kafka_err2str(rd_kafka_last_error()));
+    fail(rd_kafka_err2str(rd_kafka_last_error()));
 }
 
 static void set(rd_kafka_conf_t *conf, const char *name, const char *value) {
   char error[512];
-  if (rd_kafka_conf_set(conf, name, value, error, sizeof error)) give_up(error);
+  if (rd_kafka_conf_set(conf, name, value, error, sizeof error)) fail(error);
 }
 
-/* Without the two waits that are the client's own: for Nagle's algorithm, and for a second when a consumer's queue is full. */
+/* Avoids two delays of the client itself: Nagle's algorithm, and a one-second pause when a consumer's queue is full. */
 static rd_kafka_conf_t *configure(rd_kafka_type_t type, const char *bootstrap) {
   rd_kafka_conf_t *conf = rd_kafka_conf_new();
   set(conf, "bootstrap.servers", bootstrap);
@@ -96,13 +99,13 @@ static rd_kafka_conf_t *configure(rd_kafka_type_t type, const char *bootstrap) {
 static rd_kafka_t *start(rd_kafka_type_t type, rd_kafka_conf_t *conf) {
   char error[512];
   rd_kafka_t *client = rd_kafka_new(type, conf, error, sizeof error);
-  if (client == NULL) give_up(error);
+  if (client == NULL) fail(error);
   return client;
 }
 
 static int is_served(rd_kafka_t *client, rd_kafka_topic_t *topic, int partitions) {
   const rd_kafka_metadata_t *metadata;
-  if (rd_kafka_metadata(client, 0, topic, &metadata, PATIENCE_MS)) give_up("no metadata");
+  if (rd_kafka_metadata(client, 0, topic, &metadata, TIMEOUT_MS)) fail("no metadata");
   int served = 0;
   for (int i = 0; i < metadata->topics[0].partition_cnt; i++) {
     int64_t low, high;
@@ -112,14 +115,14 @@ static int is_served(rd_kafka_t *client, rd_kafka_topic_t *topic, int partitions
   return served == partitions;
 }
 
-/* Returns when all leaders answer. One that does not know yet that it leads would make records overtake others. */
+/* Returns when all leaders respond. A broker that does not yet know that it leads would cause reordering. */
 static rd_kafka_topic_t *open_topic(rd_kafka_t *client, const char *name, int partitions) {
   rd_kafka_topic_t *topic = rd_kafka_topic_new(client, name, NULL);
   while (!is_served(client, topic, partitions)) usleep(20000);
   return topic;
 }
 
-static void note_latency(Latencies *latencies, int64_t us) {
+static void record_latency(Latencies *latencies, int64_t us) {
   int bucket = us < 1 ? 0 : (int)(log((double)us) / log(BUCKET_GROWTH));
   latencies->buckets[bucket < BUCKETS ? bucket : BUCKETS - 1]++;
   latencies->count++;
@@ -133,13 +136,13 @@ static double percentile_ms(const Latencies *latencies, double part) {
   return pow(BUCKET_GROWTH, bucket + 0.5) / 1e3;
 }
 
-/* As further members of a JSON object. */
+/* Prints them as additional fields of a JSON object. */
 static void print_latencies(const Latencies *latencies) {
   printf(",\"p50Ms\":%.3f,\"p99Ms\":%.3f,\"p999Ms\":%.3f,\"longestMs\":%.3f", percentile_ms(latencies, 0.5),
          percentile_ms(latencies, 0.99), percentile_ms(latencies, 0.999), (double)latencies->longest / 1e3);
 }
 
-/* Of each producer partition p holds the records p, p + partitions, p + 2 partitions ... in this order. */
+/* For each producer, partition p must contain the records p, p + partitions, p + 2 * partitions ... in order. */
 static int is_next(const Records *records, const rd_kafka_message_t *message, int producers, int64_t *seen) {
   int64_t number;
   if (message->len != records->bytes) return 0;
@@ -152,26 +155,26 @@ static int is_next(const Records *records, const rd_kafka_message_t *message, in
                  records->bytes - sizeof number);
 }
 
-/* Since its producer took it, which notes whole milliseconds. */
+/* The time since the record's timestamp, which has millisecond precision. */
 static int64_t age_us(const rd_kafka_message_t *message) {
   struct timespec time;
   clock_gettime(CLOCK_REALTIME, &time);
   return (int64_t)time.tv_sec * 1000000 + time.tv_nsec / 1000 - 1000 * rd_kafka_message_timestamp(message, NULL);
 }
 
-/* Takes `expected` records from the queue and compares each. With `ages` it takes each as it comes, and notes its age. */
+/* Consumes and verifies `expected` records. With `ages` it consumes them one at a time and records their age. */
 static void read_back(rd_kafka_queue_t *queue, const Records *records, int producers, int64_t expected, Latencies *ages) {
   int64_t *seen = calloc((size_t)(producers * records->partitions), sizeof(int64_t));
   rd_kafka_message_t **messages = malloc(BATCH * sizeof *messages);
   for (int64_t read = 0; read < expected;) {
-    /* It waits until it has all that were asked for. */
+    /* The call blocks until it has `wanted` records. */
     size_t wanted = ages ? 1 : expected - read < BATCH ? (size_t)(expected - read) : BATCH;
-    ssize_t count = rd_kafka_consume_batch_queue(queue, PATIENCE_MS, messages, wanted);
-    if (count <= 0) give_up("records are missing");
+    ssize_t count = rd_kafka_consume_batch_queue(queue, TIMEOUT_MS, messages, wanted);
+    if (count <= 0) fail("records are missing");
     for (ssize_t i = 0; i < count; i++) {
-      if (messages[i]->err) give_up(rd_kafka_message_errstr(messages[i]));
-      if (!is_next(records, messages[i], producers, seen)) give_up("a record came back changed, doubled or out of order");
-      if (ages) note_latency(ages, age_us(messages[i]));
+      if (messages[i]->err) fail(rd_kafka_message_errstr(messages[i]));
+      if (!is_next(records, messages[i], producers, seen)) fail("a record came back changed, duplicated or out of order");
+      if (ages) record_latency(ages, age_us(messages[i]));
       rd_kafka_message_destroy(messages[i]);
     }
     read += count;

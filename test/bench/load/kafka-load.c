@@ -5,17 +5,17 @@
  *   kafka-load consume BOOTSTRAP TOPIC PARTITIONS BYTES RECORDS [NAME=VALUE]...
  *   kafka-load follow BOOTSTRAP TOPIC PARTITIONS BYTES RECORDS GROUPS [NAME=VALUE]...
  *
- * RATE is in records per second, 0 for no limit. With SECONDS 0 it goes on until its input ends. NAME=VALUE are settings of the
+ * RATE is in records per second, 0 for no limit. With SECONDS 0 it runs until its input ends. NAME=VALUE are settings of the
  * client. `follow` reads all records in each of GROUPS consumer groups of one member. `produce` and `follow` print "running" when
- * they are at work. Each byte of input makes `produce` print the latencies since the byte before, and count anew.
+ * they have started. Each byte of input makes `produce` print its latencies and reset them.
  * The last line is one JSON object. The program fails if a single record does.
  */
 #include "client.h"
 
-/* What the thread that hears of deliveries has counted. */
+/* The counters of the thread that polls delivery reports. */
 typedef struct {
   _Atomic int64_t acknowledged;
-  /* Of records at a steady rate. */
+  /* Filled only at a fixed rate. */
   Latencies latencies;
 } Deliveries;
 
@@ -28,7 +28,7 @@ typedef struct {
 
 static _Atomic int input_ended, lap_wanted;
 
-static void say_running(void) {
+static void print_running(void) {
   puts("running");
   fflush(stdout);
 }
@@ -37,7 +37,7 @@ static rd_kafka_conf_t *configure_with(rd_kafka_type_t type, const char *bootstr
   rd_kafka_conf_t *conf = configure(type, bootstrap);
   for (; *settings != NULL; settings++) {
     char *value = strchr(*settings, '=');
-    if (value == NULL) give_up("settings are NAME=VALUE");
+    if (value == NULL) fail("settings are NAME=VALUE");
     *value++ = '\0';
     set(conf, *settings, value);
   }
@@ -47,9 +47,9 @@ static rd_kafka_conf_t *configure_with(rd_kafka_type_t type, const char *bootstr
 static void delivered(rd_kafka_t *client, const rd_kafka_message_t *message, void *opaque) {
   (void)client;
   Deliveries *deliveries = opaque;
-  if (message->err) give_up(rd_kafka_err2str(message->err));
-  /* From the time it was meant to be sent: a sender held up is no excuse. */
-  if (message->_private) note_latency(&deliveries->latencies, now_us() - (int64_t)message->_private);
+  if (message->err) fail(rd_kafka_err2str(message->err));
+  /* Latency starts when the record was due, so it includes time in which the sender was blocked. */
+  if (message->_private) record_latency(&deliveries->latencies, now_us() - (int64_t)message->_private);
   if (lap_wanted && deliveries->latencies.count > 0) {
     lap_wanted = 0;
     printf("{\"records\":%" PRId64, (int64_t)deliveries->latencies.count);
@@ -61,12 +61,12 @@ static void delivered(rd_kafka_t *client, const rd_kafka_message_t *message, voi
   deliveries->acknowledged++;
 }
 
-static void *hear_deliveries(void *client) {
+static void *poll_deliveries(void *client) {
   for (;;) rd_kafka_poll(client, 100);
   return NULL;
 }
 
-static void *hear_input_end(void *unused) {
+static void *read_input(void *unused) {
   for (char byte; read(STDIN_FILENO, &byte, 1) > 0;) lap_wanted = 1;
   input_ended = 1;
   return unused;
@@ -77,7 +77,10 @@ static void sleep_until(int64_t time) {
   if (now_us() < time) clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &until, NULL);
 }
 
-/* Goes on behind the first record of each partition. Returns the count of all; at a rate that is seconds times rate, rounded up. */
+/*
+ * Continues after the first record of each partition. Returns the total count; at a fixed rate that is seconds * rate,
+ * rounded up.
+ */
 static int64_t send_records(rd_kafka_topic_t *topic, Records *records, double seconds, int64_t rate) {
   const int64_t begin = now_us(), end = begin + (int64_t)(seconds * 1000000);
   for (int64_t n = records->partitions;; n++) {
@@ -95,13 +98,13 @@ static void produce(rd_kafka_conf_t *conf, const char *name, Records *records, d
   rd_kafka_t *client = start(RD_KAFKA_PRODUCER, conf);
   rd_kafka_topic_t *topic = open_topic(client, name, records->partitions);
   pthread_t thread;
-  pthread_create(&thread, NULL, hear_deliveries, client);
-  if (seconds == 0) pthread_create(&thread, NULL, hear_input_end, NULL);
+  pthread_create(&thread, NULL, poll_deliveries, client);
+  if (seconds == 0) pthread_create(&thread, NULL, read_input, NULL);
 
-  /* Before the clock starts: followers take a while to begin with a new partition. */
+  /* These are not timed, because followers take a while to start fetching a new partition. */
   for (int n = 0; n < records->partitions; n++) send_record(topic, records, 0, n, 0);
   while (deliveries.acknowledged < records->partitions) usleep(1000);
-  say_running();
+  print_running();
 
   int64_t begin = now_us();
   int64_t sent = send_records(topic, records, seconds, rate);
@@ -120,13 +123,13 @@ static rd_kafka_t *subscribe(const rd_kafka_conf_t *common, const char *name, in
   rd_kafka_t *client = start(RD_KAFKA_CONSUMER, conf);
   rd_kafka_topic_partition_list_t *topics = rd_kafka_topic_partition_list_new(1);
   rd_kafka_topic_partition_list_add(topics, name, RD_KAFKA_PARTITION_UA);
-  if (rd_kafka_subscribe(client, topics)) give_up("no subscription");
+  if (rd_kafka_subscribe(client, topics)) fail("no subscription");
   return client;
 }
 
 static int has_partitions(rd_kafka_t *client, int partitions) {
   rd_kafka_topic_partition_list_t *assigned;
-  if (rd_kafka_assignment(client, &assigned)) give_up("no assignment");
+  if (rd_kafka_assignment(client, &assigned)) fail("no assignment");
   int count = assigned->cnt;
   rd_kafka_topic_partition_list_destroy(assigned);
   return count == partitions;
@@ -141,7 +144,7 @@ static void *read_as_group(void *opaque) {
 static void follow(rd_kafka_conf_t *conf, const char *name, const Records *records, int64_t expected, int count) {
   rd_kafka_t *clients[count];
   Group groups[count];
-  /* Of the first group in a crowd. */
+  /* The record ages that the first group sees, if there are several groups. */
   static Latencies ages;
   pthread_t threads[count];
   for (int i = 0; i < count; i++) {
@@ -151,7 +154,7 @@ static void follow(rd_kafka_conf_t *conf, const char *name, const Records *recor
   }
   for (int i = 0; i < count; i++)
     while (!has_partitions(clients[i], records->partitions)) usleep(20000);
-  say_running();
+  print_running();
   int64_t begin = now_us();
   for (int i = 0; i < count; i++) pthread_join(threads[i], NULL);
   printf("{\"records\":%" PRId64 ",\"seconds\":%.6f", expected * count, (double)(now_us() - begin) / 1e6);
@@ -159,19 +162,19 @@ static void follow(rd_kafka_conf_t *conf, const char *name, const Records *recor
   printf("}\n");
 }
 
-int main(int count, char **words) {
+int main(int count, char **args) {
   end_with_parent();
-  int consumes = count > 1 && strcmp(words[1], "consume") == 0;
-  if (count < (consumes ? 7 : 8)) give_up("kafka-load produce|consume|follow BOOTSTRAP TOPIC PARTITIONS BYTES ...");
-  const char *bootstrap = words[2], *topic = words[3];
-  Records records = describe_records(atoi(words[4]), (size_t)atol(words[5]));
+  int consumes = count > 1 && strcmp(args[1], "consume") == 0;
+  if (count < (consumes ? 7 : 8)) fail("kafka-load produce|consume|follow BOOTSTRAP TOPIC PARTITIONS BYTES ...");
+  const char *bootstrap = args[2], *topic = args[3];
+  Records records = describe_records(atoi(args[4]), (size_t)atol(args[5]));
   if (consumes) {
-    double seconds = read_topic(configure_with(RD_KAFKA_CONSUMER, bootstrap, words + 7), topic, &records, 1, atoll(words[6]));
-    printf("{\"records\":%s,\"seconds\":%.6f}\n", words[6], seconds);
-  } else if (strcmp(words[1], "follow") == 0) {
-    follow(configure_with(RD_KAFKA_CONSUMER, bootstrap, words + 8), topic, &records, atoll(words[6]), atoi(words[7]));
+    double seconds = read_topic(configure_with(RD_KAFKA_CONSUMER, bootstrap, args + 7), topic, &records, 1, atoll(args[6]));
+    printf("{\"records\":%s,\"seconds\":%.6f}\n", args[6], seconds);
+  } else if (strcmp(args[1], "follow") == 0) {
+    follow(configure_with(RD_KAFKA_CONSUMER, bootstrap, args + 8), topic, &records, atoll(args[6]), atoi(args[7]));
   } else {
-    produce(configure_with(RD_KAFKA_PRODUCER, bootstrap, words + 8), topic, &records, atof(words[6]), atoll(words[7]));
+    produce(configure_with(RD_KAFKA_PRODUCER, bootstrap, args + 8), topic, &records, atof(args[6]), atoll(args[7]));
   }
   finish();
 }

@@ -8,14 +8,14 @@
  */
 #include "client.h"
 
-/* Before the clock starts. */
+/* Transactions that each producer commits before the clock starts. */
 #define WARM_UP 5
 
 static const char *bootstrap, *topic;
 static int records_each;
 static double seconds;
 static pthread_barrier_t ready;
-static pthread_mutex_t noting = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t latencies_lock = PTHREAD_MUTEX_INITIALIZER;
 static Latencies latencies;
 
 typedef struct {
@@ -25,7 +25,7 @@ typedef struct {
 } Producer;
 
 static void expect_none(rd_kafka_error_t *error) {
-  if (error != NULL) give_up(rd_kafka_error_string(error));
+  if (error != NULL) fail(rd_kafka_error_string(error));
 }
 
 static rd_kafka_t *start_producer(int number) {
@@ -41,40 +41,40 @@ static rd_kafka_t *start_producer(int number) {
 static void transact(rd_kafka_t *client, rd_kafka_topic_t *to, Producer *producer) {
   expect_none(rd_kafka_begin_transaction(client));
   for (int i = 0; i < records_each; i++) send_record(to, &producer->records, producer->number, producer->sent++, 0);
-  expect_none(rd_kafka_commit_transaction(client, PATIENCE_MS));
+  expect_none(rd_kafka_commit_transaction(client, TIMEOUT_MS));
 }
 
 static void *work(void *opaque) {
   Producer *producer = opaque;
   rd_kafka_t *client = start_producer(producer->number);
   rd_kafka_topic_t *to = open_topic(client, topic, producer->records.partitions);
-  expect_none(rd_kafka_init_transactions(client, PATIENCE_MS));
+  expect_none(rd_kafka_init_transactions(client, TIMEOUT_MS));
   for (int i = 0; i < WARM_UP; i++) transact(client, to, producer);
   pthread_barrier_wait(&ready);
   int64_t end = now_us() + (int64_t)(seconds * 1e6);
   for (int64_t begin = now_us(); begin < end; begin = now_us()) {
     transact(client, to, producer);
     int64_t took = now_us() - begin;
-    pthread_mutex_lock(&noting);
-    note_latency(&latencies, took);
-    pthread_mutex_unlock(&noting);
+    pthread_mutex_lock(&latencies_lock);
+    record_latency(&latencies, took);
+    pthread_mutex_unlock(&latencies_lock);
   }
   return NULL;
 }
 
-int main(int count, char **words) {
+int main(int count, char **args) {
   end_with_parent();
-  if (count != 8) give_up("kafka-transactions BOOTSTRAP TOPIC PARTITIONS BYTES PRODUCERS RECORDS SECONDS");
-  bootstrap = words[1];
-  topic = words[2];
-  int producers = atoi(words[5]);
-  records_each = atoi(words[6]);
-  seconds = atof(words[7]);
+  if (count != 8) fail("kafka-transactions BOOTSTRAP TOPIC PARTITIONS BYTES PRODUCERS RECORDS SECONDS");
+  bootstrap = args[1];
+  topic = args[2];
+  int producers = atoi(args[5]);
+  records_each = atoi(args[6]);
+  seconds = atof(args[7]);
   pthread_barrier_init(&ready, NULL, (unsigned)producers + 1);
   pthread_t threads[producers];
   Producer work_of[producers];
   for (int i = 0; i < producers; i++) {
-    work_of[i] = (Producer){i, describe_records(atoi(words[3]), (size_t)atol(words[4])), 0};
+    work_of[i] = (Producer){i, describe_records(atoi(args[3]), (size_t)atol(args[4])), 0};
     pthread_create(&threads[i], NULL, work, &work_of[i]);
   }
   pthread_barrier_wait(&ready);

@@ -1,8 +1,8 @@
 import type { LoadResult } from './load.ts';
 import { NumberedRecords } from './numbered-records.ts';
 
-/** The words of kafka-load.c, as a client in JavaScript needs them. */
-export function readWords([action, bootstrap = '', topic = '', partitions, bytes, ...rest]: readonly string[]) {
+/** Parses the arguments of kafka-load.c for a JavaScript client. */
+export function parseArguments([action, bootstrap = '', topic = '', partitions, bytes, ...rest]: readonly string[]) {
   const [amount = 0, rate = 0] = rest.filter((word) => !word.includes('=')).map(Number);
   const settings = rest.filter((word) => word.includes('=')).map((word) => word.split('=') as [string, string]);
   const records = new NumberedRecords(Number(partitions), Number(bytes));
@@ -19,7 +19,7 @@ export function readWords([action, bootstrap = '', topic = '', partitions, bytes
   };
 }
 
-/** Starts both clocks. The function tells what they show. */
+/** Returns a function that gives the wall-clock and CPU time since this call. */
 export function startClocks(): () => Pick<LoadResult, 'seconds' | 'cpuSeconds'> {
   const [begin, usage] = [performance.now(), process.cpuUsage()];
   return () => {

@@ -1,6 +1,6 @@
 const CONTENTS = 1000;
 
-/** The values of client.h, which says more about them. */
+/** Generates and verifies the same record values as client.h. */
 export class NumberedRecords {
   readonly #partitions: number;
   readonly #bytes: number;
@@ -28,11 +28,11 @@ export class NumberedRecords {
     return Buffer.from(this.#numbered(number));
   }
 
-  /** Throws unless this is the record that follows the last one of its partition. */
+  /** Throws unless this is the next record of its partition. */
   expectNext(partition: number, value: Buffer | null): void {
     const number = this.#next[partition]!;
     this.#next[partition] = number + this.#partitions;
-    if (!value?.equals(this.#numbered(number))) throw new Error('a record came back changed, doubled or out of order');
+    if (!value?.equals(this.#numbered(number))) throw new Error('a record came back changed, duplicated or out of order');
   }
 
   #numbered(number: number): Buffer {

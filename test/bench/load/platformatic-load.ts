@@ -1,23 +1,26 @@
-// What kafka-load.c does as fast as it goes, through @platformatic/kafka. The first word is the path of that library.
+// The unthrottled modes of kafka-load.c, through @platformatic/kafka. The first argument is the library's path.
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { LoadResult } from './load.ts';
-import { readWords, startClocks } from './load-program.ts';
+import { parseArguments, startClocks } from './load-program.ts';
 
-/** What we use of the library. It is not in the workspace, so its own types are not at hand. */
+/** The part of the library that is used. It is not in the workspace, so its types are unavailable. */
 interface Library {
   readonly Producer: new (options: object) => { send(options: object): Promise<unknown> };
   readonly Consumer: new (options: object) => { consume(options: object): Promise<Readable> };
 }
 
-/** It has no linger: each call of `send` is one request. Smaller ones cost it more, and a batch must stay below 1 MB. */
+/**
+ * The library has no linger, so each `send` is one request. Smaller requests cost it more, and a batch must stay below
+ * 1 MB.
+ */
 const SEND_BYTES = 4_000_000;
 const SENDS_AT_A_TIME = 4;
 
-const [entrance = '', ...words] = process.argv.slice(2);
-const { action, bootstrap, topic, partitions, bytes, records, amount, settings } = readWords(words);
-const library = (await import(pathToFileURL(entrance).href)) as Library;
+const [entryPoint = '', ...args] = process.argv.slice(2);
+const { action, bootstrap, topic, partitions, bytes, records, amount, settings } = parseArguments(args);
+const library = (await import(pathToFileURL(entryPoint).href)) as Library;
 const options = { clientId: 'bench', bootstrapBrokers: bootstrap.split(',') };
 
 const result = action === 'produce' ? await produce(amount) : await consume(amount);
@@ -39,7 +42,7 @@ async function produce(seconds: number): Promise<LoadResult> {
   return { records: number, ...clocks() };
 }
 
-/** Its stream of records belongs to a group. The clocks start when it has joined. */
+/** The library's record stream needs a group. The clocks start when it has joined. */
 async function consume(expected: number): Promise<LoadResult> {
   const consumer = new library.Consumer({ ...options, groupId: topic });
   const stream = await consumer.consume({ topics: [topic], mode: 'earliest', autocommit: false });

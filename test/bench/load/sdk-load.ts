@@ -1,13 +1,13 @@
-// What kafka-load.c does to produce and consume, through our own client. Takes the same words and prints the same.
+// The `produce` and `consume` modes of kafka-load.c, through the SDK, with the same arguments and output.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, type ClusterOptions, connect, type Delivery, type Producer } from '@moldau/client';
 import { percentile } from '../statistics.ts';
 import type { LoadResult } from './load.ts';
-import { readWords, startClocks } from './load-program.ts';
+import { parseArguments, startClocks } from './load-program.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
-const { action, bootstrap, topic, partitions, records, amount, rate, settings } = readWords(process.argv.slice(2));
+const { action, bootstrap, topic, partitions, records, amount, rate, settings } = parseArguments(process.argv.slice(2));
 
 const cluster = await connect({ bootstrap, ...camelCased(settings) });
 const result = action === 'produce' ? await produce(cluster, amount, rate) : await consume(cluster, amount);
@@ -46,7 +46,7 @@ async function sendAll(producer: Producer, end: number): Promise<void> {
   }
 }
 
-/** The latencies count from the time a record was meant to be sent: a sender held up is no excuse. */
+/** Latency starts when a record was due, so it includes time in which the sender was blocked. */
 async function sendSteadily(producer: Producer, begin: number, seconds: number, rate: number): Promise<number[]> {
   const latencies: number[] = [];
   const delivered: Delivery<{ topic: string; value: Buffer; due: number }> = (_error, _at, { due }) => {
@@ -65,7 +65,7 @@ async function consume(cluster: Cluster, expected: number): Promise<LoadResult> 
   const consumer = cluster.consumer({ topics: [topic], from: 'beginning', maxPollRecords: 10_000 });
   let read = 0;
   while (read < expected) {
-    const batch = await consumer.poll({ timeoutMs: PATIENCE_MS });
+    const batch = await consumer.poll({ timeoutMs: TIMEOUT_MS });
     if (batch.length === 0) throw new Error('records are missing');
     for (const { partition, value } of batch) records.expectNext(partition, value);
     read += batch.length;

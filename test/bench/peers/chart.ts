@@ -1,23 +1,23 @@
-import { advantage, type Bound, type Row, verdictOf } from './row.ts';
+import { advantage, type Row } from './row.ts';
 
-const WIDTH = 880;
-const PLOT = { left: 400, right: 745, top: 62 } as const;
+const WIDTH = 900;
+const PLOT = { left: 480, right: 825, top: 62 } as const;
 const LINE = 21;
-/** Powers of two; what lies beyond is drawn at the edge. */
+/** Exponents of two. A value outside this range is drawn at the edge. */
 const SCALE = { from: -2, to: 5 } as const;
 
-/** It brings its own background, so it is legible on a page whose theme is not that of the system. */
+/** The chart has its own background, so it is legible when the page's theme differs from the system's. */
 const STYLE = `
   text { font: 13px system-ui, sans-serif; fill: #1f2328 }
-  .paper { fill: #fff } .grid { stroke: #d8dee4 } .mark { stroke: #1f2328; fill: none } .aim { fill: #fff; stroke: #1f2328 }
-  .met { fill: #6cb0f5 } .missed { fill: #f0a04b } .unbound { fill: #b6bec7 }
+  .paper { fill: #fff } .grid { stroke: #d8dee4 } .mark { stroke: #1f2328; fill: none }
+  .better { fill: #6cb0f5 } .worse { fill: #f0a04b }
   @media (prefers-color-scheme: dark) {
     text { fill: #e6edf3 }
-    .paper { fill: #0d1117 } .grid { stroke: #30363d } .mark { stroke: #e6edf3 } .aim { fill: #0d1117; stroke: #e6edf3 }
-    .met { fill: #1f6feb } .missed { fill: #bd6210 } .unbound { fill: #59636e }
+    .paper { fill: #0d1117 } .grid { stroke: #30363d } .mark { stroke: #e6edf3 }
+    .better { fill: #1f6feb } .worse { fill: #bd6210 }
   }`;
 
-/** An SVG with one bar for each row: how many times better Moldau is than its rival, on a scale of doublings. */
+/** Returns an SVG with one bar per row: how many times better Moldau is than the baseline, on a log scale. */
 export function chart(rows: readonly Row[]): string {
   const bottom = PLOT.top + rows.length * LINE;
   const height = bottom + 40;
@@ -26,7 +26,7 @@ export function chart(rows: readonly Row[]): string {
     const rule = line(times === 1 ? 'mark' : 'grid', xOf(times), PLOT.top - 4, xOf(times), bottom);
     return `${rule}${text(xOf(times), PLOT.top - 10, times < 1 ? `1/${1 / times}` : `${times}×`, 'middle')}`;
   });
-  const title = 'How many times better Moldau is than its rival';
+  const title = 'How many times better Moldau is than the baseline';
   return `${[
     `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img">`,
     `<title>${title}</title>`,
@@ -44,38 +44,19 @@ function bar(row: Row, y: number, beginsWorkload: boolean): string {
   const { moldau, kafka } = row;
   const times = advantage(row, moldau.median, kafka.median);
   const [from, to] = [xOf(Math.min(1, times)), xOf(Math.max(1, times))];
-  const verdict = verdictOf(row);
-  const colour = verdict === undefined ? 'unbound' : verdict.replace('aim ', '');
-  const marked = (bound: Bound | undefined, mark: (x: number, y: number) => string) =>
-    bound?.ratio === undefined ? '' : mark(xOf(advantage(row, bound.ratio, 1)), y);
   return [
     beginsWorkload
-      ? line('grid', 12, y - LINE / 2, WIDTH - 12, y - LINE / 2) + text(12, y + 4, `${row.id} ${row.what}`)
+      ? line('grid', 12, y - LINE / 2, WIDTH - 12, y - LINE / 2) + text(12, y + 4, row.what)
       : '',
     text(PLOT.left - 10, y + 4, row.metric, 'end'),
-    `<rect class="${colour}" x="${from}" y="${y - 7}" width="${(to - from).toFixed(1)}" height="14"/>`,
+    `<rect class="${times >= 1 ? 'better' : 'worse'}" x="${from}" y="${y - 7}" width="${(to - from).toFixed(1)}" height="14"/>`,
     line('mark', xOf(advantage(row, moldau.min, kafka.max)), y, xOf(advantage(row, moldau.max, kafka.min)), y),
-    marked(row.least, leastMark),
-    marked(row.aim, aimMark),
     text(PLOT.right + 52, y + 4, `${times.toFixed(times < 10 ? 2 : 0)}×`, 'end'),
-    text(PLOT.right + 62, y + 4, verdict ?? ''),
   ].join('');
 }
 
 function legend(y: number): string {
-  return [
-    line('mark', 12, y, 36, y) + text(44, y + 4, 'from the worst pair of runs to the best'),
-    leastMark(PLOT.left, y) + text(PLOT.left + 10, y + 4, 'at least'),
-    aimMark(PLOT.left + 90, y) + text(PLOT.left + 100, y + 4, 'aim'),
-  ].join('');
-}
-
-function leastMark(x: number, y: number): string {
-  return `<path class="mark" stroke-width="2.5" d="M${x} ${y - 8}v16"/>`;
-}
-
-function aimMark(x: number, y: number): string {
-  return `<circle class="aim" cx="${x}" cy="${y}" r="3.5"/>`;
+  return line('mark', 12, y, 36, y) + text(44, y + 4, 'from the worst pair of runs to the best');
 }
 
 function xOf(times: number): number {

@@ -1,43 +1,43 @@
 import { spread } from '../statistics.ts';
 import { advantage, type Metric, type Row } from './row.ts';
 
-/** Of one run, by metric. */
-export type Figures = Readonly<Record<string, number>>;
+/** The values of one run, by metric. */
+export type Measurements = Readonly<Record<string, number>>;
 
 export interface Outcome {
-  readonly moldau: readonly Figures[];
-  readonly rivals: ReadonlyMap<string, readonly Figures[]>;
+  readonly moldau: readonly Measurements[];
+  readonly rivals: ReadonlyMap<string, readonly Measurements[]>;
   readonly notes: readonly string[];
 }
 
 export interface Rounds {
-  /** These come first and do not count. */
+  /** Runs that come first and are discarded. */
   readonly warmUps: number;
   readonly runs: number;
 }
 
 export const MOLDAU = 'Moldau';
-/** A rival that another beats by this factor in all that the manual shows will not be the better one. */
-const HOPELESS = 1.5;
+/** A rival is dropped when another beats it by this factor in every published metric. */
+const DROP_FACTOR = 1.5;
 
 /**
- * Runs Moldau and its rivals in turn, and in the other order each time, so that what changes on the machine meanwhile meets
- * all. A rival that fails is left out, and the notes say so. Rejects when Moldau fails, or the last rival.
+ * Runs Moldau and its rivals alternately. The order is reversed in each round, so that drift of the machine affects all
+ * alike. A rival that fails is dropped with a note. Rejects when Moldau or the last rival fails.
  */
 export async function comparePeers(
   rivals: readonly string[],
   metrics: readonly Metric[],
   { warmUps, runs }: Rounds,
-  run: (name: string, warmsUp: boolean) => Promise<Figures>,
+  run: (name: string, warmsUp: boolean) => Promise<Measurements>,
 ): Promise<Outcome> {
-  const results = new Map([MOLDAU, ...rivals].map((name): [string, Figures[]] => [name, []]));
+  const results = new Map([MOLDAU, ...rivals].map((name): [string, Measurements[]] => [name, []]));
   const notes: string[] = [];
   const rivalsLeft = () => new Map([...results].filter(([name]) => name !== MOLDAU));
   for (let round = 0; round < warmUps + runs; round++) {
     for (const name of round % 2 === 0 ? [...results.keys()] : [...results.keys()].reverse()) {
       try {
-        const figures = await run(name, round < warmUps);
-        if (round >= warmUps) results.get(name)!.push(figures);
+        const measured = await run(name, round < warmUps);
+        if (round >= warmUps) results.get(name)!.push(measured);
       } catch (error) {
         const failure = `${name} failed: ${(error as Error).message.replace(/\s+/g, ' ')}`;
         if (name === MOLDAU || rivalsLeft().size === 1) throw new Error(failure, { cause: error });
@@ -53,14 +53,14 @@ export async function comparePeers(
   return { moldau: results.get(MOLDAU)!, rivals: rivalsLeft(), notes };
 }
 
-function beatsByFar(one: Figures, other: Figures, metrics: readonly Metric[]): boolean {
+function beatsByFar(one: Measurements, other: Measurements, metrics: readonly Metric[]): boolean {
   const shown = metrics.filter(({ least }) => least !== undefined);
-  return shown.length > 0 && shown.every((of) => advantage(of, one[of.metric]!, other[of.metric]!) >= HOPELESS);
+  return shown.length > 0 && shown.every((of) => advantage(of, one[of.metric]!, other[of.metric]!) >= DROP_FACTOR);
 }
 
-/** Moldau beside the rival whose median is best in this metric. */
-export function besideBest(of: Metric, outcome: Outcome): Pick<Row, 'rival' | 'kafka' | 'moldau' | 'ratio' | 'rivals'> {
-  const values = (runs: readonly Figures[]) => runs.map((figures) => figures[of.metric]!);
+/** Compares Moldau with the rival that has the best median in this metric. */
+export function compareWithBest(of: Metric, outcome: Outcome): Pick<Row, 'rival' | 'kafka' | 'moldau' | 'ratio' | 'rivals'> {
+  const values = (runs: readonly Measurements[]) => runs.map((measured) => measured[of.metric]!);
   const rivals = [...outcome.rivals].map(([name, runs]) => ({ name, ...spread(values(runs)) }));
   const { name, ...kafka } = rivals.reduce((best, next) => (advantage(of, next.median, best.median) > 1 ? next : best));
   const moldau = spread(values(outcome.moldau));

@@ -1,4 +1,4 @@
-// What is measured while a cluster of three nodes starts, grows, loses nodes and comes back.
+// Measurements of a three-node cluster while it starts, grows, loses nodes and restarts.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../../kit/until.ts';
 import { Load } from '../load/load.ts';
@@ -7,17 +7,19 @@ import { Admin, type Topic } from '../systems/admin.ts';
 import { bytesWithSharedOnce, usageOf } from '../systems/node-usage.ts';
 import { Probe } from '../systems/probe.ts';
 import type { System } from '../systems/system.ts';
-import type { Figures } from './compare-peers.ts';
+import type { Measurements } from './compare-peers.ts';
 
 const IDS = [1, 2, 3];
-/** Apache Kafka takes no topic of 10,000 partitions: one request may make no more than that many records. */
+/**
+ * Apache Kafka rejects a topic of 10,000 partitions, because one request may create only that many metadata records.
+ */
 const TOPIC_PARTITIONS_MAX = 1000;
-const REST_MS = 2000;
+const IDLE_MS = 2000;
 const RATE = 5000;
-/** Of steady load, before a leader is killed and after its successors are known. */
+/** How long the load runs before a leader is killed, and after its successors are known. */
 const LOAD_MS = 1000;
-/** So that the gap is the cluster's: by default librdkafka looks for a new leader once a second. */
-const IMPATIENT = {
+/** By default librdkafka looks for a new leader once a second, and the gap would measure the client. */
+const FAST_REFRESH = {
   'enable.idempotence': 'true',
   'linger.ms': 0,
   'retry.backoff.ms': 10,
@@ -28,36 +30,39 @@ const IMPATIENT = {
 
 let created = 0;
 
-/** C1: from the start of the processes until a new topic acknowledges a record. */
-export async function firstStart(system: System): Promise<Figures> {
+/** Workload C1: the time from process start until a new topic acknowledges a record. */
+export async function firstStart(system: System): Promise<Measurements> {
   const probe = await create(system, [{ name: 'first', partitions: 1 }]);
-  await sleep(REST_MS / 2);
+  await sleep(IDLE_MS / 2);
   const held = { memory: megabytes(system), 'memory, shared pages once': bytesWithSharedOnce(system) / 1e6 };
   await probe.readBack();
   return { 'first acknowledgement': (probe.firstAt! - system.launchedAt) / 1000, ...held };
 }
 
-/** C2: each step lasts until every partition has acknowledged a record. `meanwhile` comes before all nodes are killed. */
+/**
+ * Workload C2. Each step lasts until every partition has acknowledged a record. `meanwhile` runs before all nodes are
+ * killed.
+ */
 export async function manyPartitions(
   system: System,
   partitions: number,
-  meanwhile?: () => Promise<Figures>,
-): Promise<Figures> {
+  meanwhile?: () => Promise<Measurements>,
+): Promise<Measurements> {
   const admin = new Admin(system);
   const topics = Array.from({ length: Math.ceil(partitions / TOPIC_PARTITIONS_MAX) }, (_, index) => ({
     name: `many${index}`,
     partitions: Math.min(TOPIC_PARTITIONS_MAX, partitions - index * TOPIC_PARTITIONS_MAX),
   }));
-  await admin.untilWhole();
+  await admin.untilHealthy();
   const begin = performance.now();
   const first = await create(system, topics);
   const createSeconds = (performance.now() - begin) / 1000;
-  await sleep(REST_MS);
+  await sleep(IDLE_MS);
   const { cpuSeconds } = usageOf(system);
-  await sleep(REST_MS);
+  await sleep(IDLE_MS);
   const idle = {
     memory: megabytes(system),
-    'idle CPU per node': (100_000 * (usageOf(system).cpuSeconds - cpuSeconds)) / REST_MS,
+    'idle CPU per node': (100_000 * (usageOf(system).cpuSeconds - cpuSeconds)) / IDLE_MS,
   };
   const more = await meanwhile?.();
 
@@ -78,44 +83,44 @@ export async function manyPartitions(
   };
 }
 
-/** C3: a leader dies that is not the active controller. The gap is the longest wait of a record. */
-export async function leaderKilled(system: System): Promise<Figures> {
+/** Workload C3: kills a leader that is not the active controller. The gap is the longest wait of a record. */
+export async function leaderKilled(system: System): Promise<Measurements> {
   const [admin, load] = [new Admin(system), await Load.kafka()];
   return await withTopic(system, { bytes: 1024 }, async (stream) => {
     const topic = { name: stream.topic, partitions: stream.partitions };
-    using producer = await load.keepProducing({ ...stream, settings: IMPATIENT }, RATE);
+    using producer = await load.keepProducing({ ...stream, settings: FAST_REFRESH }, RATE);
     await sleep(LOAD_MS);
     const controller = await admin.activeController();
     const victim = (await admin.leaders(topic)).find((leader) => leader > 0 && leader !== controller);
     if (victim === undefined) throw new Error('the active controller leads all partitions');
     await system.kill(victim);
-    await until('others lead', async () => (await admin.leaders(topic)).every((id) => id > 0 && id !== victim));
+    await until('other brokers lead', async () => (await admin.leaders(topic)).every((id) => id > 0 && id !== victim));
     await sleep(LOAD_MS);
     const { records, longestMs } = await producer.finish();
     await load.consume(stream, records);
     await system.start(victim);
-    await admin.untilWhole();
+    await admin.untilHealthy();
     return { 'longest gap': longestMs! };
   });
 }
 
-/** C4: from the death of the active controller until the next one has accepted a topic. */
-export async function controllerKilled(system: System): Promise<Figures> {
+/** Workload C4: the time from killing the active controller until its successor has accepted a topic. */
+export async function controllerKilled(system: System): Promise<Measurements> {
   const [admin, topic] = [new Admin(system), { name: `next${++created}`, partitions: 1 }];
   const [victim, begin] = [await admin.activeController(), performance.now()];
   await system.kill(victim);
   await admin.createTopic(topic, {}, IDS.length - 1);
   const gapMs = performance.now() - begin;
   await system.start(victim);
-  await admin.untilWhole();
+  await admin.untilHealthy();
   const probe = new Probe(admin, [topic]);
   await probe.write();
   await probe.readBack();
   return { 'next topic accepted': gapMs };
 }
 
-/** C1 to C4 with so many partitions. */
-export function growth(system: System, partitions: number): Promise<Figures> {
+/** Runs workloads C2, C3 and C4 with this many partitions. */
+export function growth(system: System, partitions: number): Promise<Measurements> {
   return manyPartitions(system, partitions, async () => ({
     ...(await leaderKilled(system)),
     ...(await controllerKilled(system)),
@@ -130,7 +135,7 @@ async function create(system: System, topics: readonly Topic[]): Promise<Probe> 
   return probe;
 }
 
-/** Of all nodes together. */
+/** The total resident memory of all nodes. */
 function megabytes(system: System): number {
   return (usageOf(system).residentBytes * IDS.length) / 1e6;
 }

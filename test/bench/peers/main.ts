@@ -1,32 +1,32 @@
-// Apache Kafka and Moldau side by side: the same client, the same flags, page cache against page cache.
-// `report` instead: the figures of a JSON file go into the manual.
+// Compares Moldau with Apache Kafka, using the same client and settings. Both acknowledge from the page cache.
+// `report` writes the results in a JSON file into the manual instead.
 import { accessSync, constants } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { java } from '../../conformance/clients/java.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { calibrate, machine, watchSteal } from '../calibration.ts';
 import { calibrationLine } from '../report.ts';
-import { besideBest } from './compare-peers.ts';
-import type { Plan } from './contests.ts';
+import { compareWithBest } from './compare-peers.ts';
+import type { Plan } from './comparisons.ts';
 import { writePage } from './page.ts';
 import { addResults, inOrder, readRows } from './results.ts';
-import { type Row, verdictOf } from './row.ts';
-import { KAFKAS, Stage } from './stage.ts';
-import { allFigures } from './tables.ts';
+import { type Row, boundStatus } from './row.ts';
+import { KAFKAS, ClusterPool } from './cluster-pool.ts';
+import { terminalReport } from './tables.ts';
 import { type PeerWorkload, workloads } from './workloads.ts';
 
 const options = commandLine(
   'bench:peers',
   {
     quick: { type: 'boolean', default: false, describe: 'minutes instead of hours' },
-    only: { type: 'array', string: true, describe: 'these workloads, as W1 C3; growth and W14 run only when named' },
-    json: { type: 'string', describe: 'a file for the figures; it keeps those of other workloads' },
+    only: { type: 'array', string: true, describe: 'these workloads, such as W1 C3; growth and W14 run only when named' },
+    json: { type: 'string', describe: 'a file for the results; those of other workloads are kept' },
     seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
     runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of C2 and growth)' },
     warm: { type: 'number', describe: 'seconds of load before a run counts (60; 20 when quick)' },
     kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
-    partitions: { type: 'number', default: 10_000, describe: 'of C2' },
-    minutes: { type: 'number', default: 20, describe: 'of W14' },
+    partitions: { type: 'number', default: 10_000, describe: 'number of partitions in C2' },
+    minutes: { type: 'number', default: 20, describe: 'length of W14' },
     port: { type: 'number', default: 0, describe: 'the first of 203 ports; 0 takes free ones' },
     page: { type: 'string', describe: 'where `report` writes (docs/reference/benchmarks.md)' },
   },
@@ -40,7 +40,7 @@ else await measure(chosen(), plan());
 function report(): void {
   const rows = earlierRows();
   if (rows.length === 0)
-    exitWithUsageError('report: --json must name a file with figures; npm run bench:peers -- --json FILE makes one');
+    exitWithUsageError('report: --json must name a file with results; npm run bench:peers -- --json FILE writes one');
   const page = options.page ?? join(import.meta.dirname, '../../../docs/reference/benchmarks.md');
   try {
     writePage(page, rows);
@@ -55,9 +55,7 @@ function earlierRows(): Row[] {
     if (json !== undefined) accessSync(dirname(json), constants.W_OK);
     return json === undefined ? [] : readRows(json);
   } catch (error) {
-    return exitWithUsageError(
-      `--json ${json} is no place for figures (${(error as Error).message}); name another file`,
-    );
+    return exitWithUsageError(`--json ${json} cannot store the results (${(error as Error).message}); name another file`);
   }
 }
 
@@ -67,64 +65,63 @@ function chosen(): PeerWorkload[] {
   const isNamed = ({ id }: PeerWorkload, name: string) => `${id}-`.toLowerCase().startsWith(`${name}-`.toLowerCase());
   if (names === undefined) return all.filter(({ onRequest }) => !onRequest);
   if (names.length === 0 || !names.every((name) => all.some((workload) => isNamed(workload, name))))
-    exitWithUsageError(`--only: some of ${all.map(({ id }) => id).join(', ')}`);
+    exitWithUsageError(`--only must name some of ${all.map(({ id }) => id).join(', ')}`);
   return all.filter((workload) => names.some((name) => isNamed(workload, name)));
 }
 
 function plan(): Plan {
   const { partitions, minutes, kafka } = options;
-  for (const [name, value] of Object.entries({ seconds, minutes }))
-    if (!(value > 0)) exitWithUsageError(`--${name}: more than 0`);
+  for (const [name, value] of Object.entries({ seconds, minutes })) if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
   for (const [name, value] of Object.entries({ runs, partitions }))
-    if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name}: a whole number, 1 or more`);
-  if (!(warm >= 0)) exitWithUsageError('--warm: 0 or more');
+    if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name} must be a positive integer`);
+  if (!(warm >= 0)) exitWithUsageError('--warm must not be negative');
   const kafkas = Object.entries(KAFKAS).flatMap(([settings, name]) => ([settings, 'both'].includes(kafka) ? name : []));
   return { seconds, runs, longRuns: options.runs ?? (quick ? 1 : runs), warmSeconds: warm, kafkas };
 }
 
 async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void> {
-  earlierRows(); // a wrong file is refused before the work
-  const stage = new Stage(options.port);
-  process.setMaxListeners(0); // each cluster listens for the end of this process
-  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stage.close().then(() => process.exit(1)));
+  earlierRows(); // rejects an unusable file before anything runs
+  const pool = new ClusterPool(options.port);
+  process.setMaxListeners(0); // each cluster adds an exit listener
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => pool.close().then(() => process.exit(1)));
   const calibration = await calibrate();
   process.stdout.write(`${machine()}\n${calibrationLine(calibration)}\n`);
   const about = `Apache Kafka ${await java.install()}, ${machine()}`;
   const rows: Row[] = [];
-  for (const { id, what, metrics, notes, contest } of list) {
-    const [begin, stolen] = [performance.now(), watchSteal()];
+  for (const { id, what, metrics, notes, compare } of list) {
+    const [begin, stealPercent] = [performance.now(), watchSteal()];
     try {
-      const outcome = await contest(stage, plan, metrics);
-      if (stage.closed) return; // a signal ended clusters in the middle of their runs
+      const outcome = await compare(pool, plan, metrics);
+      if (pool.closed) return; // a signal has stopped the clusters during their runs
       const conditions = {
         machine: about,
         calibration: calibrationLine(calibration),
         seconds,
         warmSeconds: warm,
-        stealPercent: stolen(),
+        stealPercent: stealPercent(),
       };
       const common = { id, what, notes: [...notes, ...outcome.notes], conditions };
-      const measured = metrics.map((metric) => ({ ...common, ...metric, ...besideBest(metric, outcome) }));
+      const measured = metrics.map((metric) => ({ ...common, ...metric, ...compareWithBest(metric, outcome) }));
       rows.push(...measured);
       if (json !== undefined) addResults(json, { machine: machine(), calibration, rows: measured });
-      tellProgress(id, performance.now() - begin, measured, outcome.notes);
+      printProgress(id, performance.now() - begin, measured, outcome.notes);
     } catch (error) {
-      if (stage.closed) return;
-      process.stderr.write(`${id} has no figure: ${(error as Error).message}\n`);
+      if (pool.closed) return;
+      process.stderr.write(`${id} has no result: ${(error as Error).message}\n`);
       process.exitCode = 1;
-      await stage.clear();
+      await pool.clear();
     }
   }
-  await stage.close();
+  await pool.close();
   if (rows.length > 0) print(rows);
 }
 
-function tellProgress(id: string, tookMs: number, rows: readonly Row[], notes: readonly string[]): void {
+function printProgress(id: string, tookMs: number, rows: readonly Row[], notes: readonly string[]): void {
   const bounded = rows.filter(({ least }) => least !== undefined);
-  const ratios = bounded.map((row) => `${row.metric} ${row.ratio.toFixed(2)} ${verdictOf(row) ?? ''}`.trim());
+  const ratios = bounded.map((row) => `${row.metric} ${row.ratio.toFixed(2)} ${boundStatus(row) ?? ''}`.trim());
   process.stderr.write(`${[`${id} took ${Math.round(tookMs / 1000)} s`, ...ratios, ...notes].join('; ')}\n`);
 }
 
 function print(rows: readonly Row[]): void {
-  process.stdout.write(`\n${allFigures(inOrder(rows))}`);
+  process.stdout.write(`\n${terminalReport(inOrder(rows))}`);
 }

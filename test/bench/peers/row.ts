@@ -1,10 +1,10 @@
 import type { Spread } from '../statistics.ts';
 
-/** What Moldau must reach. All that is given must hold. */
+/** A target for Moldau. Every given condition must be met. */
 export interface Bound {
-  /** Its median as a part of the rival's: at least this where more is better, else at most. */
+  /** Moldau's median divided by the rival's: a minimum if more is better, and otherwise a maximum. */
   readonly ratio?: number;
-  /** Its median itself, in the unit of the metric. */
+  /** An upper limit for Moldau's median, in the unit of the metric. */
   readonly below?: number;
 }
 
@@ -12,53 +12,53 @@ export interface Metric {
   readonly metric: string;
   readonly unit: string;
   readonly better: 'more' | 'less';
-  /** A metric with a bound stands in the manual; an empty bound puts it there without a verdict. */
+  /** The required bound. Only metrics that have one are published; an empty bound requires nothing. */
   readonly least?: Bound;
   readonly aim?: Bound;
 }
 
-/** Under which a row was measured. */
+/** The conditions under which a row was measured. */
 export interface Conditions {
   readonly machine: string;
-  /** What the machine could do by itself when the command began. */
+  /** The raw speed of the machine when the command started. */
   readonly calibration: string;
   readonly seconds: number;
   readonly warmSeconds: number;
-  /** While the row was measured. */
+  /** Steal time while the row was measured. */
   readonly stealPercent: number;
 }
 
-/** One figure of Moldau beside that of a rival. It says all that a report needs. */
+/** One metric of Moldau and a rival, with everything that a report needs. */
 export interface Row extends Metric {
-  /** Of its workload. */
+  /** The id of the workload. */
   readonly id: string;
   readonly what: string;
-  /** Whose figure `kafka` is: of several rivals the one that did best. */
+  /** The rival with the best result. `kafka` is its result. */
   readonly rival: string;
   readonly kafka: Spread;
   readonly moldau: Spread;
-  /** Moldau's median as a part of the rival's. */
+  /** Moldau's median divided by the rival's. */
   readonly ratio: number;
   /** Every run of every rival. */
   readonly rivals: Readonly<Record<string, readonly number[]>>;
-  /** What one system does and the other does not, and what went otherwise than planned. */
+  /** Differences between the systems, and anything that did not go as planned. */
   readonly notes: readonly string[];
   readonly conditions: Conditions;
 }
 
-export type Verdict = 'aim met' | 'met' | 'missed';
+export type BoundStatus = 'aim met' | 'met' | 'missed';
 
-/** Undefined where nothing is demanded. */
-export function verdictOf({ least, aim, better, ratio, moldau }: Row): Verdict | undefined {
+/** Returns undefined if the row has no bound. */
+export function boundStatus({ least, aim, better, ratio, moldau }: Row): BoundStatus | undefined {
   if (least === undefined || (least.ratio ?? least.below) === undefined) return undefined;
-  const holds = (bound: Bound) =>
+  const meets = (bound: Bound) =>
     (bound.ratio === undefined || (better === 'more' ? ratio >= bound.ratio : ratio <= bound.ratio)) &&
     (bound.below === undefined || moldau.median < bound.below);
-  if (!holds(least)) return 'missed';
-  return aim !== undefined && holds(aim) ? 'aim met' : 'met';
+  if (!meets(least)) return 'missed';
+  return aim !== undefined && meets(aim) ? 'aim met' : 'met';
 }
 
-/** How many times better than the other a figure is; below 1 it is worse. */
-export function advantage({ better }: Metric, figure: number, other: number): number {
-  return better === 'more' ? figure / other : other / figure;
+/** How many times better `value` is than `other`. Below 1 it is worse. */
+export function advantage({ better }: Metric, value: number, other: number): number {
+  return better === 'more' ? value / other : other / value;
 }

@@ -1,9 +1,13 @@
 import { table } from '../report.ts';
 import { fitLine, type Spread, spread } from '../statistics.ts';
-import { type Bound, type Row, verdictOf } from './row.ts';
+import { type Bound, type Row, boundStatus } from './row.ts';
 
-/** Every metric, for the terminal. */
-export function allFigures(rows: readonly Row[]): string {
+const NUMBER = /\d+(?:\.\d+)?/g;
+const STEAL_PERCENT_MAX = 3;
+const STEAL_NOTE = `Steal time was above ${STEAL_PERCENT_MAX} %, so these wall-clock results are rough.`;
+
+/** The terminal output: every metric with its bounds. */
+export function terminalReport(rows: readonly Row[]): string {
   const cells = rows.map((row) => [
     row.id,
     row.metric,
@@ -14,28 +18,35 @@ export function allFigures(rows: readonly Row[]): string {
     range(row.kafka),
     range(row.moldau),
     row.rival,
-    ...judged(row),
+    ...boundCells(row),
   ]);
   const columns = ['id', 'metric', 'unit', 'kafka', 'moldau', 'ratio', 'kafka from-to', 'moldau from-to', 'rival'];
   return `${table([...columns, 'at least', 'aim', 'verdict'], cells)}\n${footnotes(rows)}`;
 }
 
-/** For the manual. */
-export function boundedFigures(rows: readonly Row[]): string {
-  const cells = rows.map((row, index) => [
-    rows[index - 1]?.id === row.id ? '' : `${row.id}: ${row.what}`,
-    `${row.metric}, ${row.unit}`,
-    withRange(row.moldau),
-    withRange(row.kafka),
-    row.rival,
-    figure(row.ratio),
-    ...judged(row),
-  ]);
-  return table(['workload', 'figure', 'Moldau', 'rival', 'who', 'ratio', 'at least', 'aim', 'verdict'], cells, 2);
+/** The published table. It shows no bounds, and refers to `notes` by number. */
+export function resultsTable(rows: readonly Row[], notes: readonly string[]): string {
+  const reference = (note: string) => {
+    const warning = /^\*\*(.+?)\.\*\*/.exec(note)?.[1];
+    return `${notes.indexOf(note) + 1}${warning === undefined ? '' : ` (**${warning.toLowerCase()}**)`}`;
+  };
+  const cells = rows.map((row, index) => {
+    const isFirst = rows[index - 1]?.id !== row.id;
+    return [
+      isFirst ? row.what : '',
+      isFirst ? notesOf(row).map(reference).join(', ') : '',
+      `${row.metric}, ${row.unit}`,
+      row.rival,
+      withRange(row.moldau),
+      withRange(row.kafka),
+      formatNumber(row.ratio),
+    ];
+  });
+  return table(['Workload', 'Notes', 'Metric', 'Baseline', 'Moldau', 'Baseline result', 'Ratio'], cells, 4);
 }
 
-/** Of the workloads `growth-N`: a column for each N, and the straight line through them. */
-export function growthFigures(rows: readonly Row[]): string {
+/** The table of the `growth-N` workloads: a column for each N, and the fitted line. */
+export function growthTable(rows: readonly Row[]): string {
   const partitionsOf = ({ id }: Row) => Number(id.replace('growth-', ''));
   const sizes = [...new Set(rows.map(partitionsOf))];
   const cells = [...Map.groupBy(rows, ({ metric, unit }) => `${metric}, ${unit}`)].flatMap(([name, measured]) =>
@@ -44,19 +55,53 @@ export function growthFigures(rows: readonly Row[]): string {
       const line = measured.length > 1 && fitLine(measured.map((row) => [partitionsOf(row), row[system].median]));
       return [
         ...(system === 'moldau' ? [name, 'Moldau'] : ['', 'Kafka']),
-        ...sizes.map(at).map((figures) => (figures === undefined ? '' : withRange(figures))),
-        ...(line ? [figure(line.intercept), figure(1000 * line.slope)] : ['', '']),
+        ...sizes.map(at).map((values) => (values === undefined ? '' : withRange(values))),
+        ...(line ? [formatNumber(line.intercept), formatNumber(1000 * line.slope)] : ['', '']),
       ];
     }),
   );
-  return table(['partitions', '', ...sizes.map(figure), 'line at 0', 'for each 1,000'], cells, 2);
+  return table(['Partitions', 'System', ...sizes.map(formatNumber), 'Intercept', 'Per 1,000'], cells, 2);
 }
 
-/** A list of what differs between the systems, and of how the rows were measured. Each item names its workloads. */
-export function footnotes(rows: readonly Row[]): string {
+/** The caveats of a published row: the stored notes, and a warning if much CPU time was stolen. */
+export function notesOf({ notes, conditions }: Row): readonly string[] {
+  return conditions.stealPercent > STEAL_PERCENT_MAX ? [...notes, STEAL_NOTE] : notes;
+}
+
+/** States the command, the machine and its load in one paragraph per machine. Values that vary become ranges. */
+export function describeConditions(rows: readonly Row[]): string {
+  const all = rows.map(({ conditions }) => conditions);
+  const paragraphs = [...Map.groupBy(all, ({ machine }) => machine)].map(([machine, runs]) => {
+    const options = mergeNumbers(runs.map((run) => `\`--seconds\` ${run.seconds} and \`--warm\` ${run.warmSeconds}`));
+    const steal = spread(runs.map(({ stealPercent }) => stealPercent)).max.toFixed(1);
+    return [
+      `Measured by \`npm run bench:peers\` with ${options}: ${machine}.`,
+      `Calibration before the runs: ${mergeNumbers(runs.map(({ calibration }) => calibration))}.`,
+      `Steal time during a workload was at most ${steal} %.\n`,
+    ].join('\n');
+  });
+  return paragraphs.join('\n');
+}
+
+/** Merges lines that differ only in their numbers: `load 1.1` and `load 6.1` become `load 1.1-6.1`. */
+function mergeNumbers(lines: readonly string[]): string {
+  const merged = [...Map.groupBy(lines, (line) => line.replace(NUMBER, '')).values()].map((alike) => {
+    const numbers = alike.map((line) => [...(line.match(NUMBER) ?? [])]);
+    let position = 0;
+    return alike[0]!.replace(NUMBER, () => {
+      const values = numbers.map((ofLine) => ofLine[position]!).sort((a, b) => Number(a) - Number(b));
+      position++;
+      return [...new Set([values[0], values.at(-1)])].join('-');
+    });
+  });
+  return merged.join('; ');
+}
+
+/** Lists the notes and conditions for the terminal. Each item names its workloads. */
+function footnotes(rows: readonly Row[]): string {
   const items = (textsOf: (row: Row) => readonly string[]) => {
-    const said = rows.flatMap((row) => textsOf(row).map((text) => ({ text, id: row.id })));
-    return [...Map.groupBy(said, ({ text }) => text)].map(
+    const entries = rows.flatMap((row) => textsOf(row).map((text) => ({ text, id: row.id })));
+    return [...Map.groupBy(entries, ({ text }) => text)].map(
       ([text, where]) => `- ${[...new Set(where.map(({ id }) => id))].join(', ')}: ${text}\n`,
     );
   };
@@ -66,27 +111,27 @@ export function footnotes(rows: readonly Row[]): string {
     ...items(({ conditions: { seconds, warmSeconds, machine, calibration } }) => [
       `\`--seconds ${seconds} --warm ${warmSeconds}\` on ${machine}; ${calibration}.`,
     ]),
-    `- Other guests of the host took at most ${steal.toFixed(1)} % of the processor time of a row.\n`,
+    `- Steal time during a workload was at most ${steal.toFixed(1)} %.\n`,
   ].join('');
 }
 
-function judged(row: Row): string[] {
-  const said = ({ ratio, below }: Bound = {}) =>
+function boundCells(row: Row): string[] {
+  const describe = ({ ratio, below }: Bound = {}) =>
     [
       ...(ratio === undefined ? [] : [`${row.better === 'more' ? '≥' : '≤'} ${ratio}`]),
-      ...(below === undefined ? [] : [`< ${figure(below)} ${row.unit}`]),
+      ...(below === undefined ? [] : [`< ${formatNumber(below)} ${row.unit}`]),
     ].join(', ');
-  return [said(row.least), said(row.aim), verdictOf(row) ?? ''];
+  return [describe(row.least), describe(row.aim), boundStatus(row) ?? ''];
 }
 
-function withRange(figures: Spread): string {
-  return `${figure(figures.median)} (${range(figures)})`;
+function withRange(values: Spread): string {
+  return `${formatNumber(values.median)} (${range(values)})`;
 }
 
 function range({ min, max, runs }: Spread): string {
-  return runs.length === 1 ? '1 run' : `${figure(min)}-${figure(max)}`;
+  return runs.length === 1 ? '1 run' : `${formatNumber(min)}-${formatNumber(max)}`;
 }
 
-function figure(value: number): string {
+function formatNumber(value: number): string {
   return value.toLocaleString('en', { maximumSignificantDigits: 3 });
 }

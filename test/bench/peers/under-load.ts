@@ -1,4 +1,4 @@
-// What is measured on clusters that do their work undisturbed.
+// Measurements of clusters under load, without faults.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Load } from '../load/load.ts';
 import { BATCHING, measureLatency, measureThroughput, type Workload, withTopic } from '../measure.ts';
@@ -6,32 +6,32 @@ import { transact } from '../measure-transactions.ts';
 import { evict, touchMemory } from '../page-cache.ts';
 import { bytesFromDisk, usageOf } from '../systems/node-usage.ts';
 import type { System } from '../systems/system.ts';
-import { type Figures, MOLDAU } from './compare-peers.ts';
-import type { Contest, Measure, Run } from './contests.ts';
+import { type Measurements, MOLDAU } from './compare-peers.ts';
+import type { Comparison, Measure, Run } from './comparisons.ts';
 
 const KIB = 1024;
 const FAN_OUT = { groups: 20, rate: 20_000 } as const;
 const STEADY_RATE = 1000;
-/** A node of Moldau keeps the newest 32 MiB in a cache of its own. */
+/** Allows for the newest 32 MiB, which a Moldau node keeps in its batch cache. */
 const CACHED_BYTES = 64 * 2 ** 20;
 const SOAK_LOAD = 0.6;
-/** Old records go while the load runs, or they would fill any disk. */
+/** Retention deletes old records during the run, or they would fill the disk. */
 const SOAK_RETENTION = { 'segment.bytes': 64 * 2 ** 20, 'retention.bytes': 256 * 2 ** 20 } as const;
-/** One sample of memory is taken in each such part of the time, and the last few before a moment stand for it. */
+/** Memory is sampled `all` times. A result consists of the last `counted` samples before its moment. */
 const SOAK_SAMPLES = { all: 400, counted: 20 } as const;
 
 export function throughput(workload: Pick<Workload, 'bytes' | 'acks' | 'settings'>): Measure {
   return async ({ system, load, seconds, warmsUp }) => {
-    const figures = await measureThroughput(system, load, { ...workload, seconds, warmsUp });
+    const measured = await measureThroughput(system, load, { ...workload, seconds, warmsUp });
     return {
-      produce: figures.produceMBps,
-      'produce records': figures.produceRecordsPerSecond,
-      'produce CPU per node': figures.produceCpuSecondsPerGB,
-      'produce CPU of the client': figures.producerCpuSecondsPerGB,
-      consume: figures.consumeMBps,
-      'consume CPU per node': figures.consumeCpuSecondsPerGB,
-      'consume CPU of the client': figures.consumerCpuSecondsPerGB,
-      'memory per node': figures.residentMB,
+      produce: measured.produceMBps,
+      'produce records': measured.produceRecordsPerSecond,
+      'produce CPU per node': measured.produceCpuSecondsPerGB,
+      'produce CPU of the client': measured.producerCpuSecondsPerGB,
+      consume: measured.consumeMBps,
+      'consume CPU per node': measured.consumeCpuSecondsPerGB,
+      'consume CPU of the client': measured.consumerCpuSecondsPerGB,
+      'memory per node': measured.residentMB,
     };
   };
 }
@@ -42,10 +42,10 @@ export function flushed(delayMs: number): Measure {
     const settings = run.name === MOLDAU ? { 'log.durability': 'fsync' } : { 'flush.messages': 1 };
     const before = run.flushes.count;
     run.flushes.delayBy(delayMs);
-    const figures = await throughput({ bytes: KIB, acks: 'all', settings })(run).finally(() => run.flushes.delayBy(0));
+    const measured = await throughput({ bytes: KIB, acks: 'all', settings })(run).finally(() => run.flushes.delayBy(0));
     const flushes = run.flushes.count - before;
-    if (flushes === 0) throw new Error('its flushes do not pass the library that delays them');
-    return { ...figures, flushes };
+    if (flushes === 0) throw new Error('its flushes bypass the library that delays them');
+    return { ...measured, flushes };
   };
 }
 
@@ -57,8 +57,8 @@ export function latency(rate: number): Measure {
   };
 }
 
-/** Many groups read what one producer writes, as it comes. */
-export function fanOut({ system, load, seconds }: Run): Promise<Figures> {
+/** Many groups consume the records of one producer as they arrive. */
+export function fanOut({ system, load, seconds }: Run): Promise<Measurements> {
   const { groups, rate } = FAN_OUT;
   return withTopic(system, { bytes: KIB }, async (stream) => {
     using readers = await load.follow(stream, groups, Math.ceil(seconds * rate), seconds);
@@ -76,8 +76,8 @@ export function fanOut({ system, load, seconds }: Run): Promise<Figures> {
   });
 }
 
-/** A backlog is read from the disk while somebody writes to another topic. */
-export function catchUp({ system, load, seconds }: Run): Promise<Figures> {
+/** A backlog is read from disk while a producer writes to another topic. */
+export function catchUp({ system, load, seconds }: Run): Promise<Measurements> {
   return withTopic(system, { bytes: KIB }, async (old) => {
     const { records } = await load.produce({ ...old, settings: { acks: 1, ...BATCHING } }, seconds);
     await evict(system.directories, old.topic);
@@ -89,7 +89,7 @@ export function catchUp({ system, load, seconds }: Run): Promise<Figures> {
       const produced = await producer.finish();
       const cpuSeconds = usageOf(system).cpuSeconds - before.cpuSeconds;
       if (bytesFromDisk(system) - diskBefore < 0.9 * bytes - CACHED_BYTES)
-        throw new Error('the backlog did not come from a disk; let TMPDIR name a directory on one');
+        throw new Error('the backlog did not come from a disk; set TMPDIR to a directory on one');
       await load.consume(live, produced.records);
       return {
         'CPU per node': cpuSeconds / (bytes / 1e9),
@@ -101,14 +101,14 @@ export function catchUp({ system, load, seconds }: Run): Promise<Figures> {
   });
 }
 
-export async function transactions({ system, seconds }: Run): Promise<Figures> {
+export async function transactions({ system, seconds }: Run): Promise<Measurements> {
   const { perSecond, p50Ms, p99Ms } = await transact(system, { producers: 4, records: 100, bytes: KIB }, seconds);
   return { transactions: perSecond, 'transaction p50': p50Ms, 'transaction p99': p99Ms };
 }
 
-/** Moldau's memory at the end of a long steady load, beside its own after a quarter of that time. */
-export function soak(minutes: number): Contest {
-  return (stage, plan) => {
+/** Compares Moldau's memory after a long steady load with its memory after a quarter of that time. */
+export function soak(minutes: number): Comparison {
+  return (pool, plan) => {
     const measure = async (system: System) => {
       const load = await Load.kafka();
       const peak = (seconds: number) => measureThroughput(system, load, { bytes: KIB, acks: 'all', seconds });
@@ -121,11 +121,11 @@ export function soak(minutes: number): Contest {
       const notes = [`The load was ${Math.round((rate * KIB) / 1e6)} MB/s.`];
       return { moldau: before(SOAK_SAMPLES.all), rivals, notes };
     };
-    return stage.alone(MOLDAU, 3, measure, { 'log.retention.check.interval.ms': 1000 });
+    return pool.alone(MOLDAU, 3, measure, { 'log.retention.check.interval.ms': 1000 });
   };
 }
 
-/** In MB. One group reads and compares all records meanwhile. */
+/** Returns memory samples in MB. One group consumes and verifies all records meanwhile. */
 function memoryUnderLoad(system: System, load: Load, rate: number, seconds: number): Promise<number[]> {
   return withTopic(system, { bytes: KIB, settings: SOAK_RETENTION }, async (stream) => {
     using reader = await load.follow(stream, 1, Math.ceil(seconds * rate), seconds);

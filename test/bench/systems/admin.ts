@@ -10,15 +10,15 @@ export interface Topic {
   readonly partitions: number;
 }
 
-/** The newest in which both systems take the names of topics. */
+/** The newest API versions in which both systems accept topic names. */
 const VERSIONS = { metadata: 12, createTopics: 7, deleteTopics: 5, describeQuorum: 1, produce: 11, fetch: 12 } as const;
 const TIMEOUT_MS = 30_000;
-/** Apache Kafka takes minutes for some things that it does with thousands of partitions. */
-const PATIENCE_MS = 300_000;
+/** Apache Kafka needs minutes for some operations on thousands of partitions. */
+const WAIT_TIMEOUT_MS = 300_000;
 
 /**
- * Speaks Kafka's protocol to either system, and has no timers of its own that would blur a time that it measures.
- * It asks again while nodes are away.
+ * A Kafka protocol client for both systems. It has no background timers that would distort a measurement, and it
+ * retries while nodes are down.
  */
 export class Admin {
   readonly #system: System;
@@ -38,23 +38,23 @@ export class Admin {
     const configs = Object.entries(settings).map(([name, value]) => ({ name, value: String(value) }));
     const topics = [{ name, numPartitions: partitions, replicationFactor: replicas, assignments: [], configs }];
     await this.until(`${name} is created`, partitions, async () => {
-      const { errorCode, errorMessage } = (await this.ask('createTopics', { topics, timeoutMs: TIMEOUT_MS }))
+      const { errorCode, errorMessage } = (await this.request('createTopics', { topics, timeoutMs: TIMEOUT_MS }))
         .topics[0]!;
       if (errorCode === Errors.NONE || errorCode === Errors.TOPIC_ALREADY_EXISTS) return true;
       throw new Error(errorMessage ?? `error ${errorCode}`);
     });
   }
 
-  /** Resolves when its files are gone, so that their removal meets no later run. */
+  /** Resolves when the topic's files are gone, so that their removal does not affect a later run. */
   async deleteTopic(name: string): Promise<void> {
-    await this.ask('deleteTopics', { topicNames: [name], timeoutMs: TIMEOUT_MS });
+    await this.request('deleteTopics', { topicNames: [name], timeoutMs: TIMEOUT_MS });
     const hasFiles = (directory: string) => readdirSync(directory).some((entry) => entry.startsWith(`${name}-`));
     await until(`the files of ${name} are gone`, () => !this.#system.directories.some(hasFiles));
   }
 
-  /** By partition; -1 where there is none. Rejects while the topic is unknown. */
+  /** Returns the leader of each partition, or -1 if it has none. Rejects while the topic is unknown. */
   async leaders({ name, partitions }: Topic): Promise<number[]> {
-    const { topics } = await this.ask('metadata', { topics: [{ name }], allowAutoTopicCreation: false });
+    const { topics } = await this.request('metadata', { topics: [{ name }], allowAutoTopicCreation: false });
     if (topics[0]?.partitions.length !== partitions) throw new Error(`${name}: error ${topics[0]?.errorCode}`);
     return topics[0].partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex).map(({ leaderId }) => leaderId);
   }
@@ -62,34 +62,34 @@ export class Admin {
   activeController(): Promise<number> {
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
     return until('a controller is active', async () => {
-      const quorum = (await this.ask('describeQuorum', { topics })).topics[0]?.partitions[0];
+      const quorum = (await this.request('describeQuorum', { topics })).topics[0]?.partitions[0];
       return quorum?.errorCode === Errors.NONE && quorum.leaderId > 0 && quorum.leaderId;
     });
   }
 
-  /** Resolves when each node says that all are there and all replicas in sync. */
-  async untilWhole(): Promise<void> {
+  /** Resolves when every node reports all brokers and full ISRs. */
+  async untilHealthy(): Promise<void> {
     for (let id = 1; id <= this.#ports.length; id++)
       await until(
-        `node ${id} sees a whole cluster`,
+        `node ${id} reports all brokers and full ISRs`,
         async () => {
-          const { brokers, topics } = await this.ask('metadata', { topics: null, allowAutoTopicCreation: false }, id);
+          const { brokers, topics } = await this.request('metadata', { topics: null, allowAutoTopicCreation: false }, id);
           const partitions = topics.flatMap((topic) => topic.partitions);
           const inSync = partitions.every(({ isrNodes, replicaNodes }) => isrNodes.length === replicaNodes.length);
           return brokers.length === this.#ports.length && inSync;
         },
-        PATIENCE_MS,
+        WAIT_TIMEOUT_MS,
         250,
       );
   }
 
-  /** Looks often where that costs the nodes little, and less often the more partitions it takes to look. */
+  /** Polls `condition`. The interval grows with the number of partitions, which makes each poll more expensive. */
   until(what: string, partitions: number, condition: () => Promise<boolean>): Promise<unknown> {
-    return until(what, condition, PATIENCE_MS, 10 + partitions / 10);
+    return until(what, condition, WAIT_TIMEOUT_MS, 10 + partitions / 10);
   }
 
-  /** One request on a connection of its own, to the node `id` or else to the first that takes it. */
-  async ask<Name extends ApiName & keyof typeof VERSIONS>(
+  /** Sends one request on a new connection, to node `id` or else to the first node that accepts the connection. */
+  async request<Name extends ApiName & keyof typeof VERSIONS>(
     name: Name,
     request: RequestInputOf<Name>,
     id?: number,
@@ -99,6 +99,6 @@ export class Admin {
       if (conversation !== undefined)
         return await conversation.request(name, request, VERSIONS[name]).finally(() => conversation.close());
     }
-    throw new Error(`${id === undefined ? 'no node is' : `node ${id} is not`} there`);
+    throw new Error(`${id === undefined ? 'no node is' : `node ${id} is not`} reachable`);
   }
 }

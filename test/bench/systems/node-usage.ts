@@ -4,14 +4,14 @@ import { mean } from '../statistics.ts';
 import type { System } from './system.ts';
 
 export interface NodeUsage {
-  /** Of all threads since the process began. */
+  /** The CPU time of all threads since the process started. */
   readonly cpuSeconds: number;
   readonly residentBytes: number;
 }
 
 const ticksPerSecond = Number(execFileSync('getconf', ['CLK_TCK']).toString());
 
-/** Of one node, as the mean of all. */
+/** The average usage per node. */
 export function usageOf({ pids }: System): NodeUsage {
   const nodes = pids.map(nodeUsage);
   return {
@@ -20,22 +20,22 @@ export function usageOf({ pids }: System): NodeUsage {
   };
 }
 
-/** Of all nodes. Each holds nearly the same pages of its runtime's files, and the machine has them once. */
+/** The total resident memory of all nodes, with the file pages of the runtime, which they share, counted once. */
 export function bytesWithSharedOnce({ pids }: System): number {
   const statuses = pids.map((pid) => readFileSync(`/proc/${pid}/status`, 'utf8'));
   const own = statuses.map((status) => bytesIn(status, 'VmRSS') - bytesIn(status, 'RssFile'));
   return own.reduce((sum, bytes) => sum + bytes) + Math.max(...statuses.map((status) => bytesIn(status, 'RssFile')));
 }
 
-/** What all nodes have had the disk read for them. */
+/** The bytes that all nodes have read from disk. */
 export function bytesFromDisk({ pids }: System): number {
   const read = (pid: number) => Number(/^read_bytes: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))![1]);
   return pids.reduce((sum, pid) => sum + read(pid), 0);
 }
 
-/** What a process has used, as Linux counts it. */
+/** Reads a process's usage from /proc. */
 export function nodeUsage(pid: number): NodeUsage {
-  // Behind the name of the program, which may hold anything; from there user time is the 12th field.
+  // Skips the program name, which may contain any character. User time is then the 12th field.
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /s, '')
     .split(' ');

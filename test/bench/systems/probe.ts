@@ -6,14 +6,17 @@ const ALL = -1;
 const TIMEOUT_MS = 5000;
 const BYTES_MAX = 1024;
 
-/** One record for each partition of some topics. It shows when they all serve, and later that they have kept it. */
+/**
+ * Writes one record to each partition of some topics. It shows when all partitions are available, and later that they
+ * kept the record.
+ */
 export class Probe {
   /** `performance.now()` at the first acknowledgement. */
   firstAt: number | undefined;
   readonly #admin: Admin;
   readonly #topics: readonly Topic[];
   readonly #id = crypto.randomUUID();
-  /** By the value of the record. */
+  /** The acknowledged offsets, by record value. */
   readonly #offsets = new Map<string, number>();
 
   constructor(admin: Admin, topics: readonly Topic[]) {
@@ -23,13 +26,13 @@ export class Probe {
 
   /** Resolves when each partition has acknowledged its record with `acks=all`. */
   write(): Promise<void> {
-    return this.#everywhere('acknowledges a record', async (leader, name, indexes) => {
+    return this.#onEveryPartition('acknowledges a record', async (leader, name, indexes) => {
       const partitionData = indexes.map((index) => {
         const value = Buffer.from(this.#value(name, index));
         return { index, records: encodeBatch({ records: [{ timestamp: Date.now() as Timestamp, value }] }) };
       });
       const request = { acks: ALL, timeoutMs: TIMEOUT_MS, topicData: [{ name, partitionData }] };
-      const { responses } = await this.#admin.ask('produce', request, leader);
+      const { responses } = await this.#admin.request('produce', request, leader);
       const taken = responses[0]!.partitionResponses.filter(({ errorCode }) => errorCode === Errors.NONE);
       if (taken.length > 0) this.firstAt ??= performance.now();
       for (const { index, baseOffset } of taken) this.#offsets.set(this.#value(name, index), baseOffset);
@@ -37,16 +40,16 @@ export class Probe {
     });
   }
 
-  /** Rejects unless each record stands where it was acknowledged. */
+  /** Rejects unless each record is at its acknowledged offset. */
   async readBack(): Promise<void> {
     const wrong: string[] = [];
-    await this.#everywhere('gives its record back', async (leader, topic, indexes) => {
+    await this.#onEveryPartition('returns its record', async (leader, topic, indexes) => {
       const partitions = indexes.map((partition) => {
         const fetchOffset = this.#offsets.get(this.#value(topic, partition))!;
         return { partition, fetchOffset, partitionMaxBytes: BYTES_MAX };
       });
       const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic, partitions }] };
-      const { responses } = await this.#admin.ask('fetch', request, leader);
+      const { responses } = await this.#admin.request('fetch', request, leader);
       return responses[0]!.partitions.flatMap(({ partitionIndex, records }) => {
         const batches = Buffer.concat([records ?? []].flat());
         if (batches.length === 0) return [];
@@ -62,8 +65,8 @@ export class Probe {
     return `${this.#id} ${topic} ${partition}`;
   }
 
-  /** Asks the leaders until `attempt` has named each partition as done. */
-  async #everywhere(
+  /** Calls `attempt` for each leader until it has returned every partition as done. */
+  async #onEveryPartition(
     what: string,
     attempt: (leader: number, topic: string, partitions: number[]) => Promise<number[]>,
   ): Promise<void> {

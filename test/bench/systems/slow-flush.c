@@ -1,8 +1,8 @@
 /*
- * Preloaded into a node, this makes its disk seem slow: fsync and fdatasync return later than they would.
+ * Preloaded into a node, this library simulates a slow disk by delaying fsync and fdatasync.
  *
- * SLOW_FLUSH_FILE names a file of two 64-bit numbers that all nodes of a cluster share. The first is the delay in microseconds,
- * and may change while they run. The second counts their flushes.
+ * SLOW_FLUSH_FILE names a file of two 64-bit numbers that all nodes of a cluster share. The first is the delay in
+ * microseconds, which may change while they run. The second counts their flushes.
  */
 #define _GNU_SOURCE
 #include <errno.h>

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { compile } from '../compile.ts';
 
-/** Delays and counts the flushes of all processes that start with `env`. slow-flush.c says how. */
+/** Delays and counts the flushes of all processes that start with `env`. See slow-flush.c. */
 export class SlowFlush {
   readonly env: Readonly<Record<string, string>>;
   readonly #directory = mkdtempSync(join(tmpdir(), 'moldau-bench-'));

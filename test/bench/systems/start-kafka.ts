@@ -8,7 +8,7 @@ import { javaOptions, kafkaJars } from '../../conformance/clients/java.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { type Launch, PARTITIONS, type Settings, type System } from './system.ts';
 
-/** What its own start script gives the broker. */
+/** The heap size and JVM options of Kafka's own start script. */
 const HEAP_MB = 1024;
 const JVM_OPTIONS = [
   '-server',
@@ -19,7 +19,10 @@ const JVM_OPTIONS = [
   '-Djava.awt.headless=true',
 ];
 
-/** Apache Kafka as released, in KRaft mode with its defaults but for `settings`: each node is broker and controller, as ours are. */
+/**
+ * Starts the released Apache Kafka in KRaft mode, with its defaults except for `settings`. Each node is broker and
+ * controller.
+ */
 export async function startKafka(
   nodes: number,
   settings: Settings = {},
@@ -51,7 +54,7 @@ export async function startKafka(
   await Promise.all(ids.map((id) => format(fileOf(id), clusterId)));
   const launchedAt = performance.now();
   let processes = ids.map(launch);
-  process.once('exit', () => processes.map((child) => child.kill('SIGKILL'))); // after an error nobody else would
+  process.once('exit', () => processes.map((child) => child.kill('SIGKILL'))); // in case an error skips `stop`
   return {
     name: 'kafka',
     bootstrap: ids.map(clientOf).join(),
@@ -71,15 +74,15 @@ export async function startKafka(
       processes = ids.map(launch);
     },
     async stop() {
-      await Promise.all(processes.map((child) => end(child, 'SIGKILL'))); // its data goes anyway
+      await Promise.all(processes.map((child) => end(child, 'SIGKILL'))); // its data is deleted anyway
       rmSync(directory, { recursive: true, force: true });
     },
   };
 }
 
 async function format(file: string, clusterId: string): Promise<void> {
-  const words = ['kafka.tools.StorageTool', 'format', '--cluster-id', clusterId, '--config', file];
-  await runProgram('java', [...(await javaOptions()), ...words]);
+  const args = ['kafka.tools.StorageTool', 'format', '--cluster-id', clusterId, '--config', file];
+  await runProgram('java', [...(await javaOptions()), ...args]);
 }
 
 interface Node {

@@ -33,7 +33,7 @@ export async function startMoldau(
     start,
     async restart() {
       for (const { id } of cluster.nodes) await cluster.command('node', 'stop', String(id));
-      await Promise.all(cluster.nodes.map(({ id }) => start(id))); // a quorum starts together
+      await Promise.all(cluster.nodes.map(({ id }) => start(id))); // a voter is not ready before its quorum is
     },
     stop: () => cluster.stop(),
   };

@@ -1,39 +1,42 @@
-/** One cluster that runs, ours or another's. Its nodes have the ids 1, 2, … in the order of the lists here. */
+/** A running cluster of Moldau or Apache Kafka. Its node ids are 1, 2, … in the order of the arrays below. */
 export interface System {
   readonly name: string;
   readonly bootstrap: string;
-  /** The file of the certificate that its clients trust. Without one they speak no TLS. */
+  /** The CA certificate file that clients trust. Without it they do not use TLS. */
   readonly authority?: string;
-  /** Of its nodes, each a process. */
+  /** The process id of each node. */
   readonly pids: readonly number[];
-  /** Where each node keeps its partitions. */
+  /** The log directory of each node. */
   readonly directories: readonly string[];
   /** `performance.now()` when its first process was started. */
   readonly launchedAt: number;
-  /** As `kill -9` does. Resolves when the process is gone. */
+  /** Sends SIGKILL, and resolves when the process is gone. */
   kill(id: number): Promise<void>;
   /** Starts a node that was killed. May resolve before it serves. */
   start(id: number): Promise<void>;
   /** Stops and starts all nodes. Resolves before they serve. */
   restart(): Promise<void>;
-  /** Removes its data too. */
+  /** Stops all nodes and removes their data. */
   stop(): Promise<void>;
 }
 
-/** Of all nodes, by their names in Kafka. */
+/** Settings, by their Kafka names. */
 export type Settings = Readonly<Record<string, string | number>>;
 
 export interface Launch {
-  /** The first of its ports; 0 or none for free ones. */
+  /** The first port of the cluster. With 0 or undefined it uses free ports. */
   readonly port?: number;
-  /** Of its nodes, beside that of this process. */
+  /** Additional environment variables for the nodes. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
 export type Durability = 'fsync' | 'page-cache';
 
-/** Of each topic that is measured, and of one that a client asks for first. */
+/** The partition count of measured topics and of automatically created ones. */
 export const PARTITIONS = 6;
 
-/** Apache Kafka removes the files of deleted topics by these settings, not by the topic's own; else it takes a minute. */
+/**
+ * Apache Kafka removes a deleted topic's files by these broker settings, not by the topic's. By default it waits a
+ * minute.
+ */
 export const QUICK_DELETION = { 'log.segment.delete.delay.ms': 100, 'log.initial.task.delay.ms': 1000 } as const;

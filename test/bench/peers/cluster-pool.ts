@@ -8,7 +8,7 @@ import { MOLDAU } from './compare-peers.ts';
 export interface Cluster {
   readonly system: System;
   readonly flushes: SlowFlush;
-  /** How long it has been under load: what makes its code fast. */
+  /** How long it has been under load, which determines how much of its code is optimized. */
   loadedSeconds: number;
 }
 
@@ -16,7 +16,7 @@ export const KAFKAS = { default: 'Kafka', tuned: 'Kafka, tuned' } as const;
 
 const COMMON = { 'group.initial.rebalance.delay.ms': 0 } as const;
 
-/** For few cores and little memory, with buffers that the kernel sizes, and with Moldau's timers. */
+/** Kafka settings for few cores and little memory, with socket buffers that the kernel sizes and Moldau's timeouts. */
 const TUNED = {
   'num.io.threads': 2,
   'num.network.threads': 1,
@@ -33,12 +33,12 @@ const TUNED = {
 } as const;
 const TUNED_HEAP_MB = 512;
 
-/** The clusters that run: at most one of each contender, and all of one size. Rows that follow each other share them. */
-export class Stage {
+/** The running clusters: at most one per system, all of the same size. Consecutive workloads share them. */
+export class ClusterPool {
   readonly #port: number;
   readonly #clusters = new Map<string, Cluster>();
   #nodes = 0;
-  /** Starts and stops that are under way. */
+  /** Starts and stops in progress. */
   readonly #changes = new Set<Promise<unknown>>();
   #closed = false;
 
@@ -51,14 +51,14 @@ export class Stage {
     return this.#closed;
   }
 
-  /** The one that an earlier row left, if it has that size. It may not serve yet. */
+  /** Reuses the cluster of an earlier workload if it has this size. The cluster may not be ready yet. */
   async shared(name: string, nodes: number): Promise<Cluster> {
     if (nodes !== this.#nodes) await this.clear();
     this.#nodes = nodes;
     return this.#clusters.get(name) ?? (await this.#track(this.#start(name, nodes, {})));
   }
 
-  /** Runs `use` with a new cluster that has the machine to itself. */
+  /** Stops all clusters and runs `use` with a new one. */
   async alone<Result>(
     name: string,
     nodes: number,
@@ -73,7 +73,7 @@ export class Stage {
     }
   }
 
-  /** Stops the cluster of one contender. */
+  /** Stops the cluster of one system. */
   async remove(name: string): Promise<void> {
     const cluster = this.#clusters.get(name);
     this.#clusters.delete(name);
@@ -84,7 +84,7 @@ export class Stage {
     await Promise.all([...this.#clusters.keys()].map((name) => this.remove(name)));
   }
 
-  /** Leaves no process and no file, whatever is going on. Nothing starts afterwards. */
+  /** Stops all processes and removes their files, including clusters that are starting. Later starts fail. */
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.allSettled(this.#changes);

@@ -1,4 +1,4 @@
-// Logins a second at one broker: each on a new connection to Kafka's port.
+// Measures SASL authentications per second at one broker, each on a new Kafka protocol connection.
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Secret } from '@moldau/core';
@@ -10,7 +10,7 @@ import { ScratchCluster } from '../kit/scratch-cluster.ts';
 const AT_ONCE = 16;
 
 const { logins } = commandLine('bench:logins', {
-  logins: { type: 'number', default: 5000, describe: 'by SCRAM; a tenth as many by PLAIN' },
+  logins: { type: 'number', default: 5000, describe: 'number of SCRAM authentications; PLAIN gets a tenth' },
 });
 const password = new Secret('her-own');
 const settings = [
@@ -23,8 +23,8 @@ const settings = [
 const cluster = await ScratchCluster.start(['--nodes', '1', ...settings.flatMap((setting) => ['--set', setting])]);
 const { pid, client: address } = cluster.nodes[0]!;
 const port = Number(address.split(':')[1]);
-/** Of the node, user and system. Linux counts in hundredths of a second. */
-const processorMs = () =>
+/** The node's user and system CPU time. Linux counts it in hundredths of a second. */
+const cpuMs = () =>
   readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/.*\) /, '')
     .split(' ')
@@ -40,14 +40,14 @@ try {
     const logIn = async () => {
       while (left-- > 0) {
         using client = new RawClient(port);
-        const answer = await client.logIn(exchange());
-        if (answer === 'closed' || answer.errorCode !== 0) throw new Error(`no login: ${JSON.stringify(answer)}`);
+        const response = await client.logIn(exchange());
+        if (response === 'closed' || response.errorCode !== 0) throw new Error(`authentication failed: ${JSON.stringify(response)}`);
       }
     };
-    const [began, before] = [performance.now(), processorMs()];
+    const [began, before] = [performance.now(), cpuMs()];
     await Promise.all(Array.from({ length: AT_ONCE }, logIn));
     process.stdout.write(
-      `${exchange().mechanism}: ${Math.round((1000 * count) / (performance.now() - began))} logins a second, ${((processorMs() - before) / count).toFixed(2)} ms of the node's processor each\n`,
+      `${exchange().mechanism}: ${Math.round((1000 * count) / (performance.now() - began))} authentications a second, ${((cpuMs() - before) / count).toFixed(2)} ms of the node's CPU time each\n`,
     );
   }
 } finally {

@@ -11,16 +11,19 @@ import { table } from './report.ts';
 import { percentile } from './statistics.ts';
 import { startMoldau } from './systems/start-moldau.ts';
 
-const TOPIC = 'beside';
+const TOPIC = 'during';
 const RATIO_MAX = 3;
-/** Fewer, and the figures are not those of the crowd that was asked for. */
+/** The result is invalid if less than this share of the requested connections stays open. */
 const HELD_SHARE_MIN = 0.9;
 
 /** In ms. */
 type Times = Readonly<Record<'record' | 'login', readonly number[]>>;
 
-/** What a user of one SASL_SSL node waits for a record and for a new login: before a crowd, beside it, and after it. */
-export async function measureCrowd(connections: number, seconds: number): Promise<string> {
+/**
+ * Measures produce and authentication latency on a SASL_SSL node before, during and after a flood of half-open
+ * connections.
+ */
+export async function measureHalfOpenConnections(connections: number, seconds: number): Promise<string> {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-bench-'));
   await using undo = new AsyncDisposableStack();
   undo.defer(() => rmSync(directory, { recursive: true }));
@@ -51,20 +54,20 @@ export async function measureCrowd(connections: number, seconds: number): Promis
   await measure(); // warms up
   const before = await measure();
 
-  const crowd = fork(join(import.meta.dirname, 'load/crowd.ts'), [node.bootstrap.split(':')[1]!, String(connections)], {
+  const flood = fork(join(import.meta.dirname, 'load/half-open-connections.ts'), [node.bootstrap.split(':')[1]!, String(connections)], {
     execArgv: [],
   });
-  undo.defer(() => void crowd.kill());
+  undo.defer(() => void flood.kill());
   const held: number[] = [];
-  crowd.on('message', (count: number) => held.push(count));
-  await within('the crowd comes', once(crowd, 'message'));
-  const beside = await measure();
-  crowd.kill();
-  await once(crowd, 'exit');
+  flood.on('message', (count: number) => held.push(count));
+  await within('the half-open connections are established', once(flood, 'message'));
+  const during = await measure();
+  flood.kill();
+  await once(flood, 'exit');
   const least = Math.min(...held);
   if (least < HELD_SHARE_MIN * connections)
-    throw new Error(`the crowd held only ${least} of ${connections} connections; does ulimit -n allow them?`);
-  return `${least} to ${Math.max(...held)} half-open connections\n${report(before, beside, await measure())}`;
+    throw new Error(`only ${least} of ${connections} connections stayed open; does ulimit -n allow them?`);
+  return `${least} to ${Math.max(...held)} half-open connections\n${report(before, during, await measure())}`;
 }
 
 async function timeEach(seconds: number, pauseMs: number, act: () => Promise<unknown>): Promise<number[]> {
@@ -77,14 +80,14 @@ async function timeEach(seconds: number, pauseMs: number, act: () => Promise<unk
   return times;
 }
 
-function report(before: Times, beside: Times, after: Times): string {
+function report(before: Times, during: Times, after: Times): string {
   const rows = (['record', 'login'] as const).map((what) => {
-    const ratio = percentile(beside[what], 0.99) / percentile([...before[what], ...after[what]], 0.99);
-    const cells = [before, beside, after].map(({ [what]: times }) => {
+    const ratio = percentile(during[what], 0.99) / percentile([...before[what], ...after[what]], 0.99);
+    const cells = [before, during, after].map(({ [what]: times }) => {
       const [median, p99] = [0.5, 0.99].map((part) => percentile(times, part).toFixed(2));
       return `${median} / ${p99} (${times.length})`;
     });
     return [what, ...cells, ratio.toFixed(2)];
   });
-  return table(['p50 / p99 in ms (count)', 'before', 'beside', 'after', `ratio of p99, ${RATIO_MAX} at most`], rows, 1);
+  return table(['p50 / p99 in ms (count)', 'before', 'during', 'after', `ratio of p99, ${RATIO_MAX} at most`], rows, 1);
 }

@@ -1,4 +1,4 @@
-// What a right costs: on the data path, where it is remembered, and looked up among many entries.
+// Measures the cost of authorization: cached on the data path, and looked up among many ACLs.
 import { PerformanceObserver } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { defaultConfiguration, type Offset, type TopicId, type Uuid } from '@moldau/core';
@@ -7,13 +7,13 @@ import { authorizeTopic, ClusterImage, imageAuthorizer } from '@moldau/metadata'
 import { Access, AclResource, AuditLog, Operation, Pattern, Permission } from '@moldau/security';
 import { commandLine } from '../kit/command-line.ts';
 
-const KNOWN_NS_MAX = 50;
-const LOOKED_UP_NS_MAX = 2000;
+const CACHED_NS_MAX = 50;
+const UNCACHED_NS_MAX = 2000;
 const TOPICS = 16;
 
 const { entries, rounds } = commandLine('bench:rights', {
   entries: { type: 'number', default: 10_000, describe: 'access control entries in the cluster' },
-  rounds: { type: 'number', default: 15, describe: 'of each measurement; the median counts' },
+  rounds: { type: 'number', default: 15, describe: 'repetitions of each measurement; the median is reported' },
 });
 
 const idOf = (number: number) => `${String(number).padStart(21, 'B')}A` as TopicId;
@@ -49,35 +49,35 @@ const access = new Access(new AuditLog('denied', {} as never), imageAuthorizer(i
 const by = { identity: { principal: 'User:alice', roles: [] }, remoteAddress: '10.0.0.7:5000' };
 const context = { authorizer: access.forRequest(by, 'Produce')!, image };
 
-/** As Produce and Fetch ask, by the id of the topic. */
-function askKnown(times: number): number {
+/** Authorizes by topic id, as Produce and Fetch do. */
+function authorizeCached(times: number): number {
   let allowed = 0;
   for (let i = 0; i < times; i++)
     if (authorizeTopic(context, Operation.WRITE, '', ids[i % TOPICS]) === undefined) allowed++;
   return allowed;
 }
 
-/** More names than a connection remembers, so each is looked up. */
-function askAnew(times: number): number {
+/** Uses more names than a connection caches, so each one is looked up. */
+function authorizeUncached(times: number): number {
   let allowed = 0;
   for (let i = 0; i < times; i++)
     if (context.authorizer.permissions.may(Operation.WRITE, AclResource.TOPIC, names[i % names.length]!)) allowed++;
   return allowed;
 }
 
-/** Of this thread on a processor, so that other work on the machine counts little. */
-function nanosecondsEach(ask: (times: number) => number, times: number): number {
+/** Measures this thread's CPU time, so that other work on the machine has little effect. */
+function nanosecondsEach(authorize: (times: number) => number, times: number): number {
   const samples = Array.from({ length: rounds }, () => {
     const began = process.threadCpuUsage();
-    if (ask(times) === 0) throw new Error('nothing was allowed');
+    if (authorize(times) === 0) throw new Error('nothing was allowed');
     const { user, system } = process.threadCpuUsage(began);
     return ((user + system) * 1000) / times;
   });
   return samples.sort((a, b) => a - b)[rounds >> 1]!;
 }
 
-const ASKED = 1_000_000;
-askKnown(ASKED);
+const CALLS = 1_000_000;
+authorizeCached(CALLS);
 await sleep(50);
 let collections = 0;
 const observer = new PerformanceObserver((list) => {
@@ -85,15 +85,15 @@ const observer = new PerformanceObserver((list) => {
 });
 observer.observe({ entryTypes: ['gc'] });
 const heapBefore = process.memoryUsage().heapUsed;
-const known = nanosecondsEach(askKnown, ASKED);
-const bytesEach = (process.memoryUsage().heapUsed - heapBefore) / (rounds * ASKED);
+const cached = nanosecondsEach(authorizeCached, CALLS);
+const bytesEach = (process.memoryUsage().heapUsed - heapBefore) / (rounds * CALLS);
 await sleep(50);
 observer.disconnect();
-const anew = nanosecondsEach(askAnew, 20_000);
+const uncached = nanosecondsEach(authorizeUncached, 20_000);
 
 process.stdout.write(
-  `a right on the data path: ${known.toFixed(1)} ns (at most ${KNOWN_NS_MAX}), ${bytesEach.toFixed(2)} bytes, ${collections} collections\n` +
-    `a right looked up among ${image.acls.size} entries: ${anew.toFixed(0)} ns (at most ${LOOKED_UP_NS_MAX})\n`,
+  `authorization on the data path: ${cached.toFixed(1)} ns (at most ${CACHED_NS_MAX}), ${bytesEach.toFixed(2)} bytes, ${collections} collections\n` +
+    `a lookup among ${image.acls.size} ACLs: ${uncached.toFixed(0)} ns (at most ${UNCACHED_NS_MAX})\n`,
 );
 const allocates = collections > 0 || bytesEach >= 1;
-process.exit(known > KNOWN_NS_MAX || anew > LOOKED_UP_NS_MAX || allocates ? 1 : 0);
+process.exit(cached > CACHED_NS_MAX || uncached > UNCACHED_NS_MAX || allocates ? 1 : 0);
