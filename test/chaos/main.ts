@@ -1,7 +1,7 @@
-// Real processes, killed, paused, cut off and robbed of what they had not flushed: nothing acknowledged may be lost.
+// `npm run chaos`: injects faults into real processes, and checks that no acknowledged record is lost.
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { debianPackage } from '../kit/installation.ts';
-import { type Outcome, play } from './play.ts';
+import { type Outcome, runScenario } from './run-scenario.ts';
 import { scenarios } from './scenarios.ts';
 
 const SEEDS = 1_000_000;
@@ -13,21 +13,21 @@ const { only, quick, rounds, seconds, seed, port } = commandLine('chaos', {
     describe: 'a scenario of docs/development/chaos.md; may be given several times',
   },
   quick: { type: 'boolean', default: false, describe: 'the scenarios that matter most' },
-  rounds: { type: 'number', describe: 'how often those with rounds go on (20; 2 when quick; history: 1)' },
-  seconds: { type: 'number', default: 60, describe: 'length of a round' },
-  seed: { type: 'number', default: Math.floor(Math.random() * SEEDS), describe: 'what chance does in the first round' },
-  port: { type: 'number', default: 22_000, describe: 'the first of those that the nodes use' },
+  rounds: { type: 'number', describe: 'number of rounds in scenarios that have them (20; 2 when quick; history: 1)' },
+  seconds: { type: 'number', default: 60, describe: 'length of a round in seconds' },
+  seed: { type: 'number', default: Math.floor(Math.random() * SEEDS), describe: 'seed of the first round' },
+  port: { type: 'number', default: 22_000, describe: 'first port that the nodes use' },
 });
 const unknown = only?.find((name) => !scenarios.some((scenario) => scenario.name === name));
 if (unknown !== undefined)
   exitWithUsageError(`no scenario ${unknown}; there are ${scenarios.map(({ name }) => name).join(', ')}`);
 const chosen = scenarios.filter((scenario) => only?.includes(scenario.name) ?? (!quick || scenario.quick === true));
-// What cannot be installed is missed by the scenarios that need it, and they say so.
+// If an installation fails, the scenarios that need the package report that they were skipped.
 await Promise.allSettled([debianPackage('iptables', 'iptables', '--version'), debianPackage('iproute2', 'ip', '-V')]);
 const outcomes: Outcome[] = [];
 for (const scenario of chosen) {
   const start = performance.now();
-  const outcome = await play(scenario, {
+  const outcome = await runScenario(scenario, {
     port,
     rounds: rounds ?? scenario.rounds ?? (quick ? 2 : 20),
     seconds,
@@ -36,11 +36,11 @@ for (const scenario of chosen) {
   });
   outcomes.push(outcome);
   const took = Math.round((performance.now() - start) / 1000);
-  process.stdout.write(`${outcome.result}  ${scenario.name.padEnd(20)}  ${`${took} s`.padStart(5)}  ${outcome.told}\n`);
+  process.stdout.write(`${outcome.result}  ${scenario.name.padEnd(20)}  ${`${took} s`.padStart(5)}  ${outcome.summary}\n`);
 }
 const count = (wanted: Outcome['result']) => outcomes.filter(({ result }) => result === wanted).length;
 process.stdout.write(
   `${count('passed')} passed, ${count('failed')} failed, ${count('skipped')} skipped, ${count('unknown')} unknown\n`,
 );
-// Where all was skipped, nothing is known either.
+// A run in which every scenario was skipped proves nothing, so it fails.
 process.exit(count('passed') > 0 && count('failed') + count('unknown') === 0 ? 0 : 1);

@@ -2,32 +2,32 @@ import type { Layout } from './kit/machine.ts';
 import type { Machines } from './kit/machines.ts';
 import type { RealCluster, RealClusterOptions } from './kit/real-cluster.ts';
 
-/** What a scenario is given for its run. */
-export interface Stage {
-  /** How often to do what is done in rounds. */
+/** The options and services that a scenario runs with. */
+export interface ScenarioContext {
+  /** The number of rounds, for scenarios that have them. */
   readonly rounds: number;
-  /** Length of those in which chance decides what happens. */
+  /** The length of a round with random faults. */
   readonly seconds: number;
-  /** What chance makes of the first round; the next ones have the numbers behind it. */
+  /** The seed of the first round. Each later round adds one. */
   readonly seed: number;
-  /** Shorter, for machines that check every change. */
+  /** Whether to use smaller loads, for CI. */
   readonly quick: boolean;
-  /** A cluster to be started with `up`; it is taken away after the scenario. */
+  /** Creates a cluster, which the scenario starts with `up`. It is removed after the scenario. */
   cluster(options?: Omit<RealClusterOptions, 'port'>): RealCluster;
-  /** The same with nodes that have machines of their own. `settings` as `name=value`. */
+  /** Creates a cluster in which each node has its own machine. `settings` are `name=value`. */
   machines(settings: readonly string[], layout?: Layout): Machines;
-  /** Says something before the end, in a line of its own. */
-  tell(line: string): void;
+  /** Prints a line while the scenario runs. */
+  log(line: string): void;
 }
 
-/** One way to treat a cluster badly. `run` throws when a promise was broken, and else tells its figures. */
+/** One fault scenario. `run` throws if a guarantee was violated, and otherwise returns a summary. */
 export interface Scenario {
   readonly name: string;
   /** Part of `--quick`. */
   readonly quick?: boolean;
-  /** How many rounds it plays without `--rounds`, if not the usual number. */
+  /** Overrides the default number of rounds. */
   readonly rounds?: number;
-  run(stage: Stage): Promise<string>;
+  run(context: ScenarioContext): Promise<string>;
 }
 
 /** Thrown by a scenario that ran and proved nothing. */

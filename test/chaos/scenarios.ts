@@ -2,7 +2,7 @@ import type { Scenario } from './scenario.ts';
 import { allKilled } from './scenarios/all-killed.ts';
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
-import { crowdLeaderKilled } from './scenarios/crowd-leader-killed.ts';
+import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
 import { history } from './scenarios/history.ts';
@@ -16,19 +16,19 @@ import { nodeMoved } from './scenarios/node-moved.ts';
 import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
-import { lastBrokerRefuses, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
+import { lastBrokerRejects, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
 import { damagedUnderSendfile, deletedUnderSendfile, truncatedUnderSendfile } from './scenarios/under-sendfile.ts';
 
 export const scenarios: readonly Scenario[] = [
   leaderKilled,
-  crowdLeaderKilled,
+  fanOutLeaderKilled,
   controllerKilled,
   coordinatorKilled,
   allKilled,
   powerLost,
   powerLostUnflushed,
   lastBrokerServes,
-  lastBrokerRefuses,
+  lastBrokerRejects,
   leaderPaused,
   leadersMoved,
   nodeMoved,

@@ -1,20 +1,20 @@
-// What the nodes spend, counted and not timed: docs/development/cost-tests.md. A limit is only ever lowered.
+// Counts the work of the nodes instead of timing it; see docs/development/cost-tests.md. A limit may only be lowered.
 import { type Cluster, connect } from '@moldau/client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Peer } from '../differential/peer.ts';
-import { CountedCluster, type Spent, type Standing } from './counted-cluster.ts';
+import { CountedCluster, type Spent, type Resources } from './counted-cluster.ts';
 import { CountedTopic } from './counted-topic.ts';
 import type { Counts } from './inside/tally.ts';
 import { type Limits, offLimits } from './limits.ts';
 import { markedValue, marksOf } from './marked-value.ts';
 
 const KiB = 1024;
-/** Arrives in one piece. */
+/** Small enough to arrive in one read. */
 const SMALL = KiB;
 /** Large enough for a region, and small enough for any socket to take it at once. */
 const MEDIUM = 48 * KiB;
 const LARGE = 900 * KiB;
-/** Of those that count; one more comes first, which opens what stays open. */
+/** The measured rounds. One warm-up round comes first, which opens connections and files. */
 const ROUNDS = 3;
 /** More partitions than replication sends messages in an idle second. */
 const IDLE = 27;
@@ -27,8 +27,8 @@ let topics = 0;
 describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process.arch))('the cost', () => {
   beforeAll(async () => {
     nodes = await CountedCluster.start();
-    const bootstrap = await nodes.order('bootstrap');
-    await nodes.order('pass', 2000); // whatever the start has left to do
+    const bootstrap = await nodes.command('bootstrap');
+    await nodes.command('advance', 2000); // lets the startup work finish
     sdk = await connect({ bootstrap, lingerMs: 0 });
     peer = new Peer('node 1', bootstrap);
   }, 60_000);
@@ -47,12 +47,12 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
         'socket read': [1, 'the request'],
         writevSync: [1, 'the batch; indexes stay in memory'],
         fdatasync: [1, 'what the acknowledgement promises'],
-        'socket write': [1, 'the answer'],
+        'socket write': [1, 'the response'],
       });
       expectAll(await produced(LARGE), callsButReads, {
-        writevSync: [1, 'the batch, on a loop that has time'],
+        writevSync: [1, 'the batch, written inline because the event loop is idle'],
         fdatasync: [1, 'what the acknowledgement promises'],
-        'socket write': [1, 'the answer'],
+        'socket write': [1, 'the response'],
       });
     });
 
@@ -61,7 +61,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
         'to a file': [1, 'from the memory that the socket read it into'],
       });
       expectAll(await produced(SMALL), copies(SMALL), {
-        'in memory': [2, 'out of the room that all sockets read into, and into a slab of the cache'],
+        'in memory': [2, 'out of the shared read buffer, and into a slab of the cache'],
         'to a file': [1, 'it is stored'],
       });
     });
@@ -73,24 +73,24 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
     test('in system calls', async () => {
       expectAll(await fetched(SMALL), calls, {
         'socket read': [1, 'the request'],
-        'socket write': [1, 'the answer, from the cache'],
+        'socket write': [1, 'the response, from the cache'],
       });
       expectAll(await fetched(MEDIUM), calls, {
         'socket read': [1, 'the request'],
         'page cache query': [
           2,
-          'to make the region, for what comes from the disk is checked; to send it without waiting',
+          'one to create the region, since data from disk must be verified; one to send it without blocking',
         ],
         'socket write':
           protocol === 'the SDK'
-            ? [1, 'what stands before the records']
-            : [2, 'what stands before the records, and behind them'],
+            ? [1, 'the bytes before the records']
+            : [2, 'the bytes before the records, and those after them'],
         sendfile: [1, 'the records'],
       });
     });
 
     test('in copies', async () => {
-      expectAll(await fetched(MEDIUM), copies(MEDIUM), {}); // the kernel lends the pages of the file to the socket
+      expectAll(await fetched(MEDIUM), copies(MEDIUM), {}); // sendfile passes the file's pages to the socket
       expectAll(await fetched(SMALL), copies(SMALL), {
         ...(protocol === 'the SDK' && {
           'in memory': [1, 'below 2 KiB a copy into the message costs less than one more part'],
@@ -105,10 +105,10 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
 
     test('in system calls', async () => {
       expectAll(await replicated(SMALL), calls, {
-        'socket read': [9, 'the request; for each follower the batch, its receipt, the flush, and the commit'],
+        'socket read': [9, 'the request; for each follower the batch, its acknowledgement, the flush, and the commit'],
         writevSync: [3, 'one on each replica'],
         fdatasync: [3, 'one on each replica'],
-        'socket write': [9, 'the answer, and the same eight'],
+        'socket write': [9, 'the response, and the same eight'],
       });
     });
 
@@ -129,7 +129,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
       const value = Buffer.alloc(LARGE);
       for (let sent = 0; sent < 40 * KiB * KiB; sent += LARGE) await topic.produce(value);
       const spent = await rounds(Promise.resolve(() => nodes.spentOn(() => topic.produce(value))));
-      expectAll(spent, ({ memory }) => memory, {}); // each request is read into what the cache has let go
+      expectAll(spent, ({ memory }) => memory, {}); // each request is read into memory that the cache has released
     });
   });
 
@@ -137,22 +137,22 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
     await sdk.admin.createTopic({ name: 'few', partitions: 3 }); // each node follows both others
     const few = await idleSecond();
     expectAll([few], ({ messages }) => messages, {
-      'Controller/Heartbeat': [12, 'three brokers, twice a second, and the answers'],
-      'Broker/Ping': [12, 'the controller proves for each heartbeat that it reaches the broker, too'],
+      'Controller/Heartbeat': [12, 'three brokers, twice a second, and the responses'],
+      'Broker/Ping': [12, 'for each heartbeat the controller checks that it can reach the broker'],
       'Quorum/Fetch': [
         24,
-        'two followers; twice a second an empty record, its commit and a wait that ends; and the answers',
+        'two followers; twice a second an empty record, its commit and an expired wait; and the responses',
       ],
-      'Replication/Fetch': [24, 'six pairs of leader and follower, twice a second an empty answer and its receipt'],
+      'Replication/Fetch': [24, 'six pairs of leader and follower, twice a second an empty response and its acknowledgement'],
     });
 
     await sdk.admin.createTopic({ name: 'many', partitions: IDLE });
-    expectAll([await idleSecond()], forEachOf(IDLE, few), {}); // one that was never written to is memory, and nothing else
+    expectAll([await idleSecond()], perPartition(IDLE, few), {}); // a partition without records costs only memory
 
     const producer = sdk.producer({ acks: 'all' });
     await producer.sendMany(Array.from({ length: IDLE }, (_, partition) => ({ topic: 'many', partition, value: '' })));
     await producer.close();
-    expectAll([await idleSecond()], forEachOf(IDLE, few), {
+    expectAll([await idleSecond()], perPartition(IDLE, few), {
       descriptors: [3, 'on each replica the segment stays open, until a node has 500 that are not in use'],
     });
   });
@@ -174,10 +174,12 @@ function expectAll<Round>(rounds: readonly Round[], count: (round: Round) => Cou
 
 const calls = (spent: Spent): Counts => spent.calls;
 
-/** The kernel decides in how many pieces a large request arrives. */
+/** Omits socket reads, because the kernel decides how a large request is split. */
 const callsButReads = ({ calls: { 'socket read': _, ...others } }: Spent): Counts => others;
 
-/** For each byte of a value. A read may cut off a few marks, which nobody knows for marks any more: hence hundredths. */
+/**
+ * Copies per byte of a value, rounded to hundredths because a read may split off a run of marks too short to recognize.
+ */
 function copies(bytes: number): (spent: Spent) => Counts {
   const forEach = (marks: number) => Math.round((100 * marks) / marksOf(bytes)) / 100;
   return (spent) => Object.fromEntries(Object.entries(spent.copies).map(([where, marks]) => [where, forEach(marks)]));
@@ -209,8 +211,8 @@ async function kafkaFetch(bytes: number): Promise<Round> {
 }
 
 /**
- * A consumer has always asked already. So it waits for more than the value, a small record lets the answer go, and what that
- * record costs alone is taken off. The request that is counted is its next one.
+ * A consumer always has a fetch pending. So this one waits for more bytes than the value has, a small record completes
+ * the response, and the cost of that record is subtracted. The counted request is the consumer's next fetch.
  */
 async function sdkFetch(bytes: number): Promise<Round> {
   const topic = await newTopic([1]);
@@ -232,20 +234,20 @@ async function sdkFetch(bytes: number): Promise<Round> {
   };
 }
 
-type Idle = Spent & Standing;
+type Idle = Spent & Resources;
 
 async function idleSecond(): Promise<Idle> {
-  await nodes.order('pass', 1000); // until what happened last is told
-  return { ...(await nodes.spentOn(() => nodes.order('pass', 1000))), ...(await nodes.order('standing')) };
+  await nodes.command('advance', 1000); // lets earlier changes propagate
+  return { ...(await nodes.spentOn(() => nodes.command('advance', 1000))), ...(await nodes.command('resources')) };
 }
 
-/** What so many more partitions have added, for each of them. */
-function forEachOf(partitions: number, before: Idle): (after: Idle) => Counts {
+/** The cost that each of `partitions` additional partitions has added. */
+function perPartition(partitions: number, before: Idle): (after: Idle) => Counts {
   const sum = ({ messages }: Idle) => Object.values(messages).reduce((all, count) => all + count, 0);
   const bytes = ({ messageBytes }: Idle) => messageBytes['Replication/Fetch']!;
   return (after) => ({
     messages: (sum(after) - sum(before)) / partitions,
-    // Whole ones: the counter in each message grows by a byte now and then.
+    // Truncated, because the counter in each message occasionally grows by a byte.
     'bytes of replication': Math.trunc((bytes(after) - bytes(before)) / partitions),
     timers: (after.timers - before.timers) / partitions,
     descriptors: (after.descriptors - before.descriptors) / partitions,

@@ -1,13 +1,13 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
-import type { Orders } from './inside/main.ts';
+import type { Commands } from './inside/main.ts';
 
-type Answer<Name extends keyof Orders> = Awaited<ReturnType<Orders[Name]>>;
+type Result<Name extends keyof Commands> = Awaited<ReturnType<Commands[Name]>>;
 
-export type Spent = Answer<'take'>;
-export type Standing = Answer<'standing'>;
+export type Spent = Result<'take'>;
+export type Resources = Result<'resources'>;
 
-/** Three nodes whose time stands still, and whose work is counted. Clients are outside, so theirs is not. */
+/** Three nodes with a stopped clock, whose work is counted. Clients run in the test's process, so their work is not. */
 export class CountedCluster {
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
@@ -19,21 +19,21 @@ export class CountedCluster {
 
   static async start(): Promise<CountedCluster> {
     const cluster = new CountedCluster();
-    await cluster.#answer();
+    await cluster.#reply();
     return cluster;
   }
 
-  /** One at a time. */
-  async order<Name extends keyof Orders>(name: Name, ...args: Parameters<Orders[Name]>): Promise<Answer<Name>> {
+  /** Runs a command in the nodes' process. Only one may be pending at a time. */
+  async command<Name extends keyof Commands>(name: Name, ...args: Parameters<Commands[Name]>): Promise<Result<Name>> {
     this.#child.send([name, ...args]);
-    return (await this.#answer()) as Answer<Name>;
+    return (await this.#reply()) as Result<Name>;
   }
 
-  /** What the nodes spend on `action`, and on a request of the `awaited` API, which may come after it. */
+  /** Counts the work that `action` causes. With `awaited`, it also waits for a request of that API. */
   async spentOn(action: () => Promise<unknown>, awaited?: string): Promise<Spent> {
-    await this.order('take');
+    await this.command('take');
     await action();
-    return await this.order('take', awaited);
+    return await this.command('take', awaited);
   }
 
   async stop(): Promise<void> {
@@ -41,9 +41,9 @@ export class CountedCluster {
     await this.#ended;
   }
 
-  async #answer(): Promise<unknown> {
-    const ended = this.#ended.then(() => Promise.reject(new Error('the process of the nodes has ended')));
-    const [[answer]] = await Promise.race([once(this.#child, 'message'), ended]);
-    return answer;
+  async #reply(): Promise<unknown> {
+    const ended = this.#ended.then(() => Promise.reject(new Error('the process of the nodes has exited')));
+    const [[reply]] = await Promise.race([once(this.#child, 'message'), ended]);
+    return reply;
   }
 }

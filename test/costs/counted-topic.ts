@@ -5,10 +5,10 @@ import { expect } from 'vitest';
 import type { Peer } from '../differential/peer.ts';
 import { until } from '../kit/until.ts';
 
-/** Nothing expires while time stands still. */
+/** No timeout expires while the clock is stopped. */
 const WAIT_MS = 30_000;
 
-/** A topic of one partition that node 1 leads, as a client of Kafka's protocol uses it: one request at a time. */
+/** A topic with one partition that node 1 leads, used through the Kafka protocol with one request at a time. */
 export class CountedTopic {
   readonly name: string;
   readonly #peer: Peer;
@@ -20,7 +20,7 @@ export class CountedTopic {
     this.#topicId = topicId;
   }
 
-  /** Its files exist afterwards. */
+  /** Creates the topic and writes one record, so that its files exist. */
   static async create({ admin }: Cluster, peer: Peer, name: string, replicas: number[]): Promise<CountedTopic> {
     expect(await admin.createTopic({ name, assignment: [replicas] })).toMatchObject({ error: undefined });
     const topic = new CountedTopic(name, peer, await until(`node 1 knows ${name}`, () => peer.topicId(name)));
@@ -28,7 +28,7 @@ export class CountedTopic {
     return topic;
   }
 
-  /** With acks=all. Resolves to the offset. */
+  /** Produces with acks=all, and resolves to the offset. */
   async produce(value: Buffer): Promise<Offset> {
     const records = encodeBatch({ records: [{ timestamp: Date.now() as Timestamp, value }] });
     const topicData = [{ topicId: this.#topicId, partitionData: [{ index: 0, records }] }];
@@ -38,13 +38,13 @@ export class CountedTopic {
     return baseOffset as Offset;
   }
 
-  /** The values from there to the end. */
+  /** Returns the values from `fetchOffset` to the end of the log. */
   async fetch(fetchOffset: Offset): Promise<unknown[]> {
     const topics = [
       { topicId: this.#topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 2 ** 20 }] },
     ];
-    const asked = { maxWaitMs: WAIT_MS, minBytes: 1, topics, forgottenTopicsData: [] };
-    const { responses } = await this.#peer.request('fetch', asked);
+    const request = { maxWaitMs: WAIT_MS, minBytes: 1, topics, forgottenTopicsData: [] };
+    const { responses } = await this.#peer.request('fetch', request);
     return decodeBatch(responses[0]!.partitions[0]!.records!).map(({ value }) => value);
   }
 }

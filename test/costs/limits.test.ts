@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { offLimits } from './limits.ts';
 
-test('a count has to be at its limit, and what has none may not happen', () => {
+test('a count must equal its limit, and an operation without a limit must not occur', () => {
   const limits = { write: [2, 'head and body'] } as const;
   expect(offLimits({ write: 2 }, limits)).toEqual([]);
   expect(offLimits({ write: 3 }, limits)).toEqual([

@@ -2,8 +2,8 @@
 export const MARK = 0xa5;
 
 /**
- * The start of a large request arrives before anybody knows its size, in as many pieces as the kernel likes: how much of it is
- * copied differs from run to run. The room that all sockets read into bounds it.
+ * The start of a large request arrives before the node knows its size, in pieces that the kernel chooses. How much of
+ * it is copied varies between runs, up to the size of the shared read buffer, so that part has no marks.
  */
 const UNMARKED_BYTES = 256 * 1024;
 

@@ -178,7 +178,7 @@ class HistoryClients {
             producer.initTransactions();
         }
 
-        /** A transaction that is still open has no outcome in the history, so the checker takes it for unknown. */
+        /** A transaction that is still open has no outcome in the history, so the checker treats it as unknown. */
         void closeProducer() {
             if (producer != null) producer.close(Duration.ZERO);
             producer = null;
@@ -240,7 +240,7 @@ class HistoryClients {
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
 
-    /** The offsets behind these records, with the leader epoch of each partition's last record. */
+    /** The next offsets after these records, with the leader epoch of each partition's last record. */
     static Map<TopicPartition, OffsetAndMetadata> ends(ConsumerRecords<String, String> records) {
         Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
         for (var record : records)

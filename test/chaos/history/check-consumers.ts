@@ -3,7 +3,7 @@ import type { EventOf } from './events.ts';
 import type { IndexedHistory } from './indexed-history.ts';
 
 interface Cursor {
-  /** Of the last record received. */
+  /** The offset of the last record received. */
   readonly offset: number;
   /** That record's index in the final read; undefined when it is not there. */
   readonly position: number | undefined;

@@ -34,7 +34,7 @@ export class IndexedHistory {
       for (const [index, [, value]] of records.entries()) this.positions.set(value, index);
   }
 
-  /** What the producer knows of a record. Outside a transaction, a send that failed may have been written all the same. */
+  /** The outcome as the producer knows it. Outside a transaction, a failed send may still have been written. */
   outcomeOf({ value, transaction }: EventOf<'send'>): TransactionOutcome {
     if (transaction !== undefined) return this.#outcomes.get(transaction) ?? 'unknown';
     return this.acks.has(value) ? 'committed' : 'unknown';

@@ -38,13 +38,13 @@ export class JavaClients implements Disposable {
     this.#failed.catch(() => {});
   }
 
-  /** Resolves when the program has done it, and all earlier events are in the history. */
+  /** Resolves when the program has executed the command, and all earlier events are in the history. */
   command(command: 'start' | 'stop-writing' | 'stop-reading'): Promise<void> {
     this.#child.stdin!.write(`${command}\n`);
     return Promise.race([this.#failed, new Promise<void>((resolve) => this.#waiting.set(command, resolve))]);
   }
 
-  /** Its transactions write to this partition from here on. */
+  /** Makes the program's transactions write to this partition from now on. */
   offer({ topic, partition }: TopicPartition): void {
     this.#child.stdin!.write(`offer ${topic} ${partition}\n`);
   }

@@ -110,7 +110,10 @@ export class SdkClients implements Disposable {
     }
   }
 
-  /** The exactly-once loop of docs/concepts/delivery-semantics.md with a catch. Its function throws in turn before and after `tx.commit`. */
+  /**
+   * The exactly-once loop of docs/concepts/delivery-semantics.md with a catch. Its function throws alternately before
+   * and after `tx.commit`.
+   */
   #copy(name: string, client: Cluster): Promise<void> {
     const recording = this.#producer(name, client, true);
     let transactions = 0;

@@ -7,7 +7,7 @@ export const INPUT = 'input';
 export const COPIES = 'copies';
 export const DATA_PATTERN = 'data[0-9]+';
 export const FIRST_DATA = 'data0';
-/** Of each of the three topics that exist from the start. `HistoryClients.java` has the same names and number. */
+/** The partition count of the three initial topics. `HistoryClients.java` has the same names and count. */
 const PARTITIONS = 4;
 const REPLICAS = 3;
 /** Transactions keep writing to this many of the newest partitions. */

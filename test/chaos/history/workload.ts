@@ -44,7 +44,7 @@ export class Workload implements Disposable {
     return this.#sdk.producers;
   }
 
-  /** Resolves when every group has committed an offset, so that the faults meet clients at work. */
+  /** Resolves when every group has committed an offset, so that the faults hit active clients. */
   async start(): Promise<void> {
     await this.topics.create();
     if (this.#java) await within('the Java clients start', this.#java.command('start'));

@@ -1,12 +1,12 @@
-// A disk that loses power: preloaded into a node, it notes for every write what was there before, and for every fdatasync
-// how far it came. After the node is killed, forgetful-disk.ts works out which pages were on disk, and undoes the others.
+// Simulates power loss. Preloaded into a node, this library journals the old contents of every written range, and what
+// each fdatasync covered. After the node is killed, forgetful-disk.ts undoes the pages that were not durable.
 //
-// FORGETFUL_FILES: files below the directories whose paths begin so. FORGETFUL_NOTES: the folder for the notes, a file
-// for each inode and process. A file in it named `fail` makes the next fdatasync fail with EIO, once. As with a real disk
-// the pages it was for then count as clean, so that the fdatasync after it succeeds without them.
+// FORGETFUL_FILES is the path prefix of the directories to track. FORGETFUL_NOTES is the folder of the journals, one
+// file of notes per inode and process. A file named `fail` in it makes the next fdatasync fail with EIO, once. As on a
+// real disk, the affected pages then count as clean, so the following fdatasync succeeds without them.
 //
-// Writes go through to the real file, since LMDB reads by mmap. Its meta pages are written to a descriptor opened with
-// O_DSYNC and never synced: such a write is on disk when it returns.
+// Writes reach the real file, because LMDB reads through mmap. LMDB writes its meta pages to a descriptor opened with
+// O_DSYNC and never syncs them: such a write is durable when it returns.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -27,10 +27,11 @@
 #define SAME_AS(name) __attribute__((alias(#name)))
 #define TO_THE_END UINT64_MAX
 
-// Known to forgetful-disk.ts by their numbers.
+// unflushed.ts depends on these numbers.
 enum kind { WRITTEN, WRITTEN_THROUGH, FLUSHED, FLUSH_FAILED, NEW_FILE };
 
-// Behind a write follow the bytes that were in its range. A flush speaks of the notes before `at`, a place in its own file.
+// A write's note is followed by the old bytes of its range. A flush covers the notes before position `at` of its
+// journal.
 struct note {
   uint64_t kind, at, length, old_size;
 };
@@ -57,8 +58,8 @@ static void put(int file, const void *bytes, size_t length, off_t at) {
   if (NEXT(pwrite)(file, bytes, length, at) != (ssize_t)length) abort();
 }
 
-// The file must lie in a directory that begins as told, not beside it: there a node's messages go.
-static int is_ours(int fd) {
+// Tracks only files inside a directory with the prefix. The node's log file has the same prefix, and is not tracked.
+static int is_tracked(int fd) {
   const char *prefix = getenv("FORGETFUL_FILES");
   char link[40], path[PATH_MAX + 1];
   if (!prefix) return 0;
@@ -70,13 +71,13 @@ static int is_ours(int fd) {
 }
 
 static struct notes *notes_of(int fd, struct stat *found) {
-  if (fstat(fd, found) || !S_ISREG(found->st_mode) || !is_ours(fd)) return NULL;
+  if (fstat(fd, found) || !S_ISREG(found->st_mode) || !is_tracked(fd)) return NULL;
   pthread_mutex_lock(&all_lock);
   struct notes *notes = all;
   while (notes && (notes->inode != found->st_ino || notes->device != found->st_dev)) notes = notes->others;
   if (!notes) {
     char path[PATH_MAX];
-    struct timespec now; // puts the notes of one process behind those of the last
+    struct timespec now; // orders the journals of successive processes
     clock_gettime(CLOCK_REALTIME, &now);
     snprintf(path, sizeof path, "%s/%lu-%ld.%09ld", getenv("FORGETFUL_NOTES"), (unsigned long)found->st_ino,
              (long)now.tv_sec, now.tv_nsec);
@@ -101,7 +102,7 @@ static void mark(struct notes *notes, enum kind kind, uint64_t at) {
   pthread_mutex_unlock(&notes->lock);
 }
 
-// Notes what the range holds. Whoever gets notes back holds their lock, and gives it back with `done`.
+// Journals the old contents of the range. If it returns a journal, that is locked until `done`.
 static struct notes *before_change(int fd, off_t from, uint64_t length) {
   struct stat found;
   int flags = fcntl(fd, F_GETFL);
@@ -116,7 +117,7 @@ static struct notes *before_change(int fd, off_t from, uint64_t length) {
   struct note head = {flags & O_DSYNC ? WRITTEN_THROUGH : WRITTEN, from, length, found.st_size};
   char *note = malloc(sizeof head + old), path[40];
   memcpy(note, &head, sizeof head);
-  // The descriptor may be for writing only.
+  // The descriptor may be write-only.
   snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
   int reader = old ? NEXT(open)(path, O_RDONLY | O_CLOEXEC) : -1;
   if (old && pread(reader, note + sizeof head, old, from) != (ssize_t)old) abort();
@@ -161,14 +162,14 @@ ssize_t pwrite64(int fd, const void *bytes, size_t length, off_t at) SAME_AS(pwr
 ssize_t pwritev64(int fd, const struct iovec *parts, int count, off_t at) SAME_AS(pwritev);
 int ftruncate64(int fd, off_t size) SAME_AS(ftruncate);
 
-// Only one call can remove the file.
-static int is_to_fail(void) {
+// Only one call can remove the file, so only one flush fails.
+static int should_fail(void) {
   char path[PATH_MAX];
   snprintf(path, sizeof path, "%s/fail", getenv("FORGETFUL_NOTES"));
   return !unlink(path);
 }
 
-// It covers what was written before it began, through whichever descriptor and by whichever process.
+// A flush covers all earlier writes to the file, through any descriptor and by any process.
 static int sync_with(int fd, int (*sync)(int)) {
   struct stat found;
   struct notes *notes = notes_of(fd, &found);
@@ -176,7 +177,7 @@ static int sync_with(int fd, int (*sync)(int)) {
   pthread_mutex_lock(&notes->lock);
   uint64_t end = notes->end;
   pthread_mutex_unlock(&notes->lock);
-  int result = is_to_fail() ? EIO : sync(fd) ? errno : 0;
+  int result = should_fail() ? EIO : sync(fd) ? errno : 0;
   mark(notes, result ? FLUSH_FAILED : FLUSHED, end);
   errno = result;
   return result ? -1 : 0;
@@ -185,7 +186,7 @@ static int sync_with(int fd, int (*sync)(int)) {
 int fdatasync(int fd) { return sync_with(fd, NEXT(fdatasync)); }
 int fsync(int fd) { return sync_with(fd, NEXT(fsync)); }
 
-// A new file may get the inode of a deleted one, whose notes are not its own.
+// A new file may reuse the inode of a deleted one, whose notes must be discarded.
 static int opened(int fd, int is_new) {
   struct stat found;
   struct notes *notes = fd >= 0 && is_new ? notes_of(fd, &found) : NULL;

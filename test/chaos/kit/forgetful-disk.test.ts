@@ -17,7 +17,7 @@ const prepare = () => {
   disk = new ForgetfulDisk(directory);
 };
 
-/** A process of its own that writes letters to the file and is killed. */
+/** Runs a process that writes letters to the file and is then killed. */
 function run(...steps: string[]): void {
   const program = `
     const { constants, fdatasyncSync, ftruncateSync, openSync, writeSync } = require('node:fs');
@@ -32,7 +32,7 @@ function run(...steps: string[]): void {
   expect(signal, stderr).toBe('SIGKILL');
 }
 
-/** Each page by its letter, `0` for one without bytes. */
+/** The first letter of each page, or `0` for a zeroed page. */
 const pages = () =>
   [...readFileSync(file, 'latin1')]
     .filter((_, at) => at % PAGE === 0)
@@ -41,18 +41,18 @@ const pages = () =>
 
 const hasCompiler = spawnSync('cc', ['--version']).status === 0;
 
-describe.skipIf(!hasCompiler)('a disk without power', () => {
+describe.skipIf(!hasCompiler)('a simulated power loss', () => {
   beforeEach(prepare);
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  test('what no flush has covered is gone', () => {
+  test('discards writes that no flush has covered', () => {
     run("write('a', 0)", 'flush()', "write('b', 1)", "write('c', 0)");
     expect(pages()).toBe('cb');
     expect(disk.forget()).toBe(2);
     expect(pages()).toBe('a');
   });
 
-  test('a killed process leaves its writes to be flushed by the next', () => {
+  test('keeps the writes of a killed process if the next process flushes them', () => {
     run("write('a', 0)");
     run("write('b', 1)", 'flush()', "write('c', 2)");
     run("write('d', 3)");
@@ -60,16 +60,16 @@ describe.skipIf(!hasCompiler)('a disk without power', () => {
     expect(pages()).toBe('ab');
   });
 
-  test('what was cut off comes back', () => {
+  test('undoes an unflushed truncation', () => {
     run("write('a', 0)", "write('b', 1)", 'flush()', `ftruncateSync(log, ${PAGE})`, "write('c', 1, 10)");
     disk.forget();
     expect(pages()).toBe('ab');
   });
 
-  test('after a failed flush the next succeeds, and the pages are lost all the same unless written again', () => {
+  test('loses the pages of a failed flush unless they are rewritten, although the next flush succeeds', () => {
     disk.failNextFlush();
     run("write('a', 0)", "write('b', 1)", 'fail()', "write('c', 2)", "write('a', 0)", 'flush()');
-    expect(disk.isToFail).toBe(false);
+    expect(disk.isFailurePending).toBe(false);
     expect(pages()).toBe('abc');
     expect(disk.forget()).toBe(1);
     expect(pages()).toBe('a0c');

@@ -19,17 +19,17 @@ import { type Piece, piecesToUndo } from './unflushed.ts';
 const source = join(import.meta.dirname, 'forgetful-disk.c');
 
 /**
- * Lets the machine lose power together with its nodes: whatever was written and not followed by a successful fdatasync is
- * gone. A SIGKILL alone never shows that, for the page cache survives it.
+ * Simulates power loss: every write that no successful fdatasync has covered is undone. SIGKILL alone never shows a
+ * missing flush, because the page cache survives it.
  */
 export class ForgetfulDisk {
-  /** For the processes whose disk it is. */
+  /** The environment for the processes that use this disk. */
   readonly environment: Readonly<Record<string, string>>;
   readonly #directory: string;
   readonly #prefix: string;
   readonly #notes: string;
 
-  /** Forgets what is in directories of `directory` whose names begin with `prefix`. */
+  /** Tracks the subdirectories of `directory` whose names begin with `prefix`. */
   constructor(directory: string, prefix = 'node-') {
     this.#directory = directory;
     this.#prefix = prefix;
@@ -43,28 +43,28 @@ export class ForgetfulDisk {
       LD_PRELOAD: library,
       FORGETFUL_FILES: join(directory, prefix),
       FORGETFUL_NOTES: this.#notes,
-      UV_USE_IO_URING: '0', // it would write past the library
+      UV_USE_IO_URING: '0', // io_uring would bypass the library
     };
   }
 
-  /** The next fdatasync fails with EIO, and what it was for never comes to the disk unless it is written again. */
+  /** Makes the next fdatasync fail with EIO. Its pages never become durable unless they are written again. */
   failNextFlush(): void {
     writeFileSync(this.#failure, '');
   }
 
-  /** No fdatasync has come since `failNextFlush`. */
-  get isToFail(): boolean {
+  /** Whether no fdatasync has happened since `failNextFlush`. */
+  get isFailurePending(): boolean {
     return existsSync(this.#failure);
   }
 
-  /** Takes the last `failNextFlush` back, if it has not come true. */
-  failNoFlush(): void {
+  /** Cancels `failNextFlush` if no flush has failed yet. */
+  cancelFailure(): void {
     rmSync(this.#failure, { force: true });
   }
 
-  /** To be called while no node runs that has this disk. Answers the number of writes undone, some perhaps in part. */
+  /** Undoes the unflushed writes, some perhaps in part, and returns their number. No node may be using the disk. */
   forget(): number {
-    this.failNoFlush();
+    this.cancelFailure();
     const notes = new Map<string, Buffer[]>();
     for (const name of readdirSync(this.#notes).sort()) {
       const inode = name.split('-')[0]!;

@@ -1,9 +1,9 @@
 import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
 
-/** As long as a line of a log. */
+/** The size of a typical log line. */
 const VALUE_BYTES = 100;
 
-/** What became of the records of one topic, by their numbers; judges what consumers are given of them. */
+/** Tracks which numbered records of a topic were acknowledged, and checks what consumers receive. */
 export class Ledger {
   readonly topic: string;
   readonly #partitions: number;
@@ -36,21 +36,21 @@ export class Ledger {
   }
 
   /**
-   * Every acknowledged record must be there once, and all in the order in which they were sent; of the others none must,
-   * each may. Offsets must rise by one.
+   * Every acknowledged record must be present once, and unacknowledged ones may be. All must be in send order, at
+   * consecutive offsets.
    */
-  judge(records: Iterable<ConsumerRecord>): Verdict {
+  check(records: Iterable<ConsumerRecord>): LedgerCheck {
     const missing = new Set(this.#acknowledged);
     const last = new Map<number, { number: number; offset: number }>();
     const wrong: string[] = [];
     for (const { partition, offset, value } of records) {
       const number = Number.parseInt(String(value), 10);
-      const former = last.get(partition);
+      const previous = last.get(partition);
       if (this.#partitionOf(number) !== partition) wrong.push(`record ${number} in partition ${partition}`);
-      if (former !== undefined && number <= former.number)
-        wrong.push(`record ${number} at ${partition}:${offset} behind record ${former.number}`);
-      if (former !== undefined && offset !== former.offset + 1)
-        wrong.push(`offset ${offset} behind ${former.offset} in partition ${partition}`);
+      if (previous !== undefined && number <= previous.number)
+        wrong.push(`record ${number} at ${partition}:${offset} after record ${previous.number}`);
+      if (previous !== undefined && offset !== previous.offset + 1)
+        wrong.push(`offset ${offset} after ${previous.offset} in partition ${partition}`);
       last.set(partition, { number, offset });
       missing.delete(number);
     }
@@ -62,9 +62,9 @@ export class Ledger {
   }
 }
 
-export interface Verdict {
-  /** Numbers of acknowledged records that are not there. */
+export interface LedgerCheck {
+  /** The numbers of acknowledged records that are missing. */
   readonly lost: readonly number[];
-  /** Doubled, out of order, or where they do not belong: a sentence for each. */
+  /** A description of each record that is duplicated, out of order or in the wrong partition. */
   readonly wrong: readonly string[];
 }

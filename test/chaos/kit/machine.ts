@@ -7,7 +7,7 @@ import { ForgetfulDisk } from './forgetful-disk.ts';
 import type { Network } from './network.ts';
 import { moldau } from './real-cluster.ts';
 
-/** Each machine has all ports for itself. */
+/** Each machine has its own network namespace, so all use the same ports. */
 const CLIENT_PORT = 9092;
 const PEER_PORT = 9093;
 const HTTP_PORT = 9094;
@@ -22,30 +22,30 @@ export interface MachineParts {
   readonly id: number;
   readonly layout: Layout;
   readonly network: Network;
-  /** Holds the node's own, `node-ID`. */
+  /** The parent of the node's directory, `node-ID`. */
   readonly directory: string;
-  /** Mounted there, if it can be filled. */
+  /** A size-limited disk mounted at the node's directory, if it has one. */
   readonly smallDisk: SmallDisk | undefined;
-  /** Of all nodes, as `name=value`. */
+  /** Settings for all nodes, as `name=value`. */
   readonly settings: readonly string[];
 }
 
-/** One node with a network, a disk and a power supply of its own. */
+/** One node whose network, disk and power can fail independently. */
 export class Machine {
   readonly id: number;
   readonly isBroker: boolean;
   readonly isController: boolean;
   readonly network: Network;
-  /** Holds its partitions as Kafka's directories. */
+  /** The node's log directory. */
   readonly dir: string;
   readonly disk: ForgetfulDisk;
   readonly smallDisk: SmallDisk | undefined;
-  /** How the node ended when nobody had killed it. */
-  readonly collapses: string[] = [];
+  /** Describes each exit of the node that no fault caused. */
+  readonly crashes: string[] = [];
   readonly #settings: readonly string[];
   #process: ChildProcess | undefined;
   #gone: Promise<unknown> = Promise.resolve();
-  /** Under way at the moment; several may come together. */
+  /** The number of current power outages, which may overlap. */
   #outages = 0;
 
   constructor({ id, layout, network, directory, smallDisk, settings }: MachineParts) {
@@ -79,25 +79,25 @@ export class Machine {
     return this.#process !== undefined;
   }
 
-  /** Does not wait until the node takes part. Nothing happens if it runs, or while it has no power. */
+  /** Starts the node without waiting until it is ready. Does nothing if it is running or has no power. */
   start(): void {
     if (this.isRunning || this.#outages > 0) return;
     const sets = this.#settings.flatMap((setting) => ['--set', setting]);
-    const [command, ...words] = this.network.on(this.id, moldau, 'server', ...sets);
+    const [command, ...args] = this.network.on(this.id, moldau, 'server', ...sets);
     const log = openSync(`${this.dir}.log`, 'a');
     const env = { ...process.env, ...this.disk.environment };
-    const child = spawn(command!, words, { stdio: ['ignore', log, log], env });
+    const child = spawn(command!, args, { stdio: ['ignore', log, log], env });
     closeSync(log);
     this.#process = child;
     this.#gone = once(child, 'exit');
     child.once('exit', (code, signal) => {
       if (this.#process !== child) return;
       this.#process = undefined;
-      this.collapses.push(`node ${this.id} ended by itself, ${signal ?? `exit ${code}`}`);
+      this.crashes.push(`node ${this.id} exited unexpectedly, ${signal ?? `exit ${code}`}`);
     });
   }
 
-  /** SIGKILL. Resolves when the process is gone, to whether there was one. */
+  /** Sends SIGKILL and waits for the exit. Resolves to whether the node was running. */
   async kill(): Promise<boolean> {
     const child = this.#process;
     this.#process = undefined;
@@ -106,7 +106,7 @@ export class Machine {
     return child !== undefined;
   }
 
-  /** The node is killed and does not start before `restorePower`. Resolves to the number of writes that are gone. */
+  /** Kills the node and keeps it down until `restorePower`. Resolves to the number of lost writes. */
   async losePower(): Promise<number> {
     this.#outages++;
     await this.kill();
@@ -119,13 +119,13 @@ export class Machine {
     this.start();
   }
 
-  /** The node is killed for good, whatever else is still planned for it. */
+  /** Kills the node and prevents any planned restart. */
   async close(): Promise<void> {
     this.#outages = Number.POSITIVE_INFINITY;
     await this.kill();
   }
 
-  /** The process stays as it is, in mid-word, until `resume`. */
+  /** Suspends the process until `resume`. */
   pause(): void {
     this.#process?.kill('SIGSTOP');
   }

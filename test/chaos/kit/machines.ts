@@ -13,14 +13,14 @@ export const THREE_NODES: Layout = { brokers: [1, 2, 3], controllers: [1, 2, 3] 
 export const SMALL_DISK = 3;
 export const SMALL_DISK_MB = 2000;
 
-/** Who falls behind is soon out of sync: more happens in a minute. */
+/** A lagging follower leaves the ISR quickly, so that more happens in a short round. */
 const defaults = ['default.replication.factor=3', 'min.insync.replicas=2', 'replica.lag.time.max.ms=3000'];
 
 export function nodeIds({ brokers, controllers }: Layout): number[] {
   return [...new Set([...brokers, ...controllers])].sort((a, b) => a - b);
 }
 
-/** A cluster of machines, of which each can be harmed alone. */
+/** A cluster of machines that can fail independently. */
 export class Machines {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-chaos-'));
   readonly #settings: readonly string[];
@@ -30,7 +30,7 @@ export class Machines {
   #smallDisk: SmallDisk | undefined;
   #all: readonly Machine[] = [];
 
-  /** `settings` of all nodes, as `name=value`. */
+  /** `settings` apply to all nodes, as `name=value`. */
   constructor(settings: readonly string[], layout = THREE_NODES) {
     this.#layout = layout;
     this.#settings = [...defaults, ...settings];
@@ -48,7 +48,7 @@ export class Machines {
     return this.#all[id - 1]!;
   }
 
-  /** Resolves when all nodes take part. Throws a Skipped where such machines cannot be had. */
+  /** Resolves when all brokers are active. Throws `Skipped` if this host cannot provide such machines. */
   async up(): Promise<void> {
     const ids = nodeIds(this.#layout);
     const network = new Network(ids.length);
@@ -66,21 +66,21 @@ export class Machines {
       });
     });
     for (const machine of this.#all) machine.start();
-    const client = await until('a node answers', () => this.client());
-    await until('all nodes take part', async () => {
+    const client = await until('a node responds', () => this.client());
+    await until('all brokers are active', async () => {
       const { brokers } = await client.admin.metadata({ topics: [] });
       return brokers.filter(({ state }) => state === 'active').length === this.brokers.length;
     });
   }
 
-  /** Closed with the cluster. */
+  /** Connects a client that is closed with the cluster. */
   async client(): Promise<Cluster> {
     const client = await connect({ bootstrap: this.brokers.map(({ clientAddress }) => clientAddress) });
     this.#clients.push(client);
     return client;
   }
 
-  /** Ends everything that was started here. The directory is kept when somebody should look at it. */
+  /** Stops all clients and nodes. With `keep`, the directory stays for inspection. */
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
     await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
     await Promise.all(this.#all.map((machine) => machine.close()));

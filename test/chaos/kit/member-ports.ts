@@ -2,7 +2,7 @@ import { connect } from 'node:net';
 import type { MemberPorts } from '@moldau/simulator';
 import { systemClock, systemRandom, systemTimers } from '../../../packages/client/src/io/system-ports.ts';
 
-/** Lets the simulator's members of consumer groups speak with real brokers. */
+/** I/O ports that connect the simulator's group members to real brokers. */
 export const memberPorts: MemberPorts = {
   clock: systemClock,
   random: systemRandom,
@@ -11,7 +11,7 @@ export const memberPorts: MemberPorts = {
     open(address) {
       const [host, port] = address.split(':');
       const socket = connect({ host, port: Number(port), noDelay: true });
-      socket.on('error', () => {}); // shows as a closed connection
+      socket.on('error', () => {}); // reported as a closed connection
       return {
         receive({ message, closed }) {
           socket.on('data', message);

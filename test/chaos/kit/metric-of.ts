@@ -1,6 +1,6 @@
 import type { RealNode } from './real-cluster.ts';
 
-/** The value of a metric without labels. Throws where the node has none of that name. */
+/** Returns the value of a metric without labels. Throws if the node does not have it. */
 export async function metricOf({ http }: RealNode, name: string): Promise<number> {
   const page = await (await fetch(`http://${http}/metrics`)).text();
   const value = new RegExp(`^${name} (\\S+)`, 'm').exec(page)?.[1];

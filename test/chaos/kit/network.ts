@@ -1,30 +1,30 @@
 import { spawnSync } from 'node:child_process';
 import { Skipped } from '../../kit/skipped.ts';
 
-/** 198.18.0.0/15 is set aside for tests like these. */
+/** 198.18.0.0/15 is reserved for network tests (RFC 2544). */
 const subnet = (number: number) => `198.18.${number}`;
 const SUBNETS = 256;
 const CLIENTS = 254;
 
-/** What a machine's firewall does to packets: words of `iptables`. */
+/** The `iptables` arguments that say what happens to matching packets. */
 export type Target = readonly string[];
 
 /**
- * Machines 1 to `count`, each in a network namespace of its own, and this process, all plugged into one switch. The switch
- * has a namespace too, so that no firewall of the host stands between machines.
+ * Connects machines 1 to `count`, each in its own network namespace, and this process to one bridge. The bridge has a
+ * namespace too, so that the host's firewall does not affect traffic between machines.
  */
 export class Network {
   readonly #count: number;
   readonly #name: string;
   readonly #subnet: string;
 
-  /** Throws a Skipped where we may not. */
+  /** Throws `Skipped` without permission to create namespaces. */
   constructor(count: number) {
     this.#count = count;
     const number = takeSubnet();
     this.#name = `moldau-${number}`;
     this.#subnet = subnet(number);
-    process.once('exit', this.remove); // whatever ends us
+    process.once('exit', this.remove); // the namespaces must not outlive this process
     const host = this.#name;
     const hub = this.#namespace('switch');
     const own = `${this.#subnet}.${CLIENTS}/24`;
@@ -43,20 +43,23 @@ export class Network {
     return `${this.#subnet}.${id}`;
   }
 
-  /** The same command, run on a machine. */
+  /** Wraps a command so that it runs in a machine's namespace. */
   on(id: number, ...command: readonly string[]): string[] {
     return ['ip', 'netns', 'exec', this.#namespace(id), ...command];
   }
 
-  /** Treats what a machine hears and says so, until `heal`. `others` left out: everybody, clients too. */
-  treat(id: number, { hears, says }: { hears?: Target; says?: Target }, others?: readonly number[]): void {
+  /**
+   * Applies firewall rules to a machine's traffic with `others` until `heal`. Without `others` they also affect
+   * clients.
+   */
+  filterTraffic(id: number, { inbound, outbound }: { inbound?: Target; outbound?: Target }, others?: readonly number[]): void {
     const from = others === undefined ? ['!', '-i', 'lo'] : ['-s', this.#addresses(others)];
     const to = others === undefined ? ['!', '-o', 'lo'] : ['-d', this.#addresses(others)];
-    if (hears !== undefined) this.#firewall(id, '-A', 'INPUT', ...from, ...hears);
-    if (says !== undefined) this.#firewall(id, '-A', 'OUTPUT', ...to, ...says);
+    if (inbound !== undefined) this.#firewall(id, '-A', 'INPUT', ...from, ...inbound);
+    if (outbound !== undefined) this.#firewall(id, '-A', 'OUTPUT', ...to, ...outbound);
   }
 
-  /** Answers how many packets a machine's rules have caught. */
+  /** Removes a machine's rules, and returns how many packets they matched. */
   heal(id: number): number {
     const caught = ['INPUT', 'OUTPUT'].flatMap((chain) => {
       const rules = this.#firewall(id, '-nvxL', chain).split('\n').slice(2);
@@ -66,7 +69,7 @@ export class Network {
     return caught.reduce((sum, packets) => sum + packets, 0);
   }
 
-  /** Links vanish with the namespaces at their ends; no process may run there any more. */
+  /** Deletes the namespaces, which also removes their links. No process may still run in them. */
   readonly remove = (): void => {
     process.off('exit', this.remove);
     for (const machine of ['switch' as const, ...Array.from({ length: this.#count }, (_, index) => index + 1)])
@@ -81,27 +84,27 @@ export class Network {
     return machines.map((id) => this.address(id)).join(',');
   }
 
-  #firewall(id: number, ...words: readonly string[]): string {
-    const [command, ...rest] = this.on(id, 'iptables', '-w', ...words);
+  #firewall(id: number, ...args: readonly string[]): string {
+    const [command, ...rest] = this.on(id, 'iptables', '-w', ...args);
     const { status, stderr, stdout } = spawnSync(command!, rest, { encoding: 'utf8' });
-    if (status !== 0) throw new Error(`iptables ${words.join(' ')}: ${stderr}`);
+    if (status !== 0) throw new Error(`iptables ${args.join(' ')}: ${stderr}`);
     return stdout;
   }
 }
 
-/** Whoever can make the namespace of its switch has the subnet. */
+/** A process owns a subnet once it has created the namespace of its bridge. */
 function takeSubnet(): number {
   if (spawnSync('iptables', ['--version']).status !== 0) throw new Skipped('needs iptables');
-  let said = '';
+  let failure = '';
   for (let number = 0; number < SUBNETS; number++) {
     const { error, status, stderr } = spawnSync('ip', ['netns', 'add', `moldau-${number}-switch`], {
       encoding: 'utf8',
     });
     if (status === 0) return number;
-    said = error?.message ?? stderr;
-    if (!said.includes('exists')) break;
+    failure = error?.message ?? stderr;
+    if (!failure.includes('exists')) break;
   }
-  throw new Skipped(`needs root who may make network namespaces: ${said.trim()}`);
+  throw new Skipped(`needs root, to create network namespaces: ${failure.trim()}`);
 }
 
 function ip(...commands: readonly string[]): void {

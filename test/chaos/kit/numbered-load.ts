@@ -4,47 +4,47 @@ import type { MoldauError } from '@moldau/core';
 import { within } from '../../kit/until.ts';
 import type { Ledger } from './ledger.ts';
 
-/** Some thousand records on their way at any time: enough to lose some, little enough to end soon. */
+/** Keeps a few thousand records in flight: enough to lose some, and few enough to flush quickly. */
 const BUFFER_BYTES = 1_000_000;
 const AT_ONCE = 100;
-/** Longer than a producer tries. */
+/** Longer than `delivery.timeout.ms`. */
 const DELIVERY_MS = 180_000;
 
 type Numbered = ProducerRecord & { readonly number: number };
 
-/** Sends numbered records as fast as they are taken, and notes in a ledger what was acknowledged. */
+/** Sends numbered records as fast as the producer accepts them, and records the acknowledgements in a ledger. */
 export class NumberedLoad {
   readonly producer: Producer;
-  /** Of records that failed, by the error's name. */
+  /** The number of failed records, by error name. */
   readonly failures = new Map<string, number>();
   readonly #ledger: Ledger;
   readonly #sending: Promise<void>;
   #stopped = false;
 
-  /** Ends by itself after `count` records, else with `stop` or `abandon`. */
+  /** The load ends after `count` records, or with `stop` or `abandon`. */
   constructor(
     client: Cluster,
     ledger: Ledger,
     { count = Number.POSITIVE_INFINITY, ...options }: ProducerOptions & { readonly count?: number } = {},
   ) {
     this.producer = client.producer({ acks: 'all', bufferMemory: BUFFER_BYTES, ...options });
-    this.producer.on('error', () => {}); // told of each record
+    this.producer.on('error', () => {}); // each record reports its own error
     this.#ledger = ledger;
     this.#sending = this.#send(count);
-    this.#sending.catch(() => {}); // told by `done`; a scenario that fails does not come to it
+    this.#sending.catch(() => {}); // `done` throws it, unless the scenario fails earlier
   }
 
   get acknowledged(): number {
     return this.producer.metrics.acknowledged;
   }
 
-  /** Neither acknowledged nor failed. */
-  get onTheirWay(): number {
+  /** The number of records that are neither acknowledged nor failed. */
+  get inFlight(): number {
     const { records, acknowledged, failed } = this.producer.metrics;
     return records - acknowledged - failed;
   }
 
-  /** Resolves when all that were to be sent have been acknowledged or have failed. */
+  /** Resolves when every record has been acknowledged or has failed. */
   async done(): Promise<void> {
     await within(
       'the load is delivered',
@@ -53,13 +53,13 @@ export class NumberedLoad {
     );
   }
 
-  /** Takes no more records; what is on its way is brought home. */
+  /** Stops sending, and waits for the records in flight. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.done();
   }
 
-  /** As if the program died with its cluster: what is not acknowledged by now never will be. */
+  /** Simulates a producer that dies with its cluster: no further record is acknowledged. */
   async abandon(): Promise<void> {
     this.#stopped = true;
     await this.producer.close({ timeoutMs: 0 });

@@ -7,11 +7,11 @@ import type { connect } from '@moldau/client';
 
 const root = join(import.meta.dirname, '../../..');
 
-/** A commit from git's history in a directory of its own, with the dependencies of its own lock file. */
+/** A checkout of an earlier commit in a temporary directory, with the dependencies of its own lock file. */
 export class OlderVersion implements Disposable {
   readonly #directory = mkdtempSync(join(tmpdir(), 'moldau-older-'));
 
-  /** Throws where the history lacks the commit: a shallow clone must not pass for a tested one. */
+  /** Throws if the clone lacks the commit, so that a shallow clone cannot pass untested. */
   constructor(commit: string) {
     try {
       const archive = join(this.#directory, 'commit.tar');
@@ -25,12 +25,12 @@ export class OlderVersion implements Disposable {
     }
   }
 
-  /** Its command. */
+  /** The path of its CLI. */
   get moldau(): string {
     return join(this.#directory, 'node_modules/.bin/moldau');
   }
 
-  /** Its SDK, with today's types: what was released is kept. */
+  /** Its SDK. Today's types apply, because released APIs are kept. */
   async sdk(): Promise<{ readonly connect: typeof connect }> {
     return await import(pathToFileURL(join(this.#directory, 'packages/client/src/index.ts')).href);
   }
@@ -40,7 +40,7 @@ export class OlderVersion implements Disposable {
   }
 }
 
-function run(otherwise: string, cwd: string, program: string, ...args: string[]): void {
+function run(failure: string, cwd: string, program: string, ...args: string[]): void {
   const { error, status, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8' });
-  if (status !== 0) throw new Error(`${otherwise} (${error?.message ?? stderr.trim().slice(-500)})`);
+  if (status !== 0) throw new Error(`${failure} (${error?.message ?? stderr.trim().slice(-500)})`);
 }

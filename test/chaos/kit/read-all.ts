@@ -2,17 +2,17 @@ import type { Cluster, ConsumerRecord } from '@moldau/client';
 import { until } from '../../kit/until.ts';
 
 const POLL_MS = 100;
-/** Without a single record, while there are some to be read. */
-const PATIENCE_MS = 60_000;
+/** How long to wait for the next record while some are unread. */
+const STALL_TIMEOUT_MS = 60_000;
 
-/** Everything in a topic at the moment, in order within each partition. Throws when it cannot all be read. */
+/** Reads all current records of a topic, in order within each partition. Throws if it cannot reach the end. */
 export async function readAll(client: Cluster, topic: string): Promise<ConsumerRecord[]> {
   const records: ConsumerRecord[] = [];
   await readThrough(client, topic, (record) => records.push(record));
   return records;
 }
 
-/** The same, one record after the other: for more than one wants to hold in memory. */
+/** Like `readAll`, but passes each record to `take` instead of keeping it in memory. */
 export async function readThrough(
   client: Cluster,
   topic: string,
@@ -23,20 +23,20 @@ export async function readThrough(
     if (topics[0]!.error !== undefined) throw topics[0]!.error;
     return topics[0]!.partitions.every(({ leader }) => leader >= 0) && topics[0]!.partitions;
   });
-  const ends = await until(`${topic} tells its end`, async () => {
-    const asked = partitions.map(({ partition }) => ({ topic, partition, at: 'end' as const }));
-    const answers = await client.admin.listOffsets(asked);
-    for (const { error } of answers) if (error !== undefined) throw error;
-    return answers;
+  const ends = await until(`${topic} has end offsets`, async () => {
+    const queries = partitions.map(({ partition }) => ({ topic, partition, at: 'end' as const }));
+    const offsets = await client.admin.listOffsets(queries);
+    for (const { error } of offsets) if (error !== undefined) throw error;
+    return offsets;
   });
   await using consumer = client.consumer({ topics: [topic], from: 'beginning' });
   const unread = () => ends.filter((end) => (consumer.position(end) ?? 0) < end.offset);
-  let lastNews = performance.now();
+  let lastProgress = performance.now();
   while (unread().length > 0) {
     const more = await consumer.poll({ timeoutMs: POLL_MS });
     for (const record of more) take(record);
-    if (more.length > 0) lastNews = performance.now();
-    else if (performance.now() - lastNews > PATIENCE_MS) {
+    if (more.length > 0) lastProgress = performance.now();
+    else if (performance.now() - lastProgress > STALL_TIMEOUT_MS) {
       const where = unread().map((end) => `${end.partition}: ${consumer.position(end)} of ${end.offset}`);
       throw new Error(`${topic} cannot be read to its end: ${where.join(', ')}`);
     }

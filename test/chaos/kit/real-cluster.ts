@@ -9,29 +9,29 @@ import { until, within } from '../../kit/until.ts';
 
 export interface RealNode {
   readonly id: number;
-  /** null while it does not run. */
+  /** null while the node is not running. */
   readonly pid: number | null;
   readonly roles: readonly string[];
   readonly client: string;
   readonly peer: string;
   readonly http: string;
-  /** Holds its partitions as Kafka's directories. */
+  /** The node's log directory. */
   readonly dir: string;
 }
 
 export interface RealClusterOptions {
-  /** Client port of the first node; the others follow as `moldau up` has it. */
+  /** The client port of the first node. `moldau up` derives the other ports from it. */
   readonly port: number;
-  /** More options of `moldau up`. */
+  /** Additional options for `moldau up`. */
   readonly options?: readonly string[];
-  /** The command of another version, for `up` alone. */
+  /** The CLI of another version, used only for `up`. */
   readonly upBy?: string;
 }
 
-/** The command that everybody uses. */
+/** The CLI of this checkout. */
 export const moldau = join(import.meta.dirname, '../../../node_modules/.bin/moldau');
 
-/** Nodes as processes of their own, started by the command that everybody uses, and treated badly by signals. */
+/** A cluster of real processes, which `moldau up` starts and signals kill or pause. */
 export class RealCluster {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-chaos-'));
   /** Added to the environment of every node that starts from now on. */
@@ -40,7 +40,7 @@ export class RealCluster {
   readonly #upBy: string;
   readonly #clients: Cluster[] = [];
   #port: number;
-  #attendant: ChildProcess | undefined;
+  #supervisor: ChildProcess | undefined;
 
   constructor({ port, options = [], upBy = moldau }: RealClusterOptions) {
     this.#port = port;
@@ -48,19 +48,19 @@ export class RealCluster {
     this.#upBy = upBy;
   }
 
-  /** All nodes; resolves when each takes part. On other ports than before if `port` says so. */
+  /** Starts all nodes and resolves when they are ready. `port` moves them to other ports. */
   async up(port = this.#port): Promise<void> {
     this.#port = port;
-    const words = ['up', '--port', String(port), '--dir', this.directory, ...this.#options];
-    const child = spawn(this.#upBy, words, { stdio: ['ignore', 'pipe', 'pipe'], env: this.#env() });
-    this.#attendant = child;
-    let said = '';
+    const args = ['up', '--port', String(port), '--dir', this.directory, ...this.#options];
+    const child = spawn(this.#upBy, args, { stdio: ['ignore', 'pipe', 'pipe'], env: this.#env() });
+    this.#supervisor = child;
+    let stderr = '';
     child.stderr.on('data', (chunk: Buffer) => {
-      said = `${said}${chunk}`.slice(-2000);
+      stderr = `${stderr}${chunk}`.slice(-2000);
     });
     const ready = (async () => {
       for await (const line of createInterface({ input: child.stdout })) if (line.startsWith('ready in')) return;
-      throw new Error(`moldau up ended: ${said.trim()}`);
+      throw new Error(`moldau up ended: ${stderr.trim()}`);
     })();
     await within('moldau up', ready);
   }
@@ -78,27 +78,27 @@ export class RealCluster {
     return this.nodes.find((node) => node.id === id)!;
   }
 
-  /** Closed with the cluster. */
+  /** Connects a client that is closed with the cluster. */
   async client(): Promise<Cluster> {
     const client = await connect({ bootstrap: this.brokers.map(({ client }) => client) });
     this.#clients.push(client);
     return client;
   }
 
-  /** SIGKILL. Resolves when the processes are gone. */
+  /** Sends SIGKILL, and resolves when the processes are gone. */
   async kill(...ids: number[]): Promise<void> {
     const pids = ids.flatMap((id) => this.node(id).pid ?? []);
     for (const pid of pids) process.kill(pid, 'SIGKILL');
-    await until('the killed are gone', () => !pids.some(isAlive));
+    await until('the killed processes have exited', () => !pids.some(isAlive));
   }
 
-  /** All at once, and `moldau up` with them: nobody is left to do anything in order. */
+  /** Kills `moldau up` and all nodes at once, so that none shuts down cleanly. */
   async killAll(): Promise<void> {
-    this.#attendant?.kill('SIGKILL');
+    this.#supervisor?.kill('SIGKILL');
     await this.kill(...this.nodes.map(({ id }) => id));
   }
 
-  /** The process stays as it is, in mid-word, until `resume`. */
+  /** Suspends the process until `resume`. */
   pause(id: number): void {
     process.kill(this.node(id).pid!, 'SIGSTOP');
   }
@@ -107,17 +107,17 @@ export class RealCluster {
     process.kill(this.node(id).pid!, 'SIGCONT');
   }
 
-  /** `gid`: a group of its own, by which a firewall can tell it from the others. */
+  /** `gid` runs the node under a group id that a firewall can match. */
   start(id: number, { gid }: { readonly gid?: number } = {}): Promise<void> {
     return this.#run(['node', 'start', String(id)], gid === undefined ? {} : { gid });
   }
 
-  /** With a controlled shutdown. */
+  /** Stops a node with a controlled shutdown. */
   stop(id: number): Promise<void> {
     return this.command('node', 'stop', String(id));
   }
 
-  /** While it is stopped: gives a node other ports, half way to those of the next. */
+  /** Gives a stopped node other ports, halfway to those of the next node. */
   move(id: number): RealNode {
     const elsewhere = (address: string) => address.replace(/\d+$/, (port) => String(Number(port) + 50));
     const change = (node: RealNode) =>
@@ -130,9 +130,9 @@ export class RealCluster {
     return this.node(id);
   }
 
-  /** `moldau …` about this cluster; throws with what it said when it fails. */
-  command(...words: string[]): Promise<void> {
-    return this.#run(words);
+  /** Runs `moldau …` on this cluster. Throws with its error output if it fails. */
+  command(...args: string[]): Promise<void> {
+    return this.#run(args);
   }
 
   /** What a node has logged since its first start. */
@@ -140,25 +140,25 @@ export class RealCluster {
     return readFileSync(`${this.node(id).dir}.log`, 'utf8');
   }
 
-  /** Ends everything that was started here. The directory is kept when somebody should look at it. */
+  /** Stops all clients and nodes. With `keep`, the directory stays for inspection. */
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
     await Promise.all(this.#clients.map((client) => client.close({ timeoutMs: 0 })));
     await this.killAll();
     if (!keep) rmSync(this.directory, { recursive: true, force: true });
   }
 
-  async #run(words: readonly string[], options: { readonly gid?: number } = {}): Promise<void> {
-    const child = spawn(moldau, [...words, '--dir', this.directory], {
+  async #run(args: readonly string[], options: { readonly gid?: number } = {}): Promise<void> {
+    const child = spawn(moldau, [...args, '--dir', this.directory], {
       ...options,
       stdio: ['ignore', 'ignore', 'pipe'],
       env: this.#env(),
     });
-    let said = '';
+    let stderr = '';
     child.stderr.on('data', (chunk: Buffer) => {
-      said += chunk;
+      stderr += chunk;
     });
-    const [code] = await within(`moldau ${words.join(' ')}`, once(child, 'close'));
-    if (code !== 0) throw new Error(`moldau ${words.join(' ')}: exit ${code}: ${said.trim()}`);
+    const [code] = await within(`moldau ${args.join(' ')}`, once(child, 'close'));
+    if (code !== 0) throw new Error(`moldau ${args.join(' ')}: exit ${code}: ${stderr.trim()}`);
   }
 
   #env(): NodeJS.ProcessEnv {

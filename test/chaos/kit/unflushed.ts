@@ -1,15 +1,15 @@
-/** As forgetful-disk.c writes them. */
+/** The kinds of note that forgetful-disk.c writes. */
 const Kind = { written: 0, writtenThrough: 1, flushed: 2, flushFailed: 3, newFile: 4 };
-/** Kind, place, length, size of the file before: eight bytes each. */
-const HEAD = 32;
-/** What a disk keeps or loses as a whole. */
+/** A note's header: kind, position, length and previous file size, with eight bytes each. */
+const HEADER_BYTES = 32;
+/** The unit that a disk keeps or loses as a whole. */
 const PAGE = 4096;
 
 interface Write {
   readonly at: number;
   readonly length: number;
   readonly oldSize: number;
-  /** What was in its range, as far as the file went. */
+  /** The old contents of the range, up to the old end of the file. */
   readonly old: Buffer;
 }
 
@@ -19,55 +19,57 @@ export interface Piece {
 }
 
 export interface ToUndo {
-  /** Of which something is undone. */
+  /** The number of writes that are at least partly undone. */
   readonly writes: number;
   /** To be written in this order. */
   readonly pieces: readonly Piece[];
-  /** Of the file in the end; undefined: as it is. */
+  /** The final size of the file, or undefined if it stays unchanged. */
   readonly size: number | undefined;
 }
 
-/** From the notes that each process took about one file, the oldest first: how the file looks when the power comes back. */
+/** Computes how to restore a file to its durable state, from the journals of all processes, oldest first. */
 export function piecesToUndo(notes: readonly Buffer[]): ToUndo {
   const disk = new Disk();
   for (const buffer of notes) disk.replay(buffer);
   return disk.undo();
 }
 
-/** Which writes have come to the disk, page by page: a flush brings a page there as it is, with all writes before. */
+/** Tracks which writes are durable, page by page. Flushing a page makes all earlier writes to it durable. */
 class Disk {
   #writes: Write[] = [];
-  /** By page: so many of the writes are in what the disk has of it. */
+  /** For each page, how many of the writes its durable contents reflect. */
   readonly #flushed = new Map<number, number>();
-  /** Pages of writes before this are clean: on disk, or taken for that after a flush that failed. */
+  /** The pages of writes before this index are clean: either durable, or marked clean by a failed flush. */
   #clean = 0;
-  /** So many writes are in the size that the disk has. */
+  /** How many of the writes the durable file size reflects. */
   #sized = 0;
 
-  /** The last note may be cut short: its process was killed over it, before the write. */
+  /**
+   * The last note may be incomplete if its process was killed while writing it. The write itself never happened then.
+   */
   replay(notes: Buffer): void {
-    /** Where the writes of this process are in `notes`, and the first of them in `#writes`. */
-    let places: number[] = [];
+    /** The positions of this process's writes in `notes`. `first` is the index of the first one in `#writes`. */
+    let positions: number[] = [];
     let first = this.#writes.length;
-    for (let place = 0; place + HEAD <= notes.length; ) {
-      const [kind, at, length, oldSize] = fields(notes, place);
+    for (let position = 0; position + HEADER_BYTES <= notes.length; ) {
+      const [kind, at, length, oldSize] = fields(notes, position);
       const isWrite = kind === Kind.written || kind === Kind.writtenThrough;
-      const end = place + HEAD + (isWrite ? Math.min(length, Math.max(0, oldSize - at)) : 0);
+      const end = position + HEADER_BYTES + (isWrite ? Math.min(length, Math.max(0, oldSize - at)) : 0);
       if (end > notes.length) return;
       if (isWrite) {
-        places.push(place);
-        const count = this.#writes.push({ at, length, oldSize, old: notes.subarray(place + HEAD, end) });
+        positions.push(position);
+        const count = this.#writes.push({ at, length, oldSize, old: notes.subarray(position + HEADER_BYTES, end) });
         if (kind === Kind.writtenThrough) this.#keep(count - 1, count);
       } else if (kind === Kind.newFile) {
         this.#forgetAll();
-        [places, first] = [[], 0];
+        [positions, first] = [[], 0];
       } else {
         let covered = Math.max(first, this.#clean);
-        while (places[covered - first]! < at) covered++;
+        while (positions[covered - first]! < at) covered++;
         if (kind === Kind.flushed) this.#keep(this.#clean, covered);
         this.#clean = covered;
       }
-      place = end;
+      position = end;
     }
   }
 
@@ -83,7 +85,7 @@ class Disk {
     return { writes, pieces, size };
   }
 
-  /** Pages that the writes `from` to below `to` have touched come to the disk. */
+  /** Makes the pages of the writes from `from` up to but excluding `to` durable. */
   #keep(from: number, to: number): void {
     for (let index = from; index < to; index++)
       for (const page of pagesOf(this.#writes[index]!)) this.#flushed.set(page, to);
@@ -98,8 +100,8 @@ class Disk {
   }
 }
 
-function fields(notes: Buffer, place: number): [kind: number, at: number, length: number, oldSize: number] {
-  const field = (index: number) => Number(notes.readBigUInt64LE(place + 8 * index));
+function fields(notes: Buffer, position: number): [kind: number, at: number, length: number, oldSize: number] {
+  const field = (index: number) => Number(notes.readBigUInt64LE(position + 8 * index));
   return [field(0), field(1), field(2), field(3)];
 }
 
@@ -108,7 +110,7 @@ function pagesOf({ at, length }: Write): number[] {
   return Array.from({ length: Math.ceil((at + length) / PAGE) - first }, (_, index) => first + index);
 }
 
-/** What a page held where a write went; nothing was there beyond the end of the file, which reads as zeros. */
+/** The old contents of the part of a page that a write covered. Bytes beyond the old end of the file are zeros. */
 function before({ at, length, old }: Write, page: number): Piece {
   const from = Math.max(at, page * PAGE);
   const bytes = Buffer.alloc(Math.min(at + length, (page + 1) * PAGE) - from);

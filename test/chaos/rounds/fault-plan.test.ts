@@ -5,18 +5,18 @@ import { faultKinds, type PlannedFault, planFaults } from './fault-plan.ts';
 const options = { lengthMs: 60_000 };
 const plans = Array.from({ length: 200 }, (_, seed) => planFaults({ ...options, seed }));
 
-test('a seed means one plan, and all end in time', () => {
+test('a seed determines the plan, and all faults end in time', () => {
   expect(planFaults({ ...options, seed: 7 })).toEqual(plans[7]);
   expect(plans[7]).not.toEqual(plans[8]);
   for (const { atMs, lastsMs } of plans.flat()) expect(atMs + lastsMs).toBeLessThanOrEqual(options.lengthMs);
 });
 
-test('every kind comes up, and hardly a plan is without several', () => {
+test('every kind occurs, and almost every plan has several faults', () => {
   expect(new Set(plans.flat().map(({ kind }) => kind)).size).toBe(faultKinds.length);
   expect(plans.filter((plan) => plan.length < 4).length).toBeLessThan(plans.length / 10);
 });
 
-test('a machine suffers one thing at a time, and one flush fails at most', () => {
+test('a machine has one fault at a time, and at most one flush fails', () => {
   const overlap = (a: PlannedFault, b: PlannedFault) => a.machine === b.machine && b.atMs < a.atMs + a.lastsMs;
   for (const plan of plans) {
     for (const [index, fault] of plan.entries())

@@ -4,17 +4,17 @@ import { type Machines, SMALL_DISK_MB } from '../kit/machines.ts';
 import type { Target } from '../kit/network.ts';
 import type { FaultKind, PlannedFault } from './fault-plan.ts';
 
-/** Ends the harm. Answers whether there was any: a node killed while it was down does not count. */
-type End = () => boolean | Promise<boolean>;
-/** Begins it. */
-type Fault = (victim: Machine, others: readonly Machine[], draw: number) => End | Promise<End>;
+/** Repairs the fault, and returns whether it took effect. Killing a node that was already down does not count. */
+type Repair = () => boolean | Promise<boolean>;
+/** Injects a fault, and returns the function that repairs it. */
+type Fault = (victim: Machine, others: readonly Machine[], draw: number) => Repair | Promise<Repair>;
 
 const DROP: Target = ['-j', 'DROP'];
 const RESET: Target = ['-p', 'tcp', '-j', 'REJECT', '--reject-with', 'tcp-reset'];
 const LOSS_MIN = 0.02;
 const LOSS_MORE = 0.28;
-/** Filled within a second or two. */
-const ROOM_KB = 256;
+/** The free space during `disk-full`. The load fills it within a second or two. */
+const FREE_KB = 256;
 
 const faults: Record<FaultKind, Fault> = {
   async killed(victim) {
@@ -32,29 +32,29 @@ const faults: Record<FaultKind, Fault> = {
       return ran;
     };
   },
-  'cut-off': (victim, others) => treat(victim, { hears: DROP, says: DROP }, others),
-  'cut-from-all': (victim) => treat(victim, { hears: DROP, says: DROP }),
-  'cut-one-way': (victim, others, draw) => treat(victim, draw < 0.5 ? { hears: DROP } : { says: DROP }, others),
+  'cut-off': (victim, others) => filterTraffic(victim, { inbound: DROP, outbound: DROP }, others),
+  'cut-from-all': (victim) => filterTraffic(victim, { inbound: DROP, outbound: DROP }),
+  'cut-one-way': (victim, others, draw) => filterTraffic(victim, draw < 0.5 ? { inbound: DROP } : { outbound: DROP }, others),
   'cut-from-one': (victim, others, draw) =>
-    treat(victim, { hears: DROP, says: DROP }, [others[Math.floor(draw * others.length)]!]),
+    filterTraffic(victim, { inbound: DROP, outbound: DROP }, [others[Math.floor(draw * others.length)]!]),
   /** The broker keeps its clients and the other brokers, and receives nothing from the controllers. */
   'metadata-lags': (victim, others) =>
-    treat(
+    filterTraffic(
       victim,
-      { hears: DROP },
+      { inbound: DROP },
       others.filter(({ isController }) => isController),
     ),
   'packets-lost'(victim, _others, draw) {
     const probability = String(LOSS_MIN + draw * LOSS_MORE);
     const loss = ['-m', 'statistic', '--mode', 'random', '--probability', probability, ...DROP];
-    return treat(victim, { hears: loss, says: loss });
+    return filterTraffic(victim, { inbound: loss, outbound: loss });
   },
-  'connections-reset': (victim, others, draw) => treat(victim, { hears: RESET }, draw < 0.5 ? others : undefined),
+  'connections-reset': (victim, others, draw) => filterTraffic(victim, { inbound: RESET }, draw < 0.5 ? others : undefined),
   'power-lost': (victim) => losePower([victim]),
   'power-lost-by-all': (victim, others) => losePower([victim, ...others]),
-  /** What it took from clients meanwhile is nowhere else. */
+  /** The records that the node accepted while it was cut off exist nowhere else. */
   'cut-off-then-power-lost'(victim, others) {
-    const heal = treat(victim, { hears: DROP, says: DROP }, others);
+    const heal = filterTraffic(victim, { inbound: DROP, outbound: DROP }, others);
     return async () => {
       const restore = await losePower([victim]);
       return [heal(), restore()].every(Boolean);
@@ -62,20 +62,20 @@ const faults: Record<FaultKind, Fault> = {
   },
   'disk-full'(victim) {
     const { smallDisk } = victim;
-    smallDisk!.shrink(ROOM_KB);
+    smallDisk!.shrink(FREE_KB);
     return () => {
       const wasFull = smallDisk!.isFull;
       smallDisk!.grow(SMALL_DISK_MB);
-      victim.start(); // it may have given up
+      victim.start(); // the node may have exited
       return wasFull;
     };
   },
-  /** Its disk is not to be trusted any more until somebody starts the node again. */
+  /** After a failed flush the node cannot trust its disk, so it is restarted. */
   'flush-failed'(victim) {
     victim.disk.failNextFlush();
     return async () => {
-      const failed = !victim.disk.isToFail;
-      victim.disk.failNoFlush();
+      const failed = !victim.disk.isFailurePending;
+      victim.disk.cancelFailure();
       if (failed) await victim.kill();
       victim.start();
       return failed;
@@ -88,8 +88,10 @@ export interface FaultListener {
   ended(fault: PlannedFault): void;
 }
 
-/** Carries a plan out. Resolves to how often each kind took effect, when the time is over and every node has been started. */
-export async function inflict(
+/**
+ * Executes a plan. Resolves to how often each kind took effect, once the time is over and every node has been started.
+ */
+export async function injectFaults(
   machines: Machines,
   plan: readonly PlannedFault[],
   lengthMs: number,
@@ -97,7 +99,7 @@ export async function inflict(
 ) {
   const start = performance.now();
   const effects = new Map<FaultKind, number>();
-  const inflicted = plan.map(async (fault) => {
+  const injected = plan.map(async (fault) => {
     const { kind, atMs, lastsMs, machine, draw } = fault;
     await sleep(start + atMs - performance.now());
     const others = machines.all.filter(({ id }) => id !== machine);
@@ -107,16 +109,16 @@ export async function inflict(
     if (await end()) effects.set(kind, (effects.get(kind) ?? 0) + 1);
     listener.ended(fault);
   });
-  // Whatever went wrong, nobody may touch the machines after this.
-  const ends = await Promise.allSettled([...inflicted, sleep(lengthMs)]);
+  // Waits for every fault even after an error, so that none touches the machines later.
+  const ends = await Promise.allSettled([...injected, sleep(lengthMs)]);
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
   for (const machine of machines.all) machine.start();
   return effects;
 }
 
-function treat(victim: Machine, how: { hears?: Target; says?: Target }, others?: readonly Machine[]): () => boolean {
+function filterTraffic(victim: Machine, how: { inbound?: Target; outbound?: Target }, others?: readonly Machine[]): () => boolean {
   const { id, network } = victim;
-  network.treat(
+  network.filterTraffic(
     id,
     how,
     others?.map((other) => other.id),
@@ -124,7 +126,7 @@ function treat(victim: Machine, how: { hears?: Target; says?: Target }, others?:
   return () => network.heal(id) > 0;
 }
 
-/** Nothing is lost where all was flushed, and then it was no more than a kill. */
+/** The fault takes effect only if a write was lost. Otherwise it was merely a kill. */
 async function losePower(victims: readonly Machine[]): Promise<() => boolean> {
   const undone = await Promise.all(victims.map((victim) => victim.losePower()));
   return () => {

@@ -8,20 +8,20 @@ export const TOPIC = 'web';
 export const PARTITIONS = 6;
 const PRODUCERS = 3;
 const CONSUMERS = 2;
-/** Records of one partition that a producer sends at once, at most, and how long it then waits, in ms. */
+/** The maximum number of records that a producer sends to one partition before it pauses. */
 const BURST = 60;
 const PAUSE_MS = 25;
-/** As long as a line of a log. */
+/** The size of a typical log line. */
 const VALUE_BYTES = 100;
 const POLL_MS = 100;
-/** Longer than a producer tries. */
+/** Longer than `delivery.timeout.ms`. */
 const DELIVERY_MS = 180_000;
 
 type Send = ClientHistory['sends'][number];
 
-/** Producers and consumers of one topic that tell a history all they do and see. */
+/** Producers and consumers of one topic that record all sends and reads in a history. */
 export class WatchedClients {
-  /** Of records that failed, by the error's name. */
+  /** The number of failed records, by error name. */
   readonly failures = new Map<string, number>();
   readonly #client: Cluster;
   readonly #history: ClientHistory;
@@ -33,19 +33,17 @@ export class WatchedClients {
   #stopped = false;
   #closed = false;
 
-  /**
-   * Whatever `acks` is, the history is told that all in-sync replicas acknowledged: where that is a lie, it must find out.
-   */
+  /** Every send is recorded as `acks=all`, whatever `acks` is, so that the checks report the losses of `acks=1`. */
   constructor(client: Cluster, history: ClientHistory, acks: 'all' | '1') {
     this.#client = client;
     this.#history = history;
     this.#acks = acks;
     this.#producers = Array.from({ length: PRODUCERS }, () => client.producer({ acks }));
-    for (const producer of this.#producers) producer.on('error', () => {}); // told of each record
+    for (const producer of this.#producers) producer.on('error', () => {}); // each record reports its own error
     this.#consumers = Array.from({ length: CONSUMERS }, () => client.consumer({ topics: [TOPIC], from: 'beginning' }));
     this.#sending = Promise.all(this.#producers.map((producer, number) => this.#produce(producer, number)));
     this.#reading = Promise.all(this.#consumers.map((consumer, number) => this.#consume(consumer, number)));
-    for (const work of [this.#sending, this.#reading]) work.catch(() => {}); // told by `finish`
+    for (const work of [this.#sending, this.#reading]) work.catch(() => {}); // `finish` throws it
   }
 
   /** By name. */
@@ -58,17 +56,17 @@ export class WatchedClients {
     return Math.max(...this.#producers.map(({ metrics }) => metrics.longestGapMs));
   }
 
-  /** Resolves when each record has its answer and the consumers have read all there is. */
+  /** Resolves when every record is acknowledged or has failed, and the consumers have reached the end. */
   async finish(): Promise<void> {
     this.#stopped = true;
     const flushed = this.#sending.then(() => Promise.all(this.#producers.map((producer) => producer.flush())));
-    await within('all records have an answer', flushed, DELIVERY_MS);
+    await within('every record is acknowledged or has failed', flushed, DELIVERY_MS);
     await Promise.race([this.#reading, until('the consumers have read everything', () => this.#haveCaughtUp())]);
     this.#closed = true;
     await this.#reading;
   }
 
-  /** Reads all partitions from end to end, for the last judgement. */
+  /** Reads all partitions from start to end for the final checks. */
   async readAll(): Promise<void> {
     const contents = Array.from({ length: PARTITIONS }, () => [] as { offset: number; send: Send }[]);
     await readThrough(this.#client, TOPIC, (record) =>
@@ -92,7 +90,7 @@ export class WatchedClients {
     const send = this.#history.send({ producer: number, partition, acks: 'all', idempotent });
     const value = `${send.number} `.padEnd(VALUE_BYTES, '.');
     producer.enqueue({ topic: TOPIC, partition, value }, (error, at) => {
-      // After an error the record may be there or not.
+      // After an error the record may or may not be in the log.
       if (error !== undefined) this.failures.set(error.error, (this.failures.get(error.error) ?? 0) + 1);
       else this.#history.acknowledge(send, at!.offset);
     });
@@ -110,7 +108,7 @@ export class WatchedClients {
 
   async #haveCaughtUp(): Promise<boolean> {
     const partitions = Array.from({ length: PARTITIONS }, (_, partition) => ({ topic: TOPIC, partition }));
-    const ends = await this.#client.admin.listOffsets(partitions.map((place) => ({ ...place, at: 'end' })));
+    const ends = await this.#client.admin.listOffsets(partitions.map((partition) => ({ ...partition, at: 'end' })));
     for (const { error } of ends) if (error !== undefined) throw error;
     return this.#consumers.every((consumer) => ends.every((end) => consumer.position(end) === end.offset));
   }
@@ -118,6 +116,6 @@ export class WatchedClients {
   #sendOf({ partition, offset, value }: ConsumerRecord): Send {
     const send = this.#history.sends[Number.parseInt(String(value), 10)];
     if (send?.partition === partition) return send;
-    throw new Error(`nobody sent what is at offset ${offset} of partition ${partition}: ${value}`);
+    throw new Error(`no producer sent the record at offset ${offset} of partition ${partition}: ${value}`);
   }
 }

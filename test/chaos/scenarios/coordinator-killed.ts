@@ -5,12 +5,12 @@ import type { Scenario } from '../scenario.ts';
 
 const TOPIC = { name: 'orders', partitions: 10 };
 const MEMBERS = 2;
-/** As Kafka's consumers commit by themselves. */
+/** The auto-commit interval of Kafka's consumers. */
 const STEP_MS = 5000;
 const LIMIT_MS = 3000;
 const NEVER = 2 ** 40;
 
-/** The broker that coordinates most groups dies. Each group of it has to get a commit accepted again within 3 s. */
+/** The broker that coordinates the most groups is killed. Every group must commit again within 3 s. */
 export const coordinatorKilled: Scenario = {
   name: 'coordinator-killed',
   quick: true,
@@ -55,7 +55,7 @@ export const coordinatorKilled: Scenario = {
   },
 };
 
-/** Half of the groups speak the newer protocol. */
+/** Half of the groups use the consumer protocol (KIP-848). */
 function makeGroup(number: number, brokers: readonly string[]): GroupMember[] {
   const group = `group-${number}`;
   const history = new GroupHistory(group);

@@ -12,14 +12,14 @@ const VALUE_BYTES = 1000;
 const DISK_MB = 20;
 /** More than fits on the disk. */
 const RECORDS = 30_000;
-const ROOM_MB = 500;
+const GROWN_MB = 500;
 
-/** Nobody else can take the records: producers are told why, and all goes on by itself when there is room. */
+/** The only node's disk fills up. The producer must report the cause, and resume when space is available. */
 export const diskFull: Scenario = {
   name: 'disk-full',
   quick: true,
-  async run(stage) {
-    const cluster = stage.cluster({ options: ['--nodes', '1'] });
+  async run(context) {
+    const cluster = context.cluster({ options: ['--nodes', '1'] });
     const disk = new SmallDisk(cluster, 1, DISK_MB);
     try {
       await cluster.up();
@@ -28,26 +28,29 @@ export const diskFull: Scenario = {
       const ledger = new Ledger('web', 1, VALUE_BYTES);
       const load = new NumberedLoad(client, ledger, { count: RECORDS });
       const [{ hint, message }] = await within<[MoldauError]>(
-        'the producer tells',
+        'the producer reports the stall',
         once(load.producer, 'stalled') as Promise<[MoldauError]>,
       );
-      if (!hint?.startsWith('make room')) throw new Error(`told of something else: ${message}`);
-      disk.grow(ROOM_MB);
+      if (!hint?.startsWith('make room')) throw new Error(`the producer reported another cause: ${message}`);
+      disk.grow(GROWN_MB);
       await load.done();
       if (load.producer.metrics.failed > 0) throw new Error(`records failed: ${[...load.failures.keys()]}`);
       await verify(client, ledger);
-      return `${ledger.acknowledged} records; told: ${message}`;
+      return `${ledger.acknowledged} records; reported: ${message}`;
     } finally {
       disk.remove();
     }
   },
 };
 
-/** Two others can: they lead and acknowledge without the full one, which has everything again when there is room. */
+/**
+ * One disk of three fills up. The other nodes must lead and acknowledge, and the node must catch up when space is
+ * available.
+ */
 export const oneDiskFull: Scenario = {
   name: 'one-disk-full',
-  async run(stage) {
-    const cluster = stage.cluster({ options: ['--set', 'replica.lag.time.max.ms=3000'] });
+  async run(context) {
+    const cluster = context.cluster({ options: ['--set', 'replica.lag.time.max.ms=3000'] });
     const disk = new SmallDisk(cluster, 2, DISK_MB);
     try {
       await cluster.up();
@@ -58,7 +61,7 @@ export const oneDiskFull: Scenario = {
       await load.done();
       const { failed, longestGapMs } = load.producer.metrics;
       if (failed > 0) throw new Error(`records failed: ${[...load.failures.keys()]}`);
-      disk.grow(ROOM_MB);
+      disk.grow(GROWN_MB);
       await until('the replicas are in sync', async () => {
         const { topics } = await client.admin.metadata({ topics: ['web'] });
         return topics[0]!.partitions.every(({ isr }) => isr.length === 3);

@@ -18,19 +18,19 @@ import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealCluster } from '../kit/real-cluster.ts';
 import { verify } from '../kit/verify.ts';
-import type { Scenario, Stage } from '../scenario.ts';
+import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 const RECORDS = 6000;
 const VALUE_BYTES = 1000;
-/** The smallest there are: some closed ones are needed. */
+/** The minimum segment size, because the scenarios need several closed segments. */
 const configs = { 'segment.bytes': '1048576' };
 const VICTIM = 2;
 
-/** Indexes are only a help: what is wrong with them is told once and put right. */
+/** Corrupt or missing indexes must be rebuilt, with one warning each. */
 export const indexesDamaged: Scenario = {
   name: 'indexes-damaged',
-  async run(stage) {
-    const { cluster, client, ledger, directory } = await stopped(stage);
+  async run(context) {
+    const { cluster, client, ledger, directory } = await fillAndStop(context);
     const segments = closedSegments(directory);
     const [truncated, noisy, bare] = segments.map((name) => join(directory, name));
     truncateSync(`${truncated}.index`, 12);
@@ -40,42 +40,42 @@ export const indexesDamaged: Scenario = {
     );
     rmSync(`${bare}.timeindex`);
 
-    const said = await leadAgain(cluster, client);
+    const logLines = await leadAgain(cluster, client);
     await verify(client, ledger);
-    const warnings = said().filter((line) => /index.*rebuilt/.test(line));
+    const warnings = logLines().filter((line) => /index.*rebuilt/.test(line));
     for (const name of segments.slice(0, 3))
       if (warnings.filter((line) => line.includes(name)).length !== 1)
-        throw new Error(`no single warning about ${name}: ${warnings}`);
+        throw new Error(`not exactly one warning about ${name}: ${warnings}`);
     if (warnings.length !== 3) throw new Error(`${warnings.length} warnings about three indexes`);
     return `three of ${segments.length} rebuilt`;
   },
 };
 
-/** An old record has changed on disk: the node finds it before anybody reads it or follows it, and fetches all anew. */
+/** An old record is corrupted on disk. The node must detect it before it leads, and re-replicate the partition. */
 export const recordDamaged: Scenario = {
   name: 'record-damaged',
-  async run(stage) {
-    const { cluster, client, ledger, directory } = await stopped(stage);
+  async run(context) {
+    const { cluster, client, ledger, directory } = await fillAndStop(context);
     flipByte(join(directory, `${closedSegments(directory)[1]}.log`));
 
-    const said = await startAgain(cluster);
-    // Until the controller hears of it the replica counts as in sync, and its files are gone already.
-    await until('the node gives its damaged log up and begins another', () => {
-      const found = said().findIndex((line) => /log is corrupt/.test(line));
-      const registered = said().findLastIndex((line) => /"registered"/.test(line));
+    const logLines = await startAgain(cluster);
+    // Until the controller is notified, the replica is still in the ISR although its files are gone.
+    await until('the node quarantines its corrupt log and creates a new one', () => {
+      const found = logLines().findIndex((line) => /log is corrupt/.test(line));
+      const registered = logLines().findLastIndex((line) => /"registered"/.test(line));
       return found >= 0 && registered > found && existsSync(directory);
     });
     const { topics } = await client.admin.metadata({ topics: ['web'] });
-    if (topics[0]!.partitions[0]!.leader === VICTIM) throw new Error('it led with a damaged log');
+    if (topics[0]!.partitions[0]!.leader === VICTIM) throw new Error('the node became leader with a corrupt log');
     const bytes = await compareReplicas(cluster, client, 'web');
     await verify(client, ledger);
-    return `noticed before it led, and fetched again: ${bytes} bytes equal`;
+    return `detected before the node led, and re-replicated: ${bytes} bytes equal`;
   },
 };
 
-/** A topic full of records, and the preferred leader of its partition stopped in order. */
-async function stopped(stage: Stage) {
-  const cluster = stage.cluster();
+/** Fills a topic, and stops the preferred leader of its partition cleanly. */
+async function fillAndStop(context: ScenarioContext) {
+  const cluster = context.cluster();
   await cluster.up();
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'web', assignment: [[VICTIM, 1, 3]], configs });
@@ -85,25 +85,25 @@ async function stopped(stage: Stage) {
   return { cluster, client, ledger, directory: join(cluster.node(VICTIM).dir, 'web-0') };
 }
 
-/** The answer tells the lines the victim has logged since. */
+/** Starts the victim, and returns a function that gives its log lines since then. */
 async function startAgain(cluster: RealCluster): Promise<() => string[]> {
-  const former = cluster.logOf(VICTIM).length;
+  const logLength = cluster.logOf(VICTIM).length;
   await cluster.start(VICTIM);
-  return () => cluster.logOf(VICTIM).slice(former).split('\n');
+  return () => cluster.logOf(VICTIM).slice(logLength).split('\n');
 }
 
 /** Resolves when the victim leads. */
 async function leadAgain(cluster: RealCluster, client: Cluster): Promise<() => string[]> {
-  const said = await startAgain(cluster);
+  const logLines = await startAgain(cluster);
   await until('the node leads again', async () => {
     await client.admin.electLeaders();
     const { topics } = await client.admin.metadata({ topics: ['web'] });
     return topics[0]!.partitions[0]!.leader === VICTIM;
   });
-  return said;
+  return logLines;
 }
 
-/** Names without an ending, oldest first. */
+/** The base names of the closed segments, oldest first. */
 function closedSegments(directory: string): string[] {
   const logs = readdirSync(directory).filter((name) => name.endsWith('.log'));
   const names = logs.map((name) => name.slice(0, -'.log'.length)).sort();

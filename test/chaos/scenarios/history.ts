@@ -1,10 +1,10 @@
 import { javaOptions } from '../../conformance/clients/java.ts';
 import { Skipped } from '../../kit/skipped.ts';
-import { playHistory } from '../history/play-history.ts';
+import { runHistory } from '../history/run-history.ts';
 import type { Layout } from '../kit/machine.ts';
 import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
-import type { Verdict } from '../rounds/verdict.ts';
-import { type Scenario, type Stage, Unknown } from '../scenario.ts';
+import type { Evaluation } from '../rounds/evaluate-round.ts';
+import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 
 /** More brokers than replicas. The controllers are separate nodes, so a firewall can delay a broker's metadata and nothing else. */
 const layout: Layout = { brokers: [1, 2, 3, 4, 5], controllers: [6, 7, 8] };
@@ -27,29 +27,29 @@ const kinds: readonly FaultKind[] = [
 export const history: Scenario = {
   name: 'history',
   rounds: 1,
-  async run(stage) {
+  async run(context) {
     const java = await javaOptions().catch((error: Error) => {
-      stage.tell(`WARNING: THE JAVA CLIENT IS SKIPPED, because it cannot be installed: ${error.message}`);
+      context.log(`WARNING: THE JAVA CLIENT IS SKIPPED, because it cannot be installed: ${error.message}`);
       return undefined;
     });
-    const outcomes: Verdict['outcome'][] = [];
-    for (let round = 0; round < stage.rounds; round++) outcomes.push(await play(stage, stage.seed + round, java));
-    const count = (wanted: Verdict['outcome']) => outcomes.filter((outcome) => outcome === wanted).length;
+    const outcomes: Evaluation['outcome'][] = [];
+    for (let round = 0; round < context.rounds; round++) outcomes.push(await runSeed(context, context.seed + round, java));
+    const count = (wanted: Evaluation['outcome']) => outcomes.filter((outcome) => outcome === wanted).length;
     const clients = java === undefined ? 'the SDK only, THE JAVA CLIENT WAS SKIPPED' : 'the SDK and the Java client';
-    const summary = `${stage.rounds} rounds of ${stage.seconds} s with ${clients}: ${count('failed')} failed, ${count('unknown')} unknown`;
+    const summary = `${context.rounds} rounds of ${context.seconds} s with ${clients}: ${count('failed')} failed, ${count('unknown')} unknown`;
     if (count('failed') > 0) throw new Error(summary);
     if (count('unknown') > 0) throw new Unknown(summary);
     return summary;
   },
 };
 
-async function play(stage: Stage, seed: number, java: readonly string[] | undefined): Promise<Verdict['outcome']> {
-  const machines = stage.machines(settings, layout);
-  const lengthMs = stage.seconds * 1000;
+async function runSeed(context: ScenarioContext, seed: number, java: readonly string[] | undefined): Promise<Evaluation['outcome']> {
+  const machines = context.machines(settings, layout);
+  const lengthMs = context.seconds * 1000;
   const plan = planFaults({ seed, lengthMs, kinds, layout });
-  const report = (line: string) => stage.tell(`seed ${seed}  ${line}`);
-  const { outcome, why } = await playHistory(machines, { plan, lengthMs, javaOptions: java, report }).catch(
-    (error): Verdict => {
+  const report = (line: string) => context.log(`seed ${seed}  ${line}`);
+  const { outcome, why } = await runHistory(machines, { plan, lengthMs, javaOptions: java, report }).catch(
+    (error): Evaluation => {
       if (error instanceof Skipped) throw error;
       return { outcome: 'failed', why: error.message };
     },
@@ -57,6 +57,6 @@ async function play(stage: Stage, seed: number, java: readonly string[] | undefi
   const keep = outcome === 'failed';
   await machines.close({ keep });
   const kept = keep ? `history.jsonl, anomalies.txt and the node logs are in ${machines.directory}` : '';
-  stage.tell([`${outcome}  seed ${seed}`, why, kept].filter((text) => text !== '').join('; '));
+  context.log([`${outcome}  seed ${seed}`, why, kept].filter((text) => text !== '').join('; '));
   return outcome;
 }

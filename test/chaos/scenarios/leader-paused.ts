@@ -14,20 +14,20 @@ const LEADER = 1;
 const assignment = [[LEADER, 2, 3]];
 
 /**
- * A leader stands still until there is another, and wakes up with requests in its sockets. The patient client is a
- * foreign one, which waits for the old leader all that time: what that acknowledges the new leader must have.
+ * A leader is paused until another is elected, and resumes with requests in its sockets. A KafkaJS producer waits for
+ * the old leader all that time. The new leader must have every record that the old one acknowledges.
  */
 export const leaderPaused: Scenario = {
   name: 'leader-paused',
-  async run(stage) {
-    const cluster = stage.cluster();
+  async run(context) {
+    const cluster = context.cluster();
     await cluster.up();
     const client = await cluster.client();
     await client.admin.createTopics(['web', 'patient'].map((name) => ({ name, assignment })));
     const ledger = new Ledger('web', 1);
     const load = new NumberedLoad(client, ledger);
     const patient = await PatientProducer.connect(cluster.node(LEADER).client);
-    await until('the load goes on', () => load.acknowledged >= BEFORE);
+    await until('the load makes progress', () => load.acknowledged >= BEFORE);
 
     cluster.pause(LEADER);
     const wakeAt = performance.now() + PAUSE_MS;
@@ -37,25 +37,25 @@ export const leaderPaused: Scenario = {
     await sleep(Math.max(0, wakeAt - performance.now()));
     cluster.resume(LEADER);
 
-    const answers = await within('the old leader answers', patient.close());
+    const results = await within('the old leader responds', patient.close());
     await load.stop();
-    const there = new Set((await readAll(client, 'patient')).map(({ value }) => String(value)));
-    const empty = answers.acknowledged.filter((value) => !there.has(value));
-    if (empty.length > 0) throw new Error(`acknowledged by the old leader alone: ${empty}`);
+    const stored = new Set((await readAll(client, 'patient')).map(({ value }) => String(value)));
+    const lost = results.acknowledged.filter((value) => !stored.has(value));
+    if (lost.length > 0) throw new Error(`acknowledged by the old leader alone: ${lost}`);
     const bytes = await compareReplicas(cluster, client, 'web');
     await compareReplicas(cluster, client, 'patient');
     await verify(client, ledger);
     const gap = Math.round(load.producer.metrics.longestGapMs);
-    return `${ledger.acknowledged} records, longest gap ${gap} ms, the old leader refused ${answers.refused} of 100, ${bytes} bytes equal`;
+    return `${ledger.acknowledged} records, longest gap ${gap} ms, the old leader rejected ${results.rejected} of 100, ${bytes} bytes equal`;
   },
 };
 
-/** Sends each record once, to whom it took for the leader at first. */
+/** Sends each record once, to the broker that was the leader when it connected. */
 class PatientProducer {
   readonly #producer: kafkajs.Producer;
-  readonly #answers: Promise<void>[] = [];
+  readonly #results: Promise<void>[] = [];
   readonly #acknowledged: string[] = [];
-  #refused = 0;
+  #rejected = 0;
 
   private constructor(producer: kafkajs.Producer) {
     this.#producer = producer;
@@ -66,24 +66,24 @@ class PatientProducer {
     const kafka = new Kafka({ brokers: [broker], requestTimeout: 60_000, logLevel: logLevel.NOTHING });
     const producer = kafka.producer({ retry: { retries: 0 } });
     await producer.connect();
-    await producer.send({ topic: 'patient', acks: -1, messages: [{ value: 'first' }] }); // it knows the leader now
+    await producer.send({ topic: 'patient', acks: -1, messages: [{ value: 'first' }] }); // caches the leader
     return new PatientProducer(producer);
   }
 
   send(value: string): void {
     const sent = this.#producer.send({ topic: 'patient', acks: -1, messages: [{ value }] });
-    this.#answers.push(
+    this.#results.push(
       sent.then(
         () => void this.#acknowledged.push(value),
-        () => void this.#refused++,
+        () => void this.#rejected++,
       ),
     );
   }
 
-  /** Resolves to the fate of all records when each has one. */
+  /** Resolves when every record is acknowledged or rejected. */
   async close() {
-    await Promise.all(this.#answers);
+    await Promise.all(this.#results);
     await this.#producer.disconnect();
-    return { acknowledged: this.#acknowledged, refused: this.#refused };
+    return { acknowledged: this.#acknowledged, rejected: this.#rejected };
   }
 }

@@ -10,18 +10,20 @@ const MOVES = 20;
 const PAUSE_MS = 500;
 const RECORDS_AT_ONCE = 10;
 const EVERY_MS = 10;
-/** A producer that hears of a new leader loses no more than was on its way; one that does not, loses minutes. */
-const LOST_AT_A_STRETCH_MS = 2000;
+/**
+ * A producer that learns of a new leader loses only its in-flight records. One that does not can lose minutes of them.
+ */
+const LOSS_WINDOW_MS = 2000;
 
 const acks = ['all', '1', '0'] as const;
 type Acks = (typeof acks)[number];
 
-/** Sends records and resolves to those that count as sent; one that fails is not among them. */
+/** Sends records, and resolves to those that did not fail. */
 type Send = (topic: string, values: readonly string[]) => Promise<readonly string[]>;
 
 /**
- * Leaders move between brokers that all live, while both protocols write with each kind of acknowledgement. With `all`
- * nothing acknowledged is lost; with less only what was under way at a move.
+ * Leadership moves between live brokers while both protocols produce with each `acks` setting. `acks=all` must lose no
+ * acknowledged record, and the others only those in flight during a move.
  */
 export const leadersMoved: Scenario = {
   name: 'leaders-moved',
@@ -47,24 +49,24 @@ export const leadersMoved: Scenario = {
       );
     }
     await sleep(PAUSE_MS);
-    const figures: string[] = [];
+    const losses: string[] = [];
     for (const load of loads) {
       await load.stop();
-      figures.push(
-        `${load.topic} ${load.judge(new Set((await readAll(client, load.topic)).map(({ value }) => `${value}`)))}`,
+      losses.push(
+        `${load.topic} ${load.check(new Set((await readAll(client, load.topic)).map(({ value }) => `${value}`)))}`,
       );
       await compareReplicas(cluster, client, load.topic);
     }
-    return `lost of sent: ${figures.join(', ')}`;
+    return `lost of sent: ${losses.join(', ')}`;
   },
 };
 
 async function moveLeaders(client: Cluster, topics: readonly string[], replicas: readonly number[]): Promise<void> {
   const partitions = topics.map((topic) => ({ topic, partition: 0 }));
   await client.admin.alterPartitionReassignments(partitions.map((partition) => ({ ...partition, replicas })));
-  await until('the new order is there', async () => (await client.admin.listPartitionReassignments()).length === 0);
+  await until('the reassignments are complete', async () => (await client.admin.listPartitionReassignments()).length === 0);
   await client.admin.electLeaders({ partitions });
-  await until('all have the wanted leader', async () => {
+  await until('all partitions have their preferred leader', async () => {
     const described = await client.admin.metadata({ topics });
     return described.topics.every(({ partitions }) => partitions[0]!.leader === replicas[0]);
   });
@@ -72,7 +74,7 @@ async function moveLeaders(client: Cluster, topics: readonly string[], replicas:
 
 function bySdk(client: Cluster, acks: Acks): Send {
   const producer = client.producer({ acks, lingerMs: 0 });
-  producer.on('error', () => {}); // told of each record
+  producer.on('error', () => {}); // each record reports its own error
   return async (topic, values) => {
     const sent = await Promise.allSettled(values.map((value) => producer.send({ topic, partition: 0, value })));
     return values.filter((_, index) => sent[index]!.status === 'fulfilled');
@@ -81,8 +83,8 @@ function bySdk(client: Cluster, acks: Acks): Send {
 
 function byKafkaJs(brokers: readonly string[], acks: Acks): Send {
   const kafka = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING });
-  // With acks=0 it looks for a leader only as often as this: a connection that ends is opened again to the same broker.
-  const producer = kafka.producer({ metadataMaxAge: LOST_AT_A_STRETCH_MS / 4, retry: { retries: 50 } });
+  // With acks=0, KafkaJS finds a new leader only when its metadata expires. It reconnects to the same broker otherwise.
+  const producer = kafka.producer({ metadataMaxAge: LOSS_WINDOW_MS / 4, retry: { retries: 50 } });
   const connected = producer.connect();
   return async (topic, values) => {
     await connected;
@@ -110,7 +112,7 @@ class PacedLoad {
 
   start(): void {
     this.#done = this.#run();
-    this.#done.catch(() => {}); // told by `stop`
+    this.#done.catch(() => {}); // `stop` throws it
   }
 
   async stop(): Promise<void> {
@@ -118,9 +120,9 @@ class PacedLoad {
     await this.#done;
   }
 
-  /** Throws when more is gone than the acknowledgement allows; else tells how much. */
-  judge(there: ReadonlySet<string>): string {
-    const lost = this.#sentAt.keys().filter((number) => this.#acknowledged.has(`${number}`) && !there.has(`${number}`));
+  /** Throws if more records are lost than `acks` allows, and otherwise describes the loss. */
+  check(stored: ReadonlySet<string>): string {
+    const lost = this.#sentAt.keys().filter((number) => this.#acknowledged.has(`${number}`) && !stored.has(`${number}`));
     let count = 0;
     let first = -1;
     let previous = -2;
@@ -128,7 +130,7 @@ class PacedLoad {
       if (this.#acks === 'all') throw new Error(`${this.topic} lost record ${number}, which was acknowledged`);
       if (number !== previous + 1) first = number;
       const stretch = this.#sentAt[number]! - this.#sentAt[first]!;
-      if (stretch > LOST_AT_A_STRETCH_MS) throw new Error(`${this.topic} lost all of ${Math.round(stretch)} ms`);
+      if (stretch > LOSS_WINDOW_MS) throw new Error(`${this.topic} lost every record for ${Math.round(stretch)} ms`);
       previous = number;
       count++;
     }

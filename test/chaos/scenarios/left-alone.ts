@@ -7,18 +7,18 @@ const ROUND_MS = 30_000;
 const AT_ONCE = 100;
 const VALUE = '.'.repeat(100);
 
-/** Full load and no harm done, half a minute for each round: nobody may be taken for dead. */
+/** Full load without faults, for 30 s per round. There must be no election, and no broker may be fenced. */
 export const leftAlone: Scenario = {
   name: 'left-alone',
-  async run(stage) {
-    const cluster = stage.cluster();
+  async run(context) {
+    const cluster = context.cluster();
     await cluster.up();
     const client = await cluster.client();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
-    const before = await reigns(client);
+    const before = await describeEpochs(client);
     const producer = client.producer();
     producer.on('error', () => {}); // counted below
-    const end = performance.now() + stage.rounds * ROUND_MS;
+    const end = performance.now() + context.rounds * ROUND_MS;
     for (let sent = 0; performance.now() < end; sent++) {
       if (!producer.enqueue({ topic: 'web', partition: sent % PARTITIONS, value: VALUE })) await producer.room();
       else if (sent % AT_ONCE === 0) await sleep(0);
@@ -26,14 +26,14 @@ export const leftAlone: Scenario = {
     await producer.flush();
     const { acknowledged, failed, longestGapMs } = producer.metrics;
     if (failed > 0) throw new Error(`${failed} records failed`);
-    const after = await reigns(client);
+    const after = await describeEpochs(client);
     if (after !== before) throw new Error(`elections or fencings: ${before} became ${after}`);
-    return `${acknowledged} records in ${(stage.rounds * ROUND_MS) / 60_000} min, longest gap ${Math.round(longestGapMs)} ms`;
+    return `${acknowledged} records in ${(context.rounds * ROUND_MS) / 60_000} min, longest gap ${Math.round(longestGapMs)} ms`;
   },
 };
 
-/** Changes with every election and every registration. */
-async function reigns(client: Cluster): Promise<string> {
+/** Returns a description that changes with every election and broker registration. */
+async function describeEpochs(client: Cluster): Promise<string> {
   const { leaderEpoch } = await client.admin.describeQuorum();
   const { brokers, topics } = await client.admin.metadata({ topics: ['web'] });
   const partitions = topics[0]!.partitions.map(({ leader, leaderEpoch }) => `${leader}@${leaderEpoch}`);

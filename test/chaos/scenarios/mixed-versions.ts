@@ -7,13 +7,16 @@ import type { RealCluster } from '../kit/real-cluster.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 
-/** It speaks gRPC, and knows no lanes. */
+/** A version that has gRPC but no lanes. */
 const COMMIT = '18fb15d0ddaeda60b63014925804602fad503cea';
 const PARTITIONS = 3;
 const RECORDS = 10_000;
 const METHODS = ['Data/Produce', 'Data/Fetch', 'Replication/Fetch'];
 
-/** Two of three older nodes become today's. Each node leads and follows, and both SDKs write and read at all of them. */
+/**
+ * Two of three nodes are upgraded. Each node leads and follows, and both SDK versions produce and consume at every
+ * node.
+ */
 export const mixedVersions: Scenario = {
   name: 'mixed-versions',
   quick: true,
@@ -34,11 +37,11 @@ export const mixedVersions: Scenario = {
       bytes += await compareReplicas(cluster, today, topic);
     }
     for (const id of [1, 2]) {
-      const ways = await waysAt(cluster, id);
+      const ways = await transportsAt(cluster, id);
       const missing = METHODS.flatMap((method) => [`${method} grpc`, `${method} lane`]).filter((way) => !ways.has(way));
       if (missing.length > 0) throw new Error(`node ${id} has served no stream of ${missing.join(', ')}`);
     }
-    if ((await waysAt(cluster, 3)).size > 0) throw new Error('node 3 is not of the older version');
+    if ((await transportsAt(cluster, 3)).size > 0) throw new Error('node 3 is not of the older version');
     return `${RECORDS} records from each SDK, read by both, ${bytes} bytes equal`;
   },
 };
@@ -54,8 +57,8 @@ async function write(client: Cluster, topic: string): Promise<Ledger> {
   return ledger;
 }
 
-/** As `Data/Produce lane`. */
-async function waysAt(cluster: RealCluster, id: number): Promise<Set<string>> {
+/** The methods and transports that a node has served, such as `Data/Produce lane`. */
+async function transportsAt(cluster: RealCluster, id: number): Promise<Set<string>> {
   const page = await (await fetch(`http://${cluster.node(id).http}/metrics`)).text();
   const lines = page.matchAll(/^moldau_record_streams\{method="[^"]*\.(\w+\/\w+)",way="(\w+)"/gm);
   return new Set([...lines].map(([, method, way]) => `${method} ${way}`));

@@ -1,6 +1,6 @@
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until } from '../../kit/until.ts';
-import { CutNode } from '../kit/cut-node.ts';
+import { NodeFirewall } from '../kit/node-firewall.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealNode } from '../kit/real-cluster.ts';
@@ -12,24 +12,24 @@ const STEP = 5000;
 const VICTIM = 2;
 const WITNESS = 1;
 
-/** Where the metadata ends that a node knows. */
-async function metadataOf({ http }: RealNode): Promise<number> {
+/** The metadata offset that a node has applied. */
+async function metadataOffset({ http }: RealNode): Promise<number> {
   const metrics = await (await fetch(`http://${http}/metrics`)).text();
   return Number(/^moldau_metadata_applied_offset (\d+)/m.exec(metrics)![1]);
 }
 
-/** A node that leads some partitions is lost to the others: they go on without it, and take it back later. */
-const cutOff = (name: string, prepare: typeof CutNode.fromAll): Scenario => ({
+/** A partition leader is cut off from the other nodes. They must continue without it, and let it rejoin later. */
+const cutOff = (name: string, prepare: typeof NodeFirewall.bothWays): Scenario => ({
   name,
-  async run(stage) {
-    const cluster = stage.cluster();
+  async run(context) {
+    const cluster = context.cluster();
     await cluster.up();
     const victim = await prepare(cluster, VICTIM);
     const client = await cluster.client();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const ledger = new Ledger('web', PARTITIONS);
     const load = new NumberedLoad(client, ledger);
-    await until('the load goes on', () => load.acknowledged >= STEP);
+    await until('the load makes progress', () => load.acknowledged >= STEP);
     victim.cut();
     let missed = 0;
     try {
@@ -38,13 +38,13 @@ const cutOff = (name: string, prepare: typeof CutNode.fromAll): Scenario => ({
         return topics[0]!.partitions.every(({ isr }) => !isr.includes(VICTIM));
       });
       const goal = load.acknowledged + STEP;
-      await until('the load goes on', () => load.acknowledged >= goal);
-      missed = await metadataOf(cluster.node(WITNESS));
+      await until('the load makes progress', () => load.acknowledged >= goal);
+      missed = await metadataOffset(cluster.node(WITNESS));
     } finally {
       victim.heal();
     }
-    // Before, it tells clients who was in sync when it was cut off.
-    await until('it has heard what it missed', async () => (await metadataOf(cluster.node(VICTIM))) >= missed);
+    // Until it has caught up, the node reports the ISR from before the network partition.
+    await until('the node has caught up on metadata', async () => (await metadataOffset(cluster.node(VICTIM))) >= missed);
     await load.stop();
     const { failed, longestGapMs } = load.producer.metrics;
     if (failed > 0) throw new Error(`${failed} records failed: ${[...load.failures.keys()]}`);
@@ -54,5 +54,5 @@ const cutOff = (name: string, prepare: typeof CutNode.fromAll): Scenario => ({
   },
 });
 
-export const nodeCutOff = cutOff('node-cut-off', CutNode.fromAll);
-export const peerPortBlocked = cutOff('peer-port-blocked', CutNode.atItsPort);
+export const nodeCutOff = cutOff('node-cut-off', NodeFirewall.bothWays);
+export const peerPortBlocked = cutOff('peer-port-blocked', NodeFirewall.inboundOnly);

@@ -9,12 +9,12 @@ const PARTITIONS = 3;
 const STEP = 5000;
 const MOVED = 2;
 
-/** A broker is stopped and comes back with its directory on other ports; clients that run find it there. */
+/** A broker restarts with its data on other ports. Running clients must find it. */
 export const nodeMoved: Scenario = {
   name: 'node-moved',
-  async run(stage) {
-    // The quorum is named by addresses, so only a broker can move.
-    const cluster = stage.cluster({ options: ['--brokers', '3', '--controllers', '1'] });
+  async run(context) {
+    // The voters have fixed addresses, so only a broker can move.
+    const cluster = context.cluster({ options: ['--brokers', '3', '--controllers', '1'] });
     await cluster.up();
     const client = await cluster.client();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
@@ -22,14 +22,14 @@ export const nodeMoved: Scenario = {
     const load = new NumberedLoad(client, ledger);
     const progress = async () => {
       const goal = load.acknowledged + STEP;
-      await until('the load goes on', () => load.acknowledged >= goal);
+      await until('the load makes progress', () => load.acknowledged >= goal);
     };
     await progress();
     await cluster.stop(MOVED);
     await progress();
     const { client: address } = cluster.move(MOVED);
     await cluster.start(MOVED);
-    await until('it leads again, where it is now', async () => {
+    await until('the broker leads again at its new address', async () => {
       await client.admin.electLeaders();
       const { brokers, topics } = await client.admin.metadata();
       const { port } = brokers.find(({ id }) => id === MOVED)!;

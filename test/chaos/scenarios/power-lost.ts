@@ -6,49 +6,49 @@ import { NumberedLoad } from '../kit/numbered-load.ts';
 import { readAll } from '../kit/read-all.ts';
 import type { RealCluster } from '../kit/real-cluster.ts';
 import { verify } from '../kit/verify.ts';
-import type { Scenario, Stage } from '../scenario.ts';
+import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 const PARTITIONS = 6;
-/** Acknowledged in a round before the power goes: at least so many, and up to so many more. */
+/** The power fails after this minimum of acknowledged records, plus a random number up to `ACKNOWLEDGED_MORE`. */
 const ACKNOWLEDGED_MIN = 2000;
 const ACKNOWLEDGED_MORE = 6000;
 
-/** All machines lose power in mid-load, again and again: nothing that was acknowledged may be gone. */
+/** All machines repeatedly lose power under load. No acknowledged record may be lost. */
 export const powerLost: Scenario = {
   name: 'power-lost',
   quick: true,
-  async run(stage) {
-    const machines = await start(stage, 'fsync');
+  async run(context) {
+    const machines = await start(context, 'fsync');
     const { client } = machines;
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const ledger = new Ledger('web', PARTITIONS);
     let undone = 0;
-    for (let round = 1; round <= stage.rounds; round++) {
+    for (let round = 1; round <= context.rounds; round++) {
       undone += await losePower(machines, ledger);
       await verify(client, ledger).catch((error) => {
         throw new Error(`round ${round}: ${error.message}`);
       });
     }
-    return `${stage.rounds} rounds, ${ledger.acknowledged} records acknowledged, ${undone} writes forgotten`;
+    return `${context.rounds} rounds, ${ledger.acknowledged} records acknowledged, ${undone} writes undone`;
   },
 };
 
-/** The same without flushes must lose something, or the scenario above would prove nothing. */
+/** The negative control of `power-lost`: without flushes, records must be lost. */
 export const powerLostUnflushed: Scenario = {
   name: 'power-lost-unflushed',
   quick: true,
-  async run(stage) {
-    const machines = await start(stage, 'page-cache');
+  async run(context) {
+    const machines = await start(context, 'page-cache');
     const { client } = machines;
-    for (let round = 1; round <= stage.rounds; round++) {
+    for (let round = 1; round <= context.rounds; round++) {
       const ledger = new Ledger(`web-${round}`, PARTITIONS);
       await client.admin.createTopic({ name: ledger.topic, partitions: PARTITIONS });
       await losePower(machines, ledger);
-      const { lost } = ledger.judge(await readAll(client, ledger.topic));
+      const { lost } = ledger.check(await readAll(client, ledger.topic));
       if (lost.length > 0)
-        return `lost ${lost.length} of ${ledger.acknowledged} acknowledged records in round ${round}, as it must`;
+        return `lost ${lost.length} of ${ledger.acknowledged} acknowledged records in round ${round}, as expected`;
     }
-    throw new Error(`nothing lost in ${stage.rounds} rounds without a flush: the disk forgets nothing`);
+    throw new Error(`nothing lost in ${context.rounds} rounds without a flush: the simulated power loss has no effect`);
   },
 };
 
@@ -58,15 +58,17 @@ interface Machines {
   readonly client: Cluster;
 }
 
-async function start(stage: Stage, durability: 'fsync' | 'page-cache'): Promise<Machines> {
-  const cluster = stage.cluster({ options: ['--set', `log.durability=${durability}`] });
+async function start(context: ScenarioContext, durability: 'fsync' | 'page-cache'): Promise<Machines> {
+  const cluster = context.cluster({ options: ['--set', `log.durability=${durability}`] });
   const disk = new ForgetfulDisk(cluster.directory);
   Object.assign(cluster.environment, disk.environment);
   await cluster.up();
   return { cluster, disk, client: await cluster.client() };
 }
 
-/** Under load, at a moment of chance. Resolves to the number of writes forgotten when all nodes are up again. */
+/**
+ * Cuts the power at a random moment under load. Resolves to the number of undone writes when all nodes are up again.
+ */
 async function losePower({ cluster, disk, client }: Machines, ledger: Ledger): Promise<number> {
   const load = new NumberedLoad(client, ledger);
   const enough = ACKNOWLEDGED_MIN + Math.random() * ACKNOWLEDGED_MORE;

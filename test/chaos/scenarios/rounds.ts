@@ -1,37 +1,39 @@
 import { Skipped } from '../../kit/skipped.ts';
 import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
 import { describeEffects } from '../rounds/faults.ts';
-import { playRound, type RoundOptions, type RoundResult } from '../rounds/play-round.ts';
-import { type Scenario, type Stage, Unknown } from '../scenario.ts';
+import { runRound, type RoundOptions, type RoundResult } from '../rounds/run-round.ts';
+import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 
-/** Two cores carry two clusters that sleep most of the time. */
+/** Two cores are enough for two mostly idle clusters. */
 const AT_ONCE = 2;
 
 interface Kind extends Omit<RoundOptions, 'plan' | 'lengthMs' | 'report'> {
-  /** Of all nodes, as `name=value`. */
+  /** Settings for all nodes, as `name=value`. */
   readonly settings: readonly string[];
-  /** Undefined: as the seed has it. */
+  /** If undefined, the seed chooses the kinds. */
   readonly faults: readonly FaultKind[] | undefined;
 }
 
-/** Of a round that must lose records: they are lost within seconds. */
+/** The length of a round that expects data loss, which happens within seconds. */
 const LOSING_SECONDS = 15;
 
-/** Everything at once, by plans drawn from seeds; a new cluster for each. Nothing acknowledged may be lost. */
-export const rounds = scenario('rounds', { acks: 'all', promise: 'kept', settings: [], faults: undefined });
+/**
+ * Random overlapping faults, planned from a seed, on a new cluster for each round. No acknowledged record may be lost.
+ */
+export const rounds = scenario('rounds', { acks: 'all', expected: 'no-loss', settings: [], faults: undefined });
 
-/** A leader that is cut off and dies takes with it what it alone had. */
+/** With `acks=1`, a leader that is cut off and loses power loses the records that only it had. */
 export const roundsAcksOne = scenario('rounds-acks-1', {
   acks: '1',
-  promise: 'broken',
+  expected: 'loss',
   settings: [],
   faults: ['cut-off-then-power-lost'],
 });
 
-/** Without flushes, what all machines lose at once is nowhere. */
+/** Without flushes, records are lost when all machines lose power at once. */
 export const roundsUnflushed = scenario('rounds-unflushed', {
   acks: 'all',
-  promise: 'broken',
+  expected: 'loss',
   settings: ['log.durability=page-cache'],
   faults: ['power-lost-by-all'],
 });
@@ -39,30 +41,30 @@ export const roundsUnflushed = scenario('rounds-unflushed', {
 function scenario(name: string, kind: Kind): Scenario {
   return {
     name,
-    async run(stage) {
+    async run(context) {
       const results: RoundResult[] = [];
-      const count = kind.promise === 'kept' ? stage.rounds : 1;
+      const count = kind.expected === 'no-loss' ? context.rounds : 1;
       let started = 0;
-      const playOn = async () => {
-        while (started < count) results.push(await play(stage, stage.seed + started++, kind));
+      const runRounds = async () => {
+        while (started < count) results.push(await runSeed(context, context.seed + started++, kind));
       };
-      await Promise.all(Array.from({ length: AT_ONCE }, playOn));
+      await Promise.all(Array.from({ length: AT_ONCE }, runRounds));
       const of = (wanted: RoundResult['outcome']) => results.filter(({ outcome }) => outcome === wanted).length;
-      const told = `${count} rounds, ${of('failed')} failed, ${of('unknown')} unknown: ${tell(results)}`;
-      if (of('failed') > 0) throw new Error(told);
-      if (of('unknown') > 0) throw new Unknown(told);
-      return told;
+      const summary = `${count} rounds, ${of('failed')} failed, ${of('unknown')} unknown: ${summarize(results)}`;
+      if (of('failed') > 0) throw new Error(summary);
+      if (of('unknown') > 0) throw new Unknown(summary);
+      return summary;
     },
   };
 }
 
-async function play(stage: Stage, seed: number, { settings, faults, ...how }: Kind): Promise<RoundResult> {
+async function runSeed(context: ScenarioContext, seed: number, { settings, faults, ...how }: Kind): Promise<RoundResult> {
   const start = performance.now();
-  const machines = stage.machines(settings);
-  const lengthMs = (how.promise === 'kept' ? stage.seconds : LOSING_SECONDS) * 1000;
+  const machines = context.machines(settings);
+  const lengthMs = (how.expected === 'no-loss' ? context.seconds : LOSING_SECONDS) * 1000;
   const plan = planFaults({ seed, lengthMs, kinds: faults });
-  const report = (line: string) => stage.tell(`seed ${seed}  ${line}`);
-  const result = await playRound(machines, { ...how, plan, lengthMs, report }).catch((error): RoundResult => {
+  const report = (line: string) => context.log(`seed ${seed}  ${line}`);
+  const result = await runRound(machines, { ...how, plan, lengthMs, report }).catch((error): RoundResult => {
     if (error instanceof Skipped) throw error;
     return { outcome: 'failed', why: error.message, acknowledged: 0, longestGapMs: 0, effects: new Map() };
   });
@@ -70,11 +72,11 @@ async function play(stage: Stage, seed: number, { settings, faults, ...how }: Ki
   await machines.close({ keep });
   const seconds = Math.round((performance.now() - start) / 1000);
   const more = [result.why, keep ? `see ${machines.directory}` : ''].filter((text) => text !== '');
-  stage.tell([`${result.outcome}  seed ${seed}  ${seconds} s  ${tell([result])}`, ...more].join('; '));
+  context.log([`${result.outcome}  seed ${seed}  ${seconds} s  ${summarize([result])}`, ...more].join('; '));
   return result;
 }
 
-function tell(results: readonly RoundResult[]): string {
+function summarize(results: readonly RoundResult[]): string {
   const acknowledged = results.reduce((sum, result) => sum + result.acknowledged, 0);
   const gap = Math.max(...results.map(({ longestGapMs }) => longestGapMs));
   const faults = describeEffects(results.flatMap(({ effects }) => [...effects]));

@@ -10,29 +10,29 @@ const VALUE_BYTES = 10_000;
 const TOPIC_BYTES = 100_000_000;
 const DELAY_MS = 1000;
 
-/** A large topic is deleted while it is written to, and another of its name begins afresh. */
+/** A large topic is deleted under load. A new topic with the same name must start empty. */
 export const topicDeleted: Scenario = {
   name: 'topic-deleted',
-  async run(stage) {
-    const cluster = stage.cluster({ options: ['--set', `log.segment.delete.delay.ms=${DELAY_MS}`] });
+  async run(context) {
+    const cluster = context.cluster({ options: ['--set', `log.segment.delete.delay.ms=${DELAY_MS}`] });
     await cluster.up();
     const client = await cluster.client();
-    const former = await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
+    const deleted = await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const load = new NumberedLoad(client, new Ledger('web', PARTITIONS, VALUE_BYTES));
     await until('the topic is large', () => load.acknowledged * VALUE_BYTES >= TOPIC_BYTES);
     await client.admin.deleteTopics(['web']);
     const deletedAt = performance.now();
-    await until('the producer is told', () => load.failures.size > 0);
+    await until('the producer gets an error', () => load.failures.size > 0);
     await load.abandon();
-    const errors = [...load.failures.keys()].filter((error) => error !== 'REQUEST_TIMED_OUT'); // given up just now
-    if (String(errors) !== 'UNKNOWN_TOPIC_OR_PARTITION') throw new Error(`told ${errors}`);
+    const errors = [...load.failures.keys()].filter((error) => error !== 'REQUEST_TIMED_OUT'); // caused by `abandon`
+    if (String(errors) !== 'UNKNOWN_TOPIC_OR_PARTITION') throw new Error(`unexpected errors: ${errors}`);
     await until('its directories are gone', () =>
       cluster.brokers.every(({ dir }) => !existsSync(dir) || !readdirSync(dir).some((name) => name.startsWith('web-'))),
     );
     const goneMs = Math.round(performance.now() - deletedAt);
 
     const { id } = await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
-    if (id === former.id) throw new Error('the new topic has the id of the old one');
+    if (id === deleted.id) throw new Error('the new topic has the id of the old one');
     const ledger = new Ledger('web', PARTITIONS);
     await new NumberedLoad(client, ledger, { count: 1000 }).done();
     await verify(client, ledger);

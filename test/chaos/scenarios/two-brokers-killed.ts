@@ -5,16 +5,16 @@ import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealCluster } from '../kit/real-cluster.ts';
 import { verify } from '../kit/verify.ts';
-import type { Scenario, Stage } from '../scenario.ts';
+import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 const PARTITIONS = 3;
 const STEP = 5000;
 
-/** Where one replica is enough, the last broker of three goes on alone and has everything. */
+/** With `min.insync.replicas=1`, the last of three brokers must keep serving and have every record. */
 export const lastBrokerServes: Scenario = {
   name: 'last-broker-serves',
-  async run(stage) {
-    const { cluster, client, ledger, load } = await loseTwo(stage, 1);
+  async run(context) {
+    const { cluster, client, ledger, load } = await loseTwo(context, 1);
     await until('the last broker acknowledges', makeProgress(load));
     await load.stop();
     if (load.producer.metrics.failed > 0) throw new Error(`records failed: ${[...load.failures.keys()]}`);
@@ -23,19 +23,22 @@ export const lastBrokerServes: Scenario = {
   },
 };
 
-/** Where two must have a record, the last broker of three refuses, and what it refused is delivered when others return. */
-export const lastBrokerRefuses: Scenario = {
+/**
+ * With `min.insync.replicas=2`, the last of three brokers must reject writes. They are delivered when another broker
+ * returns.
+ */
+export const lastBrokerRejects: Scenario = {
   name: 'last-broker-refuses',
-  async run(stage) {
-    const { cluster, client, ledger, load } = await loseTwo(stage, 2);
-    const impatient = client.producer({ retries: 0 });
-    const refusal = await impatient.send({ topic: 'other', partition: 0, value: '' }).then(
+  async run(context) {
+    const { cluster, client, ledger, load } = await loseTwo(context, 2);
+    const withoutRetries = client.producer({ retries: 0 });
+    const result = await withoutRetries.send({ topic: 'other', partition: 0, value: '' }).then(
       () => 'acknowledged',
       ({ error }) => error,
     );
-    if (refusal !== 'NOT_ENOUGH_REPLICAS') throw new Error(`a record for one replica of two: ${refusal}`);
+    if (result !== 'NOT_ENOUGH_REPLICAS') throw new Error(`expected NOT_ENOUGH_REPLICAS, got ${result}`);
     await cluster.start(1);
-    await until('the load goes on', makeProgress(load));
+    await until('the load makes progress', makeProgress(load));
     await load.stop();
     if (load.producer.metrics.failed > 0) throw new Error(`records failed: ${[...load.failures.keys()]}`);
     await verify(client, ledger);
@@ -43,17 +46,17 @@ export const lastBrokerRefuses: Scenario = {
   },
 };
 
-/** Controllers and brokers are apart, so that the quorum lives on. Brokers 1 and 2 die one after the other, under load. */
-async function loseTwo(stage: Stage, minInSync: number) {
+/** Kills brokers 1 and 2 in turn under load. The controllers are separate nodes, so the quorum survives. */
+async function loseTwo(context: ScenarioContext, minInSync: number) {
   const options = ['--brokers', '3', '--controllers', '3', '--set', `min.insync.replicas=${minInSync}`];
-  const cluster = stage.cluster({ options });
+  const cluster = context.cluster({ options });
   await cluster.up();
   const client = await cluster.client();
   for (const name of ['web', 'other']) await client.admin.createTopic({ name, partitions: PARTITIONS });
   const ledger = new Ledger('web', PARTITIONS);
   const load = new NumberedLoad(client, ledger);
   for (const broker of [1, 2]) {
-    await until('the load goes on', makeProgress(load));
+    await until('the load makes progress', makeProgress(load));
     await cluster.kill(broker);
     await until(`broker ${broker} is out of sync`, async () => {
       const { topics } = await client.admin.metadata();

@@ -12,72 +12,72 @@ import { Ledger } from '../kit/ledger.ts';
 import { metricOf } from '../kit/metric-of.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealCluster, RealNode } from '../kit/real-cluster.ts';
-import { type Scenario, type Stage, Unknown } from '../scenario.ts';
+import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 
 const VALUE_BYTES = 1000;
 const MB = 1_000_000;
-/** Twice what the buffers of a connection hold, so most of an answer waits in its file. */
+/** Twice what a connection's buffers hold, so most of a response has not yet left its file. */
 const RECORDS = 24_000;
 const FIRST_FILE = '00000000000000000000.log';
-/** The last that names topics. */
+/** The last Fetch version with topic names. */
 const FETCH_VERSION = 12;
 
-/** A byte changes on the disk and its page leaves memory: in a log at rest, and in one of which an answer is on its way. */
+/** A byte is corrupted on disk and its page is evicted: in an idle log, and in one with a response in flight. */
 export const damagedUnderSendfile: Scenario = {
   name: 'damaged-under-sendfile',
-  async run(stage) {
-    const { node, client } = await filled(stage, ['resting', 'running']);
+  async run(context) {
+    const { node, client } = await filled(context, ['resting', 'running']);
     const damage = async (topic: string) => damageOnDisk(join(node.dir, `${topic}-0`, FIRST_FILE), 20 * MB);
-    const { next, share } = await readOn(node, 'resting');
+    const { next, share } = await readToEnd(node, 'resting');
     if (next !== RECORDS || share < 0.95) throw new Error(`${next} records, ${share} of them by sendfile`);
 
     await damage('resting');
     const outcome = await fetchSlowly(node, 'running', 0, () => damage('running'));
     if (outcome !== 'closed')
-      throw new Unknown('the damaged byte was in no region: all records of the answer were right');
-    // The batch cache may still have the sound batches, and would serve them.
+      throw new Unknown('the corrupt byte was in no region: all records of the response were valid');
+    // Evicts the valid batches from the batch cache, which would otherwise serve them.
     for (const topic of ['later', 'latest']) await fill(client, topic);
     const ends: number[] = [];
     for (const topic of ['resting', 'running']) {
-      const { next, error } = await readOn(node, topic);
+      const { next, error } = await readToEnd(node, topic);
       if (error !== Errors.CORRUPT_MESSAGE || next < 18_000) throw new Error(`${topic}: error ${error} at ${next}`);
       ends.push(next);
     }
-    return `${(100 * share).toFixed(1)} % by sendfile before; ${ends.join(' and ')} sound records, then error 2`;
+    return `${(100 * share).toFixed(1)} % by sendfile before; ${ends.join(' and ')} valid records, then CORRUPT_MESSAGE`;
   },
 };
 
-/** The segment of an answer is deleted while the client does not read. */
+/** The segment of an in-flight response is deleted while the client is not reading. */
 export const deletedUnderSendfile: Scenario = {
   name: 'deleted-under-sendfile',
-  async run(stage) {
+  async run(context) {
     const configs = { 'segment.bytes': String(20 * MB), 'file.delete.delay.ms': '0' };
-    const { node } = await filled(stage, ['web'], configs);
+    const { node } = await filled(context, ['web'], configs);
     const path = join(node.dir, 'web-0', FIRST_FILE);
     const records = await fetchSlowly(node, 'web', 0, async () => {
       const operator = await KafkaConversation.open(portOf(node));
       const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset: RECORDS - 1 }] }];
       await operator.request('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => operator.close());
       await until('the segment is gone', () => !existsSync(path) && !existsSync(`${path}.deleted`));
-      if (!holdsDeletedSegment(node)) throw new Unknown('the answer had left before its segment did');
+      if (!holdsDeletedSegment(node)) throw new Unknown('the response was sent before its segment was deleted');
     });
     if (records === 'closed') throw new Error('the client lost its connection');
     await until('the node closes the deleted file', () => !holdsDeletedSegment(node));
-    return `an answer of ${records} records outlasted its segment`;
+    return `a response of ${records} records outlasted its segment`;
   },
 };
 
-/** An unclean election takes records away whose pages are lent to a socket, and others are written in their place. */
+/** An unclean election truncates and overwrites records whose pages a socket still references. */
 export const truncatedUnderSendfile: Scenario = {
   name: 'truncated-under-sendfile',
-  async run(stage) {
-    const cluster = stage.cluster();
+  async run(context) {
+    const cluster = context.cluster();
     const client = await started(cluster);
     const configs = { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' };
     await client.admin.createTopic({ name: 'web', assignment: [[1, 2]], configs });
     const [ledger, kept] = [new Ledger('web', 1, VALUE_BYTES), 2000];
     await new NumberedLoad(client, ledger, { count: kept / 2 }).done();
-    // A batch begins here, half a megabyte before the place where the logs will part.
+    // Starts a new batch half a megabyte before the offset where the logs will diverge.
     await new NumberedLoad(client, ledger, { count: kept / 4 }).done();
     await new NumberedLoad(client, ledger, { count: kept / 4 }).done();
     await cluster.stop(2);
@@ -91,8 +91,8 @@ export const truncatedUnderSendfile: Scenario = {
       await compareReplicas(cluster, other, 'web');
     });
     if (records === 'closed') throw new Error('the client lost its connection');
-    if (records < RECORDS / 2) throw new Unknown(`only ${records} records were on their way`);
-    return `${records} records came as they were when they were asked for`;
+    if (records < RECORDS / 2) throw new Unknown(`only ${records} records were in flight`);
+    return `${records} records arrived as they were at the time of the fetch`;
   },
 };
 
@@ -102,9 +102,9 @@ async function started(cluster: RealCluster): Promise<Cluster> {
   return await cluster.client();
 }
 
-/** One node, whose records nobody else has. */
-async function filled(stage: Stage, topics: readonly string[], configs: Record<string, string> = {}) {
-  const cluster = stage.cluster({ options: ['--brokers', '1'] });
+/** Starts one node, which has the only copy, and fills the topics. */
+async function filled(context: ScenarioContext, topics: readonly string[], configs: Record<string, string> = {}) {
+  const cluster = context.cluster({ options: ['--brokers', '1'] });
   const client = await started(cluster);
   for (const topic of topics) await fill(client, topic, configs);
   return { node: cluster.node(1), client };
@@ -115,9 +115,12 @@ async function fill(client: Cluster, name: string, configs: Record<string, strin
   await new NumberedLoad(client, new Ledger(name, 1, VALUE_BYTES), { count: RECORDS }).done();
 }
 
-/** Asks for all from `offset` on, and reads nothing before `meanwhile` is done. Answers how many records came, all right. */
+/**
+ * Fetches everything from `offset`, and reads the response only after `meanwhile`. Returns the number of verified
+ * records.
+ */
 async function fetchSlowly(node: RealNode, topic: string, offset: number, meanwhile: () => Promise<void>) {
-  await readOn(node, topic);
+  await readToEnd(node, topic);
   const before = await sendfileBytes(node);
   const conversation = await KafkaConversation.open(portOf(node));
   try {
@@ -134,8 +137,8 @@ async function fetchSlowly(node: RealNode, topic: string, offset: number, meanwh
   }
 }
 
-/** From the first record to the last, or to an error. `share`: of the bytes, those that left by sendfile. */
-async function readOn(node: RealNode, topic: string) {
+/** Reads until the end of the log or an error. `share` is the fraction of the bytes that were sent with sendfile. */
+async function readToEnd(node: RealNode, topic: string) {
   const before = await sendfileBytes(node);
   const conversation = await KafkaConversation.open(portOf(node));
   try {
@@ -150,7 +153,7 @@ async function readOn(node: RealNode, topic: string) {
   }
 }
 
-/** Throws for a record that is not the one that was written there. */
+/** Throws if a record differs from the one that was written at its offset. */
 async function fetchOnce(
   conversation: KafkaConversation,
   { topic, offset, bytes }: { topic: string; offset: number; bytes: number },
@@ -162,7 +165,7 @@ async function fetchOnce(
   const { records, errorCode } = responses[0]!.partitions[0]!;
   let next = offset;
   for (let at = 0; at < records!.length; at += batchBytes(records!, at)) {
-    if (checkBatch(records!, at, records!.length)) throw new Error(`a damaged batch at offset ${next} of ${topic}`);
+    if (checkBatch(records!, at, records!.length)) throw new Error(`a corrupt batch at offset ${next} of ${topic}`);
     for (const record of decodeBatch(records!, at)) {
       if (record.offset !== next || String(record.value) !== `${next} `.padEnd(VALUE_BYTES, '.'))
         throw new Error(`a wrong record at offset ${next} of ${topic}`);
@@ -180,10 +183,10 @@ function portOf({ client }: RealNode): number {
   return Number(client.split(':').at(-1));
 }
 
-/** Flips a byte, and takes all pages of the file out of memory that no socket holds. */
+/** Flips a byte, and evicts all pages of the file that no socket references. */
 function damageOnDisk(path: string, position: number): void {
   if (/tmpfs|ramfs/.test(String(execFileSync('stat', ['-f', '-c', '%T', path]))))
-    throw new Skipped('the files of this cluster are on no disk');
+    throw new Skipped('the files of this cluster are not on a disk');
   const file = openSync(path, 'r+');
   const byte = Buffer.alloc(1);
   readSync(file, byte, 0, 1, position);

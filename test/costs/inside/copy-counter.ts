@@ -3,13 +3,13 @@ import { intercept } from './intercept.ts';
 import { Tally } from './tally.ts';
 
 const TypedArray = Object.getPrototypeOf(Uint8Array);
-/** A mark may be a byte of a checksum or an id by chance, but not so many of them. */
+/** A checksum or an id may contain the mark by chance, but not this many in a row. */
 const MARKS_MIN = 16;
 
 /**
- * Counts the marked bytes that are copied: by the kernel out of this process or from a file into it, and within it by the
- * functions that JavaScript has for that. Bytes that leave from memory into which none of these has put any were copied in
- * some other way, and count as one more copy.
+ * Counts copies of marked bytes: to sockets, to and from files, and in memory through JavaScript's copying functions.
+ * If bytes are written from a buffer that no known operation has filled, they were copied in another way and count as
+ * one more copy.
  */
 export class CopyCounter {
   readonly tally = new Tally();
@@ -42,7 +42,7 @@ export class CopyCounter {
     });
   }
 
-  /** A socket reads into this memory. */
+  /** Records that a socket reads into this memory. */
   receivesInto(memory: ArrayBufferLike): void {
     this.#filled.add(memory);
   }

@@ -2,14 +2,14 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import type { CopyCounter } from './copy-counter.ts';
 import { intercept } from './intercept.ts';
-import type { Rest } from './rest.ts';
+import type { IdleDetector } from './idle-detector.ts';
 import type { Tally } from './tally.ts';
 
-/** They end after calls that begin later, so they must not wait in front of those. */
-const MADE_OF_CALLS = new Set(['writeFile', 'appendFile']);
+/** These functions consist of further calls, so queueing their callbacks ahead of those would deadlock. */
+const COMPOSITE_CALLS = new Set(['writeFile', 'appendFile']);
 
-/** Counts every call of `node:fs` by its name, and lets `rest` decide when those in the thread pool are told to be done. */
-export function watchFileCalls(calls: Tally, copies: CopyCounter, rest: Rest): void {
+/** Counts every call of `node:fs` by name, and lets `idle` decide when thread-pool callbacks run. */
+export function watchFileCalls(calls: Tally, copies: CopyCounter, idle: IdleDetector): void {
   for (const name of functionsOf(fs.promises))
     intercept(fs.promises, name, (call) => {
       calls.add(name);
@@ -23,8 +23,8 @@ export function watchFileCalls(calls: Tally, copies: CopyCounter, rest: Rest): v
         if (/^read(?:Sync)?$/.test(name)) copies.readFromFile(args[1].subarray(args[2], args[2] + bytes));
       };
       const done = args.at(-1);
-      if (typeof done === 'function' && !MADE_OF_CALLS.has(name))
-        args[args.length - 1] = rest.inOrder((error: unknown, ...results: [number]) => {
+      if (typeof done === 'function' && !COMPOSITE_CALLS.has(name))
+        args[args.length - 1] = idle.inOrder((error: unknown, ...results: [number]) => {
           if (!error) read(results[0]);
           done(error, ...results);
         });

@@ -1,10 +1,10 @@
-// biome-ignore lint/suspicious/noExplicitAny: any function of Node is watched, whatever it takes
+// biome-ignore lint/suspicious/noExplicitAny: this wraps Node functions of any signature
 type Any = any;
 
-/** Stands in for one call. `call` makes it, with the arguments as they are by then. */
+/** Wraps one call. `call` invokes the original function with the current contents of `args`. */
 export type Around = (call: () => Any, args: Any[], self: Any) => Any;
 
-/** Lets every call of `owner[name]` go through `around`, `new` too. The function keeps its properties. */
+/** Routes every call of `owner[name]`, including `new`, through `around`. The function keeps its properties. */
 export function intercept(owner: object, name: string, around: Around): void {
   const value = intercepted(Reflect.get(owner, name), around);
   Object.defineProperty(owner, name, { value, configurable: true, writable: true });

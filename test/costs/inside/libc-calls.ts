@@ -1,7 +1,7 @@
 import { intercept } from './intercept.ts';
 import type { Tally } from './tally.ts';
 
-/** Counts the calls that go past Node. */
+/** Counts the native calls that bypass Node. */
 export async function watchLibcCalls(calls: Tally): Promise<void> {
   const { libc } = await import('../../../packages/server/src/io/native/libc.ts');
   const own = libc();

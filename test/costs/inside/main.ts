@@ -1,23 +1,23 @@
-// Three nodes in a process of their own, with all that they ask of Node watched from outside. The test gives orders as messages.
+// Runs three nodes in a separate process, and counts their calls into Node. The test sends commands as IPC messages.
 import { readdirSync, readlinkSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { installEdits } from '../../../packages/simulator/src/mutants/io/install-edits.ts';
-import { plantedCosts } from '../planted-costs.ts';
+import { costMutants } from '../cost-mutants.ts';
 import { CopyCounter } from './copy-counter.ts';
 import { watchFileCalls } from './file-calls.ts';
-import { HeldTime } from './held-time.ts';
+import { FrozenTime } from './frozen-time.ts';
 import { intercept } from './intercept.ts';
 import { watchLibcCalls } from './libc-calls.ts';
 import { watchMemory } from './new-memory.ts';
-import { Rest } from './rest.ts';
+import { IdleDetector } from './idle-detector.ts';
 import { SocketCalls } from './socket-calls.ts';
 import { Tally } from './tally.ts';
 import { watchedPorts } from './watched-ports.ts';
 
-const planted = plantedCosts.find(({ name }) => name === process.env.PLANTED_COST);
-if (planted !== undefined) installEdits(planted.edits);
+const mutant = costMutants.find(({ name }) => name === process.env.COST_MUTANT);
+if (mutant !== undefined) installEdits(mutant.edits);
 
-const [time, copies] = [new HeldTime(), new CopyCounter()];
+const [time, copies] = [new FrozenTime(), new CopyCounter()];
 const [calls, memory, requests, messages, messageBytes] = [
   new Tally(),
   new Tally(),
@@ -27,20 +27,20 @@ const [calls, memory, requests, messages, messageBytes] = [
 ];
 watchMemory(memory);
 const sockets = await SocketCalls.watch(calls, copies);
-const rest = new Rest(() => sockets.traffic);
-watchFileCalls(calls, copies, rest);
+const idle = new IdleDetector(() => sockets.traffic);
+watchFileCalls(calls, copies, idle);
 await watchLibcCalls(calls);
 
-// Only now, so that the product finds what is watched and planted.
+// The product is imported last, so that it sees the interceptors and the mutant.
 const { MoldauNode } = await import('@moldau/server');
 const { startCluster } = await import('@moldau/testing');
 const { DeadlineScheduler } = await import('../../../packages/core/src/deadline-scheduler.ts');
 
 intercept(MoldauNode, 'start', (call, args) => {
-  args[1] = watchedPorts(args[1], { time, rest, calls, requests, messages, messageBytes });
+  args[1] = watchedPorts(args[1], { time, idle, calls, requests, messages, messageBytes });
   return call();
 });
-/** Each keeps any number of deadlines behind one timer. */
+/** Each scheduler keeps any number of deadlines behind one timer. */
 const schedulers = new Set<InstanceType<typeof DeadlineScheduler>>();
 intercept(DeadlineScheduler.prototype, 'at', (call, _, scheduler) => {
   schedulers.add(scheduler);
@@ -48,22 +48,22 @@ intercept(DeadlineScheduler.prototype, 'at', (call, _, scheduler) => {
 });
 
 const settings = {
-  'broker.session.timeout.ms': 3_600_000, // no busy machine fences one
+  'broker.session.timeout.ms': 3_600_000, // a busy machine must not get a broker fenced
   'native.calls.enable': true,
 };
 const cluster = await startCluster({ settings });
-time.hold();
-rest.isStrict = true;
+time.freeze();
+idle.isStrict = true;
 
-const orders = {
+const commands = {
   bootstrap: async () => cluster.bootstrap,
 
-  pass: (ms: number) => time.pass(ms, () => rest.reached()),
+  advance: (ms: number) => time.advance(ms, () => idle.reached()),
 
-  /** What was done since the last time, once a request of the `awaited` API has come and all that follows is over. */
+  /** Returns and resets the counts, once a request of the `awaited` API has arrived and the process is idle. */
   async take(awaited?: string) {
     while (awaited && requests.of(awaited) === 0) await setTimeout(1);
-    await rest.reached();
+    await idle.reached();
     requests.take();
     return {
       calls: calls.take(),
@@ -74,26 +74,26 @@ const orders = {
     };
   },
 
-  async standing() {
-    await rest.reached();
+  async resources() {
+    await idle.reached();
     const deadlines = [...schedulers].reduce((sum, { waiting }) => sum + waiting, 0);
     return { timers: time.waiting + deadlines, descriptors: openFiles().length };
   },
 };
 
-export type Orders = typeof orders;
+export type Commands = typeof commands;
 
-/** Of partitions. */
+/** The open files of partitions. */
 function openFiles(): string[] {
   return readdirSync('/proc/self/fd').flatMap((fd) => {
     try {
       return readlinkSync(`/proc/self/fd/${fd}`).match(/\/moldau-[^/]+\/\d+\/[^_][^/]*-\d+(?:\/.*)?$/) ?? [];
     } catch {
-      return []; // the one by which they were listed
+      return []; // the descriptor that listed the directory
     }
   });
 }
 
-process.on('message', async ([name, argument]: [keyof Orders, never]) => process.send!([await orders[name](argument)]));
+process.on('message', async ([name, argument]: [keyof Commands, never]) => process.send!([await commands[name](argument)]));
 process.once('disconnect', () => cluster.stop().finally(() => process.exit()));
 process.send!([]);

@@ -1,10 +1,10 @@
 import { intercept } from './intercept.ts';
 import type { Tally } from './tally.ts';
 
-/** More than the start of a request can take before its size is trusted. */
+/** More than a node allocates for a request before it trusts the request's size. */
 const LARGE_BYTES = 512 * 1024;
 
-/** Counts the large buffers that are made. */
+/** Counts allocations of large buffers. */
 export function watchMemory(memory: Tally): void {
   for (const name of ['alloc', 'allocUnsafe', 'allocUnsafeSlow'])
     intercept(Buffer, name, (call, [bytes]) => {

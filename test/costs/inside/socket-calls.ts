@@ -4,7 +4,7 @@ import type { CopyCounter } from './copy-counter.ts';
 import { intercept } from './intercept.ts';
 import type { Tally } from './tally.ts';
 
-/** What Node has below a `net.Socket`: each call of these methods is one call of the kernel. */
+/** The native handle below a `net.Socket`. Each call of its methods is one system call. */
 interface Handle {
   readonly fd: number;
   readonly bytesRead: number;
@@ -25,7 +25,7 @@ const OTHERS = [
   'close',
 ];
 
-/** Counts what the TCP sockets of this process ask of the kernel. */
+/** Counts the system calls of this process's TCP sockets. */
 export class SocketCalls {
   readonly #handles = new Set<Handle>();
   readonly #plain: Pick<Handle, 'getsockname' | 'getpeername'>;
@@ -46,8 +46,8 @@ export class SocketCalls {
         if (WRITES.includes(name)) copies.written('a socket', [data].flat());
         return call();
       });
-    intercept(prototype, 'useUserBuffer', (call, [room]) => {
-      copies.receivesInto(room.buffer);
+    intercept(prototype, 'useUserBuffer', (call, [target]) => {
+      copies.receivesInto(target.buffer);
       return call();
     });
     const handles = this.#handles;
@@ -58,16 +58,16 @@ export class SocketCalls {
         const counted = (memory?: ArrayBuffer) => {
           calls.add('socket read');
           if (memory !== undefined) copies.receivesInto(memory);
-          const room = onread.call(this, memory);
-          if (room !== undefined) copies.receivesInto(room.buffer);
-          return room;
+          const target = onread.call(this, memory);
+          if (target !== undefined) copies.receivesInto(target.buffer);
+          return target;
         };
         Reflect.set(inherited, 'onread', counted, this);
       },
     });
   }
 
-  /** The bytes that all sockets have moved so far; undefined while some are on their way from one of them to another. */
+  /** The bytes that all sockets have transferred, or undefined while some are in flight between two of them. */
   get traffic(): number | undefined {
     const ends = new Map<string, Handle>();
     for (const handle of this.#handles) {

@@ -1,4 +1,4 @@
-/** How often each thing happened. What never did is not there. */
+/** Counts by name. A count of zero is omitted. */
 export type Counts = Readonly<Record<string, number>>;
 
 export class Tally {
@@ -12,7 +12,7 @@ export class Tally {
     return this.#counts[name] ?? 0;
   }
 
-  /** Since the last time. */
+  /** Returns the counts and resets them. */
   take(): Counts {
     const counts = this.#counts;
     this.#counts = {};

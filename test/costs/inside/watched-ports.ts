@@ -1,23 +1,23 @@
 import type { Ports, StreamHandler } from '@moldau/core';
-import type { HeldTime } from './held-time.ts';
+import type { FrozenTime } from './frozen-time.ts';
 import { intercept } from './intercept.ts';
-import type { Rest } from './rest.ts';
+import type { IdleDetector } from './idle-detector.ts';
 import type { Tally } from './tally.ts';
 
 export interface Watchers {
-  readonly time: HeldTime;
-  readonly rest: Rest;
+  readonly time: FrozenTime;
+  readonly idle: IdleDetector;
   readonly calls: Tally;
-  /** Of clients, by API. */
+  /** Client requests, by API. */
   readonly requests: Tally;
-  /** Between nodes, by method. */
+  /** Messages between nodes, by method. */
   readonly messages: Tally;
   readonly messageBytes: Tally;
 }
 
-/** The ports of a node, doing what they did and telling of it. */
-export function watchedPorts(ports: Ports, { time, rest, calls, requests, messages, messageBytes }: Watchers): Ports {
-  // Who opens a stream sees both of its directions.
+/** Wraps a node's I/O ports so that their use is counted. */
+export function watchedPorts(ports: Ports, { time, idle, calls, requests, messages, messageBytes }: Watchers): Ports {
+  // The node that opens a stream sees both of its directions.
   intercept(ports.transport, 'open', (call, [, path]) => {
     const method = path.slice(path.lastIndexOf('.') + 1);
     const count = (parts: readonly { readonly length: number }[]) => {
@@ -40,8 +40,8 @@ export function watchedPorts(ports: Ports, { time, rest, calls, requests, messag
     return stream;
   });
   intercept(ports.state, 'write', (call, args) => {
-    calls.add('state transaction'); // LMDB makes its calls where JavaScript does not see them
-    if (args[1] !== undefined) args[1] = rest.inOrder(args[1]);
+    calls.add('state transaction'); // LMDB's system calls are invisible to JavaScript
+    if (args[1] !== undefined) args[1] = idle.inOrder(args[1]);
     return call();
   });
   intercept(ports.metrics, 'count', (call, [name, by, labels]) => {

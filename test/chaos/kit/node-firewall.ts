@@ -2,20 +2,20 @@ import { spawnSync } from 'node:child_process';
 import { Skipped } from '../../kit/skipped.ts';
 import type { RealCluster, RealNode } from './real-cluster.ts';
 
-/** Nobody else should have it. */
+/** A group id that no other process should have. */
 const GROUP = 64_917;
 
 const drop = (...match: string[]) => [...match, '-j', 'DROP'];
 const peerPort = (node: { readonly peer: string }) => node.peer.split(':')[1]!;
 
-/** A node that a firewall can cut off from others, while clients still reach everybody. */
-export class CutNode {
+/** Firewall rules that separate one node from the others, while clients still reach every node. */
+export class NodeFirewall {
   readonly #rules: readonly (readonly string[])[];
 
-  /** Throws a Skipped where there is no firewall for us. */
+  /** Throws `Skipped` if iptables is unavailable. */
   private constructor(node: RealNode, others: readonly RealNode[]) {
     const { error, status } = spawnSync('iptables', ['-w', '-L', 'INPUT', '-n']);
-    if (error !== undefined || status !== 0) throw new Skipped('needs iptables, and root who may use it');
+    if (error !== undefined || status !== 0) throw new Skipped('needs root and iptables');
     this.#rules = [
       drop('INPUT', '-i', 'lo', '-p', 'tcp', '--dport', peerPort(node)),
       ...others.map((other) =>
@@ -24,22 +24,22 @@ export class CutNode {
     ];
   }
 
-  /** Neither reaches others nor is reached. Starts the node again, as a process that the firewall knows. */
-  static async fromAll(cluster: RealCluster, id: number): Promise<CutNode> {
+  /** Blocks both directions. Restarts the node under a group id that the firewall can match. */
+  static async bothWays(cluster: RealCluster, id: number): Promise<NodeFirewall> {
     const others = cluster.nodes.filter((node) => node.id !== id);
-    const node = new CutNode(cluster.node(id), others);
+    const node = new NodeFirewall(cluster.node(id), others);
     await cluster.stop(id);
     await cluster.start(id, { gid: GROUP });
     return node;
   }
 
-  /** Reaches all others, and none of them reaches it. */
-  static async atItsPort(cluster: RealCluster, id: number): Promise<CutNode> {
-    return new CutNode(cluster.node(id), []);
+  /** Blocks only connections to the node's peer port. */
+  static async inboundOnly(cluster: RealCluster, id: number): Promise<NodeFirewall> {
+    return new NodeFirewall(cluster.node(id), []);
   }
 
   cut(): void {
-    process.once('exit', this.heal); // whatever ends us, the machine must not stay like that
+    process.once('exit', this.heal); // the rules must not outlive this process
     for (const rule of this.#rules) {
       const { status, stderr } = spawnSync('iptables', ['-w', '-I', ...rule]);
       if (status === 0) continue;

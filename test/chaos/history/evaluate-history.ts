@@ -1,4 +1,4 @@
-import type { Verdict } from '../rounds/verdict.ts';
+import type { Evaluation } from '../rounds/evaluate-round.ts';
 import type { Anomaly } from './anomaly.ts';
 import { type Coverage, shortfalls } from './coverage.ts';
 
@@ -13,7 +13,7 @@ export interface HistoryEvidence {
 }
 
 /** A round without anomalies is `unknown` when too little happened in it. */
-export function judgeHistory({ anomalies, problems, coverage, effects }: HistoryEvidence): Verdict {
+export function evaluateHistory({ anomalies, problems, coverage, effects }: HistoryEvidence): Evaluation {
   const counts = Array.from(
     Map.groupBy(anomalies, ([kind]) => kind),
     ([kind, { length }]) => `${kind} ${length}`,

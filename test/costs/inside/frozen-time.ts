@@ -2,22 +2,22 @@ import type { Clock, Instant, Timer, Timers, Timestamp } from '@moldau/core';
 
 interface Pending {
   readonly deadline: Instant;
-  readonly ring: () => void;
-  /** Of the system: none for what lies ahead of the time that is held. */
+  readonly fire: () => void;
+  /** The real timer. A deadline after the frozen time has none. */
   readonly timer: Timer | undefined;
 }
 
-/** The time of this process. It runs as usual until it is held, and from then on only when it is told to. */
-export class HeldTime {
+/** The clock and timers of this process. They run normally until `freeze`, and then only through `advance`. */
+export class FrozenTime {
   readonly clock: Clock = {
     now: () => performance.now() as Instant,
     wall: () => Math.floor(performance.timeOrigin + performance.now()) as Timestamp,
   };
   readonly #pending = new Set<Pending>();
-  /** Where it is held. */
+  /** The frozen time, or infinity before `freeze`. */
   #now = Number.POSITIVE_INFINITY;
 
-  /** Timers that are set. */
+  /** The number of pending timers. */
   get waiting(): number {
     return this.#pending.size;
   }
@@ -29,32 +29,32 @@ export class HeldTime {
           this.#pending.delete(pending);
           pending.timer?.cancel();
         };
-        const ring = () => {
+        const fire = () => {
           cancel();
           callback();
         };
-        const pending = { deadline, ring, timer: deadline > this.#now ? undefined : timers.at(deadline, ring) };
+        const pending = { deadline, fire, timer: deadline > this.#now ? undefined : timers.at(deadline, fire) };
         this.#pending.add(pending);
         return { cancel };
       },
     };
   }
 
-  hold(): void {
-    this.#now = Math.ceil(performance.now() / 1000) * 1000; // so periods that are rounded to ticks stay whole
+  freeze(): void {
+    this.#now = Math.ceil(performance.now() / 1000) * 1000; // whole seconds keep tick-rounded periods exact
     performance.now = () => this.#now;
     for (const { deadline, timer } of this.#pending) if (deadline > this.#now) timer?.cancel();
   }
 
-  /** Rings one timer after the other, each when all is done that the last one began. */
-  async pass(ms: number, rest: () => Promise<void>): Promise<void> {
+  /** Fires the timers in order, each after all work of the previous one has finished. */
+  async advance(ms: number, untilIdle: () => Promise<void>): Promise<void> {
     const end = this.#now + ms;
     for (;;) {
-      await rest();
+      await untilIdle();
       const [next] = [...this.#pending].sort((one, other) => one.deadline - other.deadline);
       if (next === undefined || next.deadline > end) break;
-      this.#now = Math.max(this.#now, Math.ceil(next.deadline)); // whole, so that no rounding decides which is first
-      next.ring();
+      this.#now = Math.max(this.#now, Math.ceil(next.deadline)); // whole ms, so rounding cannot reorder timers
+      next.fire();
     }
     this.#now = end;
   }

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { Skipped } from '../kit/skipped.ts';
 import { Machines } from './kit/machines.ts';
 import { RealCluster } from './kit/real-cluster.ts';
-import { type Scenario, type Stage, Unknown } from './scenario.ts';
+import { type Scenario, type ScenarioContext, Unknown } from './scenario.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'];
 const EXIT_INTERRUPTED = 130;
 
-export interface PlayOptions {
+export interface RunOptions {
   readonly port: number;
   readonly rounds: number;
   readonly seconds: number;
@@ -17,12 +17,12 @@ export interface PlayOptions {
 
 export interface Outcome {
   readonly result: 'passed' | 'failed' | 'skipped' | 'unknown';
-  /** Figures, or why it failed was skipped, or proved nothing. */
-  readonly told: string;
+  /** The scenario's statistics, or why it failed, was skipped or proved nothing. */
+  readonly summary: string;
 }
 
-/** Plays one scenario and takes its clusters away. The files of a failed one stay, for whoever looks into it. */
-export async function play(scenario: Scenario, { port, ...options }: PlayOptions): Promise<Outcome> {
+/** Runs one scenario and stops its clusters. The files of a failed scenario are kept for inspection. */
+export async function runScenario(scenario: Scenario, { port, ...options }: RunOptions): Promise<Outcome> {
   const clusters: (RealCluster | Machines)[] = [];
   let isInterrupted = false;
   const added = <Made extends RealCluster | Machines>(make: () => Made): Made => {
@@ -31,7 +31,7 @@ export async function play(scenario: Scenario, { port, ...options }: PlayOptions
     clusters.push(cluster);
     return cluster;
   };
-  const stage: Stage = {
+  const context: ScenarioContext = {
     ...options,
     cluster(options = {}) {
       return added(() => new RealCluster({ ...options, port }));
@@ -39,7 +39,7 @@ export async function play(scenario: Scenario, { port, ...options }: PlayOptions
     machines(settings, layout) {
       return added(() => new Machines(settings, layout));
     },
-    tell: (line) => void process.stdout.write(`  ${line}\n`),
+    log: (line) => void process.stdout.write(`  ${line}\n`),
   };
   const interrupted = async () => {
     isInterrupted = true;
@@ -49,14 +49,14 @@ export async function play(scenario: Scenario, { port, ...options }: PlayOptions
   for (const signal of SIGNALS) process.on(signal, interrupted);
   let outcome: Outcome;
   try {
-    outcome = { result: 'passed', told: await scenario.run(stage) };
+    outcome = { result: 'passed', summary: await scenario.run(context) };
   } catch (error) {
     const { message } = error as Error;
-    if (error instanceof Skipped) outcome = { result: 'skipped', told: message };
-    else if (error instanceof Unknown) outcome = { result: 'unknown', told: message };
+    if (error instanceof Skipped) outcome = { result: 'skipped', summary: message };
+    else if (error instanceof Unknown) outcome = { result: 'unknown', summary: message };
     else {
       const kept = clusters.map(({ directory }) => directory).filter((directory) => existsSync(directory));
-      outcome = { result: 'failed', told: [message, ...kept].join('; see ') };
+      outcome = { result: 'failed', summary: [message, ...kept].join('; see ') };
     }
   }
   if (isInterrupted) return new Promise(() => {}); // `interrupted` ends the process

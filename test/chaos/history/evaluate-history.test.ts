@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest';
 import { type Coverage, measureCoverage } from './coverage.ts';
 import { IndexedHistory } from './indexed-history.ts';
-import { type HistoryEvidence, judgeHistory } from './verdict.ts';
+import { type HistoryEvidence, evaluateHistory } from './evaluate-history.ts';
 
 const nothing = measureCoverage(new IndexedHistory([]), 'sdk-', new Set());
 const plenty = Object.fromEntries(Object.keys(nothing).map((activity) => [activity, 1000])) as Coverage;
 const clean: HistoryEvidence = { anomalies: [], problems: [], coverage: new Map([['sdk', plenty]]), effects: 3 };
 
 test('a busy round without anomalies passes', () => {
-  expect(judgeHistory(clean)).toEqual({ outcome: 'passed', why: '' });
+  expect(evaluateHistory(clean)).toEqual({ outcome: 'passed', why: '' });
 });
 
 test('an anomaly or a cluster that does not recover fails the round, however little happened', () => {
   const idle = { ...clean, coverage: new Map([['sdk', nothing]]) };
-  expect(judgeHistory({ ...idle, anomalies: [['duplicate', 'a']] })).toEqual({ outcome: 'failed', why: 'duplicate 1' });
-  expect(judgeHistory({ ...idle, problems: ['node 2 exited'] })).toEqual({ outcome: 'failed', why: 'node 2 exited' });
+  expect(evaluateHistory({ ...idle, anomalies: [['duplicate', 'a']] })).toEqual({ outcome: 'failed', why: 'duplicate 1' });
+  expect(evaluateHistory({ ...idle, problems: ['node 2 exited'] })).toEqual({ outcome: 'failed', why: 'node 2 exited' });
 });
 
 test.each(Object.keys(nothing))('a round is unknown when one kind of client has no %s', (activity) => {
   const coverage = new Map([...clean.coverage, ['java', { ...plenty, [activity]: 0 }]]);
   const why = expect.stringContaining(`java: 0 ${activity}`);
-  expect(judgeHistory({ ...clean, coverage })).toEqual({ outcome: 'unknown', why });
+  expect(evaluateHistory({ ...clean, coverage })).toEqual({ outcome: 'unknown', why });
 });
 
 test('a round is unknown when no fault took effect', () => {
-  expect(judgeHistory({ ...clean, effects: 0 })).toEqual({ outcome: 'unknown', why: 'no fault took effect' });
+  expect(evaluateHistory({ ...clean, effects: 0 })).toEqual({ outcome: 'unknown', why: 'no fault took effect' });
 });
 
 test('coverage counts only the chosen clients, and only transactions that reached the log', () => {

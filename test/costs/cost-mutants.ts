@@ -1,10 +1,10 @@
 import type { Edit } from '../../packages/simulator/src/mutants/mutant.ts';
 
-/** A waste that changes no answer, so that only a test of cost can find it. */
-export interface PlantedCost {
+/** An inefficiency that changes no response, so that only a cost test can detect it. */
+export interface CostMutant {
   readonly name: string;
   readonly edits: readonly Edit[];
-  /** The name of a test that has to turn red. */
+  /** Matches the name of a test that must fail. */
   readonly test: RegExp;
 }
 
@@ -17,7 +17,7 @@ function before(file: string, from: string, statement: string): Edit[] {
 const REGIONS = 'if (fetch.takesRegions && log.reader.readParts)';
 const FOLLOWER = 'const response = records as unknown as LeaderResponse;';
 
-export const plantedCosts: readonly PlantedCost[] = [
+export const costMutants: readonly CostMutant[] = [
   {
     name: 'produce copies the batches of a request',
     edits: [
@@ -35,7 +35,7 @@ export const plantedCosts: readonly PlantedCost[] = [
     test: /of produce .* in system calls/,
   },
   {
-    name: 'fetch copies from the cache what the file could lend',
+    name: 'fetch copies from the cache instead of using sendfile',
     edits: [{ file: 'replication/src/leader/read-partition.ts', from: REGIONS, to: 'if (false)' }],
     test: /of fetch .* in copies/,
   },
@@ -45,7 +45,7 @@ export const plantedCosts: readonly PlantedCost[] = [
     test: /of fetch .* in system calls/,
   },
   {
-    name: 'a follower copies what it gets, byte by byte',
+    name: 'a follower copies the fetched records, byte by byte',
     edits: before(
       'replication/src/follower/replica-fetcher.ts',
       FOLLOWER,

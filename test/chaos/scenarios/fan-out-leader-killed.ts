@@ -8,12 +8,12 @@ import type { Scenario } from '../scenario.ts';
 
 const READERS = 8;
 const PARTITIONS = 2;
-/** So many fetches have waited for a round before the kill, and as many at the next leader. */
-const GATHERED = 50;
+/** How many fetches each leader must have coalesced, before and after the kill. */
+const COALESCED = 50;
 const DELIVERY_MS = 180_000;
 
-/** Consumers that are answered in rounds lose their leader. */
-export const crowdLeaderKilled: Scenario = {
+/** A leader is killed while it coalesces the fetches of many consumers. */
+export const fanOutLeaderKilled: Scenario = {
   name: 'crowd-leader-killed',
   quick: true,
   async run({ cluster: make }) {
@@ -24,22 +24,22 @@ export const crowdLeaderKilled: Scenario = {
     const ledger = new Ledger('web', PARTITIONS);
     const ending = new AbortController();
     using _ending = { [Symbol.dispose]: () => ending.abort() };
-    const crowd = Array.from({ length: READERS }, (_, i) => follow(client, i % 2 === 0, ending.signal));
+    const consumers = Array.from({ length: READERS }, (_, i) => follow(client, i % 2 === 0, ending.signal));
     const sending = new AbortController();
     const sent = trickle(client, ledger, AbortSignal.any([sending.signal, ending.signal]));
-    const failure = Promise.all([sent, ...crowd.map(({ done }) => done)]);
+    const failure = Promise.all([sent, ...consumers.map(({ done }) => done)]);
     const meanwhile = (step: Promise<unknown>) => Promise.race([step, failure]);
 
-    const gather = async (nodes: RealNode[]) => (await Promise.all(nodes.map(gathered))).some((n) => n >= GATHERED);
-    await meanwhile(until('the leader answers in rounds', () => gather([cluster.node(1)])));
+    const isCoalescing = async (nodes: RealNode[]) => (await Promise.all(nodes.map(coalescedFetches))).some((n) => n >= COALESCED);
+    await meanwhile(until('the leader coalesces fetches', () => isCoalescing([cluster.node(1)])));
     await cluster.kill(1);
-    await meanwhile(until('the next leader answers in rounds', () => gather([cluster.node(2), cluster.node(3)])));
+    await meanwhile(until('the next leader coalesces fetches', () => isCoalescing([cluster.node(2), cluster.node(3)])));
     sending.abort();
     await within('the load is delivered', sent, DELIVERY_MS);
-    const hasAll = () => crowd.every(({ records }) => records.length >= ledger.acknowledged);
+    const hasAll = () => consumers.every(({ records }) => records.length >= ledger.acknowledged);
     await meanwhile(until('each consumer has all records', hasAll));
-    for (const { records } of crowd) {
-      const { lost, wrong } = ledger.judge(records);
+    for (const { records } of consumers) {
+      const { lost, wrong } = ledger.check(records);
       if (lost.length + wrong.length > 0) throw new Error(`a consumer lacks ${lost.length} records; ${wrong[0] ?? ''}`);
     }
     return `${READERS} consumers got ${ledger.acknowledged} records each, once and in order`;
@@ -56,7 +56,7 @@ function follow(client: Cluster, onlyCommitted: boolean, signal: AbortSignal) {
   return { records, done: read() };
 }
 
-/** A record in each millisecond: answers stay small, and follow each other closely. */
+/** Sends one record per millisecond, so that fetch responses are small and frequent. */
 async function trickle(client: Cluster, ledger: Ledger, signal: AbortSignal): Promise<void> {
   const producer = client.producer({ acks: 'all', lingerMs: 0 });
   while (!signal.aborted) {
@@ -67,6 +67,6 @@ async function trickle(client: Cluster, ledger: Ledger, signal: AbortSignal): Pr
   if (producer.metrics.failed > 0) throw new Error(`${producer.metrics.failed} records failed`);
 }
 
-function gathered(node: RealNode): Promise<number> {
+function coalescedFetches(node: RealNode): Promise<number> {
   return metricOf(node, 'moldau_fetches_gathered');
 }

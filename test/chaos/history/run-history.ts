@@ -2,14 +2,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Machines } from '../kit/machines.ts';
 import type { PlannedFault } from '../rounds/fault-plan.ts';
-import { describeEffects, inflict } from '../rounds/faults.ts';
+import { describeEffects, injectFaults } from '../rounds/faults.ts';
 import { GapWatch } from '../rounds/gap-watch.ts';
-import type { Verdict } from '../rounds/verdict.ts';
+import type { Evaluation } from '../rounds/evaluate-round.ts';
 import { checkHistory } from './check-history.ts';
 import { measureCoverage } from './coverage.ts';
 import { HistoryLog, partitionName } from './history-log.ts';
 import { IndexedHistory } from './indexed-history.ts';
-import { judgeHistory } from './verdict.ts';
+import { evaluateHistory } from './evaluate-history.ts';
 import { Workload } from './workload.ts';
 
 export interface HistoryOptions {
@@ -20,18 +20,18 @@ export interface HistoryOptions {
   readonly report: (line: string) => void;
 }
 
-/** Of each kind of anomaly; `anomalies.txt` has all. */
+/** Examples printed per kind of anomaly. `anomalies.txt` has all of them. */
 const EXAMPLES = 3;
 
 /** Runs the workload under the planned faults and checks its history, which it leaves in the cluster's directory. */
-export async function playHistory(machines: Machines, options: HistoryOptions): Promise<Verdict> {
+export async function runHistory(machines: Machines, options: HistoryOptions): Promise<Evaluation> {
   const { plan, lengthMs, javaOptions, report } = options;
   await machines.up();
   using log = new HistoryLog(join(machines.directory, 'history.jsonl'));
   using workload = new Workload(machines, await machines.client(), log, javaOptions);
   await workload.start();
   using gaps = new GapWatch(machines, () => workload.producers, report);
-  const effects = await inflict(machines, plan, lengthMs, {
+  const effects = await injectFaults(machines, plan, lengthMs, {
     began(fault) {
       log.note(`${fault.kind} begins at node ${fault.machine}`);
       gaps.began(fault);
@@ -42,7 +42,7 @@ export async function playHistory(machines: Machines, options: HistoryOptions): 
       gaps.ended(fault);
     },
   });
-  const problems = [...(await workload.finish()), ...machines.all.flatMap(({ collapses }) => collapses)];
+  const problems = [...(await workload.finish()), ...machines.all.flatMap(({ crashes }) => crashes)];
 
   const history = new IndexedHistory(log.events);
   const anomalies = checkHistory(history);
@@ -62,5 +62,5 @@ export async function playHistory(machines: Machines, options: HistoryOptions): 
     join(machines.directory, 'anomalies.txt'),
     anomalies.map((anomaly) => `${anomaly.join(': ')}\n`).join(''),
   );
-  return judgeHistory({ anomalies, problems, coverage, effects: effects.size });
+  return evaluateHistory({ anomalies, problems, coverage, effects: effects.size });
 }
