@@ -41,7 +41,8 @@ try {
       while (left-- > 0) {
         using client = new RawClient(port);
         const response = await client.logIn(exchange());
-        if (response === 'closed' || response.errorCode !== 0) throw new Error(`authentication failed: ${JSON.stringify(response)}`);
+        if (response === 'closed' || response.errorCode !== 0)
+          throw new Error(`authentication failed: ${JSON.stringify(response)}`);
       }
     };
     const [began, before] = [performance.now(), cpuMs()];

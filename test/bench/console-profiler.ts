@@ -93,7 +93,8 @@ function iterationsIn({ profile, at, ran, iteration }: Recording): Iteration[] {
   const iterations: Iteration[] = [];
   let [next, nextAt] = [0, profile.startTime + timeDeltas[0]!];
   for (let mark = 0; mark + 1 < at.length; mark++) {
-    if (iteration[mark] !== iteration[mark - 1]) iterations.push({ at: at[mark]!, ran: 0, own: 0, elapsed: 0, by: new Map() });
+    if (iteration[mark] !== iteration[mark - 1])
+      iterations.push({ at: at[mark]!, ran: 0, own: 0, elapsed: 0, by: new Map() });
     const current = iterations.at(-1)!;
     const ms = (ran[mark + 1]! - ran[mark]!) / 1000;
     const taken: number[] = [];

@@ -54,9 +54,13 @@ export async function measureHalfOpenConnections(connections: number, seconds: n
   await measure(); // warms up
   const before = await measure();
 
-  const flood = fork(join(import.meta.dirname, 'load/half-open-connections.ts'), [node.bootstrap.split(':')[1]!, String(connections)], {
-    execArgv: [],
-  });
+  const flood = fork(
+    join(import.meta.dirname, 'load/half-open-connections.ts'),
+    [node.bootstrap.split(':')[1]!, String(connections)],
+    {
+      execArgv: [],
+    },
+  );
   undo.defer(() => void flood.kill());
   const held: number[] = [];
   flood.on('message', (count: number) => held.push(count));

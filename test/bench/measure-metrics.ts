@@ -57,12 +57,12 @@ async function commitAll({ nodes }: ScratchCluster, topics: readonly string[]): 
         coordinatorKeys: [groupId],
       });
       const request = { groupId, memberId: '', topics: [{ name: topics[index]!, partitions }] };
-      const answer = await conversations[coordinators[0]!.nodeId - 1]?.request(
+      const response = await conversations[coordinators[0]!.nodeId - 1]?.request(
         'offsetCommit',
         request,
         NEWEST_WITH_NAMES,
       );
-      return answer?.topics[0]?.partitions.every(({ errorCode }) => errorCode === Errors.NONE);
+      return response?.topics[0]?.partitions.every(({ errorCode }) => errorCode === Errors.NONE);
     });
   for (const conversation of conversations) conversation.close();
 }

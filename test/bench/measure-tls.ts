@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeAuthority } from '../kit/certificates.ts';
 import { Load } from './load/load.ts';
-import { type Throughput, measureThroughput } from './measure.ts';
+import { measureThroughput, type Throughput } from './measure.ts';
 import { table } from './report.ts';
 import { spread } from './statistics.ts';
 import { startKafka } from './systems/start-kafka.ts';
@@ -47,7 +47,10 @@ export async function measureTls(seconds: number): Promise<string> {
   }
 }
 
-async function runAlternately(systems: ReadonlyMap<string, System>, seconds: number): Promise<Map<string, Throughput[]>> {
+async function runAlternately(
+  systems: ReadonlyMap<string, System>,
+  seconds: number,
+): Promise<Map<string, Throughput[]>> {
   const load = await Load.kafka();
   const results = new Map([...systems.keys()].map((name): [string, Throughput[]] => [name, []]));
   for (let round = 0; round < WARM_UPS + RUNS; round++)

@@ -81,7 +81,9 @@ async function commitNothing(coordinator: KafkaConversation, producer: NamedProd
 }
 
 /** Retries while the previous transaction is still completing. */
-async function accepted<Response extends { readonly errorCode: number }>(send: () => Promise<Response>): Promise<Response> {
+async function accepted<Response extends { readonly errorCode: number }>(
+  send: () => Promise<Response>,
+): Promise<Response> {
   for (;;) {
     const response = await send();
     if (response.errorCode === Errors.NONE) return response;

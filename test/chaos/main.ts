@@ -36,7 +36,9 @@ for (const scenario of chosen) {
   });
   outcomes.push(outcome);
   const took = Math.round((performance.now() - start) / 1000);
-  process.stdout.write(`${outcome.result}  ${scenario.name.padEnd(20)}  ${`${took} s`.padStart(5)}  ${outcome.summary}\n`);
+  process.stdout.write(
+    `${outcome.result}  ${scenario.name.padEnd(20)}  ${`${took} s`.padStart(5)}  ${outcome.summary}\n`,
+  );
 }
 const count = (wanted: Outcome['result']) => outcomes.filter(({ result }) => result === wanted).length;
 process.stdout.write(

@@ -2,7 +2,7 @@
 import { type Cluster, connect } from '@moldau/client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Peer } from '../differential/peer.ts';
-import { CountedCluster, type Spent, type Resources } from './counted-cluster.ts';
+import { CountedCluster, type Resources, type Spent } from './counted-cluster.ts';
 import { CountedTopic } from './counted-topic.ts';
 import type { Counts } from './inside/tally.ts';
 import { type Limits, offLimits } from './limits.ts';
@@ -143,7 +143,10 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
         24,
         'two followers; twice a second an empty record, its commit and an expired wait; and the responses',
       ],
-      'Replication/Fetch': [24, 'six pairs of leader and follower, twice a second an empty response and its acknowledgement'],
+      'Replication/Fetch': [
+        24,
+        'six pairs of leader and follower, twice a second an empty response and its acknowledgement',
+      ],
     });
 
     await sdk.admin.createTopic({ name: 'many', partitions: IDLE });

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { JsonTestResults } from 'vitest/node';
-import { ABOVE } from './limits.ts';
 import { costMutants } from './cost-mutants.ts';
+import { ABOVE } from './limits.ts';
 
 interface Failure {
   readonly test: string;

@@ -32,7 +32,8 @@ export class NumberedRecords {
   expectNext(partition: number, value: Buffer | null): void {
     const number = this.#next[partition]!;
     this.#next[partition] = number + this.#partitions;
-    if (!value?.equals(this.#numbered(number))) throw new Error('a record came back changed, duplicated or out of order');
+    if (!value?.equals(this.#numbered(number)))
+      throw new Error('a record came back changed, duplicated or out of order');
   }
 
   #numbered(number: number): Buffer {

@@ -45,9 +45,7 @@ function bar(row: Row, y: number, beginsWorkload: boolean): string {
   const times = advantage(row, moldau.median, kafka.median);
   const [from, to] = [xOf(Math.min(1, times)), xOf(Math.max(1, times))];
   return [
-    beginsWorkload
-      ? line('grid', 12, y - LINE / 2, WIDTH - 12, y - LINE / 2) + text(12, y + 4, row.what)
-      : '',
+    beginsWorkload ? line('grid', 12, y - LINE / 2, WIDTH - 12, y - LINE / 2) + text(12, y + 4, row.what) : '',
     text(PLOT.left - 10, y + 4, row.metric, 'end'),
     `<rect class="${times >= 1 ? 'better' : 'worse'}" x="${from}" y="${y - 7}" width="${(to - from).toFixed(1)}" height="14"/>`,
     line('mark', xOf(advantage(row, moldau.min, kafka.max)), y, xOf(advantage(row, moldau.max, kafka.min)), y),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { compareWithBest, comparePeers, type Measurements, MOLDAU } from './compare-peers.ts';
+import { comparePeers, compareWithBest, type Measurements, MOLDAU } from './compare-peers.ts';
 import type { Metric } from './row.ts';
 
 const speed: Metric = { metric: 'speed', unit: 'MB/s', better: 'more', least: { ratio: 1 } };

@@ -59,7 +59,10 @@ function beatsByFar(one: Measurements, other: Measurements, metrics: readonly Me
 }
 
 /** Compares Moldau with the rival that has the best median in this metric. */
-export function compareWithBest(of: Metric, outcome: Outcome): Pick<Row, 'rival' | 'kafka' | 'moldau' | 'ratio' | 'rivals'> {
+export function compareWithBest(
+  of: Metric,
+  outcome: Outcome,
+): Pick<Row, 'rival' | 'kafka' | 'moldau' | 'ratio' | 'rivals'> {
   const values = (runs: readonly Measurements[]) => runs.map((measured) => measured[of.metric]!);
   const rivals = [...outcome.rivals].map(([name, runs]) => ({ name, ...spread(values(runs)) }));
   const { name, ...kafka } = rivals.reduce((best, next) => (advantage(of, next.median, best.median) > 1 ? next : best));

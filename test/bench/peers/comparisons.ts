@@ -2,9 +2,9 @@
 import { Load } from '../load/load.ts';
 import { Admin } from '../systems/admin.ts';
 import type { System } from '../systems/system.ts';
+import type { Cluster, ClusterPool } from './cluster-pool.ts';
 import { comparePeers, type Measurements, MOLDAU, type Outcome } from './compare-peers.ts';
 import type { Metric } from './row.ts';
-import type { Cluster, ClusterPool } from './cluster-pool.ts';
 
 /** The length and number of runs. */
 export interface Plan {
@@ -75,12 +75,19 @@ export function betweenClients(measure: Measure): Comparison {
 }
 
 /** Compares with Apache Kafka. Each run gets three new nodes, and no other cluster runs meanwhile. */
-export function onNewClusters(runs: 'runs' | 'longRuns', measure: (system: System) => Promise<Measurements>): Comparison {
+export function onNewClusters(
+  runs: 'runs' | 'longRuns',
+  measure: (system: System) => Promise<Measurements>,
+): Comparison {
   return (pool, plan, metrics) =>
     comparePeers(plan.kafkas, metrics, { warmUps: 0, runs: plan[runs] }, (name) => pool.alone(name, 3, measure));
 }
 
-async function readyClusters(pool: ClusterPool, names: readonly string[], nodes: number): Promise<Map<string, Cluster>> {
+async function readyClusters(
+  pool: ClusterPool,
+  names: readonly string[],
+  nodes: number,
+): Promise<Map<string, Cluster>> {
   const clusters = new Map<string, Cluster>();
   for (const name of names) {
     const cluster = await pool.shared(name, nodes);

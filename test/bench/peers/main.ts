@@ -6,12 +6,12 @@ import { java } from '../../conformance/clients/java.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { calibrate, machine, watchSteal } from '../calibration.ts';
 import { calibrationLine } from '../report.ts';
+import { ClusterPool, KAFKAS } from './cluster-pool.ts';
 import { compareWithBest } from './compare-peers.ts';
 import type { Plan } from './comparisons.ts';
 import { writePage } from './page.ts';
 import { addResults, inOrder, readRows } from './results.ts';
-import { type Row, boundStatus } from './row.ts';
-import { KAFKAS, ClusterPool } from './cluster-pool.ts';
+import { boundStatus, type Row } from './row.ts';
 import { terminalReport } from './tables.ts';
 import { type PeerWorkload, workloads } from './workloads.ts';
 
@@ -19,7 +19,11 @@ const options = commandLine(
   'bench:peers',
   {
     quick: { type: 'boolean', default: false, describe: 'minutes instead of hours' },
-    only: { type: 'array', string: true, describe: 'these workloads, such as W1 C3; growth and W14 run only when named' },
+    only: {
+      type: 'array',
+      string: true,
+      describe: 'these workloads, such as W1 C3; growth and W14 run only when named',
+    },
     json: { type: 'string', describe: 'a file for the results; those of other workloads are kept' },
     seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
     runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of C2 and growth)' },
@@ -55,7 +59,9 @@ function earlierRows(): Row[] {
     if (json !== undefined) accessSync(dirname(json), constants.W_OK);
     return json === undefined ? [] : readRows(json);
   } catch (error) {
-    return exitWithUsageError(`--json ${json} cannot store the results (${(error as Error).message}); name another file`);
+    return exitWithUsageError(
+      `--json ${json} cannot store the results (${(error as Error).message}); name another file`,
+    );
   }
 }
 
@@ -71,7 +77,8 @@ function chosen(): PeerWorkload[] {
 
 function plan(): Plan {
   const { partitions, minutes, kafka } = options;
-  for (const [name, value] of Object.entries({ seconds, minutes })) if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
+  for (const [name, value] of Object.entries({ seconds, minutes }))
+    if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
   for (const [name, value] of Object.entries({ runs, partitions }))
     if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name} must be a positive integer`);
   if (!(warm >= 0)) exitWithUsageError('--warm must not be negative');

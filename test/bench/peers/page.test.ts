@@ -6,7 +6,7 @@ import type { Calibration } from '../calibration.ts';
 import { spread } from '../statistics.ts';
 import { writePage } from './page.ts';
 import { addResults, readRows } from './results.ts';
-import { type Row, boundStatus } from './row.ts';
+import { boundStatus, type Row } from './row.ts';
 import { workloads } from './workloads.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-bench-test-'));
@@ -72,9 +72,9 @@ describe('the page', () => {
     expect(text).toContain('| Kafka | 1,020 (1 run) | 3,000 (1 run) | 1,000 | 2,000 |');
     expect(text).toContain('1. Moldau verifies');
     expect(text).toContain('with `--seconds` 3 and `--warm` 20: an abacus.');
-    expect(readFileSync(join(directory, 'benchmarks.svg'), 'utf8').match(/<rect class="(?:better|worse)"/g)).toHaveLength(
-      2,
-    );
+    expect(
+      readFileSync(join(directory, 'benchmarks.svg'), 'utf8').match(/<rect class="(?:better|worse)"/g),
+    ).toHaveLength(2);
   });
 
   test('marks rows that are not current or lost CPU time, and gives varying conditions as ranges', () => {

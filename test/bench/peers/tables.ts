@@ -1,6 +1,6 @@
 import { table } from '../report.ts';
 import { fitLine, type Spread, spread } from '../statistics.ts';
-import { type Bound, type Row, boundStatus } from './row.ts';
+import { type Bound, boundStatus, type Row } from './row.ts';
 
 const NUMBER = /\d+(?:\.\d+)?/g;
 const STEAL_PERCENT_MAX = 3;
@@ -34,7 +34,12 @@ export function resultsTable(rows: readonly Row[], notes: readonly string[]): st
     const isFirst = rows[index - 1]?.id !== row.id;
     return [
       isFirst ? row.what : '',
-      isFirst ? notesOf(row).map(reference).join(', ') : '',
+      isFirst
+        ? notes
+            .filter((note) => notesOf(row).includes(note))
+            .map(reference)
+            .join(', ')
+        : '',
       `${row.metric}, ${row.unit}`,
       row.rival,
       withRange(row.moldau),

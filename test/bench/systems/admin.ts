@@ -73,7 +73,11 @@ export class Admin {
       await until(
         `node ${id} reports all brokers and full ISRs`,
         async () => {
-          const { brokers, topics } = await this.request('metadata', { topics: null, allowAutoTopicCreation: false }, id);
+          const { brokers, topics } = await this.request(
+            'metadata',
+            { topics: null, allowAutoTopicCreation: false },
+            id,
+          );
           const partitions = topics.flatMap((topic) => topic.partitions);
           const inSync = partitions.every(({ isrNodes, replicaNodes }) => isrNodes.length === replicaNodes.length);
           return brokers.length === this.#ports.length && inSync;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Coverage, measureCoverage } from './coverage.ts';
+import { evaluateHistory, type HistoryEvidence } from './evaluate-history.ts';
 import { IndexedHistory } from './indexed-history.ts';
-import { type HistoryEvidence, evaluateHistory } from './evaluate-history.ts';
 
 const nothing = measureCoverage(new IndexedHistory([]), 'sdk-', new Set());
 const plenty = Object.fromEntries(Object.keys(nothing).map((activity) => [activity, 1000])) as Coverage;
@@ -13,8 +13,14 @@ test('a busy round without anomalies passes', () => {
 
 test('an anomaly or a cluster that does not recover fails the round, however little happened', () => {
   const idle = { ...clean, coverage: new Map([['sdk', nothing]]) };
-  expect(evaluateHistory({ ...idle, anomalies: [['duplicate', 'a']] })).toEqual({ outcome: 'failed', why: 'duplicate 1' });
-  expect(evaluateHistory({ ...idle, problems: ['node 2 exited'] })).toEqual({ outcome: 'failed', why: 'node 2 exited' });
+  expect(evaluateHistory({ ...idle, anomalies: [['duplicate', 'a']] })).toEqual({
+    outcome: 'failed',
+    why: 'duplicate 1',
+  });
+  expect(evaluateHistory({ ...idle, problems: ['node 2 exited'] })).toEqual({
+    outcome: 'failed',
+    why: 'node 2 exited',
+  });
 });
 
 test.each(Object.keys(nothing))('a round is unknown when one kind of client has no %s', (activity) => {

@@ -1,15 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Machines } from '../kit/machines.ts';
+import type { Evaluation } from '../rounds/evaluate-round.ts';
 import type { PlannedFault } from '../rounds/fault-plan.ts';
 import { describeEffects, injectFaults } from '../rounds/faults.ts';
 import { GapWatch } from '../rounds/gap-watch.ts';
-import type { Evaluation } from '../rounds/evaluate-round.ts';
 import { checkHistory } from './check-history.ts';
 import { measureCoverage } from './coverage.ts';
+import { evaluateHistory } from './evaluate-history.ts';
 import { HistoryLog, partitionName } from './history-log.ts';
 import { IndexedHistory } from './indexed-history.ts';
-import { evaluateHistory } from './evaluate-history.ts';
 import { Workload } from './workload.ts';
 
 export interface HistoryOptions {

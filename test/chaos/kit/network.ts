@@ -52,7 +52,11 @@ export class Network {
    * Applies firewall rules to a machine's traffic with `others` until `heal`. Without `others` they also affect
    * clients.
    */
-  filterTraffic(id: number, { inbound, outbound }: { inbound?: Target; outbound?: Target }, others?: readonly number[]): void {
+  filterTraffic(
+    id: number,
+    { inbound, outbound }: { inbound?: Target; outbound?: Target },
+    others?: readonly number[],
+  ): void {
     const from = others === undefined ? ['!', '-i', 'lo'] : ['-s', this.#addresses(others)];
     const to = others === undefined ? ['!', '-o', 'lo'] : ['-d', this.#addresses(others)];
     if (inbound !== undefined) this.#firewall(id, '-A', 'INPUT', ...from, ...inbound);

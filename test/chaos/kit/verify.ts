@@ -10,6 +10,8 @@ export async function verify(client: Cluster, ledger: Ledger): Promise<void> {
   const problems = [...wrong.slice(0, SHOWN)];
   if (wrong.length > SHOWN) problems.push(`${wrong.length - SHOWN} more like these`);
   if (lost.length > 0)
-    problems.unshift(`lost ${lost.length} of ${ledger.acknowledged} acknowledged records, such as ${lost.slice(0, SHOWN)}`);
+    problems.unshift(
+      `lost ${lost.length} of ${ledger.acknowledged} acknowledged records, such as ${lost.slice(0, SHOWN)}`,
+    );
   if (problems.length > 0) throw new Error(problems.join('; '));
 }

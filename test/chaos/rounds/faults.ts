@@ -34,7 +34,8 @@ const faults: Record<FaultKind, Fault> = {
   },
   'cut-off': (victim, others) => filterTraffic(victim, { inbound: DROP, outbound: DROP }, others),
   'cut-from-all': (victim) => filterTraffic(victim, { inbound: DROP, outbound: DROP }),
-  'cut-one-way': (victim, others, draw) => filterTraffic(victim, draw < 0.5 ? { inbound: DROP } : { outbound: DROP }, others),
+  'cut-one-way': (victim, others, draw) =>
+    filterTraffic(victim, draw < 0.5 ? { inbound: DROP } : { outbound: DROP }, others),
   'cut-from-one': (victim, others, draw) =>
     filterTraffic(victim, { inbound: DROP, outbound: DROP }, [others[Math.floor(draw * others.length)]!]),
   /** The broker keeps its clients and the other brokers, and receives nothing from the controllers. */
@@ -49,7 +50,8 @@ const faults: Record<FaultKind, Fault> = {
     const loss = ['-m', 'statistic', '--mode', 'random', '--probability', probability, ...DROP];
     return filterTraffic(victim, { inbound: loss, outbound: loss });
   },
-  'connections-reset': (victim, others, draw) => filterTraffic(victim, { inbound: RESET }, draw < 0.5 ? others : undefined),
+  'connections-reset': (victim, others, draw) =>
+    filterTraffic(victim, { inbound: RESET }, draw < 0.5 ? others : undefined),
   'power-lost': (victim) => losePower([victim]),
   'power-lost-by-all': (victim, others) => losePower([victim, ...others]),
   /** The records that the node accepted while it was cut off exist nowhere else. */
@@ -116,7 +118,11 @@ export async function injectFaults(
   return effects;
 }
 
-function filterTraffic(victim: Machine, how: { inbound?: Target; outbound?: Target }, others?: readonly Machine[]): () => boolean {
+function filterTraffic(
+  victim: Machine,
+  how: { inbound?: Target; outbound?: Target },
+  others?: readonly Machine[],
+): () => boolean {
   const { id, network } = victim;
   network.filterTraffic(
     id,

@@ -1,10 +1,10 @@
 import { ClientHistory, historyChecks } from '@moldau/simulator';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import type { Machines } from '../kit/machines.ts';
+import { type Evaluation, type Expectation, evaluateRound } from './evaluate-round.ts';
 import type { FaultKind, PlannedFault } from './fault-plan.ts';
 import { injectFaults } from './faults.ts';
 import { GapWatch } from './gap-watch.ts';
-import { evaluateRound, type Expectation, type Evaluation } from './evaluate-round.ts';
 import { PARTITIONS, TOPIC, WatchedClients } from './watched-clients.ts';
 
 export interface RoundOptions {

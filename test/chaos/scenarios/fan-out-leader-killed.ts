@@ -30,7 +30,8 @@ export const fanOutLeaderKilled: Scenario = {
     const failure = Promise.all([sent, ...consumers.map(({ done }) => done)]);
     const meanwhile = (step: Promise<unknown>) => Promise.race([step, failure]);
 
-    const isCoalescing = async (nodes: RealNode[]) => (await Promise.all(nodes.map(coalescedFetches))).some((n) => n >= COALESCED);
+    const isCoalescing = async (nodes: RealNode[]) =>
+      (await Promise.all(nodes.map(coalescedFetches))).some((n) => n >= COALESCED);
     await meanwhile(until('the leader coalesces fetches', () => isCoalescing([cluster.node(1)])));
     await cluster.kill(1);
     await meanwhile(until('the next leader coalesces fetches', () => isCoalescing([cluster.node(2), cluster.node(3)])));

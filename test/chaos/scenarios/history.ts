@@ -2,8 +2,8 @@ import { javaOptions } from '../../conformance/clients/java.ts';
 import { Skipped } from '../../kit/skipped.ts';
 import { runHistory } from '../history/run-history.ts';
 import type { Layout } from '../kit/machine.ts';
-import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
 import type { Evaluation } from '../rounds/evaluate-round.ts';
+import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
 import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 
 /** More brokers than replicas. The controllers are separate nodes, so a firewall can delay a broker's metadata and nothing else. */
@@ -33,7 +33,8 @@ export const history: Scenario = {
       return undefined;
     });
     const outcomes: Evaluation['outcome'][] = [];
-    for (let round = 0; round < context.rounds; round++) outcomes.push(await runSeed(context, context.seed + round, java));
+    for (let round = 0; round < context.rounds; round++)
+      outcomes.push(await runSeed(context, context.seed + round, java));
     const count = (wanted: Evaluation['outcome']) => outcomes.filter((outcome) => outcome === wanted).length;
     const clients = java === undefined ? 'the SDK only, THE JAVA CLIENT WAS SKIPPED' : 'the SDK and the Java client';
     const summary = `${context.rounds} rounds of ${context.seconds} s with ${clients}: ${count('failed')} failed, ${count('unknown')} unknown`;
@@ -43,7 +44,11 @@ export const history: Scenario = {
   },
 };
 
-async function runSeed(context: ScenarioContext, seed: number, java: readonly string[] | undefined): Promise<Evaluation['outcome']> {
+async function runSeed(
+  context: ScenarioContext,
+  seed: number,
+  java: readonly string[] | undefined,
+): Promise<Evaluation['outcome']> {
   const machines = context.machines(settings, layout);
   const lengthMs = context.seconds * 1000;
   const plan = planFaults({ seed, lengthMs, kinds, layout });

@@ -64,7 +64,10 @@ export const leadersMoved: Scenario = {
 async function moveLeaders(client: Cluster, topics: readonly string[], replicas: readonly number[]): Promise<void> {
   const partitions = topics.map((topic) => ({ topic, partition: 0 }));
   await client.admin.alterPartitionReassignments(partitions.map((partition) => ({ ...partition, replicas })));
-  await until('the reassignments are complete', async () => (await client.admin.listPartitionReassignments()).length === 0);
+  await until(
+    'the reassignments are complete',
+    async () => (await client.admin.listPartitionReassignments()).length === 0,
+  );
   await client.admin.electLeaders({ partitions });
   await until('all partitions have their preferred leader', async () => {
     const described = await client.admin.metadata({ topics });
@@ -122,7 +125,9 @@ class PacedLoad {
 
   /** Throws if more records are lost than `acks` allows, and otherwise describes the loss. */
   check(stored: ReadonlySet<string>): string {
-    const lost = this.#sentAt.keys().filter((number) => this.#acknowledged.has(`${number}`) && !stored.has(`${number}`));
+    const lost = this.#sentAt
+      .keys()
+      .filter((number) => this.#acknowledged.has(`${number}`) && !stored.has(`${number}`));
     let count = 0;
     let first = -1;
     let previous = -2;

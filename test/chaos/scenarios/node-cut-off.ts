@@ -1,7 +1,7 @@
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until } from '../../kit/until.ts';
-import { NodeFirewall } from '../kit/node-firewall.ts';
 import { Ledger } from '../kit/ledger.ts';
+import { NodeFirewall } from '../kit/node-firewall.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealNode } from '../kit/real-cluster.ts';
 import { verify } from '../kit/verify.ts';
@@ -44,7 +44,10 @@ const cutOff = (name: string, prepare: typeof NodeFirewall.bothWays): Scenario =
       victim.heal();
     }
     // Until it has caught up, the node reports the ISR from before the network partition.
-    await until('the node has caught up on metadata', async () => (await metadataOffset(cluster.node(VICTIM))) >= missed);
+    await until(
+      'the node has caught up on metadata',
+      async () => (await metadataOffset(cluster.node(VICTIM))) >= missed,
+    );
     await load.stop();
     const { failed, longestGapMs } = load.producer.metrics;
     if (failed > 0) throw new Error(`${failed} records failed: ${[...load.failures.keys()]}`);

@@ -1,7 +1,7 @@
 import { Skipped } from '../../kit/skipped.ts';
 import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
 import { describeEffects } from '../rounds/faults.ts';
-import { runRound, type RoundOptions, type RoundResult } from '../rounds/run-round.ts';
+import { type RoundOptions, type RoundResult, runRound } from '../rounds/run-round.ts';
 import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 
 /** Two cores are enough for two mostly idle clusters. */
@@ -58,7 +58,11 @@ function scenario(name: string, kind: Kind): Scenario {
   };
 }
 
-async function runSeed(context: ScenarioContext, seed: number, { settings, faults, ...how }: Kind): Promise<RoundResult> {
+async function runSeed(
+  context: ScenarioContext,
+  seed: number,
+  { settings, faults, ...how }: Kind,
+): Promise<RoundResult> {
   const start = performance.now();
   const machines = context.machines(settings);
   const lengthMs = (how.expected === 'no-loss' ? context.seconds : LOSING_SECONDS) * 1000;

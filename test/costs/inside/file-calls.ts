@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import type { CopyCounter } from './copy-counter.ts';
-import { intercept } from './intercept.ts';
 import type { IdleDetector } from './idle-detector.ts';
+import { intercept } from './intercept.ts';
 import type { Tally } from './tally.ts';
 
 /** These functions consist of further calls, so queueing their callbacks ahead of those would deadlock. */

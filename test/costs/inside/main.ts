@@ -6,10 +6,10 @@ import { costMutants } from '../cost-mutants.ts';
 import { CopyCounter } from './copy-counter.ts';
 import { watchFileCalls } from './file-calls.ts';
 import { FrozenTime } from './frozen-time.ts';
+import { IdleDetector } from './idle-detector.ts';
 import { intercept } from './intercept.ts';
 import { watchLibcCalls } from './libc-calls.ts';
 import { watchMemory } from './new-memory.ts';
-import { IdleDetector } from './idle-detector.ts';
 import { SocketCalls } from './socket-calls.ts';
 import { Tally } from './tally.ts';
 import { watchedPorts } from './watched-ports.ts';
@@ -94,6 +94,8 @@ function openFiles(): string[] {
   });
 }
 
-process.on('message', async ([name, argument]: [keyof Commands, never]) => process.send!([await commands[name](argument)]));
+process.on('message', async ([name, argument]: [keyof Commands, never]) =>
+  process.send!([await commands[name](argument)]),
+);
 process.once('disconnect', () => cluster.stop().finally(() => process.exit()));
 process.send!([]);

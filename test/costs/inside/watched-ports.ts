@@ -1,7 +1,7 @@
 import type { Ports, StreamHandler } from '@moldau/core';
 import type { FrozenTime } from './frozen-time.ts';
-import { intercept } from './intercept.ts';
 import type { IdleDetector } from './idle-detector.ts';
+import { intercept } from './intercept.ts';
 import type { Tally } from './tally.ts';
 
 export interface Watchers {
