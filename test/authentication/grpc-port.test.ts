@@ -231,7 +231,7 @@ describe('the SDK', () => {
     [{ token: CANARY }, 'the token is not accepted', 'CLIENTS'],
     [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'requires authentication with SCRAM-SHA-512, not PLAIN', 'SECURE'],
     [{ username: 'bob' }, 'SCRAM-SHA-512 without credentials', 'CLIENTS'],
-    [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'credentials with security.protocol=PLAINTEXT', 'CLIENTS'],
+    [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'PLAINTEXT does not use SASL', 'CLIENTS'],
     [
       { saslJaasConfig: `a.B required password=a ${CANARY};` },
       "sasl.jaas.config: '=' is missing at character",

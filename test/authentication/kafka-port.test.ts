@@ -190,10 +190,10 @@ describe('OAUTHBEARER', () => {
 
   const byPublicKey = (signed: string) => createHmac('sha256', node.issuer.keySet).update(signed).digest();
   test.each<[string, () => string]>([
-    ['is not signed with a private key', () => node.issuer.token({}, { alg: 'none' }, () => Buffer.alloc(0))],
-    ['is not signed with a private key', () => node.issuer.token({}, { alg: 'HS256' }, byPublicKey)],
+    ['is not signed with a supported', () => node.issuer.token({}, { alg: 'none' }, () => Buffer.alloc(0))],
+    ['is not signed with a supported', () => node.issuer.token({}, { alg: 'HS256' }, byPublicKey)],
     ['signature of the token is wrong', () => node.issuer.token({}, {}, () => randomBytes(64))],
-    ['has ended', () => node.issuer.token(endingIn(-2))],
+    ['has expired', () => node.issuer.token(endingIn(-2))],
     ["has no valid 'exp'", () => node.issuer.token({ exp: undefined })],
     ['is not valid yet', () => node.issuer.token({ nbf: Date.now() / 1000 + 600 })],
     [

@@ -102,7 +102,7 @@ test.each([
     nodes.log.length = 0;
     await start(tokens({ 'sasl.oauthbearer.jwks.endpoint.refresh.ms': 1000 }));
     await nodes.ready(1);
-    await nodes.logged(expected, 'all tokens are rejected until then');
+    await nodes.logged(expected, 'all tokens are rejected until it is read');
     const authenticate = async () => (await client({ token: issuer.token() })).close();
     const waiting = authenticate(); // The node does not report the token as invalid, so the client keeps retrying.
     await nodes.logged('the keys of the issuer could not be read yet');

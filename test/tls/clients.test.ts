@@ -194,7 +194,7 @@ test('new connections use a certificate that was replaced on disk, and existing 
   for (const [write, cause] of invalidReplacements) {
     write();
     await reload();
-    await nodes.logged('keeps its certificates', cause);
+    await nodes.logged('reloading the TLS certificates failed', cause);
     expect(await presentedSerial()).toBe(serial);
   }
   writeFileSync(keystore, good);

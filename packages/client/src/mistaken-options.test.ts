@@ -19,7 +19,10 @@ describe('a mistake in the options is rejected with a suggestion', () => {
       () => admin.createTopic({ name: 'river', color: 3 } as Anything),
       'the options are name, partitions, replicationFactor',
     ],
-    [() => admin.createTopic('river' as Anything), "'river' for options.* write { name, partitions"],
+    [
+      () => admin.createTopic('river' as Anything),
+      "options must be an object, but got 'river'.* write { name, partitions",
+    ],
     [() => admin.createTopic({ name: 'river' }, { validateonly: true } as Anything), 'did you mean validateOnly?'],
     [() => admin.deleteTopics(['river'], { timeout: 5 } as Anything), 'did you mean timeoutMs?'],
     [() => admin.alterConfigs({ type: 'topic', name: 'web' }, { sets: {} } as Anything), 'did you mean set?'],

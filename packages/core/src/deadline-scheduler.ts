@@ -59,7 +59,7 @@ export class DeadlineScheduler {
     }
   }
 
-  /** Adds the task to the next coalesced run, which starts at the earliest `latest` of its tasks. */
+  /** Schedules the task to run no later than `latest`. All waiting tasks run together when the first of them is due. */
   coalesce(latest: Instant, task: CoalescedTask): void {
     this.coalescedTasks++;
     this.#coalesced.push(task);

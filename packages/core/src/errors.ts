@@ -198,7 +198,7 @@ export function errorInfo(code: number): ErrorInfo {
  * An error with a Kafka error code. Its message names the failed operation, the cause and, if there is one, the remedy.
  */
 export class MoldauError extends Error {
-  /** The name of the class. `error` identifies the error. */
+  /** Always `MoldauError`. The field `error` says which error it is. */
   override readonly name = 'MoldauError';
   /** Kafka's name for the error, such as `UNKNOWN_TOPIC_OR_PARTITION`. */
   readonly error: ErrorName;

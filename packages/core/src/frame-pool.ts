@@ -16,7 +16,10 @@ export interface FramePoolOptions {
 
 const FRAME_BYTES_MIN = 64 * 1024;
 const FRAME_BYTES_MAX = 8 * 1024 * 1024;
-/** The limit for all incomplete frames together. It bounds the memory that clients can reserve without sending it. */
+/**
+ * The limit for all incomplete frames together. It bounds the memory that clients can reserve by announcing frames that
+ * they never send.
+ */
 const UNFINISHED_BYTES_MAX = 64 * 1024 * 1024;
 const FREE_BYTES_MAX = 32 * 1024 * 1024;
 /** A block that stays free from one sweep to the next is left to the garbage collector. */

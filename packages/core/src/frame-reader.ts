@@ -3,13 +3,13 @@ import type { Frame, FrameMemory, Hold } from './ports.ts';
 /** An invalid frame size, and the first bytes of that frame. */
 export type FrameError = { readonly size: number; readonly start: Buffer };
 
-/** `hold` is passed if the frame is in pooled memory. */
+/** Receives a complete frame. If it is in pooled memory, `hold` keeps that memory from being reused until released. */
 export type FrameTaker = (bytes: Buffer, hold?: Hold) => void;
 
 const SIZE_BYTES = 4;
 /**
- * An incomplete frame gets at most this multiple of the bytes received so far, so a false size costs its sender too.
- * Including the connection's own overhead, the factor stays below four.
+ * The buffer of an incomplete frame is at most this multiple of the bytes received so far, so a client cannot reserve
+ * much memory by announcing a large size. Including the connection's own overhead, the factor stays below four.
  */
 const GROWTH_FACTOR = 3;
 /**
@@ -21,7 +21,8 @@ const POOLED_GROWTH_FACTOR = 64;
 /** All connections read the start of a frame into this buffer. It is consumed before the next connection reads. */
 const sharedBuffer = Buffer.allocUnsafeSlow(256 * 1024);
 /**
- * Used after a large frame. Another one usually follows, and whatever is read into the shared buffer must be copied.
+ * Replaces `sharedBuffer` after a large frame. Another large frame usually follows, and a short first read leaves less
+ * of it to be copied out of the shared buffer.
  */
 const smallSharedBuffer = sharedBuffer.subarray(0, 32 * 1024);
 

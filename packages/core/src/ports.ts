@@ -154,7 +154,7 @@ export interface Frame extends Hold {
 export interface FrameMemory {
   /** Returns undefined if the size is not pooled, or if incomplete frames already use too much of the pool. */
   take(bytes: number): Frame | undefined;
-  /** Adds a hold on bytes that are currently held. Returns undefined if they are not pooled. */
+  /** Adds another hold on bytes that the caller already holds. Returns undefined if they are not pooled. */
   hold(bytes: Uint8Array): Hold | undefined;
 }
 
@@ -232,11 +232,14 @@ export interface FileRegion {
   hold(): void;
   release(): void;
   /**
-   * Whether the bytes after `skipped` may be sent without verification, because they were verified and have stayed in
-   * memory since.
+   * Whether the region, apart from its first `skipped` bytes, may be sent without checking its checksums. That is so if
+   * it was verified before and has stayed in the page cache since.
    */
   isSound(skipped: number): boolean;
-  /** Reads and verifies at least one byte after `skipped`. `memory` must return a buffer of at least the given size. */
+  /**
+   * Reads and verifies the next piece of the region after its first `skipped` bytes. The piece has at least one byte.
+   * `memory` must return a buffer of at least the given size.
+   */
   copy(skipped: number, memory: (bytes: number) => Buffer, done: (error: IoError | null, bytes?: Buffer) => void): void;
 }
 
@@ -252,7 +255,10 @@ export interface ByteReceiver {
   closed(): void;
 }
 
-/** A raw connection, used by a Kafka protocol client or by a lane. */
+/**
+ * A raw connection, used by a Kafka protocol client or by a lane (a dedicated TCP connection for one stream of
+ * records).
+ */
 export interface ByteStream {
   /** The `host:port` that the client connected to. It is advertised if no other address is configured. */
   readonly localAddress: string;
@@ -296,7 +302,7 @@ export interface Logger {
 
 export type Labels = Readonly<Record<string, string | number>>;
 
-/** Names are Prometheus names without the `moldau_` prefix; declared where they are used. */
+/** Records metrics. A name is the Prometheus name without the `moldau_` prefix. */
 export interface Metrics {
   count(name: string, by: number, labels?: Labels): void;
   /** Registers a gauge that is read at each scrape. The returned function removes it. */

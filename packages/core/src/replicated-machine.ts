@@ -12,13 +12,14 @@ export interface ReplicatedDecision<Entry, Effect> {
 export interface Decidable<Entry, Effect> {
   decide(): ReplicatedDecision<Entry, Effect>;
   /**
-   * Not called if the decision has no effects. `endOffset` is the end of the state that it read, including its own
-   * records.
+   * Called when the decision is committed, unless it has no effects. `endOffset` is the end of the state that it read,
+   * including its own records.
    */
   committed(effects: readonly Effect[], endOffset: Offset): void;
   /**
-   * `rejected`: the append failed, but this node is still the leader. `deposed`: the leadership ended first.
-   * `uncertain`: the leadership ended after the records were appended, so they may still be committed.
+   * Called if the decision is given up. `rejected`: the append failed, but this node is still the leader. `deposed`:
+   * the leadership ended first. `uncertain`: the leadership ended after the records were appended, so they may still be
+   * committed.
    */
   abandoned(why: 'rejected' | 'deposed' | 'uncertain'): void;
 }

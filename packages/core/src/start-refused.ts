@@ -9,5 +9,8 @@ export class StartRefused extends Error {
   }
 }
 
-/** A security setting cannot be applied (W12). This is detected before any port is opened or any file is created. */
+/**
+ * A security setting cannot be applied. This is detected before any port is opened or any file is created (invariant
+ * W12).
+ */
 export class InvalidSecuritySetting extends StartRefused {}

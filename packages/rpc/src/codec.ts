@@ -61,7 +61,9 @@ class TableCodec implements Codec<Value> {
   readonly name: string;
   readonly fields: readonly Field[];
   readonly #byNumber: (Field | undefined)[] = [];
-  /** A template with all defaults. `create` replaces the fields in `#collections`, which must not be shared. */
+  /**
+   * A template with all defaults. `create` copies it, and gives each message its own lists and maps (`#collections`).
+   */
   readonly #template: Value = {};
   readonly #collections: readonly Field[];
   /** The fields that are `bytes`, or messages that contain such a field. */
@@ -119,7 +121,8 @@ class TableCodec implements Codec<Value> {
   }
 
   /**
-   * Returns the encoded size. A nested message is measured once per level above it, and ours are at most three deep.
+   * Returns the encoded size. A nested message is measured once per level above it, and the messages in `protos/` are
+   * at most three deep.
    */
   measure(value: Value): number {
     let total = 0;

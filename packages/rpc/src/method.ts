@@ -1,8 +1,8 @@
 import type { Codec } from './codec.ts';
 
-/** One method of a service in `protos/`. On a Transport both kinds are streams; a unary one has one message each way. */
+/** One method of a service in `protos/`. A Transport carries a unary method as a stream with one message each way. */
 export interface Method<Request, Response> {
-  /** `/moldau.peer.v1.Quorum/Vote` */
+  /** The full gRPC path, such as `/moldau.peer.v1.Quorum/Vote`. */
   readonly path: string;
   readonly kind: 'unary' | 'stream';
   readonly request: Codec<Request>;

@@ -3,9 +3,9 @@ import { WireReader } from './wire.ts';
 
 /** The limit for the elements of all repeated fields and maps. Two bytes of input can become a 100-byte object. */
 const ITEMS_MAX = 150_000;
-/** As in the Kafka protocol, the three replica ids of a partition count as one item. */
+/** Three numbers in a repeated field count as one item toward ITEMS_MAX, so a typical replica list costs one item. */
 const NUMBERS_PER_ITEM = 3;
-/** Protobuf lets a sender repeat any field, known or not, which costs time but no memory. */
+/** The limit for all fields of a request. Protobuf lets a sender repeat any field, which costs time but no memory. */
 const FIELDS_MAX = 1_000_000;
 
 /** Reads a client's request within the limits of docs/reference/limits.md. */

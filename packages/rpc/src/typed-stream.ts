@@ -2,7 +2,7 @@ import type { Hold, MessageStream, Peer, StreamAcceptor, StreamEnd, Traffic, Tra
 import { type Codec, MalformedMessage, type Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 
-/** Requests between nodes grow with the cluster, so only their size is limited. */
+/** The path prefix of node-to-node methods. Their requests grow with the cluster, so the item limits do not apply. */
 const PEER_METHODS = '/moldau.peer.';
 
 /** A MessageStream that sends messages of one type. */

@@ -138,7 +138,7 @@ export class WireReader {
   /** Called before each string is read, so that a subclass can limit them. */
   protected countString(_bytes: number): void {}
 
-  /** Unsigned, below 2^32: tags and lengths. */
+  /** Reads a tag or a length, which must be unsigned and below 2^32. */
   uint32(): number {
     const first = this.#buffer[this.#at];
     if (first !== undefined && first < 128) {
@@ -146,15 +146,15 @@ export class WireReader {
       return first;
     }
     const value = this.int64();
-    if (value < 0 || value >= 2 ** 32) throw new RangeError(`a tag or length of ${value}`);
+    if (value < 0 || value >= 2 ** 32) throw new RangeError(`the tag or length ${value} is out of range`);
     return value;
   }
 
-  /** Some encoders write a negative int32 as an unsigned 32-bit value. */
+  /** Also accepts a negative int32 that is written as an unsigned 32-bit value, as some encoders do. */
   int32(): number {
     const value = this.int64();
     const cut = value | 0;
-    if (cut !== value && (value < 0 || value >= 2 ** 32)) throw new RangeError(`${value} in an int32`);
+    if (cut !== value && (value < 0 || value >= 2 ** 32)) throw new RangeError(`${value} does not fit in an int32`);
     return cut;
   }
 
@@ -164,7 +164,7 @@ export class WireReader {
     const middle = this.#group(4);
     if (middle >= 0) return checked(middle * TWO_28 + (low + TWO_28));
     const high = this.#group(2);
-    if (high < 0) throw new RangeError('a number of more than 10 bytes');
+    if (high < 0) throw new RangeError('a varint is longer than 10 bytes');
     // `high` holds bits 56 to 63; all set means negative.
     const sign = high >= 128 ? high - 256 : high;
     return checked((sign * TWO_28 + middle + TWO_28) * TWO_28 + (low + TWO_28));
@@ -186,11 +186,11 @@ export class WireReader {
   end(limit: number): number {
     const length = this.uint32();
     if (length > limit - this.#at)
-      throw new RangeError(`a field of ${length} bytes where ${limit - this.#at} are left`);
+      throw new RangeError(`a field has ${length} bytes, but only ${limit - this.#at} are left`);
     return this.#at + length;
   }
 
-  /** A view, not a copy. */
+  /** Reads a `bytes` field. The result is a view of the input, not a copy. */
   bytes(limit: number): Buffer {
     const end = this.end(limit);
     const view = this.#buffer.subarray(this.#at, end);
@@ -212,7 +212,7 @@ export class WireReader {
     else if (wireType === 1) this.#at += 8;
     else if (wireType === 2) this.#at = this.end(limit);
     else if (wireType === 5) this.#at += 4;
-    else throw new RangeError(`wire type ${wireType}`);
+    else throw new RangeError(`wire type ${wireType} is not supported`);
     if (this.#at > limit) throw new RangeError('it ends within a field');
   }
 }

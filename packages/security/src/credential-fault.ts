@@ -1,7 +1,7 @@
 import { strayCharacters } from '@moldau/core';
 import { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN } from './sasl/scram-keys.ts';
 
-/** The salt is sent in every SCRAM exchange. */
+/** The salt's size is limited because it is sent in every SCRAM exchange. */
 const SALT_BYTES_MAX = 1024;
 
 export interface SaltedPassword {

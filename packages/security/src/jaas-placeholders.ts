@@ -1,7 +1,9 @@
 import { placeholderIn, Secret } from '@moldau/core';
 import type { JaasModule } from './jaas.ts';
 
-/** Its message names the option and the placeholder, and never a password. */
+/**
+ * A placeholder in a JAAS file cannot be expanded. The message names the option and the placeholder, never a password.
+ */
 export class PlaceholderError extends Error {
   override readonly name = 'PlaceholderError';
 }
@@ -19,7 +21,8 @@ export function expandModule({ className, options }: JaasModule, properties: Rea
     if (value === '' && written !== '')
       throw new PlaceholderError(`${option} contains ${placeholderIn(written)}, which expands to an empty value`);
     if (placeholderIn(value) === undefined) return [name, new Secret(value)];
-    // The value of a property is a secret even where it looks like a placeholder.
+    // Describe the text as written, never the expanded value, which may be a secret even if it looks like a
+    // placeholder.
     throw new PlaceholderError(
       `${option} contains ${placeholderIn(written) ?? 'a placeholder'}, which is not expanded`,
     );
@@ -27,7 +30,10 @@ export function expandModule({ className, options }: JaasModule, properties: Rea
   return { className, options: new Map(expanded) };
 }
 
-/** One pass, so the value of a property is not expanded again. An undefined property and `${{…}}` stay as they are. */
+/**
+ * Replaces each `${name}` with that property's value, which is not expanded again. An undefined property and `${{…}}`
+ * stay as they are.
+ */
 export function expandProperties(text: string, properties: ReadonlyMap<string, string>): string {
   const end = text.lastIndexOf('}') + 1;
   const replace = (placeholder: string, name: string) => (name === '/' ? '/' : (properties.get(name) ?? placeholder));

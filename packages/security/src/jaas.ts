@@ -16,7 +16,10 @@ export interface JaasLogins {
   readonly tls: ReadonlyMap<string, Secret>;
 }
 
-/** The message says what was expected and where. It never quotes the text, because any word may be a password. */
+/**
+ * A syntax error in a JAAS text. The message says what was expected and where. It never quotes the text, because any
+ * word may be a password.
+ */
 export class JaasError extends Error {
   override readonly name = 'JaasError';
 }
@@ -84,7 +87,7 @@ class JaasTokenizer {
   /** Reads a bare or quoted word, with Java's escapes. */
   word(expected: string, form = /^/): string {
     const found = this.#match(/"((?:[^"\\\n]|\\.)*)"|'((?:[^'\\\n]|\\.)*)'|(?:(?!\\[ \t]*[\r\n])[^\s"'=;{}])+/y);
-    // Such a quote would become part of a bare value, or leave a quoted one open.
+    // A typographic quote would become part of an unquoted value, or fail to close a quoted one.
     const opening = found === null ? this.#match(/["'].*/y)?.[0] : found[0][0];
     if (TYPOGRAPHIC_QUOTE.test(opening ?? ''))
       throw new JaasError(`the text at ${this.#position()} has a typographic quote instead of a straight one (")`);

@@ -28,15 +28,15 @@ test.each([
   ['hunterx', 'write SCRAM-SHA-512='],
   ['SCRAM-SHA-256=[name=a,password=x,hunterx]', 'write SCRAM-SHA-512='],
   ['SCRAM-SHA-256=[name=a,password=x]hunterx]', 'credential 2: write'],
-  ['SCRAM-SHA-256=[name=a,password=x,hunterx=y]', 'it takes name, password'],
+  ['SCRAM-SHA-256=[name=a,password=x,hunterx=y]', 'the fields are name, password'],
   ['SCRAM-SHA-1=[name=a,password=hunterx]', 'the mechanisms are'],
   ['SCRAM-SHA-256=[password=hunterx]', 'no name'],
   ["SCRAM-SHA-256=[name='a',password='hunterx']", 'name is in single or typographic quotes'],
   ['SCRAM-SHA-256=[name=a,password=\u201chunterx\u201d]', 'password is in single or typographic quotes'],
   ['SCRAM-SHA-256=[name="a ",password=hunterx]', 'white space'],
-  ['SCRAM-SHA-256=[name=a]', 'give it a password'],
+  ['SCRAM-SHA-256=[name=a]', 'exactly one of password and saltedpassword'],
   ['SCRAM-SHA-256=[name=a,saltedpassword=hunterx]', 'needs its salt'],
-  ['SCRAM-SHA-256=[name=a,salt=AAAA,saltedpassword=hunterx]', 'has 32 bytes'],
+  ['SCRAM-SHA-256=[name=a,salt=AAAA,saltedpassword=hunterx]', 'must have 32 bytes'],
   ['SCRAM-SHA-256=[name=a,password=hunterx,iterations=999999999]', 'iterations must be from 4096 to 16384'],
 ])('%s is rejected without being quoted', (text, why) => {
   expect(() => parse(text)).toThrow(why);

@@ -15,7 +15,10 @@ export interface NamedCredential extends ScramCredential {
   readonly mechanism: ScramMechanism;
 }
 
-/** The message never quotes the input, because any part of it may be a password (W14). */
+/**
+ * An invalid `--add-scram` argument. The message never quotes the input, because any part of it may be a password
+ * (W14).
+ */
 export class ScramArgumentError extends Error {}
 
 const FORM = 'write SCRAM-SHA-512=[name=alice,password=…], with "…" around a value that has a comma or a bracket';
@@ -48,7 +51,8 @@ function fieldsIn(inside: string, reject: Reject): ReadonlyMap<string, string> {
   while (field.lastIndex < inside.length) {
     const [, name = '', quoted, padded = ''] = field.exec(inside) ?? reject(FORM);
     const bare = padded.trim();
-    if (!FIELDS.includes(name) || fields.has(name)) reject(`it takes ${FIELDS.join(', ')}, each once`);
+    if (!FIELDS.includes(name) || fields.has(name))
+      reject(`a field is unknown or repeated; the fields are ${FIELDS.join(', ')}`);
     if (OTHER_QUOTES.test(bare))
       reject(`${name} is in single or typographic quotes, which would become part of it; write "…" or no quotes`);
     const placeholder = placeholderIn(quoted ?? bare);
@@ -66,17 +70,17 @@ function credentialOf(
 ): NamedCredential {
   const bytesOf = (field: string) => {
     const text = fields.get(field);
-    if (text !== undefined && !/^[A-Za-z\d+/]*={0,2}$/.test(text)) reject(`${field} is written in base64`);
+    if (text !== undefined && !/^[A-Za-z\d+/]*={0,2}$/.test(text)) reject(`${field} must be in base64`);
     return text === undefined ? undefined : Buffer.from(text, 'base64');
   };
   const name = fields.get('name') || reject('it has no name');
   const [password, givenSalt, salted] = [fields.get('password'), bytesOf('salt'), bytesOf('saltedpassword')];
   const mistyped = userNameFault(name) ?? passwordFault(password ?? '');
   if (mistyped !== undefined) reject(mistyped);
-  if (!password === !salted) reject('give it a password or a saltedpassword, one of them');
+  if (!password === !salted) reject('give exactly one of password and saltedpassword');
   if (salted && !givenSalt) reject('a saltedpassword needs its salt');
   if (salted && salted.length !== scramMechanisms[mechanism].keyBytes)
-    reject(`a saltedpassword of ${mechanism} has ${scramMechanisms[mechanism].keyBytes} bytes`);
+    reject(`a saltedpassword of ${mechanism} must have ${scramMechanisms[mechanism].keyBytes} bytes`);
   const iterations = Number(fields.get('iterations') ?? SCRAM_ITERATIONS_MIN);
   const tooFewOrMany = iterationsFault(iterations);
   if (tooFewOrMany !== undefined) reject(tooFewOrMany);

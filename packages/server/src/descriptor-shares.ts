@@ -6,17 +6,21 @@ export interface DescriptorShares {
   readonly clientConnections: number;
   readonly peerConnections: number;
   readonly httpConnections: number;
-  /** Segment files that stay open while unused. They are part of the reserve. */
+  /**
+   * The number of segment files that may stay open while unused. They count toward the descriptors reserved for logs.
+   */
   readonly idleFiles: number;
 }
 
-/** For log files, the state store, connections to other nodes and the runtime. */
+/**
+ * The most descriptors that are reserved for log files, the state store, connections to other nodes and the runtime.
+ */
 const RESERVE_MAX = 4096;
 const PEER_CONNECTIONS = 4096;
 const HTTP_CONNECTIONS = 1024;
 const IDLE_FILES = 500;
 
-/** `limit` is `ulimit -n`. Throws if the settings leave no descriptors for clients. */
+/** Divides `limit`, which is `ulimit -n`. Throws if the settings leave no descriptors for clients. */
 export function descriptorShares(limit: number, configuration: Configuration): DescriptorShares {
   const share = (divisor: number, max: number) => Math.min(Math.ceil(limit / divisor), max);
   const reserve = share(4, RESERVE_MAX);

@@ -110,7 +110,9 @@ describe('voters', () => {
   });
   test('a voter without the controller role is rejected', () => {
     const configuration = defaultConfiguration({ ...broker, 'controller.quorum.voters': ['1@a:1', '2@b:2'] });
-    expect(() => quorumVoters(configuration, self)).toThrow('names node 1; add controller to process.roles');
+    expect(() => quorumVoters(configuration, self)).toThrow(
+      'names node 1, which is not a controller; add controller to process.roles',
+    );
     expect(quorumVoters(configuration, { ...self, id: 3 as NodeId })).toHaveLength(2);
   });
   test('a node forms its own cluster only if no setting refers to other nodes', () => {

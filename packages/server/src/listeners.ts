@@ -96,7 +96,8 @@ export function nodeListeners(configuration: Configuration): Listeners {
 
 /**
  * Whether the HTTP port requires SASL or a client certificate, which it does if any client listener does. A controller
- * has no client listener, but its pages reveal as much as a broker's, so its peer port decides.
+ * has no client listener, but its pages reveal as much as a broker's, so it requires authentication if its peer port
+ * does.
  */
 export function httpRequiresAuthentication(
   configuration: Configuration,
@@ -160,8 +161,8 @@ export function unmatchedAdvertisedNames(configuration: Configuration, { clients
 }
 
 /**
- * The default is this node's address in the voter list. Otherwise it is the peer port at the host that is advertised to
- * clients, or at the host that the port is bound to.
+ * Returns the address at which other nodes reach the peer port: `advertised.peer.listener`, or else this node's entry
+ * in the voter list. Otherwise the host is the one advertised to clients, or the one that the port is bound to.
  */
 function advertisedPeer(
   configuration: Configuration,
@@ -217,7 +218,7 @@ export function quorumVoters(configuration: Configuration, self: Voter): Voter[]
   if (isVoter && !isController)
     throw invalid(
       'controller.quorum.voters',
-      `names node ${self.id}`,
+      `names node ${self.id}, which is not a controller`,
       'add controller to process.roles, or give this node an id of its own (node.id)',
     );
   return voters;

@@ -29,8 +29,8 @@ const KEY = 'node/identity';
  */
 const COMPACTED = ' with compacted logs, which need a later version of Moldau';
 /**
- * The same for security records. Versions that know the first suffix parse the id out of a string, so this one is
- * stored in a list.
+ * Like COMPACTED, for users, ACLs and quotas. Versions that know COMPACTED accept any suffix on a string id, so this
+ * one is wrapped in an array to make them fail too.
  */
 const SECURED = ' with users, ACLs or quotas, which need a later version of Moldau';
 
@@ -80,7 +80,8 @@ export async function storeVoters(
 }
 
 /**
- * A voter that is configured with too few voters could become the leader without the records that the others committed.
+ * Throws if the configured voters differ from the stored ones. With too few voters, a node could become the leader
+ * without the records that the others have committed.
  */
 function checkSameVoters(stored: readonly NodeId[], configured: readonly NodeId[], directory: string): void {
   const [ours, theirs] = [stored, configured].map((ids) => ids.toSorted((a, b) => a - b).join(', '));

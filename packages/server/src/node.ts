@@ -60,15 +60,23 @@ export interface NodeOptions {
   readonly processStats?: () => ProcessStats;
   /** The initial SCRAM users of a new cluster. */
   readonly firstUsers?: readonly UserCredential[];
-  /** See MetadataLoader. The simulator lowers it, because it has few partitions. */
+  /**
+   * How many changed partitions are published per event-loop iteration. The simulator lowers it, because it has few.
+   */
   readonly partitionsPerTurn?: number;
-  /** See QuorumOptions. The simulator lowers it, because it has little metadata. */
+  /**
+   * The size limit of one Raft Fetch or FetchSnapshot response. The simulator lowers it, because it has little
+   * metadata.
+   */
   readonly metadataPartBytes?: number | undefined;
-  /** See LogDirectoryOptions. The simulator lowers it, because it has few records. */
+  /** The size limit of the cache of record batches. The simulator lowers it, because it has few records. */
   readonly cacheBytesMax?: number | undefined;
-  /** See LogDirectoryOptions. It depends on the process's limit on file descriptors. */
+  /** How many segment files may stay open while unused. It depends on the process's limit on file descriptors. */
   readonly idleFilesMax?: number | undefined;
-  /** See LogDirectoryOptions. The simulator lowers it, because it has small records. */
+  /**
+   * The smallest read that is sent straight from its file instead of copied. The simulator lowers it, because it has
+   * small records.
+   */
   readonly regionBytesMin?: number | undefined;
 }
 
@@ -257,7 +265,8 @@ export class MoldauNode {
 }
 
 /**
- * An observer may fetch the whole log again. A voter must not forget its log (R13), so this throws if it is missing.
+ * Opens the metadata log. An observer creates a missing one and fetches it again. For a voter this throws if the log
+ * was lost, because a voter must not forget records that it has acknowledged (R13).
  */
 async function openMetadata(
   logs: LogManager,
@@ -274,7 +283,7 @@ async function openMetadata(
   }
 }
 
-/** Stores the voters in a directory of an older version, which did not store them. */
+/** Adds the voter ids to the identity in a directory that was created by an older version, which did not store them. */
 async function adoptVoters(
   { voters, directory }: NodeOptions,
   identity: NodeIdentity,

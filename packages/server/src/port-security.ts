@@ -14,14 +14,15 @@ export function openPortsWarning({ clients, peer }: Listeners): string | undefin
 }
 
 /**
- * An authorizer alone does not secure a cluster: requests of nodes are not authorized, and they name the principal
- * themselves.
+ * An authorizer alone does not secure a cluster. Requests on the peer port bypass it, and a forwarded request states
+ * its own principal.
  */
 export const OPEN_PEER_PORT_WARNING =
   'any client that reaches the peer port can act as a node and bypass the authorizer; set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT';
 
 /**
- * This release fixes the known TLS and HTTP/2 vulnerabilities with which a remote client can crash or stall a process.
+ * The oldest Node release that fixes the known TLS and HTTP/2 vulnerabilities with which a remote client can crash or
+ * stall a process.
  */
 const NODE_MIN = '24.14.1';
 

@@ -22,7 +22,8 @@ export interface Outlet {
 }
 
 /**
- * Only a write is notified when a full socket has space again. So this much of a region is sent as an ordinary write.
+ * `sendfile` gives no notice when a full socket has space again, but an ordinary write does. So when the socket is
+ * full, this many bytes of the region are sent as an ordinary write.
  */
 const PROBE_BYTES = 4096;
 /** The limit of one `sendfile`. Over loopback the call also does the receiver's work, and blocks all other requests. */
@@ -53,8 +54,9 @@ export class RegionTraffic {
 }
 
 /**
- * Sends buffers and regions in order. A region that is verified and cached goes from the page cache to the socket. Any
- * other is read, verified and written in pieces. While no region is queued, buffers go straight to the outlet.
+ * Sends buffers and regions (ranges of a log file) in order. A region that is verified and cached goes from the page
+ * cache to the socket. Any other is read, verified and written in pieces. While no region is queued, buffers go
+ * straight to the outlet.
  */
 export class RegionSender {
   readonly #outlet: Outlet;
@@ -79,7 +81,10 @@ export class RegionSender {
     this.#onDrained = onDrained;
   }
 
-  /** See `ByteStream.write`. Also returns false while a part is queued. */
+  /**
+   * Takes ownership of the buffers, and holds the regions until they are sent. Returns false if the outlet is full or a
+   * part is still queued; the caller must then wait for `onDrained`.
+   */
   write(parts: readonly Part[]): boolean {
     if (this.#isClosed || this.#whenSent !== undefined) return false;
     const wasEmpty = this.#queue.length === 0;

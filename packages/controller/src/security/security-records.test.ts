@@ -184,7 +184,7 @@ describe('quotas', () => {
     [{ user: 'a' }, { consumer_byte_rate: 1, producer_byte_rate: 0 }, 'above 0'],
     [{ user: 'a' }, { request_percentage: Number.NaN }, 'above 0'],
     [{ user: 'a' }, { producer_byte_rate: 1.5 }, 'whole number'],
-    [{ user: 'a' }, { connection_creation_rate: 1 }, 'of addresses'],
+    [{ user: 'a' }, { connection_creation_rate: 1 }, 'to IP addresses'],
     [{ user: 'a', ip: '10.0.0.7' }, { connection_creation_rate: 1 }, 'cannot name a user'],
     [{ ip: '10.0.0.256' }, { connection_creation_rate: 1 }, 'not an IP address'],
   ])('%j cannot have %j', (entity, limits, why) => {

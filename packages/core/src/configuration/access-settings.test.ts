@@ -15,7 +15,7 @@ test.each([
 test.each([
   ['authorizer.class.name=io.example.RangerAuthorizer', 'use moldau'],
   ['allow.everyone.if.no.acl.found=false', 'add authorizer.class.name=moldau'],
-  ['authorizer.class.name=moldau\nsuper.users=User:admin;Role:ops', 'and no role'],
+  ['authorizer.class.name=moldau\nsuper.users=User:admin;Role:ops', 'roles are not allowed'],
   ['authorizer.class.name=moldau\nsuper.users=admin', 'write users as User:admin'],
   ['role.members=ops:alice,bob', 'as ops:alice'],
   ['role.members=ops:User:alice', 'as ops:alice'],

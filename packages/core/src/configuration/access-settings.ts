@@ -18,7 +18,7 @@ export const accessSettings = {
     default: '',
     form: {
       pattern: /^(?!(?:.*;)?\s*(?:Role:|[^;:\s][^;:]*(?:;|$)))/s,
-      says: 'write users as User:admin;User:ops, and no role',
+      says: 'write users as User:admin;User:ops; roles are not allowed',
     },
     meaning: 'Principals that may perform any operation, even if an ACL denies it. Separate them with `;`.',
   },
@@ -31,7 +31,7 @@ export const accessSettings = {
     type: 'list',
     default: [],
     scope: 'cluster-wide',
-    form: { pattern: /^[^:\s]+:(?!User:)\S/, says: 'each is a role and the name of a user, as ops:alice' },
+    form: { pattern: /^[^:\s]+:(?!User:)\S/, says: 'each must be ROLE:USER, such as ops:alice' },
     moldauOnly: true,
     meaning:
       'Role assignments as ROLE:USER pairs, such as `ops:alice,ops:bob`. Changing them requires the Alter permission on the cluster.',

@@ -1,4 +1,5 @@
-// `moldau up` and `startCluster` start several nodes from one set of settings, so they assign ids, directories and addresses.
+// `moldau up` and `startCluster` start several nodes from one set of settings, and assign each node its own id,
+// directories and addresses. This file reconciles the user's settings with those assigned values.
 import type { GivenSetting } from './given-setting.ts';
 import { isSecured } from './security-checks.ts';
 import { listenerProtocol, type SecurityProtocol } from './security-protocol.ts';
@@ -9,7 +10,7 @@ type Given = ReadonlyMap<string, GivenSetting>;
 export interface ListenerEntry {
   readonly name: string;
   readonly protocol: SecurityProtocol;
-  /** Without brackets. Empty for every interface. */
+  /** An IPv6 address has no brackets here. An empty host means all interfaces. */
   readonly host: string;
   readonly port: number;
 }
@@ -25,8 +26,8 @@ export interface ClientListenerChoice {
 }
 
 /**
- * Keeps the name and protocol of a TLS or SASL listener. Returns an error if a single listener cannot replace the given
- * ones.
+ * Chooses the name and protocol of the client listener: those of the given TLS or SASL listener, or else PLAINTEXT.
+ * Returns an error if a single listener cannot replace the given ones.
  */
 export function chooseClientListener(given: Given): ClientListenerChoice | { readonly error: string } {
   const map = { 'listener.security.protocol.map': listIn(given, 'listener.security.protocol.map') };

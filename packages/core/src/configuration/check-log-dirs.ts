@@ -30,7 +30,10 @@ function newDirectoryProblem(path: string, { lostBackslash }: GivenSetting, exis
   return doubt === undefined ? undefined : `${inOneLine}: ${doubt}`;
 }
 
-/** Earlier container images wrote to their default directory, regardless of the file and `KAFKA_LOG_DIRS`. */
+/**
+ * Detects data that was left in the default directory. Earlier container images wrote there regardless of the
+ * properties file and `KAFKA_LOG_DIRS`.
+ */
 function dataInDefaultDirectory(
   { text, origin }: GivenSetting,
   byDefault: GivenSetting | undefined,

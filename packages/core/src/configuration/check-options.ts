@@ -46,19 +46,23 @@ export function checkOptions<Options extends object>(
 /** Throws INVALID_CONFIG unless `options` is a plain object. `form` shows the expected syntax. */
 export function checkAreOptions(options: unknown, form: string): void {
   if (typeof options === 'object' && options !== null && !Array.isArray(options)) return;
-  throw new MoldauError('INVALID_CONFIG', `${formOf(options)} for options`, { hint: `write ${form}` });
+  throw new MoldauError('INVALID_CONFIG', `options must be an object, but got ${formOf(options)}`, {
+    hint: `write ${form}`,
+  });
 }
 
 /**
- * Throws INVALID_REQUEST unless `given` is an iterable object. A string would be read letter by letter. `form` shows
- * the expected syntax.
+ * Throws INVALID_REQUEST unless `given` is an iterable object. A string is rejected, because it would be read letter by
+ * letter. `form` shows the expected syntax.
  */
 export function checkIsList(given: unknown, form: string): void {
   if (typeof given === 'object' && given !== null && Symbol.iterator in given) return;
   throw invalidCall(`${formOf(given)} is not a list`, { hint: `write ${form}` });
 }
 
-/** Suggests the closest of `names`. If none is close, the hint lists `all`. */
+/**
+ * Creates the error for an unknown option. Its hint suggests the closest of `names`, or lists `all` if none is close.
+ */
 export function unknownOption(option: string, names: readonly string[], all: readonly string[] = []): MoldauError {
   const advice = names.includes('securityProtocol') ? clientHints.get(option) : undefined;
   if (advice !== undefined) return new MoldauError('INVALID_CONFIG', `unknown option '${option}'`, { hint: advice });

@@ -1,6 +1,6 @@
 /**
- * Detects a value that was probably written for a shell or another file format, and returns a warning. For
- * `lostBackslash`, see `Property`.
+ * Detects a value that was probably written for a shell or another file format, and returns a warning. `lostBackslash`
+ * means that parsing the properties file dropped a backslash from the value.
  */
 export function doubtAbout(value: string, lostBackslash = false): string | undefined {
   const text = value.trim();

@@ -1,7 +1,7 @@
 import type { GivenSetting } from './given-setting.ts';
 import { JAAS_FILE, jaasFileIn, javaOptions } from './system-properties.ts';
 
-/** The prefixes, lowest precedence first. */
+/** The prefixes of environment variables that hold settings, lowest precedence first. */
 const prefixes = ['KAFKA_', 'KAFKA_CFG_', 'MOLDAU_'];
 
 /** Variables with these prefixes that container images and Kubernetes use for other purposes than node settings. */
@@ -40,7 +40,7 @@ export function settingsFromEnvironment(
       const rest = origin.slice(prefix.length);
       if (!bitnamiSecurity.test(rest) && otherUses.some((use) => use.test(rest))) continue;
       if (serviceAddress.test(text)) continue;
-      // A JAAS file and its properties take effect, so there is nothing to note about them.
+      // Other uses of KAFKA_OPTS get a "no effect" warning. A JAAS file and the -D properties for it do take effect.
       if (origin === 'KAFKA_OPTS' && jaasFile && javaOptions(text).every((word) => word.startsWith('-D'))) continue;
       settings.set(names[rest] ?? propertyName(rest), { text, origin });
     }
@@ -48,7 +48,10 @@ export function settingsFromEnvironment(
   return settings;
 }
 
-/** If these were ignored, a listener that is meant to require client certificates would accept every client. */
+/**
+ * Reads the Bitnami image's `KAFKA_TLS_CLIENT_AUTH` variables. If they were ignored, a listener that is meant to
+ * require client certificates would accept every client.
+ */
 function bitnamiClientAuth(environment: Readonly<Record<string, string | undefined>>): Map<string, GivenSetting> {
   const settings = new Map<string, GivenSetting>();
   for (const [origin, text] of Object.entries(environment)) {

@@ -3,7 +3,7 @@ export interface GivenSetting {
   readonly text: string;
   /** Where it was set: the name in a file, the environment variable, or `--set name`. */
   readonly origin: string;
-  /** This and the following fields are set for a value from a file. See `Property`. */
+  /** This and the following fields are set only for a value from a file. `Property` in properties.ts describes them. */
   readonly lostBackslash?: boolean;
   readonly lastLine?: number;
   readonly hasSpaceAfterBackslash?: boolean;

@@ -1,7 +1,10 @@
 import { nodeSettings } from './node-settings.ts';
 import type { Setting } from './setting.ts';
 
-/** The settings that a consumer group can override, by their group-level names. `node` names the fallback setting. */
+/**
+ * The settings that a consumer group can override, by their group-level names. `node` is the node setting that applies
+ * without an override.
+ */
 export const groupOwnSettings: Readonly<Record<string, Setting & { readonly node: keyof typeof nodeSettings }>> =
   Object.fromEntries(
     Object.entries<Setting>(nodeSettings).flatMap(([name, setting]) =>

@@ -49,7 +49,10 @@ const rows: Readonly<Record<string, Row>> = {
 const brokerOnly = /^(?:sasl|cordoned)\./;
 const perListener = /^(?:sasl\.|num\.network\.threads$)/;
 
-/** These are dynamic in Kafka too, but an operator who sets one relies on a protection that a node cannot provide. */
+/**
+ * Dynamic settings of Kafka that are rejected instead of ignored, because an operator who sets one relies on a
+ * protection that this node cannot provide.
+ */
 const unsafeToIgnore: ReadonlySet<string> = new Set([
   'config.providers',
   'principal.builder.class',

@@ -14,7 +14,10 @@ const aliases: Readonly<Record<string, string>> = {
   'ssl.key.pem': 'ssl.keystore.key',
 };
 
-/** A file may be written for both kinds of client. Then the Java client's settings for the same purpose take precedence. */
+/**
+ * Pairs librdkafka's settings with the Java client's settings for the same purpose. If a file has both, the Java
+ * client's take precedence.
+ */
 const purposes: readonly (readonly [alias: RegExp, own: RegExp])[] = [
   [/^metadata\./, /^bootstrap\.servers$/],
   [/^sasl\.mechanisms$/, /^sasl\.mechanism$/],

@@ -36,7 +36,10 @@ export function listenerKey(listener: string, name: string): string {
   return `${LISTENER_PREFIX}${listener.toLowerCase()}.${name}`;
 }
 
-/** Returns the definition of a per-listener key in canonical spelling. It is dynamic only if it has `reloads`. */
+/**
+ * Returns the definition of a `listener.name.…` key, which must be in canonical spelling. The result is dynamic only if
+ * the underlying setting is marked `reloads`.
+ */
 export function listenerRow(key: string): Setting | undefined {
   const [, rest] = /^listener\.name\.[a-z0-9_-]+\.(.+)$/.exec(key) ?? [];
   if (rest === undefined) return undefined;

@@ -12,7 +12,7 @@ export interface Remarks {
 
 /**
  * Converts per-listener settings to their canonical names, and drops unknown ones. An environment variable does not
- * show where the listener name ends, so only the letters are compared.
+ * show where the listener name ends, so names are compared without their separators.
  */
 export function withListenerSpelling(
   given: ReadonlyMap<string, GivenSetting>,

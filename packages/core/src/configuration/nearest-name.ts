@@ -17,7 +17,10 @@ export function nearestName(
   return nearest;
 }
 
-/** Counts insertions, deletions, replacements and swaps of neighbors. Returns `limit` as soon as it is reached. */
+/**
+ * Counts insertions, deletions, replacements and swaps of neighbors. Stops early and returns `limit` once the count
+ * reaches it.
+ */
 function editDistance(from: string, to: string, limit: number): number {
   if (Math.abs(from.length - to.length) >= limit) return limit;
   let before: number[] = [];

@@ -1,7 +1,10 @@
 // Detects unexpanded placeholders in credentials, because they would be easily guessed passwords.
 import { Secret } from '../secret.ts';
 
-/** People also choose passwords of this form, such as `$UPER_SECRET`, so no message quotes one. */
+/**
+ * An unexpanded shell variable. A real password may have this form too, such as `$UPER_SECRET`, so messages never quote
+ * a match.
+ */
 const SHELL_VARIABLE = /\$[A-Z][A-Z\d]*(?:_[A-Z\d]+)+/;
 const shellVariable = new RegExp(`^${SHELL_VARIABLE.source}$`);
 /** The placeholder syntaxes of shells, Java, Kafka's config providers, Kubernetes and template engines. */
@@ -15,7 +18,7 @@ const NAMED = [
   .map(({ source }) => source)
   .join('|');
 const wholeValue = new RegExp(`^(?:${NAMED})$`);
-/** The whole value of an option in a JAAS text, or the password of a URL. */
+/** Matches a placeholder that is the whole value of a JAAS option, or the whole password of a URL. */
 const wholeField = new RegExp(`=\\s*(?:"(${NAMED})"|'(${NAMED})'|(${NAMED})[;\\s])|//[^:/@]*:(${NAMED})@`);
 const UNNAMED = `a \${…} placeholder`;
 
@@ -46,8 +49,8 @@ export function placeholderInNewPassword(password: string): string | undefined {
 }
 
 /**
- * Like `placeholderIn`, for a client credential or a keystore password. A wrong value grants no access, so a plausible
- * one is tried.
+ * Like `placeholderInNewPassword`, for a client credential or a keystore password. It also allows `$SOME_NAME`: that
+ * may be the real password, and if it is not, the attempt merely fails.
  */
 export function placeholderInClientValue(value: string | Secret | null | undefined): string | undefined {
   const text = (value instanceof Secret ? value.reveal() : (value ?? '')).trim();

@@ -15,7 +15,7 @@ export function principalProblem(principal: string): string | undefined {
   const stray = strayCharacters(principal) ?? strayCharacters(name);
   if (stray !== undefined) return stray;
   if (name === '' || (type !== 'User' && type !== 'Role')) return 'a principal is User:NAME or Role:NAME';
-  if (/^(?:User|Role):/.test(name)) return 'it has its type twice';
+  if (/^(?:User|Role):/.test(name)) return 'it has two type prefixes, such as User:User:';
   return hasWildcard(name) && principal !== 'User:*' ? 'a * is not a wildcard in a name; only User:* is' : undefined;
 }
 
@@ -25,7 +25,10 @@ export function strayCharacters(name: string): string | undefined {
   return name === name.trim() ? undefined : 'the name begins or ends with white space';
 }
 
-/** A distinguished name may contain a `*`, as in `CN=*.example.com`. */
+/**
+ * Whether the name has a `*` that is meant as a wildcard. One in a distinguished name, as in `CN=*.example.com`, is
+ * not.
+ */
 export function hasWildcard(name: string): boolean {
   return name.includes('*') && !name.includes('=');
 }

@@ -6,7 +6,7 @@ export const PRINCIPAL_SETTINGS: readonly string[] = ['super.users', 'peer.princ
 
 export interface PrincipalRemark {
   readonly text: string;
-  /** A wrong separator locks out every user in the list, so the node fails to start. */
+  /** True if the node must not start. This is set for a wrong separator, which locks out every user in the list. */
   readonly isFatal?: true;
   /** True if the entry cannot match any client. Otherwise it is only suspicious. */
   readonly isCertain: boolean;

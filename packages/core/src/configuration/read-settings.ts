@@ -19,8 +19,8 @@ export interface ReadSettings {
 
 /**
  * Parses the given values according to a table of settings. A file may contain unknown names, but a command line may
- * not. `typos` maps unknown names to the intended settings. Problems with a setting for which `isIdle` is true are only
- * warnings.
+ * not. `typos` maps unknown names to the intended settings. `isIdle` is true for a setting that is not in use, whose
+ * problems are therefore only warnings.
  */
 export function readSettings(
   settings: Settings,
@@ -72,7 +72,7 @@ export function blameCommandLine(errors: readonly string[]): boolean {
   return errors.every((line) => line.startsWith('--set '));
 }
 
-/** `name=value` as given to `--set`. */
+/** Parses the `name=value` arguments of `--set`, and adds an error for each malformed one. */
 export function readSets(sets: readonly string[], errors: string[]): Map<string, GivenSetting> {
   const given = new Map<string, GivenSetting>();
   for (const set of sets) {

@@ -163,7 +163,7 @@ describe('a server.properties of the ZooKeeper years', () => {
 test('flush intervals act in page-cache mode and are reported as implied otherwise', () => {
   const properties = 'log.flush.interval.messages=1\n';
   expect(resolveConfiguration({ properties }).notes).toEqual([
-    'log.flush.interval.messages: implied, log.durability=fsync flushes before it acknowledges',
+    'log.flush.interval.messages: no effect, because log.durability=fsync flushes every write before it is acknowledged',
   ]);
   expect(resolveConfiguration({ properties, sets: ['log.durability=page-cache'] }).notes).toEqual([]);
 });

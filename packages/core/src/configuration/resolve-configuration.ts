@@ -46,14 +46,17 @@ export interface Resolved<Values> {
 
 type Given = ReadonlyMap<string, GivenSetting>;
 
-/** The defaults of a node without voters. It runs alone, so internal topics cannot have more replicas. */
+/** The defaults if controller.quorum.voters is empty. Such a node runs alone, so internal topics have one replica. */
 const standaloneDefaults = {
   'offsets.topic.replication.factor': 1,
   'transaction.state.log.replication.factor': 1,
   'transaction.state.log.min.isr': 1,
 } as const satisfies Partial<Configuration>;
 
-/** A function, so that importing this module does not compile the patterns of `reasonWithoutEffect`. */
+/**
+ * The names to suggest for a typo. They are computed on demand, so that importing this module does not compile the
+ * patterns of `reasonWithoutEffect`.
+ */
 const nodeTypoTargets = () =>
   settingNames([...Object.keys(nodeSettings), ...aliasNames].filter((name) => !reasonWithoutEffect(name)));
 const nodeNames = settingNames([...Object.keys(nodeSettings), ...aliasNames, ...legacyAddressNames]);
@@ -139,8 +142,8 @@ function fromFile(text = ''): Map<string, GivenSetting> {
 }
 
 /**
- * Maps each likely typo to the intended setting, unless a source of equal or higher precedence gives that setting. It
- * would otherwise silently keep its default. `layers` start with the lowest precedence.
+ * Maps each likely typo to the intended setting, unless a source of equal or higher precedence gives that setting. An
+ * unreported typo would leave the intended setting at its default. `layers` start with the lowest precedence.
  */
 function typosIn(layers: readonly Given[], names: SettingNames): Map<string, string> {
   const typos = new Map<string, string>();
@@ -155,7 +158,10 @@ function typosIn(layers: readonly Given[], names: SettingNames): Map<string, str
   return typos;
 }
 
-/** Only a warning, because a node that an earlier release ran with these values must still start. */
+/**
+ * Warns if the minimum compaction lag exceeds the maximum. It is not an error, because a node that an earlier release
+ * ran with these values must still start.
+ */
 function contradictingLags(configuration: Configuration): string[] {
   const [min, max] = ['log.cleaner.min.compaction.lag.ms', 'log.cleaner.max.compaction.lag.ms'] as const;
   if (configuration[min] <= configuration[max]) return [];
@@ -169,6 +175,6 @@ function impliedFlushes(configuration: Configuration, given: Given): string[] {
     const setting = given.get(name);
     return setting === undefined
       ? []
-      : `${setting.origin}: implied, log.durability=fsync flushes before it acknowledges`;
+      : `${setting.origin}: no effect, because log.durability=fsync flushes every write before it is acknowledged`;
   });
 }

@@ -30,8 +30,8 @@ export function securityErrors(given: Given): string[] {
 }
 
 /**
- * Whether the listener's name or the node's keys and passwords suggest that it should be secured. Kafka also lets only
- * a controller listener omit its protocol.
+ * Whether the listener's name or the node's keys and passwords suggest that it should be secured. Keys and passwords do
+ * not count for a controller listener, because Kafka lets that one default to PLAINTEXT.
  */
 function isMeantToBeSecured(given: Given, listener: string): boolean {
   const hasKeys = [...given].some(
@@ -66,14 +66,14 @@ export function securityWarnings(given: Given): string[] {
   return [...withoutProtocol(given, (name) => /SSL|SASL|TLS/.test(name)), ...(origins.length > 0 ? [unused] : [])];
 }
 
-/** An operator who sets allow.everyone.if.no.acl.found=false expects authorization to be enabled. */
+/** Rejects allow.everyone.if.no.acl.found=false without an authorizer, because the operator expects ACLs to apply. */
 function withoutAuthorizer(given: Given): string[] {
   const closed = given.get('allow.everyone.if.no.acl.found');
   if (closed?.text.trim().toLowerCase() !== 'false' || given.get('authorizer.class.name')?.text.trim()) return [];
   return [`${closed.origin}: without an authorizer everything is allowed; add authorizer.class.name=moldau`];
 }
 
-/** A custom builder would produce other principals. Ignoring it would make Deny ACLs miss their users. */
+/** Rejects a custom principal builder. Ignoring it would change the principals, so Deny ACLs would miss their users. */
 function customPrincipalBuilder(given: Given): string[] {
   const { origin, text = '' } = given.get('principal.builder.class') ?? {};
   if (!isSecured(given) || /^$|\.DefaultKafkaPrincipalBuilder$/.test(text.trim())) return [];
@@ -99,7 +99,10 @@ function placeholders(given: Given): string[] {
   });
 }
 
-/** `add.scram` is checked where it is parsed, because only the first start reads it. */
+/**
+ * Describes the placeholder in a sensitive setting, if any. `add.scram` is skipped here and checked where it is parsed,
+ * because only the first start reads it.
+ */
 function placeholderInCredential(name: string, text: string): string | undefined {
   const setting: Setting | undefined = (nodeSettings as Settings)[name] ?? listenerRow(name);
   if (!setting?.sensitive || name === 'add.scram') return undefined;
@@ -126,13 +129,16 @@ export function isSecured(given: Given): boolean {
   return securedListeners(given).length > 0 || notPlain.test(interBrokerProtocol);
 }
 
-/** Whether the map gives the peer port or the controller listener TLS or SASL. */
+/** Whether listener.security.protocol.map gives the peer port or the controller listener TLS or SASL. */
 export function isPeerPortSecured(given: Given): boolean {
   const names = ['PEER', ...usedListeners(given, ['controller.listener.names']).keys()];
   return securedListeners(given).some(({ name }) => names.includes(name));
 }
 
-/** The listeners in use that are not PLAINTEXT. Kafka's sample files also map names that no listener has. */
+/**
+ * The listeners in use that are not PLAINTEXT. Unused entries of the protocol map, as in Kafka's sample files, do not
+ * count.
+ */
 function securedListeners(given: Given) {
   const protocols = protocolsIn(given);
   const mapOrigin = given.get(MAP)?.origin ?? MAP;

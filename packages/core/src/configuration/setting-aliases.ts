@@ -34,8 +34,8 @@ export function toCanonicalName(name: string, text: string): { readonly name: st
 
 /**
  * Converts the settings of one source to canonical names and units, and notes each alias that is overridden. `secured`
- * holds all settings of a node with TLS or SASL: `port` and `host.name` form a PLAINTEXT listener, which must never
- * replace a secured one.
+ * is passed for a node with TLS or SASL, and holds the settings of all sources. It keeps the PLAINTEXT listener that
+ * `port` and `host.name` form from replacing a secured one in another source.
  */
 export function withCanonicalNames(
   given: ReadonlyMap<string, GivenSetting>,
@@ -56,7 +56,7 @@ export function withCanonicalNames(
   return settings;
 }
 
-/** Zero and negative values are sentinels, and are not scaled. */
+/** Converts a value to the canonical unit. Zero and negative values are sentinels, and stay as they are. */
 function scale(text: string, times = 1): string {
   const value = Number(text);
   return value > 0 && times !== 1 ? String(value * times) : text;

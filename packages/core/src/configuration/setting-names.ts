@@ -5,7 +5,7 @@ import type { Settings } from './setting.ts';
 /** Canonical setting names, keyed by their letters without separators. */
 export type SettingNames = ReadonlyMap<string, string>;
 
-/** A typo is one wrong letter, plus one for every this many letters of the name. */
+/** A name counts as a typo if it is within one edit of a setting, plus one more edit per this many letters. */
 const LETTERS_PER_TYPO = 20;
 
 export function settingNames(names: Iterable<string>): SettingNames {

@@ -16,7 +16,7 @@ export interface Setting {
   readonly spellings?: Readonly<Record<string, string>>;
   /** The pattern that a string or each list element must match, and the error message if it does not. */
   readonly form?: { readonly pattern: RegExp; readonly says: string };
-  /** Needed only if the name does not end in the unit. */
+  /** The unit of the value, for error messages. It is needed only if the setting's name does not end in the unit. */
   readonly unit?: 'bytes';
   /** Makes the setting dynamic: for one broker or all (`per-broker`), or only for all (`cluster-wide`). */
   readonly scope?: 'per-broker' | 'cluster-wide';

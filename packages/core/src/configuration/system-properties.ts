@@ -1,6 +1,6 @@
 export const JAAS_FILE = 'java.security.auth.login.config';
 
-/** The JAAS file that `KAFKA_OPTS` names, without Java's second `=` and without quotes around the path. */
+/** The path of the JAAS file that `KAFKA_OPTS` names, without quotes. Java's form `-Dname==path` is accepted too. */
 export function jaasFileIn(kafkaOpts = ''): string | undefined {
   return systemProperties(kafkaOpts)
     .get(JAAS_FILE)
@@ -8,7 +8,10 @@ export function jaasFileIn(kafkaOpts = ''): string | undefined {
     .replace(/^(["'])(.*)\1$/, '$2');
 }
 
-/** The `-Dname=value` of `KAFKA_OPTS`, split at white space as by Kafka's start script. The last one of a name wins, as in Java. */
+/**
+ * Returns the `-Dname=value` options in `KAFKA_OPTS`, which is split at white space as Kafka's start script does. If a
+ * name occurs twice, the last value wins, as in Java.
+ */
 export function systemProperties(kafkaOpts = ''): Map<string, string> {
   const properties = new Map<string, string>();
   for (const word of javaOptions(kafkaOpts)) {

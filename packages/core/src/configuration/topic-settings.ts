@@ -16,7 +16,7 @@ export const topicOnlySettings = {
     meaning: 'Whether remote segments are deleted when tiered storage is disabled.' },
 } as const satisfies Settings;
 
-/** All topic settings, by their topic-level names. `node` names the fallback setting. */
+/** All topic settings, by their topic-level names. `node` is the node setting that applies without an override. */
 export const topicSettings: Readonly<Record<string, Setting & { readonly node?: keyof typeof nodeSettings }>> = {
   ...Object.fromEntries(
     Object.entries<Setting>(nodeSettings).flatMap(([node, setting]) =>

@@ -8,7 +8,7 @@ import { placeholderIn } from './placeholders.ts';
 export function truncatedJaas(given: ReadonlyMap<string, GivenSetting>, isClient: boolean): string | undefined {
   for (const [name, { text, origin, lastLine, hasSpaceAfterBackslash }] of given) {
     if (lastLine === undefined || text.trim() === '' || /;\s*(?:\/[/*].*)?$/s.test(text)) continue;
-    // A placeholder for the whole text is reported as one.
+    // If the whole value is an unexpanded placeholder, the check for placeholders reports it instead.
     if (!text.includes('=') && placeholderIn(text) !== undefined) continue;
     if (!(isClient ? isReadByClient(name, given) : isReadByNode(name, given))) continue;
     const cause = hasSpaceAfterBackslash

@@ -16,7 +16,10 @@ const WILDCARDS = ['', '0.0.0.0', '::'];
 const DEFAULT_PORT = 9092;
 const CONNECT_TIMEOUT_MS = 1000;
 
-/** Keeps as much of the given `advertised.listeners` as leads clients to `brokers` brokers that listen on `boundHost`. */
+/**
+ * Returns the parts of the user's `advertised.listeners` (host, port, or neither) that still lead clients to the
+ * brokers. `brokers` is their number, and they listen on `boundHost`.
+ */
 export async function advertisedAddress(
   { name, listeners, advertised }: ClientListenerChoice,
   boundHost: string,
@@ -26,7 +29,7 @@ export async function advertisedAddress(
   if (entry === undefined) return {};
   const { host, port } = entry;
   const isOwnHost = !WILDCARDS.includes(host) && (await resolvesTo(host, boundHost));
-  // An entry that repeats the port of `listeners` describes that listener, and follows it to its assigned port.
+  // If the entry has the same port as in `listeners`, no forwarding is meant, so the assigned port replaces it.
   const isSamePort = port === (listeners.find((listener) => listener.name === name)?.port ?? DEFAULT_PORT);
   if (brokers === 1 && !(isSamePort && (isOwnHost || WILDCARDS.includes(host)))) {
     const forwarded = isSamePort ? { host } : { host, port };

@@ -46,8 +46,8 @@ export class HostResolver {
   }
 
   /**
-   * The `lookup` option of a socket that follows another connection to the same host, or a call of `resolve`. It returns the
-   * last result even if that has expired, so the socket's own timeout does not include a lookup.
+   * The `lookup` option of a socket whose host was just resolved, by an earlier connection or by `resolve`. It returns
+   * the last result even if that has expired, so the socket's own timeout does not include a lookup.
    */
   readonly lastResult: LookupFunction = (host, { all }, done) => {
     const last = this.#results.get(host)?.addresses;

@@ -5,7 +5,7 @@ export function isCurrent(bundle: URL): boolean {
   return checksOf(bundle).every(Boolean);
 }
 
-/** Like `isCurrent`, one file at a time. The bundle is current if all results are true. */
+/** Like `isCurrent`, but yields one result per input file. The bundle is current if all results are true. */
 export function* checksOf(bundle: URL): Generator<boolean> {
   try {
     const madeAt = statSync(bundle).mtimeMs;

@@ -10,7 +10,8 @@ export function readBuffered(stream: Readable): Buffer | null {
  * fewer. The buffer is left as one chunk: HTTP/2 in Node 26 throws if a second buffered chunk follows an invalid one.
  */
 export function peekBuffered(stream: Readable, length: number): Buffer | null {
-  // `read` leaves fewer than `length` bytes buffered. Putting those back would emit `readable` again, in an endless loop.
+  // If fewer than `length` bytes are buffered, this `read` takes none. Taking them and putting them back would emit
+  // `readable` again, in an endless loop.
   const all: Buffer | null = stream.read(Math.max(length, stream.readableLength));
   if (all === null) return null;
   stream.unshift(all);

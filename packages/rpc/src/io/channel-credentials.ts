@@ -7,10 +7,7 @@ import { CallCredentials, ChannelCredentials, credentials, type experimental } f
  */
 export type Secure = (socket: Socket, address: string) => Promise<Socket>;
 
-/**
- * Creates grpc-js credentials that secure connections with `secure`, as lanes do. They validate no certificate
- * themselves.
- */
+/** Creates grpc-js credentials that leave the whole handshake, including certificate validation, to `secure`. */
 export function channelCredentials(address: string, secure: Secure | undefined): ChannelCredentials {
   return secure === undefined ? credentials.createInsecure() : new SecuredChannelCredentials(address, secure);
 }

@@ -3,7 +3,10 @@ import { describeSetupTimeout, type GrpcConnection, type SetupFailure } from './
 export interface SetupOptions {
   /** Streams that have waited this long for a new connection end as `unreachable`, so that their callers fail over. */
   readonly connectTimeoutMs?: number;
-  /** `socket.connection.setup.timeout.ms`: the setup itself may continue this long. It doubles with each timeout in a row. */
+  /**
+   * `socket.connection.setup.timeout.ms`: how long a connection attempt may continue, even after streams have stopped
+   * waiting for it. It doubles with each timeout in a row.
+   */
   readonly setupTimeoutMs?: number;
   /** `socket.connection.setup.timeout.max.ms`. */
   readonly setupTimeoutMaxMs?: number;
@@ -21,7 +24,7 @@ export interface SlotOwner {
 const CONNECT_TIMEOUT_MS = 2000;
 const SETUP_TIMEOUT_MS = 10_000;
 const SETUP_TIMEOUT_MAX_MS = 30_000;
-/** `setTimeout` would fire a longer timer at once. */
+/** The longest delay that `setTimeout` supports. With a longer one it fires at once. */
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
 /**
@@ -41,7 +44,10 @@ export class ConnectionSlot {
     this.#options = options;
   }
 
-  /** A channel that has lost its connection would back off and fail all streams meanwhile, so it is replaced. */
+  /**
+   * Returns the current connection, or starts a new one. A lost connection is replaced, because grpc-js would back off
+   * before it reconnects and fail all streams meanwhile.
+   */
   connection(): GrpcConnection {
     if (this.#current?.isReady || this.#current?.isConnecting) return this.#current;
     this.#drop(this.#current);
@@ -73,7 +79,7 @@ export class ConnectionSlot {
       return;
     }
     this.#options.setupFailed?.({ address: connection.address, step: connection.step });
-    // The current one stays until its timer, so that its streams end with the cause.
+    // A failed current connection is dropped later by its timer, so that its streams can first end with the real cause.
     if (connection === this.#background) this.#drop(connection);
   }
 
@@ -82,7 +88,7 @@ export class ConnectionSlot {
     const failure = { address: connection.address, step: connection.step, timeoutMs: waitedMs };
     this.#current = undefined;
     this.#owner.failWaiting(connection, describeSetupTimeout(failure));
-    // A lookup continues without its connection, and the next attempt uses the result.
+    // The DNS lookup continues after the connection is dropped, and the next attempt uses its result.
     if (connection.step === 'dns') this.#options.setupFailed?.(failure);
     if (connection.step === 'dns' || this.#background !== undefined) return this.#drop(connection);
     this.#background = connection;

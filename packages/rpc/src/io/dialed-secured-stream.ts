@@ -14,7 +14,7 @@ export class DialedSecuredStream implements ByteStream {
   #stream: SecuredStream | undefined;
   #waiting: ((stream: SecuredStream) => void)[] | undefined = [];
 
-  /** The stream is in `open` from `receive` until it closes. */
+  /** The stream adds itself to the set `open` when `receive` is called, and removes itself when it closes. */
   constructor(address: string, secure: Secure, open: Set<ByteStream>) {
     this.remoteAddress = address;
     this.#secure = secure;
@@ -49,7 +49,7 @@ export class DialedSecuredStream implements ByteStream {
     }, failed);
   }
 
-  /** Only a lane's handshake is written before the connection is secured, so the queue needs no limit. */
+  /** Until the connection is secured, callers write only one short handshake message, so the queue needs no limit. */
   write(buffers: readonly Uint8Array[]): boolean {
     if (this.#stream !== undefined) return this.#stream.write(buffers);
     this.#waiting?.push((stream) => stream.write(buffers));

@@ -17,7 +17,7 @@ export class DialedStream implements ByteStream {
   readonly #open: Set<ByteStream>;
   #socket!: Socket;
 
-  /** The stream is in `open` from `receive` until it closes. */
+  /** The stream adds itself to the set `open` when `receive` is called, and removes itself when it closes. */
   constructor(address: string, open: Set<ByteStream>) {
     this.remoteAddress = address;
     this.#open = open;

@@ -31,9 +31,14 @@ export class GrpcConnection {
   #step: SetupStep = 'dns';
   #isEstablished = false;
   #isEncrypted = false;
-  /** Closing a channel leaves a socket open on which the server has not sent its HTTP/2 settings. */
+  /**
+   * Tracked so that `close` can destroy them: grpc-js leaves a socket open until the server sends its HTTP/2 settings.
+   */
   readonly #sockets = new Set<Socket>();
-  /** It also leaves a TCP handshake in progress, which would keep the process alive until the kernel gives up after two minutes. */
+  /**
+   * Aborts TCP handshakes in progress. Closing the channel does not, and they would keep the process alive until the
+   * kernel gives up after two minutes.
+   */
   readonly #dialing = new AbortController();
 
   constructor(address: string, { channel, resolver, secure, settled }: GrpcConnectionOptions) {
@@ -78,7 +83,7 @@ export class GrpcConnection {
     return this.#state === connectivityState.SHUTDOWN;
   }
 
-  /** Streams that the server has received continue. */
+  /** Closes the channel to new streams. Streams that have already reached the server continue. */
   close(): void {
     const isUnused = this.isConnecting;
     this.client.close();
@@ -109,9 +114,12 @@ export class GrpcConnection {
     });
   }
 
-  /** The signal destroys established sockets too, so this waits until they have closed. */
+  /**
+   * Aborts pending TCP handshakes once all established sockets have closed, because the abort would destroy those too.
+   */
   #endDialing(): void {
-    // grpc-js may still dial in this event-loop iteration, and Node connects a socket whose signal is already aborted.
+    // Deferred, because grpc-js may still dial in this event-loop iteration, and Node connects a socket whose signal is
+    // already aborted.
     if (this.isClosed && this.#sockets.size === 0) setImmediate(() => this.#dialing.abort());
   }
 

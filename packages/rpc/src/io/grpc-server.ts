@@ -145,8 +145,8 @@ export class GrpcServer {
 }
 
 /**
- * The client's address alone is not unique: the kernel reuses a port for connections to different addresses of this
- * node. They would all act as the user of the last one (W9).
+ * Identifies a connection by both of its ends. The client's address and port alone are not unique: its kernel may reuse
+ * a port for connections to different addresses of this node. Those would all act as the user of the newest one (W9).
  */
 function connectionKey(ends: ReturnType<ServerInterceptingCallInterface['getConnectionInfo']>): string {
   return `${ends.remoteAddress} ${ends.remotePort} ${ends.localAddress} ${ends.localPort}`;
@@ -154,8 +154,8 @@ function connectionKey(ends: ReturnType<ServerInterceptingCallInterface['getConn
 
 /**
  * Limits the message size and disables decompression before authentication. Otherwise an unauthenticated client could
- * make grpc-js hold 100 MB by sending 100 kB. It has no per-method option for this, so a test watches these two
- * internal fields.
+ * make grpc-js hold 100 MB by sending 100 kB. grpc-js has no per-method option for this, so two of its internal fields
+ * are set, and a test checks that they still work.
  */
 function limitUnauthenticated(call: ServerCall, bytesMax: number): void {
   const inner = (call as unknown as { call: { decoder: { maxReadMessageLength: number }; incomingEncoding: string } })
@@ -164,7 +164,10 @@ function limitUnauthenticated(call: ServerCall, bytesMax: number): void {
   inner.incomingEncoding = 'any, before authentication';
 }
 
-/** grpc-js reads this field only while it decompresses a message. It has no option for that either, so a test watches the field. */
+/**
+ * Limits the size of a message after decompression. grpc-js has no option for this, so an internal field is set that it
+ * reads only while it decompresses. A test checks that the field still works.
+ */
 function limitDecompression(call: ServerCall): void {
   const inner = (call as unknown as { call: { maxReceiveMessageSize: number } }).call;
   inner.maxReceiveMessageSize = Math.min(inner.maxReceiveMessageSize, DECOMPRESSED_MESSAGE_BYTES_MAX);

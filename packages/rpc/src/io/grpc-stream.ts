@@ -71,8 +71,8 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
   }
 
   /**
-   * Calls the handler synchronously, so it must run only from events, never from a method that the handler's owner
-   * calls.
+   * Calls the handler synchronously. Use it only in event callbacks: from `send`, `end` or `cancel` it would reenter
+   * their caller.
    */
   protected finish(end: StreamEnd): void {
     if (this.#end) return;

@@ -70,7 +70,10 @@ export class GrpcTransport implements Transport {
     return stream;
   }
 
-  /** Injects a network partition: it breaks the streams that match the rule, and fails new ones. Undefined heals it. */
+  /**
+   * Injects a network partition: it breaks the streams that match the rule, and fails new ones. Pass undefined to heal
+   * the partition.
+   */
   cut(isCut: CutRule | undefined): void {
     this.#isCut = isCut;
     for (const [

@@ -7,7 +7,9 @@ import { type CutRule, GrpcTransport, type GrpcTransportOptions } from './grpc-t
 
 export type NetworkTransportOptions = GrpcTransportOptions & Omit<LaneTransportOptions, 'grpc' | 'dial'>;
 
-/** The Transport of nodes and of the SDK: gRPC and lanes on the sockets of this machine. */
+/**
+ * The Transport of nodes and of the SDK. It uses gRPC, and lanes (dedicated TCP connections) for streams of records.
+ */
 export class NetworkTransport implements Transport {
   readonly #grpc: GrpcTransport;
   readonly #lanes: LaneTransport;
@@ -25,7 +27,10 @@ export class NetworkTransport implements Transport {
     return this.#lanes.open(address, method, traffic);
   }
 
-  /** See `GrpcTransport.cut`. A lane depends on its gRPC call, so it is cut too. */
+  /**
+   * Injects a network partition, like `GrpcTransport.cut`. A lane closes with the gRPC call that opened it, so it is
+   * cut too.
+   */
   cut(isCut: CutRule | undefined): void {
     this.#grpc.cut(isCut);
   }

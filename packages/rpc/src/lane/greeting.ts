@@ -7,7 +7,10 @@ export interface GreetingHandler {
   closed(): void;
 }
 
-/** Reads exactly the handshake bytes at the start of a lane's connection, and then hands over to another receiver. */
+/**
+ * Reads exactly the handshake bytes at the start of a lane (a dedicated TCP connection for one stream), and then hands
+ * over to another receiver.
+ */
 export class Greeting implements ByteReceiver {
   readonly #bytes: Buffer;
   readonly #handler: GreetingHandler;

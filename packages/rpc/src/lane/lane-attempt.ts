@@ -14,10 +14,15 @@ export interface LaneAttemptOptions extends LaneOptions {
 
 /** What an attempt reports to its transport. */
 export interface LaneAttemptListener {
-  /** The address issued a ticket, and neither accepted nor rejected the lane. */
+  /**
+   * The node issued a ticket (a one-time token for the new connection), but did not respond on that connection in time.
+   */
   handshakeTimedOut(): void;
   opened(): void;
-  /** Called with the first message over gRPC, so never for a node that is down or that rejects the client. */
+  /**
+   * Called when the stream has fallen back to gRPC and its first message arrives there. It is therefore never called
+   * for a node that is down or that rejects the client.
+   */
   fellBack(reason: string): void;
 }
 
@@ -59,8 +64,8 @@ export class LaneAttempt {
   }
 
   /**
-   * The handshake continues even if the stream is canceled. Otherwise a caller with a short timeout would never learn
-   * that lanes time out at this address.
+   * Opens the connection and presents the ticket. This continues even if the stream is canceled meanwhile. Otherwise a
+   * caller with a short timeout would never learn that lanes time out at this address.
    */
   #greet(ticket: Buffer): void {
     if (this.#state !== 'requesting') return;

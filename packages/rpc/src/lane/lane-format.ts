@@ -1,7 +1,9 @@
-// The wire format of a lane (docs/reference/lane-protocol.md).
+// The wire format of a lane, a dedicated TCP connection for one stream of records (docs/reference/lane-protocol.md).
 import { Data, Replication } from '../methods.ts';
 
-/** The first bytes that each side sends. Read as the size of a Kafka request, they would mean 1.3 GB. */
+/**
+ * The first bytes that each side sends. No Kafka request starts with them, because as a size they would mean 1.3 GB.
+ */
 export const LANE_PREFACE = 'MLD1';
 export const TICKET_BYTES = 32;
 

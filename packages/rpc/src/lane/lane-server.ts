@@ -23,7 +23,10 @@ const TICKETS_MAX = 1024;
 type Call = TypedStream<{ ticket: Buffer }>;
 type Admit = (bytes: ByteStream) => Lane;
 
-/** Serves the lanes of one port. A lane has the peer and identity of the connection that requested its ticket. */
+/**
+ * Serves the lanes of one port. A lane is a dedicated TCP connection for one stream. A client requests a one-time
+ * ticket over gRPC and presents it on the new connection, which then has the peer and identity of the gRPC connection.
+ */
 export class LaneServer {
   /** What gRPC serves on this port: the given services, and `Lanes`. */
   readonly services: Services;
@@ -66,7 +69,7 @@ export class LaneServer {
     let lane: Lane | undefined;
     return {
       message: ({ method }) => {
-        if (withdraw !== undefined) return call.cancel('one call opens one lane');
+        if (withdraw !== undefined) return call.cancel('a call of Lanes.Open may request only one lane');
         const accept = this.#acceptors.get(method);
         if (accept === undefined || this.#tickets.size >= TICKETS_MAX) return call.end();
         withdraw = this.#offer(call, (bytes) => {

@@ -12,7 +12,9 @@ export interface LaneTransportOptions extends LaneAttemptOptions {
 /** After a handshake timeout, new streams to that address use gRPC for this long. */
 const LANE_BACKOFF_MS = 60_000;
 
-/** Sends record streams over lanes where nodes offer them, and all other streams over gRPC. */
+/**
+ * Sends record streams over lanes (dedicated TCP connections) where nodes offer them, and all other streams over gRPC.
+ */
 export class LaneTransport implements Transport {
   readonly #options: LaneTransportOptions;
   /** The end of the backoff, by address. */

@@ -25,7 +25,7 @@ export interface LaneOptions {
   readonly frames?: FrameMemory;
 }
 
-/** The call of `Lanes.Open` that a lane belongs to. */
+/** The gRPC call (`Lanes.Open`) that set up the lane. It stays open for as long as the lane does. */
 type Call = Pick<MessageStream, 'end' | 'cancel'>;
 
 /** After canceling, the connection stays open for this long, so that the peer receives the reason before the close. */
@@ -89,8 +89,8 @@ export class Lane implements MessageStream, ByteReceiver {
   }
 
   /**
-   * The client closes the connection after it has read everything. If the server closed it, the kernel could drop
-   * unread data.
+   * Sends the end frame, but leaves the connection open. The client closes it after it has read everything, because a
+   * close by the server could make the kernel drop unread data.
    */
   end(): void {
     if (this.#end || this.#hasEnded) return;
@@ -120,7 +120,8 @@ export class Lane implements MessageStream, ByteReceiver {
   arrived(bytes: number): void {
     if (this.#end) return;
     const error = this.#reader.arrived(bytes, this.#frame);
-    if (error) this.#fail(`a message of ${error.size - KIND_BYTES} bytes; a lane takes 0 to ${this.#messageBytesMax}`);
+    if (error)
+      this.#fail(`received a message of ${error.size - KIND_BYTES} bytes; a lane takes 0 to ${this.#messageBytesMax}`);
   }
 
   drained(): void {
@@ -168,10 +169,10 @@ export class Lane implements MessageStream, ByteReceiver {
   }
 
   #deliver(frame: Buffer, hold: Hold | undefined): void {
-    if (this.#peerHasEnded) return this.#fail('a frame after the end of a lane');
+    if (this.#peerHasEnded) return this.#fail('received a frame after the end of the lane');
     if (frame[0] === FrameKind.message) return this.#handler!.message(frame.subarray(KIND_BYTES), hold);
     if (frame[0] !== FrameKind.end || frame.length > KIND_BYTES)
-      return this.#fail('a frame that is neither a message nor the end of a lane');
+      return this.#fail('received a frame that is neither a message nor the end of a lane');
     this.#peerHasEnded = true;
     if (this.#side === 'client') this.#finish({ kind: 'ok' });
     else this.#handler!.ended?.();
@@ -196,8 +197,8 @@ export class Lane implements MessageStream, ByteReceiver {
   }
 
   /**
-   * Calls the handler synchronously, so it must run only from events, never from a method that the handler's owner
-   * calls.
+   * Calls the handler synchronously. Use it only in event callbacks: from `send`, `end` or `cancel` it would reenter
+   * their caller.
    */
   #finish(end: StreamEnd): void {
     this.#bytes.destroy();

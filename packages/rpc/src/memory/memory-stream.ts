@@ -21,7 +21,7 @@ export class MemoryStream implements MessageStream {
   #isPaused = false;
   #isScheduled = false;
   #hasEnded = false;
-  /** Delivered once the inbox is empty. */
+  /** How the stream ended. The handler receives it once the inbox is empty. */
   #end: StreamEnd | undefined;
 
   /** If `client` is given, this is the server end of that stream. */

@@ -41,7 +41,10 @@ export type OpenOnConnection = (method: string, mapEnd?: (end: StreamEnd) => Str
 const AUTHENTICATION_TIMEOUT_MS = 10_000;
 /** The fraction of its lifetime after which a session reauthenticates. */
 const RENEWAL_SHARE = 0.8;
-/** The minimum delay before reauthentication. An unchanged token gives ever shorter lifetimes. */
+/**
+ * No reauthentication is scheduled if it would be due sooner than this. Presenting the same token again yields an ever
+ * shorter lifetime, which would otherwise cause a busy loop.
+ */
 const RENEWAL_PAUSE_MS = 200;
 
 /** Authenticates one connection before its first stream, and again before its session expires. */
@@ -76,7 +79,7 @@ export class ConnectionAuthenticator {
     this.#abort?.(end);
   }
 
-  /** Streams that still wait end as `unreachable`. */
+  /** Stops reauthenticating. Streams that still wait for authentication end as `unreachable`. */
   close(message: string): void {
     this.#renewal?.cancel();
     const abort = this.#abort;
@@ -84,8 +87,8 @@ export class ConnectionAuthenticator {
   }
 
   /**
-   * The node may have lost the session, because it expired or gRPC reconnected. The next stream then authenticates
-   * again.
+   * Opens a stream under the current session. The node may have lost the session, because it expired or gRPC
+   * reconnected. The stream then ends as `unavailable`, and the next one authenticates again.
    */
   #openAuthenticated(method: string): MessageStream {
     const session = this.#session;
@@ -166,7 +169,7 @@ export class ConnectionAuthenticator {
     for (const [stream, method] of this.#takeWaiting()) stream.become(this.#openAuthenticated(method));
   }
 
-  /** After a failed reauthentication, the session lasts until the node ends it. */
+  /** Fails the waiting streams. If this was a reauthentication, the old session stays in use until the node ends it. */
   #failed(end: StreamEnd): void {
     for (const [stream] of this.#takeWaiting()) stream.close(end);
   }

@@ -57,7 +57,10 @@ export class Access {
     return permissions;
   }
 
-  /** Starts authorizing one request, named as in the audit log. Returns undefined if authorization is disabled. */
+  /**
+   * Starts authorizing one request, whose API name `request` appears in the audit log. Returns undefined if
+   * authorization is disabled.
+   */
   forRequest(subject: AccessSubject, request: string): RequestAccess | undefined {
     return this.authorizer && new RequestAccess(this.permissionsOf(subject), this.audit, request);
   }
@@ -81,7 +84,7 @@ export class RequestAccess {
     this.#request = request;
   }
 
-  /** Checks a permission that has an alternative, so a negative result is not audited as a denial. */
+  /** Checks a permission without auditing a denial. Use it when another permission may still allow the request. */
   tryAuthorize(operation: number, type: number, name: string): boolean {
     if (!this.permissions.may(operation, type, name)) return false;
     if (this.#audit.level === 'all') this.#audit.decision(this.permissions, this.#request, operation, type, name);

@@ -36,7 +36,7 @@ export class AclIndex {
     return this.#entries.get(id);
   }
 
-  /** The oldest first. */
+  /** Returns all ACLs, oldest first. */
   entries(): Iterable<[id: Uuid, entry: AclEntry]> {
     return this.#entries.entries();
   }

@@ -75,7 +75,10 @@ export const ANY_ACL: AclFilter = {
 type Words = Readonly<Record<string, number>>;
 
 const ANY = 1;
-/** The length limit of a name in a denial, which is repeated for each partition. No topic has a longer name. */
+/**
+ * A denial truncates the resource name to this length, because a response repeats the message for each partition. No
+ * valid topic name is longer.
+ */
 const NAME_IN_MESSAGE_MAX = 249;
 
 /** Returns the name of a code, such as `READ` for operation 3, or `UNKNOWN`. */

@@ -41,7 +41,9 @@ export interface Change {
   readonly result: string;
 }
 
-/** The maximum number of denials and failures audited per request. Any client can cause a line with a few bytes. */
+/**
+ * The maximum number of denials and failures audited per request. Without a limit, a small request could flood the log.
+ */
 export const FAILURES_AUDITED_MAX = 1000;
 
 /** Kafka's logger name, which log collectors filter on. */
@@ -102,7 +104,7 @@ export class AuditLog {
     this.#write('change', principal, host, text);
   }
 
-  /** The newest first. */
+  /** Returns the last `count` lines, newest first. */
   newest(count: number): AuditLine[] {
     return this.#lines
       .slice(Math.max(0, this.#lines.length - count))
@@ -132,7 +134,7 @@ export class AuditLog {
   }
 }
 
-/** `Topic`, `TransactionalId`. */
+/** Returns the resource type as Kafka's audit log spells it, such as `Topic` or `TransactionalId`. */
 function resourceWord(type: number): string {
   return wordOf(AclResource, type)
     .toLowerCase()

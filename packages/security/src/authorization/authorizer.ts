@@ -7,16 +7,19 @@ import { rolesByPrincipal } from './roles.ts';
 /** The static configuration of the authorizer. */
 export interface AuthorizerOptions {
   readonly superUsers: readonly string[];
-  /** allow.everyone.if.no.acl.found */
+  /** The value of allow.everyone.if.no.acl.found. */
   readonly allowIfNoAcl: boolean;
 }
 
 /** The ACLs and role assignments of the cluster, which may change at any time. */
 export interface AuthorizationSource {
-  /** Called for every check, so it must be cheap. The other methods are called again only after it changes. */
+  /**
+   * A number that changes whenever the ACLs or roles may have changed. It is read for every check, so it must be cheap.
+   * The other methods are called again only after it changes.
+   */
   revision(): number;
   acls(): AclSource;
-  /** role.members */
+  /** The value of the setting role.members, as ROLE:USER pairs. */
   roleMembers(): readonly string[];
 }
 
@@ -248,7 +251,10 @@ class AclPermissions implements Permissions {
   }
 }
 
-/** Returns the operations that an ACL covers. Allowing use or modification implies Describe. A Deny implies nothing. */
+/**
+ * Returns the operations that an ACL covers. Allowing Read, Write, Delete or Alter implies Describe, and AlterConfigs
+ * implies DescribeConfigs. A Deny implies nothing.
+ */
 function operationsIn({ operation, permissionType }: AclEntry): number {
   if (operation === ALL) return EVERY_OPERATION;
   const own = 1 << operation;

@@ -1,6 +1,6 @@
 import { type DerValue, identifierOf, partsOf, readDer, Tag } from './der.ts';
 
-/** The types that RFC 2253 has names for. */
+/** The attribute types that RFC 2253 has keywords for, by OID. */
 const keywords: Readonly<Record<string, string>> = {
   '2.5.4.3': 'CN',
   '2.5.4.6': 'C',
@@ -13,7 +13,10 @@ const keywords: Readonly<Record<string, string>> = {
   '0.9.2342.19200300.100.1.25': 'DC',
 };
 
-/** By tag: UTF8String, PrintableString, TeletexString, IA5String, GeneralString, BMPString. */
+/**
+ * The encoding of each ASN.1 string type, by tag. In order: UTF8String, PrintableString, TeletexString, IA5String,
+ * GeneralString, BMPString.
+ */
 const encodings: Readonly<Record<number, BufferEncoding>> = {
   12: 'utf8',
   19: 'latin1',

@@ -25,7 +25,7 @@ interface Contents {
   readonly isReadByOthers?: boolean;
 }
 
-/** About twenty times the size of a bundle of all public CAs. */
+/** The size limit of a key file: about twenty times the size of a bundle of all public CAs. */
 const FILE_BYTES_MAX = 4 * 1024 * 1024;
 const JAVA_MAGIC = /^(?:feedfeed|cececece)/;
 
@@ -112,7 +112,9 @@ function inFile(source: TlsSource, store: Store, path: string, where: string): C
   return { keys, certificates: certificates.map((der) => certificateIn(der, where)), where, isReadByOthers };
 }
 
-/** A value that was copied from a Kubernetes Secret is still in base64. */
+/**
+ * Decodes text that is entirely base64, such as a value copied from a Kubernetes Secret. Otherwise returns undefined.
+ */
 function fromBase64(text: string): Buffer | undefined {
   const digits = text.replace(/\s/g, '');
   return /^[A-Za-z\d+/]+={0,2}$/.test(digits) ? Buffer.from(digits, 'base64') : undefined;
@@ -165,7 +167,9 @@ function inPkcs12(bytes: Buffer, source: TlsSource, store: Store, path: string, 
   }
 }
 
-/** In a `.properties` file PEM text loses its line breaks. */
+/**
+ * Extracts the keys and certificates from PEM text. It tolerates missing line breaks, which a `.properties` file drops.
+ */
 function inPem(text: string, where: string): Contents {
   const blocks = [
     ...text.matchAll(/-----BEGIN ([A-Z0-9 ]{1,40})-----([\w\s+/=:,]*(?:-[\w\s+/=:,]+)*)-----END \1-----/g),

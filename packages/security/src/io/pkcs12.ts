@@ -1,4 +1,5 @@
-// A PKCS12 reader (RFC 7292). Node.js cannot read a PKCS12 truststore, and it would trust every CA in a keystore.
+// A PKCS12 reader (RFC 7292). The `pfx` option of Node.js is not enough: it cannot read a truststore, and it trusts
+// every CA that a keystore contains.
 import { createDecipheriv, createHmac, hash, pbkdf2Sync, timingSafeEqual } from 'node:crypto';
 import {
   contentOf,
@@ -48,7 +49,7 @@ const ciphers: Readonly<Record<string, readonly [name: string, keyBytes: number]
   '2.16.840.1.101.3.4.1.42': ['aes-256-cbc', 32],
 };
 
-/** Common tools use 2,048 to 600,000 iterations. Key derivation blocks the event loop. */
+/** Limited because key derivation blocks the event loop. Common tools use 2,048 to 600,000 iterations. */
 const ITERATIONS_MAX = 1_000_000;
 const Purpose = { key: 1, iv: 2, mac: 3 } as const;
 

@@ -64,10 +64,10 @@ function faultOf(
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return new TlsFault(
       `the certificate of ${address} is for other hosts (${message.replace(/^.*?altnames: /, '')})`,
-      'connect by a name that it holds, or give the node a certificate with this one',
+      'connect by one of those names, or give the node a certificate for this host name',
     );
   if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
-    return new TlsFault(`${address}: ${message}`, 'give the node a new one, or set the clock');
+    return new TlsFault(`${address}: ${message}`, 'renew that certificate, or correct the clock of this machine');
   if (socket.authorizationError)
     return new TlsFault(
       `the certificate of ${address} is not trusted (${message.replace(/;.*/s, '')})`,

@@ -29,7 +29,7 @@ export function tlsContext(source: TlsSource): TlsContext {
   if (!/^(?:https)?$/i.test(algorithm))
     throw new TlsFault(
       `${source.nameOf('ssl.endpoint.identification.algorithm')} is ${algorithm}`,
-      'write https, or nothing',
+      'set it to https, or leave it empty',
     );
   const ciphers = source.value('ssl.cipher.suites').map((name) => cipherOf(name, source));
   const versions = versionsOf(source, ciphers);

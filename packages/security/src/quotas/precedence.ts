@@ -7,8 +7,8 @@ export type Payer = { readonly user: string; readonly clientId: string } | { rea
 export interface AppliedQuota {
   readonly limit: number;
   /**
-   * The entity whose payers share one account. It has no null part, because a default quota gives each name its own
-   * account.
+   * The entity whose clients share this limit. It has real names in place of a default's nulls, because a default quota
+   * applies to each name separately.
    */
   readonly holder: QuotaEntity;
 }

@@ -13,8 +13,8 @@ type AccountKind = QuotaKey | 'accepted_connections';
 
 /**
  * The token bucket of one quota entity. Credit accrues at the limit rate, up to one window. A client that overdraws is
- * throttled until the credit is zero again. This is the throttle time that Kafka computes from its samples, without its
- * pattern of a burst followed by ten idle seconds.
+ * throttled until the credit is zero again. The average rate is the same as under Kafka's sampled quotas, but clients
+ * do not alternate between bursts and long pauses.
  */
 export class QuotaAccount {
   readonly #window: QuotaWindow;
@@ -67,8 +67,8 @@ export class QuotaAccount {
   }
 
   /**
-   * The maximum to use in one request: the credit, but at least one sample's worth, so that every connection of the
-   * account makes progress. It is 0 while a whole window is owed.
+   * The most that one request may use: the credit, but at least one sample's worth, so that every connection of the
+   * account makes progress. It is 0 while the debt is a whole window's worth or more.
    */
   portion(now: Instant): number {
     const { samples, sampleMs } = this.#window;

@@ -30,14 +30,14 @@ interface AccountEntry {
 const IDLE_MS = 10 * 60_000;
 const REVIEW_MS = 60_000;
 /**
- * Clients choose their own ids, and a default quota creates an account for each. Beyond this limit the oldest are
- * evicted.
+ * Beyond this many accounts, the oldest are evicted. The limit is needed because clients choose their own ids, and a
+ * default quota creates an account for each.
  */
 const ACCOUNTS_MAX = 20_000;
 /** Longer client ids are truncated. */
 const CLIENT_ID_LENGTH_MAX = 1000;
 
-/** The quota accounts of one node. They track the cluster's quota changes, and idle accounts expire. */
+/** The quota accounts (token buckets) of one node. They track the cluster's quota changes, and idle accounts expire. */
 export class QuotaAccounts {
   readonly #quotas: () => QuotaSource;
   readonly #window: QuotaWindow;

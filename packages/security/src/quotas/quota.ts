@@ -45,7 +45,7 @@ export function limitFault(entity: QuotaEntity, key: string, limit: number): str
   if (!Object.hasOwn(keys, key)) return quotaKeyFault(key);
   const { isIpQuota, max } = keys[key as QuotaKey];
   if (isIpQuota !== (entity.ip !== undefined))
-    return `${key} is a quota of ${isIpQuota ? 'addresses' : 'users and client ids'}`;
+    return `${key} applies only to ${isIpQuota ? 'IP addresses' : 'users and client ids'}`;
   if (!(limit > 0 && Number.isFinite(limit))) return `${key} must be above 0, not ${limit}; remove it to have no limit`;
   if (max === undefined) return undefined;
   if (!Number.isInteger(limit)) return `${key} must be a whole number, not ${limit}`;

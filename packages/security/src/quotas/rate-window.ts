@@ -1,6 +1,6 @@
 import type { Instant } from '@moldau/core';
 
-/** `quota.window.num` and `quota.window.size.seconds`, or the controller's pair. */
+/** From quota.window.num and quota.window.size.seconds, or from the two controller.quota.window.* settings. */
 export interface QuotaWindow {
   readonly samples: number;
   readonly sampleMs: number;

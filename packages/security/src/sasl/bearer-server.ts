@@ -35,7 +35,11 @@ export function bearerServer(validateToken: ValidateToken): ServerExchange {
         }
         const { principal } = result.authentication.identity;
         const user = principal.slice('User:'.length);
-        done(authzid && fromSaslName(authzid) !== user ? rejected('it wants to act for another', user) : result);
+        done(
+          authzid && fromSaslName(authzid) !== user
+            ? rejected('the authorization id differs from the user name', user)
+            : result,
+        );
       });
     },
   };

@@ -37,7 +37,10 @@ export type ClientAuthenticator = (
 /** Creates one SASL exchange, and returns it with the secret that it uses. */
 type ExchangeFactory = () => Promise<{ readonly exchange: ClientExchange; readonly secret: Secret }>;
 
-/** A rejection may be temporary: a user is created again, or a broker loads a new key of the issuer. */
+/**
+ * How long a rejected credential is not sent to the same broker again. It may become valid later, when its user is
+ * created again or the broker loads a new key of the token issuer.
+ */
 const REJECTION_BACKOFF_MS = 5000;
 
 /**
@@ -77,7 +80,7 @@ function exchangeFactoryOf(
     // Kafka client files often keep a JAAS configuration even with a protocol that does not use it.
     if (username === null && given === null && token === undefined) return undefined;
     throw invalid(
-      `credentials with security.protocol=${protocol}`,
+      `credentials are set, but security.protocol=${protocol} does not use SASL`,
       'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS',
     );
   }
@@ -86,7 +89,8 @@ function exchangeFactoryOf(
     configuration['sasl.mechanism'] ??
     (token !== undefined ? 'OAUTHBEARER' : jaas?.isPlain ? 'PLAIN' : 'SCRAM-SHA-512');
   if (mechanism === 'OAUTHBEARER') return tokenExchangeFactory(token);
-  if (token !== undefined) throw invalid(`a token with sasl.mechanism=${mechanism}`, 'tokens need OAUTHBEARER');
+  if (token !== undefined)
+    throw invalid(`a token is set, but sasl.mechanism is ${mechanism}`, 'tokens need OAUTHBEARER');
   const { user = username, password = given } = (username === null && jaas?.own) || {
     user: undefined,
     password: undefined,
@@ -129,7 +133,7 @@ function jaasOf(text: Secret | null) {
   }
 }
 
-/** Throws INVALID_CONFIG, so that the user is not left with a broker's report of a wrong password. */
+/** Throws INVALID_CONFIG if the value has an unexpanded placeholder. The broker would only report a wrong password. */
 export function rejectPlaceholder(setting: string, value: string | Secret | null): void {
   const placeholder = placeholderInClientValue(value);
   if (placeholder !== undefined)

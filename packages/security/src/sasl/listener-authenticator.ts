@@ -23,7 +23,7 @@ export interface ListenerAuthenticatorOptions extends Pick<Ports, 'clock' | 'tim
   readonly credentials: CredentialSource;
   /** Set if OAUTHBEARER is enabled. */
   readonly validateToken: ValidateToken | undefined;
-  /** connections.max.reauth.ms */
+  /** Returns connections.max.reauth.ms for a mechanism. */
   readonly reauthMs: (mechanism: SaslMechanism) => number;
   readonly failureDelayMs: number;
   readonly plainNeedsTls: boolean;
@@ -62,13 +62,13 @@ export type SessionEnd = 'revoked' | 'expired';
 /** A connection that has not authenticated within this time is closed. */
 const AUTHENTICATION_TIMEOUT_MS = 10_000;
 /**
- * After a revocation, no new request is served, but pending responses may be sent for this long. A user may have
- * changed their own password.
+ * After a revocation, no new request is served, but pending responses may be sent for this long. A user who has changed
+ * their own password thus still gets the response.
  */
 export const REVOCATION_GRACE_MS = 100;
 
 const CANNOT_VERIFY = 'this node cannot verify credentials at the moment; try again';
-const NEEDS_TLS = 'a password or a token in the clear needs TLS';
+const NEEDS_TLS = 'sending a password or a token needs TLS';
 
 /** Authenticates the clients of one listener for all protocols, and ends sessions that expire or are revoked (W10). */
 export class ListenerAuthenticator {
@@ -90,8 +90,8 @@ export class ListenerAuthenticator {
     this.authenticationTimeoutMs = options.authenticationTimeoutMs ?? AUTHENTICATION_TIMEOUT_MS;
     this.#options = options;
     const scram = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
-    // Prefer the mechanisms that the listener offers: an operator updates those credentials, and may forget the other
-    // one.
+    // A cleartext password is verified against a stored SCRAM credential. Prefer those of the mechanisms that the
+    // listener offers, because an operator who changes a password may forget to update the other mechanism.
     const offered = scram.filter((name) => mechanisms.includes(name));
     const passwordMechanisms = mechanisms.includes('PLAIN') ? [...new Set([...offered, ...scram])] : offered;
     this.#passwords = { listed, credentials, offload, mechanisms: passwordMechanisms };
@@ -160,8 +160,8 @@ export class ListenerAuthenticator {
     if (!isConfidential(from)) return reject(NEEDS_TLS);
     const { validateToken } = this.#options;
     if ('token' in read)
-      return validateToken ? validateToken(read.token, conclude) : reject('no tokens are taken here');
-    if (!this.acceptsPasswords) return reject('no passwords are taken here');
+      return validateToken ? validateToken(read.token, conclude) : reject('this listener does not accept tokens');
+    if (!this.acceptsPasswords) return reject('this listener does not accept passwords');
     checkPassword(this.#passwords, read.user, read.password, conclude);
   }
 
@@ -211,7 +211,7 @@ export class ListenerAuthenticator {
 
   /** Audits a request that a client sent before it authenticated. */
   auditUnauthenticated(from: ClientOrigin, what: string): void {
-    this.#audit(rejected(`no login before ${what}`), 'none', from);
+    this.#audit(rejected(`the client did not authenticate before ${what}`), 'none', from);
   }
 
   #server(mechanism: SaslMechanism): ServerExchange {

@@ -37,7 +37,8 @@ export function plainServer(passwords: Passwords): ServerExchange {
     take(token, done) {
       const [authzid, user, password, ...more] = textOf(token)?.split('\0', 4) ?? [];
       if (!user || !password || more.length > 0) return done(rejected('the message of PLAIN is malformed'));
-      if (authzid !== '' && authzid !== user) return done(rejected('it wants to act for another', user));
+      if (authzid !== '' && authzid !== user)
+        return done(rejected('the authorization id differs from the user name', user));
       checkPassword(passwords, user, new Secret(password), done);
     },
   };

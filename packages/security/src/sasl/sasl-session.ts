@@ -49,7 +49,7 @@ export class SaslSession {
     const objection = ({ identity }: Authentication) => {
       const previous = this.#session;
       const isSame = previous?.mechanism === mechanism && previous?.identity.principal === identity.principal;
-      return previous === undefined || isSame ? undefined : 'a connection keeps its user and its mechanism';
+      return previous === undefined || isSame ? undefined : 'reauthentication must use the same user and mechanism';
     };
     this.#exchange = mechanism && { mechanism, take: this.#authenticator.exchange(mechanism, this.#from, objection) };
     return mechanism !== undefined;

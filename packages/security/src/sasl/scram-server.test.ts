@@ -85,9 +85,11 @@ describe.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mechanism) => 
 
 test('nonce and header count whole, however good the proof is', () => {
   expect(signed('n,,', (nonce) => `c=biws,r=${nonce}`).kind).toBe('accepted');
-  expect(signed('n,,', (nonce) => `c=biws,r=x${nonce}`).text).toBe('another nonce');
-  expect(signed('n,,', (nonce) => `c=biws,r=${nonce}x`).text).toBe('another nonce');
-  expect(signed('n,a=alice,', (nonce) => `c=biws,r=${nonce}`).text).toBe('another header');
+  expect(signed('n,,', (nonce) => `c=biws,r=x${nonce}`).text).toBe('the final SCRAM message has the wrong nonce');
+  expect(signed('n,,', (nonce) => `c=biws,r=${nonce}x`).text).toBe('the final SCRAM message has the wrong nonce');
+  expect(signed('n,a=alice,', (nonce) => `c=biws,r=${nonce}`).text).toBe(
+    'the final SCRAM message has the wrong GS2 header',
+  );
   expect(signed('n,a=alice,', (nonce) => `c=${btoa('n,a=alice,')},r=${nonce}`).kind).toBe('accepted');
 });
 
@@ -96,7 +98,7 @@ test('librdkafka before 2.6.1, which repeats its own nonce, authenticates', () =
 });
 
 test.each([
-  ['n,a=admin,n=alice,r=own', 'it wants to act for another'],
+  ['n,a=admin,n=alice,r=own', 'the authorization id differs from the user name'],
   ['n,,n=alice,r=own,tokenauth=true', 'there are no delegation tokens'],
   ['p=tls-unique,,n=alice,r=own', 'the first message of SCRAM is malformed'],
   ['n,,n=al=ice,r=own', 'the first message of SCRAM is malformed'],

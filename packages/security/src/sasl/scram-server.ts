@@ -49,7 +49,8 @@ export function scramServer(
     const [, header, authzid, bare, name = '', clientNonce = '', extensions = ''] = clientFirst.exec(message) ?? [];
     const user = fromSaslName(name);
     if (header === undefined || user === undefined) return rejected('the first message of SCRAM is malformed');
-    if (authzid !== undefined && fromSaslName(authzid) !== user) return rejected('it wants to act for another', user);
+    if (authzid !== undefined && fromSaslName(authzid) !== user)
+      return rejected('the authorization id differs from the user name', user);
     if (/,tokenauth=true(?:,|$)/i.test(extensions)) return rejected('there are no delegation tokens', user);
     const decoy = decoyCredential(credentials, user, mechanism); // Also for known users, to equalize timing.
     const known = credentials.get(user, mechanism);
@@ -91,8 +92,10 @@ function finish(
   const [, withoutProof, binding, nonce, proof = ''] = clientFinal.exec(message) ?? [];
   if (withoutProof === undefined) return rejected('the last message of SCRAM is malformed', user);
   // librdkafka before 2.6.1 repeats its own nonce in front. This is safe to accept, because the proof covers it.
-  if (nonce !== state.nonce && nonce !== state.clientNonce + state.nonce) return rejected('another nonce', user);
-  if (binding !== Buffer.from(state.header).toString('base64')) return rejected('another header', user);
+  if (nonce !== state.nonce && nonce !== state.clientNonce + state.nonce)
+    return rejected('the final SCRAM message has the wrong nonce', user);
+  if (binding !== Buffer.from(state.header).toString('base64'))
+    return rejected('the final SCRAM message has the wrong GS2 header', user);
   const authMessage = `${state.authMessage},${withoutProof}`;
   const clientKey = exclusiveOr(Buffer.from(proof, 'base64'), sign(mechanism, credential.storedKey, authMessage));
   const matches = isSameSecret(storedKeyOf(mechanism, clientKey), credential.storedKey);

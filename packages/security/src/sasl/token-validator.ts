@@ -40,8 +40,8 @@ const algorithms = [
 /** The minimum interval between refreshes for an unknown key id, because any client can send one. */
 const UNKNOWN_KEY_PAUSE_MS = 60_000;
 /**
- * The delay after a failed refresh. While earlier keys are available, it doubles with each failure, up to the interval
- * above.
+ * The delay after a failed refresh. While earlier keys are available, it doubles with each failure, up to
+ * UNKNOWN_KEY_PAUSE_MS.
  */
 const RETRY_MS = 1000;
 const ABSENT_KEY_IDS_MAX = 16;
@@ -92,7 +92,8 @@ export class TokenValidator {
       problem = (error as Error).message;
     }
     if (this.#isClosed) return problem;
-    const outcome = this.#keys === undefined ? 'all tokens are rejected until then' : 'the previous keys stay in use';
+    const outcome =
+      this.#keys === undefined ? 'all tokens are rejected until it is read' : 'the previous keys stay in use';
     if (problem !== undefined && this.#failures === 0)
       logger.warn(`cannot read the JWKS of the token issuer: ${problem}; ${outcome}`);
     this.#failures = problem === undefined ? 0 : this.#failures + 1;
@@ -116,7 +117,10 @@ export class TokenValidator {
     }
   }
 
-  /** The issuer may have rotated its keys. The token is at fault only if a fresh key set lacks its key too. */
+  /**
+   * Handles a token with an unknown key id. The issuer may have rotated its keys, so the rejection is final only if a
+   * freshly read key set lacks the key too.
+   */
   async #withUnknownKey(token: Secret): Promise<AuthenticationResult> {
     const { clock } = this.#options;
     if (clock.now() >= this.#nextUnknownKeyRefreshAt) {
@@ -180,7 +184,7 @@ function claimIn(claims: JWTPayload, name: string): unknown {
 
 /** Describes a validation error without the library's message, because no part of a token may reach a log. */
 function reasonOf(error: unknown): string {
-  if (error instanceof errors.JWTExpired) return 'the token has ended';
+  if (error instanceof errors.JWTExpired) return 'the token has expired';
   if (error instanceof errors.JWTClaimValidationFailed) {
     const words: Readonly<Record<string, string>> = {
       iss: 'is from another issuer than sasl.oauthbearer.expected.issuer names',
@@ -189,7 +193,7 @@ function reasonOf(error: unknown): string {
     };
     return `the token ${words[error.claim] ?? `has no valid '${error.claim}'`}`;
   }
-  if (error instanceof errors.JOSEAlgNotAllowed) return 'the token is not signed with a private key';
+  if (error instanceof errors.JOSEAlgNotAllowed) return 'the token is not signed with a supported asymmetric algorithm';
   if (error instanceof errors.JWKSNoMatchingKey) return 'the token names a key that the issuer does not have';
   if (error instanceof errors.JWKSMultipleMatchingKeys) return 'the token does not say which key has signed it';
   if (error instanceof errors.JWSSignatureVerificationFailed) return 'the signature of the token is wrong';

@@ -24,7 +24,7 @@ const SESSION_ENDED = 'the SASL session has ended';
 
 /**
  * The unary methods. When a session ends, a unary call with a complete request may still respond. A stream is canceled
- * even after its last request, because it may stay open, as the call of a lane does.
+ * even after its last request, because it could otherwise stay open indefinitely.
  */
 const unary: ReadonlySet<string> = new Set(
   Object.values(methods).flatMap((service) =>
@@ -45,7 +45,7 @@ export function grpcAuthentication(logins: ListenerAuthenticator, random: Random
 
 /**
  * Authenticates the calls of one gRPC connection. A call acts as the principal of its `authorization` header, or else
- * as the principal that authenticated the connection. The call and its lane end with that session.
+ * as the principal that authenticated the connection. When that session ends, the call is canceled.
  */
 class GrpcAuthenticator implements ConnectionGuard {
   readonly #logins: ListenerAuthenticator;
@@ -56,8 +56,8 @@ class GrpcAuthenticator implements ConnectionGuard {
   /** The sessions of accepted `authorization` values, keyed by fingerprint. */
   readonly #headerSessions = new Map<string, Session>();
   /**
-   * Calls whose `authorization` is not verified yet, with its fingerprint. Verifying one at a time also limits
-   * guessing.
+   * Calls whose `authorization` is not verified yet, with its fingerprint. They are verified one at a time, which also
+   * slows down password guessing.
    */
   readonly #waiting = new Map<GuardedCall, string>();
   #isChecking = false;
@@ -151,7 +151,7 @@ class GrpcAuthenticator implements ConnectionGuard {
     const previous = this.#connectionSession;
     if (previous?.identity.roles.join('\n') === identity.roles.join('\n')) return;
     this.#connectionSession = { identity, calls: new Set() };
-    // The client reopens them with the roles of the new token.
+    // The roles have changed, so cancel the open calls. The client reopens them with the roles of the new token.
     for (const { stream } of previous?.calls ?? []) stream.cancel();
   }
 

@@ -18,7 +18,7 @@ const CERTIFICATE =
 export class HttpAuthenticator {
   /** Whether requests must authenticate, because a client listener requires SASL or a certificate. */
   readonly isRequired: boolean;
-  /** For `WWW-Authenticate`. */
+  /** The values of the `WWW-Authenticate` header. */
   readonly challenges: readonly string[];
   readonly #logins: ListenerAuthenticator;
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** Built by scripts/bundle-console.ts. */
+/** The directory with the console's web assets, which scripts/bundle-console.ts builds. */
 const built = new URL('../../../console/dist/', import.meta.url);
 
 /** Only names of this form are looked up on disk. */

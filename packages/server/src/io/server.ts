@@ -55,7 +55,7 @@ export interface ServerOptions {
   readonly halt?: Halt;
   /** Set if the whole cluster runs in this process. Quorum and controller requests then use no sockets. */
   readonly inProcess?: InProcessRegistry | undefined;
-  /** Set for a node of `moldau up`. See `followCuts`. */
+  /** Set for a node of `moldau up`. The file lists the injected network partitions that `followCuts` applies. */
   readonly cutFile?: string | undefined;
   readonly timeouts?: SecurityTimeouts;
 }
@@ -310,14 +310,15 @@ function serve(
   idleMs: number,
   authentication: NodeAuthentication,
 ): () => Promise<void> {
-  // A connection that has made a call belongs to a node, and stays in use until it closes.
+  // A connection that has made a call belongs to a node, so it is marked as in use and never evicted at the limit.
   const forPeers = new RpcServer(node.peerServices, { ...options, onCall: peers.use });
-  // A connection with neither preface does not come from a node.
+  // Nodes use only gRPC and lanes, so any other connection to the peer port is closed.
   const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: (socket: Socket) => socket.destroy() };
   peers.serve((socket) => detectProtocol(socket, protocols, PEER_SILENCE_MS));
   const forClients = listeners.clients.map(({ name, protocol }, index) => {
     const usesSaslTimeout = hasSasl(protocol) && (idleMs < 0 || idleMs > SASL_SILENCE_MS);
-    // A busy client may not respond to a ping for minutes, so TCP keepalive detects dead ones instead.
+    // `silenceMs: 0` disables gRPC pings, which a busy client may ignore for minutes. TCP keepalive detects dead
+    // clients.
     const server = new RpcServer(node.clientServices(name), {
       ...options,
       idleMs,

@@ -137,7 +137,7 @@ function activeBrokers({ brokers }: ClusterImage): BrokerRegistration[] {
 }
 
 /**
- * The address of the first listener. If that advertises no host, the next host is used, at last that of the peer port.
+ * Returns the port of the first listener, with the first host that any endpoint advertises. The peer endpoint is last.
  */
 function addressOf({ endpoints }: BrokerRegistration): string {
   return `${endpoints.find(({ host }) => host !== '')?.host ?? ''}:${endpoints[0]?.port}`;

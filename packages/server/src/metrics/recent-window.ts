@@ -4,8 +4,8 @@ import type { Clock, Instant } from '@moldau/core';
 const WINDOW_MS = 9000;
 
 /**
- * Computes stats over the time since the last read, without a timer. Frequent reads share a window and do not shorten
- * it.
+ * Computes stats over the time since the last read, without a timer. A read within WINDOW_MS of the last measurement
+ * returns that result again, so frequent reads do not shorten the window.
  */
 export class RecentWindow<Stats> {
   readonly #clock: Pick<Clock, 'now'>;

@@ -75,8 +75,8 @@ export class MetadataFollower {
   }
 
   /**
-   * An applied change must not be undone, even by a restart (R10). The no-op records of an idle leader wait for the
-   * next periodic checkpoint.
+   * Checkpoints the high watermark once an applied change is flushed, so that a restart cannot undo the change (R10).
+   * The no-op records of an idle leader change nothing, so they wait for the next periodic checkpoint.
    */
   #checkpointIfNeeded(): void {
     const { log, checkpoint } = this.#options;

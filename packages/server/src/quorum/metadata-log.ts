@@ -16,7 +16,10 @@ import type { Log } from '@moldau/storage';
 import type { SnapshotFiles } from './snapshot-files.ts';
 
 const LOAD_BYTES = 64 * 1024;
-/** The bytes applied to the image in one event-loop iteration. A leader writes about as many in one. */
+/**
+ * The bytes applied to the image in one event-loop iteration. The quorum leader writes about the same amount per
+ * iteration.
+ */
 const APPLY_BYTES = 16 * 1024;
 const DISPLAY_BYTES = 8 * 1024;
 
@@ -65,7 +68,10 @@ export class MetadataLog implements RaftLog {
     return isBefore ? { epoch: before, endOffset: this.startOffset } : held;
   }
 
-  /** The epoch of the record before the log start. After a crash only the snapshot that contains it is reliable. */
+  /**
+   * The epoch of the record before the log start. It comes from the snapshot that ends there, because the log may have
+   * lost it in a crash.
+   */
   get #epochBefore(): LeaderEpoch {
     return this.#snapshots.endingAt(this.startOffset)?.epoch ?? NO_EPOCH;
   }

@@ -1,7 +1,10 @@
 import type { Logger, NodeId } from '@moldau/core';
 import { type ClusterImage, features, hasSecurityRecords, SECURITY_VERSION } from '@moldau/metadata';
 
-/** The security version that this node announces in each metadata fetch. */
+/**
+ * The highest feature level for security records (users, ACLs, quotas) that this node can read. It is sent in each
+ * metadata fetch.
+ */
 export const OWN_SECURITY_VERSION = features[SECURITY_VERSION]!.max;
 
 /** Keeps metadata with users, ACLs or quotas from nodes of older versions, which would halt at such a record. */

@@ -20,7 +20,10 @@ export function quorumService(
   });
 }
 
-/** The response names the leader, so that the broker tries to register there and logs why it is rejected. */
+/**
+ * Rejects the metadata fetch of a node that is too old. The response still names the leader, so that the broker tries
+ * to register there and logs why that fails.
+ */
 function rejectedFetch(quorum: QuorumReplica): messages.peer.QuorumFetchResponse {
   const { epoch, leader: leaderId } = quorum.status();
   return messages.peer.QuorumFetchResponse.create({ error: Errors.UNSUPPORTED_VERSION, epoch, leaderId });

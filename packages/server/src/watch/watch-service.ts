@@ -8,7 +8,10 @@ const HEARTBEAT_MS = 250;
 
 type Time = Pick<Ports, 'clock' | 'timers'>;
 
-/** Serves `Broker.Watch`. It polls the node with a timer, so replication does no extra work for watchers. */
+/**
+ * Serves `Broker.Watch`, which streams the offsets and roles of replicas to a viewer. It polls the node with a timer,
+ * so replication does no extra work for watchers.
+ */
 export function watchService(node: WatchedNode, time: Time): [path: string, acceptor: StreamAcceptor] {
   const { Watch } = methods.Broker;
   return [Watch.path, serveStream(Watch, (stream) => watcher(node, stream, time))];

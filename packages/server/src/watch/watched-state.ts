@@ -29,7 +29,7 @@ export function watchedState(
   return { replicas, member: { role, epoch, leader, highWatermark, ...quorum.own() } };
 }
 
-/** An epoch begins where the one before it ends. */
+/** Returns the latest leader epochs of the log, oldest first. Each starts at the end offset of the one before it. */
 function lastEpochs(log: Log): messages.peer.WatchedEpoch[] {
   const epochs: messages.peer.WatchedEpoch[] = [];
   for (let epoch = log.lastEpoch; epoch !== NO_EPOCH && epochs.length < EPOCHS_MAX; ) {

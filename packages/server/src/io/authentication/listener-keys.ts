@@ -57,7 +57,8 @@ export class ListenerKeys {
     const source = this.#source(dynamic);
     for (const name of locations) {
       const [path, first] = [source.value(name), listenerSetting(this.#configuration, name, this.#listener)];
-      // Otherwise a principal that may alter settings could make the node read any file on its machine.
+      // A new path must stay in the original directory. Otherwise a principal that may alter settings could make the
+      // node read any file on its machine.
       if (path !== first && (first === null || dirname(resolve(path!)) !== dirname(resolve(first))))
         throw new TlsFault(
           `${source.nameOf(name)}=${path} is outside the directory that was configured when the node started`,

@@ -12,7 +12,7 @@ export interface PeerAuthenticatorOptions {
   readonly configuration: Configuration;
   readonly tls: TlsListener | undefined;
   readonly sasl: PeerSasl | undefined;
-  /** Whether `sasl` uses the secret of this process, which no outside node can know. */
+  /** True if the whole cluster runs in this process. `sasl` then uses a random secret that no outside node can know. */
   readonly isAlone?: boolean;
   /** Called with the reason when authentication to another node fails. */
   readonly onFailure: (fault: TlsFault) => void;
@@ -101,7 +101,7 @@ export class PeerAuthenticator {
     return socket;
   }
 
-  /** Returns the reason if the principal is not a node. No ACL can make it one. */
+  /** Returns the reason if the principal is not a node. ACLs have no influence on this check. */
   #checkPrincipal(identity: Identity | undefined): string | undefined {
     if (identity !== undefined && this.#principals.has(identity.principal)) return undefined;
     return `is ${identity?.principal ?? 'unauthenticated'}, not in peer.principals`;

@@ -1,4 +1,4 @@
-// Nodes authenticate on the raw connection, before HTTP/2 or a lane begins (docs/security/tls.md). Each message
+// Nodes authenticate on the raw connection, before any other protocol begins (docs/security/tls.md). Each message
 // consists of the preface, a length of two bytes, and a SCRAM-SHA-512 token.
 import type { Socket } from 'node:net';
 import type { Identity, Secret } from '@moldau/core';
@@ -18,7 +18,7 @@ const MECHANISM = 'SCRAM-SHA-512';
 const HEADER_BYTES = 6;
 const TOKEN_BYTES_MAX = 4096;
 const AUTHENTICATION_TIMEOUT_MS = 10_000;
-/** RFC 5802, section 7. */
+/** SCRAM's error message for a failed authentication (RFC 5802, section 7). */
 const INVALID_PROOF = Buffer.from('e=invalid-proof');
 
 export interface NodeUser {
@@ -42,8 +42,8 @@ export class PeerSasl {
   }
 
   /**
-   * Rejects with a ConnectionRejected. `checkPrincipal` can reject an authenticated peer before that peer learns of its
-   * success.
+   * Authenticates an incoming connection, or rejects with a ConnectionRejected. `checkPrincipal` can reject an
+   * authenticated peer before that peer learns of its success.
    */
   async accept(socket: Socket, checkPrincipal: (identity: Identity) => string | undefined): Promise<void> {
     const exchange = scramServer(MECHANISM, this.#credentials, systemRandom);

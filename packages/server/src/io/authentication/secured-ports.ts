@@ -106,7 +106,9 @@ export class SecuredPorts {
         if (tls.reload(this.#dynamic))
           logger.info('certificates reloaded', { listener, expires: tls.keys.certificate.validTo });
       } catch (error) {
-        logger.error(`listener ${listener} keeps its certificates: ${(error as Error).message}`);
+        logger.error(
+          `listener ${listener}: reloading the TLS certificates failed, so the previous ones remain in use: ${(error as Error).message}`,
+        );
       }
     }
   }

@@ -65,7 +65,8 @@ export class TlsListener {
   }
 
   /**
-   * See `ListenerKeys.reload`. The new server resumes no session of the old one, so removing a CA takes effect at once.
+   * Reloads the keys, and returns whether they changed. A new server then replaces the old one and resumes none of its
+   * TLS sessions, so removing a CA takes effect at once.
    */
   reload(dynamic: DynamicSetting): boolean {
     const isNew = this.keys.reload(dynamic);
@@ -86,7 +87,8 @@ export class TlsListener {
       return secure;
     }
     if (!secure.authorized) throw new ConnectionRejected(untrusted(secure), secure);
-    // A resumed session is not verified again, and it issues the ticket for the next one. So check the expiry here.
+    // TLS does not verify the certificate of a resumed session again, and a client can keep resuming. So check the
+    // expiry here.
     if (certificate.validToDate.getTime() < Date.now())
       throw new ConnectionRejected(untrusted({ authorizationError: 'CERT_HAS_EXPIRED' }), secure);
     if (this.#options.protocol !== 'SSL') return secure; // SASL determines the principal
@@ -106,8 +108,8 @@ export class TlsListener {
   }
 
   /**
-   * The server never listens: the port passes connections to it. It has no SNI callback, because Node has had bugs
-   * there.
+   * The server never listens: the port passes connections to it. It has no SNI callback, because Node's handling of
+   * that callback has had bugs.
    */
   #newServer(): Server {
     const server = createServer({
@@ -140,7 +142,7 @@ export class TlsListener {
 
 function untrusted({ authorizationError }: { readonly authorizationError: Error | string }): string {
   const remedy = String(authorizationError).startsWith('CERT_')
-    ? 'it needs a new one'
+    ? 'the client needs a new certificate'
     : 'its CA is not in the truststore';
   return `presented a certificate that is not trusted (${authorizationError}): ${remedy}`;
 }

@@ -56,7 +56,8 @@ export async function openTokenValidator(
     validator.close();
     closing.abort();
   };
-  // An unreachable issuer must not keep a cluster from starting. A missing file is a configuration error.
+  // Wait for the keys only if they are in a file, whose absence is a configuration error. An unreachable issuer must
+  // not keep a cluster from starting.
   const reading = validator.refresh();
   const problem = url.protocol === 'file:' ? await reading : undefined;
   if (problem === undefined) return { validate: validator.validate, close };

@@ -36,13 +36,13 @@ const bigDecimal = avro.Type.forSchema({
 });
 
 /**
- * The type for a schema with a logical type. Undefined for one that is unknown or invalid: the specification has readers use the
- * underlying type then.
+ * Returns the avsc type for a schema with a logical type. Returns undefined if the logical type is unknown or invalid,
+ * in which case the Avro specification says to use the underlying type.
  */
 export function logicalType(schema: Schema, options: object): avro.Type | undefined {
   const convert = converterOf(schema);
   if (convert === undefined) return undefined;
-  /** avsc encodes the default of a field again, so it needs the way back. */
+  /** Maps converted values back to their raw form, because avsc encodes a field's default value again. */
   const underlying = new WeakMap<object, unknown>();
   class Converted extends avro.types.LogicalType {
     override _fromValue(value: never): unknown {

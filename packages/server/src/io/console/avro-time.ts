@@ -24,7 +24,7 @@ export class AvroTime {
     return this.#stored;
   }
 
-  /** Since 1970, or since midnight for a time of day. */
+  /** Nanoseconds since 1970, or since midnight for a time of day. */
   get nanos(): bigint {
     return this.#stored * this.#unit;
   }
@@ -66,7 +66,7 @@ export class AvroTime {
     const groups = DATE_AND_TIME.exec(isTime ? `1970-01-01T${text}` : text)?.groups ?? {};
     const { date, time = '00:00', seconds = '00', fraction = '', zone = 'Z' } = groups;
     const ms = date === undefined ? Number.NaN : Date.parse(`${date}T${time}:${seconds}${zone}`);
-    // Date.parse takes February 30 for a day in March.
+    // Date.parse would read February 30 as a day in March, so check that the date is unchanged.
     if (Number.isNaN(ms) || !new Date(date!).toISOString().startsWith(date!))
       throw new Error(`"${text}" is not a date or time such as "${isTime ? '14:03:00' : '2026-03-01T14:03:00Z'}"`);
     return BigInt(ms) * NANOS.millis + BigInt(fraction.padEnd(9, '0'));

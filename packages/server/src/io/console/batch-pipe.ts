@@ -5,7 +5,10 @@ import type { Tasks } from '@moldau/console/worker';
 
 type Sifting = Tasks['sift']['input'];
 
-/** The task as it is sent in the IPC message, with the length of the batches in place of their bytes. */
+/**
+ * The record search task (`sift`) as it is sent in the IPC message. Each run of batches (a stretch) has its length in
+ * place of its bytes.
+ */
 export type Announced = Omit<Sifting, 'stretches'> & {
   readonly stretches: readonly (Omit<Sifting['stretches'][number], 'batches'> & { readonly batches: number })[];
 };

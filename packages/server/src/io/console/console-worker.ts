@@ -45,7 +45,8 @@ async function siftTask(sifting: Tasks['sift']['input']): Promise<Tasks['sift'][
 }
 
 /**
- * V8 interrupts work that runs too long, even a regular expression. So a worker whose node has died never runs forever.
+ * Runs `work` under V8's timeout, which interrupts even a regular expression. The worker enforces the limit itself, so
+ * it cannot run forever after the node that started it has died.
  */
 function withTimeout<Result>(name: TaskName, work: () => Result): Result {
   try {

@@ -13,7 +13,10 @@ export class Decimal {
     this.#scale = Math.max(scale, 0);
   }
 
-  /** A double counts as the shortest digits that identify it, which is how a filter spells it. Throws an Error for other text. */
+  /**
+   * A double is converted through its shortest decimal form, so 0.1 in a filter means exactly 0.1. Throws an Error for
+   * a text that is not a number.
+   */
   static from(value: Decimal | bigint | number | string): Decimal {
     if (value instanceof Decimal) return value;
     const [, whole, fraction = '', exponent = '0'] =
@@ -39,7 +42,7 @@ export class Decimal {
     return this.#unscaled / 10n ** BigInt(this.#scale);
   }
 
-  /** Negative, zero or positive. */
+  /** Returns a negative number, zero or a positive number if this is less than, equal to or greater than `other`. */
   compare(other: Decimal): number {
     return Number(this.plus(other.negated()).#unscaled);
   }

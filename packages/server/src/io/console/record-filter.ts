@@ -32,7 +32,7 @@ export function filterOf(where: string): (record: Filtered) => unknown {
   throw new HttpError(400, 'INVALID_FILTER', 'the filter cannot be used', why, remedy);
 }
 
-/** Everything but division is exact. */
+/** Registers the CEL type `decimal` and its operators. All of them are exact except division. */
 function registerDecimal(): void {
   cel.registerType('decimal', { ctor: Decimal, fields: {} });
   const { from } = Decimal;
@@ -52,7 +52,10 @@ function registerDecimal(): void {
     .registerFunction('string(decimal): string', (decimal: Decimal) => String(decimal));
 }
 
-/** In arithmetic, and when compared with a number, a time is its stored number. */
+/**
+ * Registers the CEL type `time`. In arithmetic and in comparisons with numbers, a time counts as the number that Avro
+ * stores for it.
+ */
 function registerTime(): void {
   cel.registerType('time', { ctor: AvroTime, fields: {} });
   registerComparisons('time', ['int', 'double', 'string', TIMESTAMP], (one: AvroTime, other: AvroTime) =>
@@ -80,7 +83,7 @@ function registerComparisons<Value>(
 ): void {
   const isIn = (one: Value, list: Iterable<Value | null>) =>
     [...list].some((two) => two !== null && compare(one, two) === 0);
-  // The library takes the type of a mixed list from its first item.
+  // The CEL library infers the type of a mixed list from its first item, so `in` is registered for every item type.
   for (const item of [type, ...others, 'null']) cel.registerOperator(`dyn<${type}> in list<${item}>`, isIn);
   for (const other of [type, ...others]) {
     // The library derives `!=` and the mirrored forms from `==`.

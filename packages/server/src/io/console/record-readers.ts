@@ -18,7 +18,10 @@ const SIEVES_MAX = 100;
 /** A cache, because every task of a search has the same filter and schemas. */
 const cache = new Map<string, Readers>();
 
-/** Throws an HTTP error for an invalid filter or schema. */
+/**
+ * Returns the filter and decoders for a search's options (`sieve`). Throws an HTTP error for an invalid filter or
+ * schema.
+ */
 export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers {
   const { where, as, schema, message, keyAs, keySchema, logicalTypes } = sieve;
   const key = JSON.stringify([where, as, schema, message, keyAs, keySchema, logicalTypes]);

@@ -10,7 +10,7 @@ interface Registered {
   readonly references?: readonly { readonly subject: string; readonly version: number }[];
 }
 
-/** Decodes the bytes after the prefix. `logicalTypes` applies to Avro. */
+/** Decodes the bytes after the magic byte and schema id. `logicalTypes` applies to Avro. */
 type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
 
 const FETCH_MS = 3000;
@@ -21,7 +21,10 @@ const KNOWN_MAX = 1000;
 const REFERENCES_MAX = 50;
 const FAILURE_KEPT_MS = 10_000;
 
-/** A client of Confluent's API at `schema.registry.url`. A record contributes nothing to a URL but a numeric id. */
+/**
+ * A client of Confluent's API at `schema.registry.url`. Only the numeric schema id of a record goes into a URL, so
+ * records cannot steer requests.
+ */
 export class SchemaRegistry {
   readonly #url: URL | null;
   readonly #headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' };

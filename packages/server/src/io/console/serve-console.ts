@@ -37,7 +37,7 @@ const COMPRESSED_FROM_BYTES = 4096;
 const NO_PAGE: HttpResponse = {
   status: 404,
   headers: { 'content-type': 'text/plain' },
-  body: 'there are /livez, /readyz, /metrics, /metrics/cluster, the console at /, and its API below /api/v1/\n',
+  body: 'not found; this port serves /livez, /readyz, /metrics, /metrics/cluster, the console at /, and its API below /api/v1/\n',
 };
 
 export async function openConsole(options: ConsoleOptions): Promise<ServeConsole> {

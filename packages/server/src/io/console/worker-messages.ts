@@ -6,7 +6,7 @@ export type ToWorker =
   | { readonly name: TaskName; readonly input: unknown };
 
 export type FromWorker =
-  /** The worker has started, or it restarts its task. */
+  /** Sent when the worker has started, or when it runs its task again after fetching schemas. */
   | { readonly kind: 'alive' }
   | { readonly kind: 'done'; readonly output: unknown }
   | {

@@ -12,7 +12,7 @@ interface Task {
   readonly reject: (error: unknown) => void;
 }
 
-/** The paths of the two programs. The thread starts the worker. */
+/** The paths of the worker process's program, and of the thread that forks it. */
 export type WorkerPrograms = Readonly<Record<'thread' | 'worker', string>>;
 
 const IDLE_MS = 60_000;

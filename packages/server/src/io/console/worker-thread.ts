@@ -1,5 +1,5 @@
-// A thread of the node that starts the console's worker and relays its messages. A fork blocks the calling thread, for
-// a time that grows with the node's memory.
+// A thread of the node that starts the console's worker and relays its messages. It exists because a fork blocks the
+// calling thread, for a time that grows with the node's memory.
 import { fork } from 'node:child_process';
 import { setPriority } from 'node:os';
 import type { Writable } from 'node:stream';

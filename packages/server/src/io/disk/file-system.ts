@@ -9,7 +9,8 @@ import { openSystemFile } from './system-file.ts';
 import type { PageCache } from './system-pages.ts';
 
 const flags = { read: constants.O_RDONLY, write: constants.O_RDWR | constants.O_CREAT } as const;
-// The file handles of node:fs/promises cost more than the system calls themselves, which a node makes for each replica.
+// Plain descriptors are used, because a FileHandle of node:fs/promises costs more than the system calls themselves.
+// That adds up on a node with many replicas.
 const [open, readFile] = [promisify(fs.open), promisify(fs.readFile)];
 const [writeFile, fdatasync] = [promisify(fs.writeFile), promisify(fs.fdatasync)];
 
@@ -54,13 +55,14 @@ export const systemFiles: FileSystem = {
     }),
 } satisfies FileSystem & { open(path: string, mode: 'read' | 'write'): Promise<FileHandle> };
 
-/** The same files, whose `pages` report what is in the page cache. */
+/** Returns `systemFiles` with handles whose `pages` report what is in the page cache. */
 export function systemFilesWith(pageCache: PageCache | undefined): FileSystem {
   return { ...systemFiles, open: (path, mode) => openSystemFile(path, flags[mode], pageCache) };
 }
 
 /**
- * The file is durable when this resolves. A leftover from a crash is removed first, so that no link is written through.
+ * The file is durable when this resolves. A leftover from a crash is removed first, so that the write cannot follow a
+ * link to another file.
  */
 async function writeNewFile(path: string, contents: Uint8Array): Promise<void> {
   const fd = await open(path, 'wx', 0o644).catch(async (error: NodeJS.ErrnoException) => {

@@ -18,7 +18,10 @@ const SLOW_BURST_MS = 20;
  */
 export class LoopWrites {
   readonly #idleMs: () => number;
-  /** The time at which the past slow writes will be within their share again. */
+  /**
+   * Each slow write moves this time ahead by its duration divided by SLOW_SHARE. While it is too far in the future, no
+   * write runs on the event loop.
+   */
   #withinShareAt = 0;
   #seenIdleMs = 0;
   #idleAt = 0;

@@ -28,7 +28,7 @@ export async function prepareStateDirectory(directory: string): Promise<void> {
 export async function syncParents(directory: string): Promise<void> {
   const parents: string[] = [];
   for (let path = directory; path !== dirname(path); path = dirname(path)) parents.push(dirname(path));
-  // An unreadable parent is not new.
+  // Errors are ignored: a parent that this process cannot open was not created by it, so it needs no flush.
   await Promise.all(parents.map((path) => systemFiles.syncDirectory(path).catch(() => {})));
 }
 
@@ -52,7 +52,8 @@ async function checkStateFile(directory: string, names: readonly string[]): Prom
     return { file, corruption: file.length > 0 ? findCorruption(file) : isFirst ? undefined : 'it is empty' };
   };
   const { file, corruption } = await inspect();
-  // If another process is writing, a read may see half of a change. The lock check then reports that process.
+  // Report corruption only if a second read finds the same bytes. Otherwise another process is writing the file, which
+  // the later check of the directory lock reports.
   if (corruption !== undefined && (await inspect()).file.equals(file)) throw corruptState(directory, corruption);
 }
 
@@ -61,7 +62,10 @@ export function corruptState(directory: string, corruption: string): StartRefuse
   return new StartRefused(`${directory}/${STATE_FILE} is corrupt: ${corruption}`, hint);
 }
 
-/** LMDB would create a sparse file, which a full disk cannot fill later. The link makes the file appear atomically. */
+/**
+ * Creates LMDB's lock file with its space allocated. LMDB would create a sparse file, and crash on a full disk when it
+ * fills it. The hard link makes the file appear atomically.
+ */
 function writeLockFile(directory: string): void {
   const path = `${directory}/${STATE_FILE}-lock`;
   const temporary = `${path}.${process.pid}`;

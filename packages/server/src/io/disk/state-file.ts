@@ -34,7 +34,10 @@ const PAGE_BYTES = 48;
 const ROOTS = [88, 136];
 const TRANSACTION = 152;
 
-/** A leaf node holds a key and its value or overflow page. A branch node holds a key and a child page. */
+/**
+ * The size of a node's header. After it, a leaf node holds a key and its value or overflow page. A branch node holds a
+ * key, and has the child's page number in the header.
+ */
 const NODE_BYTES = 8;
 const IS_OVERFLOW = 1;
 

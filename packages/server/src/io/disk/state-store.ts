@@ -33,8 +33,8 @@ interface Transaction {
 const lmdb = import('lmdb').catch((cause) => new StartRefused(missingPart('lmdb'), INSTALL_PARTS, cause));
 const RETRY_MS = 1000;
 /**
- * A transaction accepts no more changes once it has this many. Its changes are passed to LMDB in one event-loop
- * iteration, and so are its callbacks called. Deleting a topic causes thousands of changes.
+ * A transaction accepts no more changes once it has this many. Passing its changes to LMDB and calling its callbacks
+ * block the event loop, and deleting a topic causes thousands of changes.
  */
 const CHANGES_PER_TRANSACTION = 500;
 
@@ -46,7 +46,7 @@ const CHANGES_PER_TRANSACTION = 500;
 export class LmdbStateStore implements StateStore {
   readonly #directory: string;
   readonly #database: RootDatabase<string, string>;
-  /** Oldest first. */
+  /** The transactions that are not durable yet, oldest first. */
   readonly #unflushed: Transaction[] = [];
   #committing: Promise<void> | undefined;
   /** After a failed flush the contents of the file are unknown, so all later writes fail. Only ENOSPC is retried. */
@@ -179,9 +179,9 @@ async function causeOf(error: Error & { commitError?: Promise<unknown> }): Promi
 }
 
 /**
- * LMDB lists every reading process in its lock file, and clears the list when the first process opens it. So a reader
- * that is listed before this process has read is alive. This holds after a crash, and between containers that share a
- * volume.
+ * Throws if another process has the store open. LMDB lists every reading process in its lock file, and resets that list
+ * when no other process has the file open. So any reader that is listed before this process has read is alive. This
+ * holds after a crash, and between containers that share a volume.
  */
 function lockDirectory(database: RootDatabase<string, string>, directory: string): void {
   const others = readers(database);

@@ -7,7 +7,8 @@ const PROT_READ = 1;
 const MAP_SHARED = 1;
 const MAP_FAILED = -1;
 
-// Shared arguments of the system calls. No call keeps a pointer after it returns, and these arrays contain none.
+// Shared arguments of the system calls. Reusing them is safe, because the calls are synchronous and keep no pointer to
+// them.
 /** `struct cachestat_range`: offset and length. */
 const range = new BigUint64Array(2);
 /** `struct cachestat`. Its first field is the number of cached pages. */
@@ -51,8 +52,8 @@ export class SystemPages implements FilePages {
   }
 
   /**
-   * See `Outlet.sendPages`. Returns undefined for a truncated file or a broken connection, so that the copy path
-   * reports it.
+   * Sends a range of the file with `sendfile`. Returns the bytes sent, or 0 if the socket is full. Returns undefined
+   * for a truncated file or a broken connection; the caller then copies instead, which reports the error.
    */
   sendTo(socket: number, position: number, length: number): number | undefined {
     offset[0] = BigInt(position);

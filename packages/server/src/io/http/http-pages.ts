@@ -112,7 +112,7 @@ export class HttpPages {
         (await this.#authorizeScraper(request, running)) ?? void (await this.#metrics.serve(request.url!, response))
       );
     if (configuration['console.access'] === 'off')
-      return [404, 'there are /livez, /readyz, /metrics, /metrics/cluster\n'];
+      return [404, 'not found; this port serves /livez, /readyz, /metrics, /metrics/cluster\n'];
     if (running === undefined || this.#closing.signal.aborted) return STARTING;
     this.#console ??= this.#loadConsole(running);
     const serve = await this.#console;
@@ -122,8 +122,8 @@ export class HttpPages {
   }
 
   /**
-   * Returns an error page unless the scraper is authorized, because metrics name topics and groups. Scrapers use any
-   * host name, so the console's CSRF check does not apply.
+   * Returns an error page unless the scraper is authorized, because metrics reveal topic and group names. Unlike the
+   * console, these pages do not check the Host header, because scrapers may use any host name.
    */
   async #authorizeScraper(
     { headers: { authorization }, socket }: IncomingMessage,

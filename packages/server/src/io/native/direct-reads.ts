@@ -8,8 +8,8 @@ import { deliver } from '@moldau/rpc/grpc';
 export const directReads = { plaintext: false, tls: false };
 
 /**
- * Shared buffers for the first read of a socket, which Node prepares before the receiver has consumed the earlier
- * bytes.
+ * Shared buffers for a socket's first direct read. Node picks that buffer before the receiver has consumed the bytes
+ * that were buffered earlier, so it cannot be the receiver's own.
  */
 const firstRooms = { plaintext: Buffer.allocUnsafeSlow(64 * 1024), tls: Buffer.allocUnsafeSlow(16 * 1024) };
 

@@ -1,5 +1,5 @@
-// A seccomp filter may kill a process for a system call instead of failing the call. A child process inherits the filter, so it
-// makes each call first.
+// A seccomp filter may kill a process for a system call instead of failing the call. A child process inherits the
+// filter, so each call is tried in a child first.
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { CACHESTAT, koffiPath } from './libc.ts';
@@ -7,7 +7,7 @@ import { CACHESTAT, koffiPath } from './libc.ts';
 export const NATIVE_CALLS = ['sendfile', 'cachestat', 'mincore', 'accept4'] as const;
 export type NativeCall = (typeof NATIVE_CALLS)[number];
 
-/** Reached when a filter kills only the calling thread. */
+/** The child's timeout. It hangs if the filter kills only the calling thread instead of the process. */
 const TIMEOUT_MS = 15_000;
 const PR_SET_DUMPABLE = 4;
 
@@ -45,7 +45,8 @@ async function fatalAmong(calls: readonly NativeCall[]): Promise<NativeCall[]> {
 }
 
 function firstFatal(calls: readonly NativeCall[]): Promise<NativeCall | undefined> {
-  // NODE_OPTIONS could load agents or open the inspector's port. Without the other variable Electron would start its application.
+  // NODE_OPTIONS could load agents or open the inspector's port. Without ELECTRON_RUN_AS_NODE, Electron would start its
+  // application.
   const env = { ...process.env, NODE_OPTIONS: '', ELECTRON_RUN_AS_NODE: '1' };
   const options = { env, timeout: TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
   return new Promise((resolve, reject) => {

@@ -20,7 +20,10 @@ export interface NativeCalls {
 type Reasons = Partial<Record<NativeCall, string>>;
 
 const PROBE_FILE = 'page-cache.probe';
-/** The end of the file must lie outside the huge page that may hold its first byte. */
+/**
+ * Large enough that the file's last byte is not in the same huge page as its first, so writing one does not cache the
+ * other.
+ */
 const PROBE_FILE_BYTES = 8 * 1024 * 1024;
 
 /** Each call with an invalid argument, and the error that shows that the kernel has executed it. */

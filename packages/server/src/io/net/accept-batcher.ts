@@ -8,7 +8,10 @@ const FLAGS = 0o4000 | 0o2000000;
 /** This many connections within a second are a connection storm. Node keeps up with fewer. */
 const STORM_CONNECTIONS = 50;
 const STORM_MS = 1000;
-/** Each connection brings work, such as a TLS handshake, and existing clients wait until the iteration ends. */
+/**
+ * The most extra connections to accept per event-loop iteration. Each costs work, such as a TLS handshake, that delays
+ * existing clients.
+ */
 const EXTRA_PER_ITERATION = 63;
 /** The diagnostics channel on which Node publishes each accepted connection. */
 const accepted = channel('net.server.socket');
@@ -31,7 +34,8 @@ export class AcceptBatcher {
   }
 
   /**
-   * Call this for each connection that Node accepts. Errors are left to Node, which meets them in its next iteration.
+   * Call this for each connection that Node accepts. Errors are ignored here, because Node's own next accept gets and
+   * reports them.
    */
   *acceptMore(): Generator<Socket> {
     const now = performance.now();

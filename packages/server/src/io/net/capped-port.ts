@@ -18,15 +18,15 @@ const UNUSED_SHARE = 1 / 4;
 const WARNING_INTERVAL_MS = 60_000;
 
 /**
- * Limits the connections of a port. At the limit a new connection replaces the one that has been unused the longest. Rejecting
- * it instead would let idle strangers lock out other nodes and health checks.
+ * Limits the connections of a port. At the limit a new connection replaces the one that has been unused the longest.
+ * Rejecting it instead would let idle clients lock out other nodes and health checks.
  */
 export class CappedPort {
   readonly #port: ServedPort;
   readonly #options: CappedPortOptions;
-  /** Oldest first. */
+  /** The connections that are not in use, oldest first. */
   readonly #unused = new Set<Socket>();
-  /** With the number of their uses, oldest first. */
+  /** The connections in use, oldest first, each with its number of active uses. */
   readonly #used = new Map<Socket, number>();
   #warnedAt = Number.NEGATIVE_INFINITY;
 
@@ -61,7 +61,7 @@ export class CappedPort {
     };
   };
 
-  /** False: no connection may be closed. */
+  /** Closes one connection to make room. Returns false if none may be closed. */
   #evict(): boolean {
     const { connectionsMax, evictsUsed } = this.#options;
     const [victim] = evictsUsed && this.#unused.size < connectionsMax * UNUSED_SHARE ? this.#used.keys() : this.#unused;

@@ -7,8 +7,9 @@ const HTTP2_PREFACE = 'PRI ';
 
 /**
  * Detects the protocol from the first four bytes, without consuming them. gRPC begins with the HTTP/2 preface, and a
- * lane with its own. A Kafka client begins with the length of its request, which would have to be 1.3 GB to look like a
- * preface. A connection that sends fewer bytes within `idleMs` is closed; -1 disables that timeout.
+ * lane (a dedicated connection for one stream of records) with its own. A Kafka client begins with the length of its
+ * request, which would have to be 1.3 GB to look like a preface. A connection that sends fewer bytes within `idleMs` is
+ * closed; -1 disables that timeout.
  */
 export function detectProtocol(
   socket: Socket,

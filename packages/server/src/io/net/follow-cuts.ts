@@ -5,10 +5,11 @@ import type { NodeTransport } from './node-transport.ts';
 const POLL_MS = 1000;
 
 /**
- * Applies the network partitions that the Glass injects into a node of `moldau up`. `file` lists the ports that the
- * node must not call, and the requesting process; the partition ends when that process exits. SIGURG signals a change
- * of the file, and is harmless before the handler is installed. `Broker.Watch` is exempt, so that the Glass can show
- * the partition. Returns a function that stops following the file.
+ * Applies the network partitions that the Glass (the live cluster view, which can inject faults) requests for a node of
+ * `moldau up`. `file` lists the ports that the node must not call, and the pid of the requesting process. The partition
+ * ends when that process exits. SIGURG signals a change of the file; unlike most signals, it is ignored if no handler
+ * is installed yet. `Broker.Watch` is exempt, so that the Glass can show the partition. Returns a function that stops
+ * following the file.
  */
 export function followCuts(file: string, transport: Pick<NodeTransport, 'cut'>): () => void {
   let timer: NodeJS.Timeout | undefined;

@@ -416,7 +416,7 @@ describe('by hand,', () => {
     const requested = await requestLane(node);
     requested.call.send({ method: TALK });
     await until(() => requested.end);
-    expect(requested.end).toEqual({ kind: 'failed', message: expect.stringContaining('one call opens one lane') });
+    expect(requested.end).toEqual({ kind: 'failed', message: expect.stringContaining('only one lane') });
     await expectRejected(node, requested.ticket);
   });
 

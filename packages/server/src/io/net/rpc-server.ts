@@ -8,7 +8,7 @@ import { byteStreamOf } from './socket-stream.ts';
 
 export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secret'>;
 
-/** Serves the services of one port over gRPC and over lanes. */
+/** Serves the services of one port over gRPC and over lanes (dedicated TCP connections for streams of records). */
 export class RpcServer {
   readonly #lanes: LaneServer;
   readonly #grpc: GrpcServer;
@@ -24,7 +24,7 @@ export class RpcServer {
 
   readonly lane = (socket: Socket): void => this.#lanes.accept(byteStreamOf(socket), () => this.#onCall?.(socket));
 
-  /** Lets streams finish for `graceMs`, then aborts them. A lane closes with its call. */
+  /** Lets streams finish for `graceMs`, then aborts them. A lane closes with the gRPC call that opened it. */
   close(graceMs: number): Promise<void> {
     return this.#grpc.close(graceMs);
   }

@@ -7,8 +7,8 @@ import { identityOf } from './socket-identity.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 
 /**
- * The node's side of a TLS connection. Regions are read and encrypted in pieces, so the client decrypts one piece while
- * the node encrypts the next, and no response is in memory as a whole.
+ * The node's side of a TLS connection. File regions (record batches on disk) are read and encrypted in pieces, so the
+ * client decrypts one piece while the node encrypts the next, and no response is in memory as a whole.
  */
 export class TlsStream extends SecuredStream {
   override readonly takesRegions = true;

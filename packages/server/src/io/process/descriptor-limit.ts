@@ -20,7 +20,10 @@ function fromProc(): string | undefined {
   }
 }
 
-/** Slower, but macOS has it too. Without `excludeNetwork` the report looks up the host name of every socket. */
+/**
+ * Reads the limit from Node's diagnostic report, which is slower than /proc but also works on macOS. Without
+ * `excludeNetwork` the report looks up the host name of every socket.
+ */
 function fromReport(): number | string | undefined {
   const report = process.report as typeof process.report & { excludeNetwork: boolean };
   const { excludeNetwork } = report;

@@ -3,7 +3,7 @@ export interface MetricDefinition {
   readonly type: 'counter' | 'gauge' | 'histogram';
   /** The `# HELP` line, and the description in docs/reference/metrics.md. */
   readonly help: string;
-  /** Without the `le` of a histogram. */
+  /** The label names, without the `le` label of a histogram. */
   readonly labels: readonly string[];
   /** For a deprecated metric, the name under which the same values are exported too. */
   readonly replacedBy?: string;
