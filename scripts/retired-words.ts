@@ -55,6 +55,7 @@ const allowed: readonly (readonly [name: RegExp, paths?: RegExp])[] = [
   [/\banswers:|\brefused:|writes-refused|NO_ANSWER|'ask'|security\/ask\b|film-(?:\d|')/g],
   // Scripts, flags and files in the image.
   [/(?:bench|differential):rights|--film\b|ask-readiness/g],
+  [/crowd-leader-killed|last-broker-refuses|'crowd'|bench -- crowd/g],
   [/\bfilm\b/g, /simulator\/src\/run\/command-line/],
   // The simulator's JSON output, and the names that seed its random streams.
   [
