@@ -57,7 +57,7 @@ export interface BrokerOptions {
   readonly image: ClusterImage;
   /** Authorizes requests against `image`. */
   readonly access: Access;
-  /** The offset below which all metadata changes have been passed to `imageChanged`. The image itself may be ahead. */
+  /** The metadata offset below which all changes have been passed to `imageChanged`. `image` itself may be ahead. */
   readonly appliedMetadata: () => Offset;
   readonly quorum: QuorumView;
 }
@@ -209,7 +209,8 @@ export class Broker implements ApiBroker {
   }
 
   /**
-   * The client services for calls that other nodes forward. They advertise peer ports, to which the console connects.
+   * The client services for calls that other nodes forward for the web console. Their responses list the brokers' peer
+   * addresses, because the console connects to those. Undefined until this broker has been unfenced once.
    */
   #forwardedServices(): Services | undefined {
     if (!this.lifecycle.wasActive) return undefined;

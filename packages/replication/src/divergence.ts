@@ -17,8 +17,9 @@ export function divergence(log: EpochLog, fetchOffset: Offset, lastFetchedEpoch:
 }
 
 /**
- * The follower's side: the offset to truncate to. It is always below the previous fetch offset, so repeated truncation
- * terminates. The high watermark is not used, because a follower's may be behind the acknowledged records (KIP-101).
+ * The follower's side: the offset to truncate to, given the leader's result of `divergence`. It is always below the
+ * previous fetch offset, so repeated truncation terminates. Truncating to the follower's high watermark instead could
+ * remove acknowledged records (KIP-101).
  */
 export function truncationPoint(log: EpochLog, leader: EpochEnd): Offset {
   const own = log.endOffsetForEpoch(leader.epoch);

@@ -35,7 +35,7 @@ import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
 
-/** `log-start` means that the low watermark may have moved: a replica deleted records, or the ISR changed. */
+/** What changed. `log-start`: the smallest log start offset in the ISR may have moved. `log-end`: an append. */
 export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role';
 
 export interface PartitionWatcher {
@@ -47,7 +47,7 @@ export interface PartitionHost extends OtherReplicas {
   readonly peers: ReplicaPeers;
   readonly nodeId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
-  /** `replica.lag.time.max.ms` */
+  /** The value of `replica.lag.time.max.ms`. */
   readonly lagMaxMs: number;
   /** The rejected batches of idempotent producers, shared by all partitions. */
   readonly rejectedBatches: RejectedBatches;
@@ -68,9 +68,9 @@ export class Partition {
   #role: ReplicaRole = { kind: 'offline', leaderEpoch: NO_EPOCH };
   #minInsyncReplicas = 1;
   #failed = false;
-  /** The end of the last append with acks=1 in this leadership. */
+  /** The offset after the last append with acks=1 since this broker became the leader. */
   #acksOneEnd = NO_OFFSET;
-  /** The offset of each replica that counts toward the high watermark. It depends on `log.durability` (P2). */
+  /** Which offset of a replica advances the high watermark: flushed or written, depending on `log.durability` (P2). */
   commitPosition: Leadership['commitPosition'] = 'flushedOffset';
   /** Whether `leader.replication.throttled.replicas` lists this replica. */
   isLeaderThrottled = false;
@@ -82,7 +82,7 @@ export class Partition {
   /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
   #leaderNeedsFlush = false;
   readonly #parked = new ParkedAppends();
-  /** An array, because a long-lived Set would keep finished requests from being collected (see TimingWheel). */
+  /** Not a Set: in V8, a long-lived Set can keep removed watchers, and their requests, in memory for longer. */
   readonly #watchers: PartitionWatcher[] = [];
 
   constructor(log: ReplicaLog, host: PartitionHost) {
@@ -349,7 +349,7 @@ export class Partition {
     if (this.commitPosition !== commitPosition) this.#notifyWatchers('role'); // The followers must learn of the new durability.
   }
 
-  /** Whether the leader waits for this replica's flush before it commits records. */
+  /** Records whether the leader has `log.durability=fsync`. If so, this replica flushes whatever its own setting is. */
   setLeaderNeedsFlush(needsFlush: boolean): void {
     if (needsFlush === this.#leaderNeedsFlush) return;
     this.#leaderNeedsFlush = needsFlush;
@@ -390,7 +390,8 @@ export class Partition {
   }
 
   /**
-   * Takes the replica offline for good after a storage failure (S2). Followers may already have the waiting appends.
+   * Takes the replica offline for good after a storage failure (S2). Waiting appends fail with an error that leaves
+   * their outcome open, because followers may already have them.
    */
   fail(): void {
     this.#failed = true;

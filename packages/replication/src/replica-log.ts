@@ -39,7 +39,7 @@ export interface ReplicaLog {
   readonly writtenOffset: Offset;
   /** Records below this offset survive a power loss. */
   readonly flushedOffset: Offset;
-  /** The value last set. After a restart it is at most the flushed offset. Truncation lowers it too. */
+  /** The value given to `setHighWatermark`. A truncation lowers it, and a restart caps it at the flushed offset. */
   readonly highWatermark: Offset;
   /** What compaction has removed, on this replica or on the leader that it was replicated from. */
   readonly cleaned: {
@@ -49,7 +49,7 @@ export interface ReplicaLog {
     readonly goneTo: Offset;
   };
   /**
-   * Set by the owner. Every replica has flushed the records below this offset, so tombstones there may be removed.
+   * Set by replication. Every replica has flushed the records below this offset, so tombstones there may be removed.
    * Undefined forbids compaction, because a replica may run a version that cannot read compacted logs.
    */
   allHave: Offset | undefined;
@@ -86,14 +86,14 @@ export interface ReplicaLog {
     transactionVersion?: number,
     inspection?: BatchInspection,
   ): LeaderAppend;
-  /** Does the expensive checks of a client's batch ahead of `appendAsLeader`, which does them itself if it gets no result. */
+  /** Runs the expensive checks of a client's batch. Pass the result to `appendAsLeader`, or that runs them itself. */
   inspect?(batch: Buffer, meter: DecompressionMeter): BatchInspection;
-  /** Announces that the next append comes from a compacted log whose `cleaned` has these values. */
+  /** Allows offset gaps in the next appends, because the leader's log is compacted. Pass the leader's `cleaned`. */
   expectGaps(gapsBelow: Offset, goneTo: Offset): void;
   /** Appends the leader's batches unchanged. The first must begin at `endOffset`, or after an announced gap. */
   appendAsFollower(batches: Buffer): { readonly error: ErrorCode; readonly message?: string };
   readonly reader: ReplicaLogReader;
-  /** At most the high watermark. Every transaction below it has ended with a committed marker. */
+  /** The last stable offset: every transaction below it has a committed marker. It never exceeds the high watermark. */
   readonly lastStableOffset: Offset;
   /** The largest epoch that is at most `epoch`, and its end offset (KIP-101, KIP-279). */
   endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd;
@@ -182,7 +182,7 @@ export type LogRead<Piece = Buffer> =
       readonly bytes: number;
       readonly next: Offset;
       readonly aborted?: readonly AbortedTransaction[];
-      /** Keep the network frames that contain the batches from being reused. */
+      /** References that keep the pooled memory of `batches` from being reused until they are released. */
       readonly holds?: readonly Hold[] | undefined;
     }
   | { readonly kind: 'cold' }

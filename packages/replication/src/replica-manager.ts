@@ -80,7 +80,7 @@ type PartitionId = Pick<PartitionRegistration, 'topicId' | 'partition'>;
 const LAG_CHECKS = 4;
 /** The lower bound for a follower's response timeout. It allows for slow links and busy brokers. */
 const RESPONSE_TIMEOUT_MIN_MS = 1000;
-/** Keeps the work of one event-loop iteration to a few milliseconds. */
+/** How many partitions are checked or reconfigured per event-loop iteration, which takes a few milliseconds. */
 const PARTITIONS_PER_ITERATION = 1000;
 
 /** Manages the replicas on this broker: applies their roles from the metadata image, and serves appends and fetches. */
@@ -96,7 +96,9 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   #isCurrent = false;
   /** Leader epochs that a previous incarnation of this broker held. They are never resumed (P6). */
   readonly #previousEpochs = new Map<Partition, LeaderEpoch>();
-  /** Cached until the image changes, because a topic may have thousands of partitions. */
+  /**
+   * Each topic's effective config, cached until the image changes, because a topic may have thousands of partitions.
+   */
   readonly #settingsByTopic = new Map<string, TopicConfiguration>();
   /** Replicas that the current registration reported as lost. Their logs are replaced by empty ones. */
   #lostReplicas: PartitionId[] = [];
@@ -169,8 +171,8 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   }
 
   /**
-   * Precedes every response that depends on where the log ends. If `done` gets true, this broker still leads and the
-   * acknowledged records of a sole replica are committed. Otherwise the response is NOT_LEADER_OR_FOLLOWER.
+   * Call this before any response that depends on where the log ends. If `done` gets true, this broker still leads, and
+   * it has waited for the commit of records that it alone acknowledged. Otherwise respond NOT_LEADER_OR_FOLLOWER.
    */
   confirmEnd(partition: Partition, done: (leads: boolean) => void): void {
     awaitAcknowledged(partition, this.#options.scheduler, () => this.confirmLeadership(partition, done));
@@ -211,7 +213,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     for (const resource of delta.configs) this.#settingsChanged(resource, now);
   }
 
-  /** Whether a stalled flush blocks acknowledgments. The heartbeat then requests other leaders from the controller (L3). */
+  /** Whether a stalled flush blocks acknowledgments. The broker then has the controller move its leaderships (L3). */
   isFlushStalled(): boolean {
     const since = this.#options.logs.flushingSince;
     if (since === undefined || this.#options.scheduler.now() - since <= this.lagMaxMs) return false;
@@ -304,7 +306,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   /**
    * Applies the whole image once it contains this broker's current registration. Any leadership in it belongs to the
-   * previous incarnation: a broker is elected only after it is unfenced, which requires it to have passed this point.
+   * previous incarnation and is not resumed: this one is still fenced, so it cannot have been elected.
    */
   #applyRoles(): void {
     const { image, nodeId, scheduler, logs } = this.#options;
@@ -371,7 +373,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return partition;
   }
 
-  /** All logs share it, because closures per log would double the memory of an idle partition. */
+  /** The callbacks of all logs. One shared object, because closures per log would double an idle partition's memory. */
   readonly #logOwner: ReplicaLog['owner'] = {
     onAdvanced: (log) => this.#logAdvanced(log),
     onDiskFull: (log) => this.#partitionOf(log)?.onDiskFull(),
@@ -409,7 +411,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return [...inSync, ...elr].some((id) => id !== this.nodeId && !inDoubt.includes(id));
   }
 
-  /** Returns undefined for a log that is being deleted, even if a new log has replaced it. */
+  /** The partition that uses this log. Undefined for a log that is being deleted, even if a new one has replaced it. */
   #partitionOf(log: ReplicaLog): Partition | undefined {
     const partition = this.partition(log.topicId, log.partition);
     return partition?.log === log ? partition : undefined;

@@ -1,6 +1,6 @@
 import type { Instant } from '@moldau/core';
 
-/** A throttled replica checks again after this time, because the rate may have been raised. */
+/** The longest pause before a throttled replica checks the quota again, because the rate may have been raised. */
 const RECHECK_MS = 500;
 
 /**

@@ -7,7 +7,7 @@ export interface TransactionMarker {
   readonly producerEpoch: number;
   /** Leader epoch of the coordinator's own partition. */
   readonly coordinatorEpoch: number;
-  /** The version that ended the transaction. From version 2, `producerEpoch` is one above the records' (KIP-890). */
+  /** The transaction protocol version. From version 2, `producerEpoch` is one above that of the records (KIP-890). */
   readonly transactionVersion: number;
   readonly committed: boolean;
 }

@@ -65,8 +65,8 @@ export const accessRules: AccessRules<ApiName> = {
 
 /**
  * Leaves authorization to the active controller, which has the latest ACLs. A controller that predates ACLs would
- * execute any request, but no ACL can be created while such a node exists. So a broker that knows no ACL applies the
- * rule itself.
+ * execute any request, but no ACL can be created while such a node exists. So while this broker knows no ACL, it also
+ * applies the rule itself, and responds without forwarding if the rule denies the whole request.
  */
 function authorizedByController<Name extends ForwardedName>(rule: AccessRule<Name>): AccessRule<Name> {
   return (request, auth) => {

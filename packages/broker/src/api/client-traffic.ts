@@ -9,7 +9,7 @@ const redirectErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.UNKNOWN_LEADER_EPOCH,
 ]);
 
-/** Bytes are the sizes of record batches. As in Kafka, a request is counted once for each of its partitions. */
+/** Produce and fetch counters. Bytes are those of record batches. As in Kafka, a request counts once per partition. */
 export class TrafficCounts {
   bytesIn = 0;
   bytesOut = 0;

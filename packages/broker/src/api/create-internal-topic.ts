@@ -19,7 +19,10 @@ const TIMEOUT_MS = 5000;
 /** The smallest valid `segment.bytes`. */
 const SEGMENT_BYTES_MIN = 1024 * 1024;
 
-/** Calls `done` when all brokers know the topic, or with the cause if the controller rejected it. Clients retry. */
+/**
+ * Requests the creation of an internal topic. Calls `done` when the controller has responded or the request has failed,
+ * with a message for the client if the controller rejected the topic. It does not retry, because clients do.
+ */
 export function createInternalTopic(
   broker: ApiBroker,
   name: InternalTopic,

@@ -73,7 +73,10 @@ export function forwardToController<Name extends ApiName>(
   });
 }
 
-/** An older controller implements only `Forward`, which does not detect duplicates, so that call is not retried. */
+/**
+ * Calls `ForwardOnce`, which is safe to retry because the controller detects duplicates. An older controller has only
+ * `Forward`, which does not detect them, so that fallback is not repeated once it may have been executed.
+ */
 function callController(
   controller: ControllerChannel,
   request: Sendable<messages.peer.ForwardRequest>,

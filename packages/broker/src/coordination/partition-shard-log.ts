@@ -10,7 +10,7 @@ export interface PartitionShardLogPorts {
   readonly replicas: Pick<ReplicaManager, 'prove'>;
 }
 
-/** The log of a coordinator shard: one partition of an internal topic during one leader epoch. */
+/** The log that a coordinator reads and writes: one partition of an internal topic, during one leader epoch. */
 export class PartitionShardLog implements ShardLog {
   readonly leaderEpoch: LeaderEpoch;
   readonly epochStart: Offset;
@@ -45,8 +45,9 @@ export class PartitionShardLog implements ShardLog {
   }
 
   /**
-   * Rejects the append if the image already contains the next leader election; the image can be ahead of the replica's
-   * role. So the image of every later leader contains all topics that the records name, unless they were deleted.
+   * Appends the batches, unless the metadata image already shows a newer leader epoch that the replica has not applied
+   * yet. Records can therefore name only topics that were created before the next election, so the next leader can
+   * treat a topic that it does not know as deleted.
    */
   append(batches: Buffer): ErrorCode {
     const registration = this.#ports.image.partition(this.#partition.topicId, this.#partition.partition);

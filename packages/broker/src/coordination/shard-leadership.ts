@@ -7,7 +7,8 @@ type AnyShards = Pick<Shards<never, never, object>, 'topicName' | 'end' | 'commi
 };
 
 /**
- * Loads and unloads the coordinator shards of an internal topic as this broker gains and loses partition leadership.
+ * Loads a coordinator's state (a shard) when this broker becomes the leader of a partition of an internal topic, and
+ * unloads it when the leadership ends.
  */
 export class ShardLeadership implements PartitionWatcher {
   readonly #shards: AnyShards;

@@ -9,8 +9,8 @@ const allowedApis = ['deleteRecords', 'describeLogDirs'] as const;
 /**
  * Serves `Broker.Forward`: a client call that another node has authenticated. The first message names the principal and
  * the method, and the rest is served as on a client port, including authorization. The broker trusts that node about
- * the identity, so only the peer port has this method (W9). `services` returns undefined while this broker's metadata
- * may still lack topics.
+ * the identity, so only the peer port has this method (W9). The call is canceled if `services` returns undefined, as it
+ * does while this broker catches up with the metadata.
  */
 export function acceptForwarded(services: () => Services | undefined): StreamAcceptor {
   return (stream) => {
@@ -50,7 +50,7 @@ function begin(first: Buffer, rest: MessageStream, services: Services | undefine
   }
   const { method, principal, roles, clientHost: address } = forwarded;
   const accept = services.get(method);
-  if (accept === undefined) rest.cancel(`this broker has no ${method}; upgrade it`);
+  if (accept === undefined) rest.cancel(`this broker does not implement ${method}; upgrade it`);
   else accept(rest, { address, identity: { principal, roles } });
 }
 
@@ -60,7 +60,7 @@ export function kafkaRequestMethod(clients: ClientMethods): ServedMethod {
     // The cast is safe because the API, request and response all follow from the same name.
     const name = allowedApis.find((each) => apis[each].key === apiKey) as 'deleteRecords' | undefined;
     if (name === undefined || apiVersion < apis[name].versions.min || apiVersion > apis[name].versions.max)
-      throw new MoldauError('UNSUPPORTED_VERSION', `API ${apiKey} in version ${apiVersion}`);
+      throw new MoldauError('UNSUPPORTED_VERSION', `forwarding API ${apiKey} v${apiVersion} to this broker`);
     client.callDirect(name, decodeRequest(apis[name], apiVersion, request), (response) => {
       reply({ response: encodeResponse(apis[name], apiVersion, response) });
     });

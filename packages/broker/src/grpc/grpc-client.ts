@@ -15,7 +15,7 @@ import type { Requester } from '../requests/requester.ts';
 
 /** One gRPC stream of a client. An error aborts this stream and affects no other. */
 export class GrpcClient {
-  /** Replaced when a message adds details about the client, such as its client id. */
+  /** The client at the other end. The object is replaced when a message adds details, such as the client id. */
   requester: Requester;
   readonly #pipeline: RequestPipeline;
   readonly #stream: MessageStream;

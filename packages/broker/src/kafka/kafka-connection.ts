@@ -55,7 +55,9 @@ export interface KafkaConnectionOptions {
 type AnyRequest = RequestOf<'produce'>;
 type AnyResponse = ResponseInputOf<'produce'>;
 
-/** These APIs can run ten thousand times a second, so their responses are encoded in a single step. */
+/**
+ * The responses of these frequent APIs are encoded in one go. Others are encoded in steps that yield the event loop.
+ */
 const hotPathApis: ReadonlySet<Api> = new Set<Api>([apis.produce, apis.fetch]);
 
 /** One Kafka protocol connection. Decodes frames, passes requests to the pipeline, and writes responses in order. */
@@ -133,7 +135,7 @@ export class KafkaConnection {
   #onBytes(bytes: number): void {
     if (this.#closed) return;
     this.#usedAt = this.#options.now();
-    const isMidFrame = bytes < this.#frames.lackingBytes; // With TLS, about 60 times per megabyte.
+    const isMidFrame = bytes < this.#frames.lackingBytes; // Common with TLS, which delivers 16 KiB at a time.
     const error = this.#frames.arrived(bytes, this.#enqueueFrame);
     if (isMidFrame) return;
     if (error !== undefined)
@@ -237,11 +239,12 @@ export class KafkaConnection {
   #completeWithoutResponse(slot: ResponseSlot, { responses }: ResponseInputOf<'produce'>): void {
     const failed = responses.flatMap((topic) => topic.partitionResponses).find(({ errorCode }) => errorCode !== 0);
     if (failed === undefined) this.#respond(slot, undefined);
-    else this.#reject(`produced with acks=0 and failed: ${errorInfo(failed.errorCode).name}`);
+    else this.#reject(`sent a Produce request with acks=0 that failed: ${errorInfo(failed.errorCode).name}`);
   }
 
   /**
-   * Only ApiVersions gets a response: in version 0, which every client can read, with the supported versions (KIP-511).
+   * Handles a request in an unsupported version by closing the connection. Only ApiVersions gets a response instead,
+   * which lists its supported versions and is encoded in version 0, so that every client can read it (KIP-511).
    */
   #unsupported(api: Api, { versions }: ApiHandler, header: RequestHeader): void {
     if (api !== apis.apiVersions) return this.#reject(`sent ${api.name} in unsupported version ${header.apiVersion}`);
@@ -299,7 +302,7 @@ function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {
   return regions;
 }
 
-/** Empty before ApiVersions v3. */
+/** The name and version of the client library. Empty before ApiVersions v3, which added them. */
 function softwareOf({ clientSoftwareName, clientSoftwareVersion }: RequestOf<'apiVersions'>): string {
   return `${clientSoftwareName} ${clientSoftwareVersion}`.trim();
 }

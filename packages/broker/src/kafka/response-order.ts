@@ -6,7 +6,7 @@ export interface ResponseSlot {
   readonly api: Api;
   readonly header: RequestHeader;
   response: readonly Part[] | undefined;
-  /** Held until the response is written or the connection closes. */
+  /** The segment file ranges that the response sends. Their files stay open until it is written or abandoned. */
   regions: readonly FileRegion[];
   done: boolean;
   work: { cancel(): void } | undefined;
@@ -31,7 +31,7 @@ export class ResponseOrder {
     return slot;
   }
 
-  /** Keeps the file regions of a response alive while it waits for earlier responses. */
+  /** Keeps open the segment files that a response refers to, while it waits for earlier responses. */
   hold(slot: ResponseSlot, regions: readonly FileRegion[]): void {
     for (const region of regions) region.hold();
     slot.regions = regions;

@@ -31,8 +31,9 @@ export interface SaslConnection {
 }
 
 /**
- * `named`: ApiVersions has succeeded. `tokens`: after SaslHandshake v1, tokens arrive in SaslAuthenticate. `bare`:
- * after v0, they arrive as raw frames. `expired`: only re-authentication is allowed. `revoked`: nothing is allowed.
+ * `start`: nothing has succeeded yet. `named`: ApiVersions has succeeded. `tokens`: after SaslHandshake v1, tokens
+ * arrive in SaslAuthenticate. `bare`: after v0, they arrive as raw frames. `done`: the client is authenticated.
+ * `expired`: only re-authentication is allowed. `revoked`: nothing is allowed.
  */
 type State = 'start' | 'named' | 'tokens' | 'bare' | 'done' | SessionEnd;
 
@@ -41,7 +42,7 @@ type State = 'start' | 'named' | 'tokens' | 'bare' | 'done' | SessionEnd;
  * re-authenticate with a token that is about to expire.
  */
 const REAUTHENTICATION_INTERVAL_MS = 1000;
-/** A larger request that interrupts authentication is not decoded, so it gets no error response. */
+/** The size limit for decoding an unexpected request during authentication. A larger one gets no error response. */
 const UNEXPECTED_REQUEST_BYTES_MAX = 4096;
 const NO_BYTES = Buffer.alloc(0);
 const RAW_TOKEN_HEADER: RequestHeader = {
@@ -108,7 +109,7 @@ export class SaslAuthenticator {
     return true;
   }
 
-  /** Before authentication, a client may repeat ApiVersions only after an error. */
+  /** Records a successful ApiVersions request. Before authentication, a client may repeat it only after an error. */
   onApiVersionsResponse({ errorCode }: { readonly errorCode: number }): void {
     if (this.#state === 'start' && errorCode === Errors.NONE) this.#state = 'named';
   }

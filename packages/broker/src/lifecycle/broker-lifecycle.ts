@@ -34,8 +34,8 @@ export interface LostReplica {
 /** What the lifecycle needs of the broker's replicas. */
 export interface LifecycleReplicas {
   /**
-   * Called when a new incarnation is registered. Roles from images without this registration are invalid (P6). The
-   * registration has removed the replicas in `lost` from the ISR and ELR.
+   * Called when a new incarnation is registered. Leader and follower roles apply only once the metadata contains this
+   * registration (P6). The registration has removed the replicas in `lost` from the ISR and ELR.
    */
   registered(epoch: BrokerEpoch, lost: readonly LostReplica[]): void;
   flushedPosition(topicId: TopicId, partition: number): FlushedPosition | undefined;
@@ -73,7 +73,7 @@ export type LifecycleState = 'registering' | 'fenced' | 'active' | 'leaving' | '
 
 const REGISTRATION_TIMEOUT_MS = 3000;
 const RETRY_MS = 100;
-/** Testcontainers and other tools wait for this line of Kafka's in a container's log. */
+/** Kafka logs this text when it is ready. Testcontainers and other tools wait for it, so this broker logs it too. */
 const KAFKA_READY_MESSAGE = 'Transitioning from RECOVERY to RUNNING';
 
 /** Registers the broker, sends heartbeats to the active controller, and performs the controlled shutdown (KIP-631). */
@@ -107,7 +107,7 @@ export class BrokerLifecycle {
     return this.#wasActive;
   }
 
-  /** -1 before the first registration. */
+  /** The epoch of this broker's registration, or -1 before the first one. */
   get brokerEpoch(): BrokerEpoch {
     return this.#epoch;
   }
@@ -202,7 +202,7 @@ export class BrokerLifecycle {
             return;
           }
           this.#epoch = response!.brokerEpoch as BrokerEpoch;
-          this.#cleanShutdownEpoch = undefined; // It applies only to the first registration.
+          this.#cleanShutdownEpoch = undefined; // Only the first registration uses the previous run's epoch.
           this.#state = 'fenced';
           this.#lost = this.#lost.filter((replica) => !lost.includes(replica));
           replicas.registered(this.#epoch, lost);
@@ -291,7 +291,7 @@ export class BrokerLifecycle {
     this.#retrySoon();
   }
 
-  /** Reconnects quickly, because the controller waits only 300 ms after a heartbeat stream breaks. */
+  /** Reconnects quickly, because the controller fences a broker whose heartbeat stream stays broken for 300 ms. */
   #retrySoon(): void {
     if (this.#closed || this.#state === 'registering' || this.#state === 'left') return;
     this.#timer?.cancel();

@@ -16,7 +16,7 @@ export interface ControllerChannelOptions {
   readonly activeController: () => ActiveController | undefined;
 }
 
-/** The next ISR change waits for the pending one, so this timeout is short. */
+/** The timeout is short because later ISR changes wait until the pending request has ended. */
 const ALTER_PARTITION_TIMEOUT_MS = 2000;
 
 /** Sends calls to whichever controller is active. */
@@ -49,8 +49,9 @@ export class ControllerChannel {
   }
 
   /**
-   * Makes one attempt, because a response says nothing about earlier attempts (P10). `done` receives undefined if the
-   * change may have been applied. That includes NOT_CONTROLLER, because a controller can be deposed while it writes.
+   * Sends an AlterPartition request without retries, because the rejection of a retry would not show whether the first
+   * attempt was applied (P10). `done` receives undefined if the change may have been applied. That includes
+   * NOT_CONTROLLER, because a controller can be deposed while it writes.
    */
   alterPartition(
     request: Sendable<messages.peer.AlterPartitionRequest>,

@@ -12,20 +12,22 @@ import type { AuthorizationContext } from '@moldau/metadata';
 import type { Requester } from './requester.ts';
 
 export interface RequestContext {
-  /** gRPC requests use the latest version. */
+  /** The Kafka API version of the request. gRPC requests use the latest version. */
   readonly apiVersion: number;
   readonly requester: Requester;
   /**
-   * For checks that the API's access rule cannot make from the request alone. Undefined if authorization is disabled.
+   * Lets the handler authorize what the API's access rule cannot, such as the topics of a fetch session. Undefined if
+   * authorization is disabled.
    */
   readonly auth?: AuthorizationContext | undefined;
   /**
-   * The pooled memory behind the request's `bytes` fields. A handler must not release it if one of those fields may
-   * still be referenced without a hold of its own.
+   * The pooled buffer that the request's `bytes` fields point into. Releasing it allows its reuse, so a handler may do
+   * that only if every remaining user of those bytes has its own `Hold` on the buffer.
    */
   readonly frame?: Hold | undefined;
   /**
-   * Whether the response may contain file regions. If it does, the handler must reply in the event that created them.
+   * Whether the response may refer to ranges of segment files (`FileRegion`) instead of copying records. The handler
+   * must then reply synchronously after reading them, before their files can be closed.
    */
   readonly takesRegions: boolean;
   /**
@@ -61,9 +63,9 @@ export type FailedResponse<Name extends ApiName> = (
  */
 export interface ApiHandler<Name extends ApiName = ApiName> {
   readonly name: Name;
-  /** The advertised versions, which must be among those that the codec supports. */
+  /** The version range that ApiVersions advertises. `@moldau/kafka-protocol` must support all of it. */
   readonly versions: { readonly min: number; readonly max: number };
-  /** Needed if the response has an error code for each item and none at the top level. */
+  /** Builds the response when the whole request fails. Needed if the response has no top-level error code. */
   readonly failedResponse?: FailedResponse<Name>;
   handle(request: RequestOf<Name>, context: RequestContext, reply: Reply<Name>): void;
 }

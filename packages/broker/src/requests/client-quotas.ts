@@ -33,14 +33,14 @@ export interface ClientQuotasOptions {
 
 type CachedAccounts = { readonly generation: number } & { [Key in QuotaKey]?: QuotaAccount | null };
 
-/** Ten milliseconds of each second are one percent. */
+/** Converts time to `request_percentage`: 10 ms of event-loop time per second is one percent. */
 const MS_PER_PERCENT = 10;
 
 /** Enforces client quotas on one broker. This step of the request pipeline does nothing while no quota is set. */
 export class ClientQuotas {
   readonly #options: ClientQuotasOptions;
   readonly #accounts: QuotaAccounts;
-  /** Caches the accounts of each requester, to avoid a lookup for every request. */
+  /** Caches each requester's quota accounts, which track usage against a limit, to avoid a lookup per request. */
   readonly #cache = new WeakMap<Requester, CachedAccounts>();
 
   constructor(options: ClientQuotasOptions) {
@@ -95,8 +95,8 @@ export class ClientQuotas {
   }
 
   /**
-   * Applies a client's current throttle to its new gRPC stream. Each call is a new stream and would otherwise escape
-   * it.
+   * Applies a client's current throttle to a new gRPC stream. Each unary call opens a stream of its own, and would
+   * otherwise never be throttled.
    */
   throttleNewStream(requester: Requester, queue: RequestQueue): void {
     if (this.#options.image.quotas.size === 0) return;
@@ -104,7 +104,10 @@ export class ClientQuotas {
     queue.throttle(this.#accountOf('request_percentage', requester, now)?.waitMs(now) ?? 0);
   }
 
-  /** Counts a new connection. A result above 0 means that it exceeds the quota: close it unread after that many ms. */
+  /**
+   * Counts a new connection. Returns 0 if it is within `connection_creation_rate`. Otherwise returns the milliseconds
+   * after which the caller must close it without reading from it.
+   */
   connected(ip: string): number {
     if (this.#options.image.quotas.size === 0) return 0;
     const now = this.#options.now();
@@ -138,7 +141,7 @@ interface Throttled {
   readonly throttleTimeMs?: number;
 }
 
-/** The oldest API versions have no throttle time field. Their clients are throttled without notice. */
+/** Whether the response has a throttle time field. Clients of versions without one are throttled without notice. */
 function hasThrottleTime({ name, version }: MeteredRequest): boolean {
   const { fields } = apis[name].response;
   return 'throttleTimeMs' in fields && isIn(fields.throttleTimeMs, version);

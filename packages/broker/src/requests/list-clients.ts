@@ -9,7 +9,7 @@ export interface ConnectedClient {
   readonly requests: number;
 }
 
-/** A longer list would be of no use to a reader and would block the event loop. */
+/** The most clients listed. Building a longer list would block the event loop. */
 const ROWS_MAX = 2000;
 /** Longer client ids and software names are truncated. */
 const NAME_LENGTH_MAX = 200;

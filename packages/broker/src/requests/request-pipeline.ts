@@ -16,7 +16,10 @@ export interface IncomingRequest<Name extends ApiName> {
   readonly requester: Requester;
   readonly queue: RequestQueue;
   readonly frame?: Hold | undefined;
-  /** Whether the response may contain file regions. If so, `done` must send or hold them before it returns. */
+  /**
+   * Whether the response may refer to ranges of segment files (`FileRegion`) instead of copying records. If so, `done`
+   * must send them or call their `hold` before it returns.
+   */
   readonly takesRegions?: boolean;
 }
 
@@ -24,7 +27,7 @@ export interface IncomingRequest<Name extends ApiName> {
 export type Done<Name extends ApiName> = (error: MoldauError | undefined, response?: ResponseInputOf<Name>) => void;
 
 export interface RequestPipelineOptions {
-  /** By API key. */
+  /** The request handlers by API key. */
   readonly handlers: ReadonlyMap<number, ApiHandler>;
   readonly rules: AccessRules<ApiName>;
   /** The state that the access rules read. */
@@ -59,8 +62,8 @@ export class RequestPipeline {
   }
 
   /**
-   * Starts a request. Call it from a step of the request's queue. Call `cancel` when the client disconnects; `done` is
-   * not called after that.
+   * Starts a request. Call it from a task that `incoming.queue` is running. Call `cancel` on the result when the client
+   * disconnects; `done` is not called after that.
    */
   handle<Name extends ApiName>(incoming: IncomingRequest<Name>, done: Done<Name>): { cancel(): void } {
     const { name, version, requester, queue } = incoming;
@@ -116,7 +119,7 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
   readonly #pipeline: RequestPipeline;
   readonly #began: Instant;
   readonly #charge: QuotaCharge | undefined;
-  /** Undefined once it has been called or the request was canceled. */
+  /** The completion callback. Undefined once it has been called or the request was canceled. */
   #done: Done<Name> | undefined;
   #abandon: (() => void) | undefined;
 
@@ -213,7 +216,7 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     else this.#settle(this.#charge, () => done(error, response && this.#charge!.settle(response)));
   }
 
-  /** An asynchronous response is written outside the queue's metered steps, so its event-loop time is charged here. */
+  /** Runs `respond` and charges its duration to the request quota, unless the queue is already measuring this time. */
   #settle({ meter }: QuotaCharge, respond: () => void): void {
     const began = this.#pipeline.now();
     respond();

@@ -39,7 +39,9 @@ export class RequestQueue implements Runnable {
     return this.#steps.length + this.#continuations.length === 0;
   }
 
-  /** Whether a step is running, in which case `meter` already covers the time. */
+  /**
+   * Whether the queue is running a step. Its duration is then reported to `meter`, so callers must not report it too.
+   */
   get isWorking(): boolean {
     return this.#working;
   }
@@ -50,7 +52,7 @@ export class RequestQueue implements Runnable {
     if (!this.#closed) this.#steps.push(step);
   }
 
-  /** Queues the next step of a started request. From inside a step it runs next; otherwise the queue is scheduled. */
+  /** Queues the next step of a started request, ahead of new requests, and makes sure that the queue will run it. */
   addContinuation(continuation: Step): void {
     if (this.#closed) return;
     this.#continuations.push(continuation);

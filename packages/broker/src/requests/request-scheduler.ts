@@ -13,7 +13,7 @@ export interface Runnable {
 /** Shares the event loop fairly among connections. A single socket read can contain ten thousand small requests. */
 export class RequestScheduler implements IterationTask {
   readonly #scheduler: DeadlineScheduler;
-  /** In the order in which they will run. */
+  /** The work that waits for a time slice, in the order in which it will run. */
   readonly #runnables = new Set<Runnable>();
   #sliceStart: Instant | undefined;
 

@@ -5,14 +5,17 @@ export interface Requester {
   readonly protocol: 'kafka' | 'grpc';
   readonly listener: string;
   readonly identity: Identity;
-  /** Chosen by the client, and not authenticated. */
+  /** The `client.id`, which the client chooses freely and which is not authenticated. */
   readonly clientId: string | null;
   /** The `host:port` at which the client reached this node. Its host is advertised if none is configured. */
   readonly localAddress: string;
   readonly remoteAddress: string;
   /** A number that increases with each new connection. */
   readonly connection: number;
-  /** Set for a gRPC member stream; see `GroupClient`. */
+  /**
+   * Set for a gRPC group member. It reconnects at once when its coordinator moves, so the new coordinator removes it
+   * after a short timeout if it does not.
+   */
   readonly reconnectsPromptly?: boolean;
 }
 

@@ -1,6 +1,6 @@
 import type { RequestScheduler } from './request-scheduler.ts';
 
-/** How many partitions a generator describes between two yields. */
+/** How many partitions a computation passed to `runInSteps` should process before it yields. */
 export const PARTITIONS_PER_STEP = 100;
 
 /**

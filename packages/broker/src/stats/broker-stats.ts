@@ -115,7 +115,7 @@ export class BrokerStats implements LocalBroker {
     });
   }
 
-  /** An exception is logged and ends `sink`, so that it does not crash the broker. */
+  /** Runs `steps` without blocking the event loop. An exception is logged and ends `sink` as incomplete. */
   #runInSteps<Result>(
     steps: Iterator<undefined, Result>,
     sink: Pick<PartSink<never>, 'end'>,

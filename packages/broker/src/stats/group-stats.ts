@@ -17,7 +17,7 @@ export interface GroupSources {
   readonly now: number;
 }
 
-/** Used for a group and topic that have no lag history. It is never sampled. */
+/** An empty lag history, which stands in for a group and topic that are not tracked. */
 const NO_PROGRESS = new TopicProgress();
 
 /** Returns the topics in which the requested groups have committed offsets. Yields after each group. */
@@ -111,7 +111,10 @@ function aggregate(parts: readonly WithStatus<{ readonly lag: number }>[]): With
   return { lag: clampToSafeInteger(sum), verdict: worst };
 }
 
-/** A client may commit any 64-bit offset, and one above 2^53 would break the message for all groups in it. */
+/**
+ * Caps a number at 2^53 - 1. A client may commit any 64-bit offset, and a larger one would make the whole stats message
+ * fail, including the other groups in it.
+ */
 function clampToSafeInteger(number: number): number {
   return Math.min(number, Number.MAX_SAFE_INTEGER);
 }

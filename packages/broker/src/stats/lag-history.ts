@@ -4,7 +4,7 @@ import type { TopicImage } from '@moldau/metadata';
 import type { ClusterOffsets } from './leader-offsets.ts';
 import { HOUR_MS, TopicProgress } from './topic-progress.ts';
 
-/** How many (group, topic) pairs keep an hour of lag history, and how many partitions keep a window of commits. */
+/** How many (group, topic) pairs keep an hour of lag history, and how many partitions keep their recent commits. */
 const LIMITS = { pairs: 2000, partitions: 20_000 };
 
 /** A (group, topic) pair whose lag is sampled. */
@@ -65,7 +65,7 @@ export class LagHistory {
   }
 }
 
-/** Topic ids have a fixed length, so keys are unambiguous. A recreated topic gets a new history. */
+/** The map key of a pair. It needs no separator, as topic ids have a fixed length. A recreated topic gets a new key. */
 function keyOf(groupId: string, topic: TopicImage): string {
   return topic.id + groupId;
 }

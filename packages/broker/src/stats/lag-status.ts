@@ -1,15 +1,15 @@
 // Classifies consumers by the rules of LinkedIn's Burrow. They use the trend, because no lag threshold fits all topics.
 import type { messages } from '@moldau/rpc';
 
-/** From best to worst. */
+/** The statuses of a consumer, from best to worst. */
 const lagStatuses = ['ok', 'slow', 'stalled', 'rewound', 'stopped'] as const;
 export type LagStatus = (typeof lagStatuses)[number];
 
 export type SeenCommit = Readonly<messages.peer.SeenCommit>;
 
-/** The size of the commit window that is evaluated. */
+/** How many of a partition's most recent commits the rules look at. They form the commit window. */
 export const COMMITS_MAX = 10;
-/** A consumer that was caught up within this time has not stopped: it had nothing to commit. */
+/** A consumer that was caught up within this time is not reported as `stopped`, because it had nothing to commit. */
 const RECENT_MS = 120_000;
 
 /** One group's progress in one partition. */

@@ -9,7 +9,7 @@ export type ClusterOffsets = ReadonlyMap<
   { readonly logStartOffsets: readonly number[]; readonly highWatermarks: readonly number[] }
 >;
 
-/** The rows in one message, which takes about a millisecond to encode or decode. */
+/** The approximate number of rows per stats message. That many take about a millisecond to encode or decode. */
 export const ROWS_PER_PART = 500;
 
 /**

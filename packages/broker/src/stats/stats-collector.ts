@@ -6,8 +6,9 @@ import { OFFSETS_TOPIC } from '../coordination/groups/group-coordinator.ts';
 import type { ClusterOffsets } from './leader-offsets.ts';
 import { UNKNOWN } from './topic-progress.ts';
 
-/** A coordinator queries the partition leaders before it responds, so its timeout is longer than theirs. */
+/** How long to wait for a partition leader's offsets. */
 const OFFSETS_TIMEOUT_MS = 2000;
+/** Longer than `OFFSETS_TIMEOUT_MS`, because a coordinator queries the partition leaders before it responds. */
 const GROUPS_TIMEOUT_MS = 4000;
 
 /** The broker on this node, which is called directly. */

@@ -4,7 +4,7 @@ import { COMMITS_MAX, type Progress, type SeenCommit } from './lag-status.ts';
 export const SAMPLE_MS = 10_000;
 export const HOUR_MS = 3_600_000;
 const LAGS_MAX = HOUR_MS / SAMPLE_MS;
-/** Seven samples span one minute. */
+/** How many samples the rates are computed from. Seven span one minute. */
 const SUMS_MAX = 7;
 
 export const UNKNOWN = -1;
@@ -26,8 +26,9 @@ interface Sums {
 }
 
 /**
- * One group's progress in one topic, sampled every 10 s. Only sampling records commits, so committing and loading
- * offsets cost nothing extra, and the commit window of a consumer that commits often still spans a useful time.
+ * One group's progress in one topic, sampled every 10 s. Each partition has a commit window: the last few commits that
+ * the samples saw. Sampling adds no work to committing, and makes the window span a useful time even for a consumer
+ * that commits often.
  */
 export class TopicProgress {
   /** The total lag at each sample, oldest first. */
@@ -48,7 +49,7 @@ export class TopicProgress {
     return { written: last.ends - first.ends, read: last.committed - first.committed, overMs: last.at - first.at };
   }
 
-  /** `capacity` is the number of additional partitions that may get a commit window. */
+  /** Records one sample. `capacity` is the number of additional partitions that may get a commit window. */
   sample({ topic, of }: TopicCommits, highWatermarks: readonly number[], at: number, capacity: number): void {
     const sizeMax = this.size + capacity;
     const sums = { at, partitions: 0, committed: 0, ends: 0 };
@@ -90,7 +91,7 @@ export class TopicProgress {
     return { commits, lag, caughtUpAt: lag === 0 ? now : previouslyCaughtUpAt };
   }
 
-  /** Restarts the rate window after an offset reset or a change in the number of partitions. */
+  /** Adds a sample for `rates`. Drops the earlier ones after an offset reset or a change in the partition count. */
   #addSums(sums: Sums): void {
     const last = this.#sums.at(-1);
     const isContinuous =

@@ -57,10 +57,9 @@ export function restartFromLeader(partition: Partition, response: LeaderResponse
 }
 
 /**
- * Whether the leader's log starts at this log's end, in the middle of a batch. The local records before that offset
- * have then diverged, and only an empty log accepts such a batch. Emptying this log loses nothing: the leader has
- * deleted all of its offsets, and deletes only committed records, so an in-sync replica would already have the whole
- * batch.
+ * Whether the leader's log starts at this log's end offset, in the middle of a batch. Only an empty log accepts such a
+ * batch, so the caller empties this one. That loses nothing: all local records are below the leader's log start offset,
+ * and an in-sync replica would already have the whole batch.
  */
 function beginsWithinBatch(log: ReplicaLog, { records, logStartOffset }: LeaderResponse): boolean {
   const { startOffset, endOffset } = log;

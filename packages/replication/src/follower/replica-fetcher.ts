@@ -77,7 +77,7 @@ export class ReplicaFetcher implements IterationTask {
   #lastActivityAt = 0 as Instant;
   #respondedAt = 0 as Instant;
   #timeout: WheelEntry | undefined;
-  /** The leader's `log.durability` in the last warning about it. */
+  /** The leader's `log.durability` that was last logged as differing from this broker's, so that it is logged once. */
   #loggedDurability: Durability | undefined;
 
   constructor(options: ReplicaFetcherOptions) {
@@ -133,8 +133,8 @@ export class ReplicaFetcher implements IterationTask {
   }
 
   /**
-   * Called when the log's start, written or flushed offset has advanced. The leader needs the end for its high
-   * watermark, and the start to choose a preferred read replica.
+   * Reports the log's start, written or flushed offset to the leader after it has advanced. The leader needs the start
+   * offset to choose a preferred read replica, and the others to advance its high watermark.
    */
   advanced(partition: Partition): void {
     const fetched = this.#fetched.get(partition);
@@ -167,7 +167,7 @@ export class ReplicaFetcher implements IterationTask {
     const stream = openStream(transport, address, methods.Replication.Fetch, 'data', {
       message: (response, frame) => {
         if (stream === this.#stream) this.#handleResponse(response);
-        frame?.release(); // The logs have their own holds on the frame.
+        frame?.release(); // Safe: the logs keep their own references to the response's pooled memory.
       },
       closed: () => {
         if (stream === this.#stream) this.#reconnectLater();
@@ -268,7 +268,10 @@ export class ReplicaFetcher implements IterationTask {
     if (partition.isThrottled && endOffset < records.highWatermark) this.#throttle(fetched, records.records.length);
   }
 
-  /** The leader's setting decides what acks=all promises, so a follower flushes at least as often as its leader. */
+  /**
+   * Makes this replica flush if the leader has `log.durability=fsync`, because the leader's setting decides what
+   * acks=all promises. Warns if the two settings differ.
+   */
   #adoptDurability(partition: Partition, leaderDurability: Durability | undefined): void {
     const { durability, topicName: topic, commitPosition } = partition;
     partition.setLeaderNeedsFlush(leaderDurability === 'fsync');
@@ -281,7 +284,7 @@ export class ReplicaFetcher implements IterationTask {
     logger.warn(message, { topic, durability, leader, leaderDurability });
   }
 
-  /** Charges the quota for a replica that lacks committed records, and so cannot be in the ISR. */
+  /** Charges the replication quota. Called only while the replica lacks committed records, so is not in the ISR. */
   #throttle(fetched: FetchState, bytes: number): void {
     const { quota, scheduler } = this.#options;
     quota.charge(bytes, scheduler.now());
@@ -338,7 +341,7 @@ export class ReplicaFetcher implements IterationTask {
 
   #drop(): void {
     const stream = this.#stream;
-    this.#stream = undefined; // Late responses on it are ignored.
+    this.#stream = undefined; // From now on, responses on the old stream are ignored.
     stream?.cancel();
     this.#timeout = this.#cancel(this.#timeout);
     for (const fetched of this.#byKey.values()) fetched.key = 0;

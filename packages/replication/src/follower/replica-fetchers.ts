@@ -12,7 +12,7 @@ export class ReplicaFetchers {
     this.#options = options;
   }
 
-  /** Also called when the same leader starts a new leader epoch. */
+  /** Starts to fetch the partition from `leader`. Also called when the same leader starts a new leader epoch. */
   follow(partition: Partition, leader: NodeId): void {
     const fetcher = this.#fetcher(leader);
     if (this.#following.get(partition) !== fetcher) this.unfollow(partition);

@@ -1,13 +1,13 @@
 import type { DeadlineScheduler, Instant } from '@moldau/core';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 
-/** If the flush takes longer, the reader gets what is committed so far. A stalled disk must not block reads. */
+/** The longest wait for the flush. A reader then gets what is committed, so that a stalled disk cannot block it. */
 const TIMEOUT_MS = 2000;
 
 /**
- * Calls `done` when the high watermark has reached the partition's current `acknowledgedEnd`, at once if it is there already.
- * In Kafka a record that a sole replica acknowledged under acks=1 is visible to the next request. Here it is committed only
- * by the flush that follows the acknowledgement, so that request waits for the flush.
+ * Waits until the records that a sole in-sync replica has acknowledged under acks=1 are committed, then calls `done`.
+ * In Kafka the next request sees such records at once. Here they are committed only by the flush that follows the
+ * acknowledgment, so the request waits for that flush. If none is pending, `done` is called synchronously.
  */
 export function awaitAcknowledged(partition: Partition, scheduler: DeadlineScheduler, done: () => void): void {
   const { role, acknowledgedEnd } = partition;
@@ -15,7 +15,7 @@ export function awaitAcknowledged(partition: Partition, scheduler: DeadlineSched
   const finish = () => {
     partition.unwatch(watcher);
     scheduler.cancel(timeout);
-    // The partition is in the middle of a change when it notifies its watchers.
+    // Defer `done`, because the partition notifies its watchers before it has finished updating its state.
     scheduler.atIterationEnd({ onIterationEnd: done });
   };
   const watcher: PartitionWatcher = {

@@ -13,7 +13,10 @@ export interface AppendRequest {
   readonly timeoutMs: number;
   /** The client's transaction protocol version, or 0 where it does not matter. */
   readonly transactionVersion?: number;
-  /** True for the SDK, which never retries a batch that failed validation. A Kafka client may reuse its sequence number. */
+  /**
+   * True for Moldau's SDK, which never retries a batch that failed validation, so every copy of it can be rejected.
+   * False for Kafka clients, which may reuse the batch's sequence number.
+   */
   readonly rejectionsAreFinal?: boolean;
   readonly partitions: readonly (TopicIdPartition & {
     readonly batches: Buffer;
@@ -35,11 +38,14 @@ const ALREADY_REJECTED = 'another attempt of this batch has failed validation';
 /** A Produce request that waits until each of its appends has satisfied `acks` or failed, or until it times out. */
 export class DelayedAppend implements AppendWaiter, Expiring {
   readonly #scheduler: DeadlineScheduler;
-  /** Cleared once called, because it references the whole request and partitions keep this waiter after a timeout. */
+  /**
+   * The response callback. It is cleared once called, because it references the whole request, and a partition may keep
+   * this object after a timeout.
+   */
   #done: ((results: LeaderAppend[]) => void) | undefined;
   readonly #results: LeaderAppend[] = [];
   readonly #outcomes: (ErrorCode | undefined)[] = [];
-  /** The error messages by slot. Most errors have none. */
+  /** The error message for each partition of the request, by its index (`slot`). Most errors have none. */
   readonly #reasons: (string | undefined)[] = [];
   /** The number of incomplete appends, plus one until `start` has issued them all. */
   #open = 1;
@@ -60,19 +66,20 @@ export class DelayedAppend implements AppendWaiter, Expiring {
     this.#open += partitions.length;
     for (const [slot, entry] of partitions.entries()) {
       const partition = target.partition(entry.topicId, entry.partition);
-      // The client may learn of a new partition before this broker does.
+      // The client may learn of a new partition before this broker does. Remember the rejection, so that the producer's
+      // later batches cannot overtake this one.
       if (partition === undefined) target.rejectedBatches.add(entry.batches, entry);
-      // The log treats the earlier rejection like a failed validation, so it still recognizes a duplicate.
+      // If an identical batch was rejected before, pass that error to the log as a failed validation. The log still
+      // reports a duplicate if it has the batch.
       const earlier = finalRejections?.errorOf(entry.batches, entry);
       const inspection = earlier === undefined ? entry.inspection : { error: earlier, message: ALREADY_REJECTED };
       const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, inspection);
       this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
       const { error } = this.#results[slot];
       finalRejections?.add(entry.batches, entry, error);
-      // An idempotent producer takes a final rejection as proof that the batch is not in the log, and may send its
-      // records again with a new epoch.
-      // A deposed leader cannot know that: its successor may have appended the batch (I1). Nor can a new leader, while
-      // its predecessor may be elected again with the batch in its log.
+      // An idempotent producer takes a non-retriable error as proof that the batch is not in the log, and may resend
+      // its records in a new epoch. A deposed leader cannot prove that, because its successor may have the batch (I1).
+      // Nor can a new leader while its predecessor may be elected again with the batch. So check both first.
       if (acks !== 0 && isFinalRejection(error) && isIdempotent(entry.batches))
         target.confirmLeadership(partition!, (leads) =>
           this.settled(slot, leads && hasConverged(partition!) ? error : Errors.NOT_LEADER_OR_FOLLOWER),

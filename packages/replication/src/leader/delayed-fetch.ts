@@ -25,12 +25,12 @@ export interface PartitionFetchResult {
   readonly logStartOffset: Offset;
 }
 
-/** See `ReplicaManager.confirmEnd`. */
+/** Confirms that this broker still leads, before a response that depends on where the log ends. */
 interface EndConfirmer {
   confirmEnd(partition: Partition, done: (leads: boolean) => void): void;
 }
 
-/** A response of this size costs mostly for its bytes, so delaying it for more records gains nothing. */
+/** Larger responses are not delayed for coalescing, because their cost is in the bytes, not in their number. */
 const COALESCED_BYTES_MAX = 256 * 1024;
 
 /**
@@ -38,7 +38,8 @@ const COALESCED_BYTES_MAX = 256 * 1024;
  * records than fit, or when it may not wait. Otherwise it reads again, at most once per event-loop iteration, when a
  * partition's high watermark or role changes. The last stable offset advances only with the high watermark.
  *
- * Under high fan-out, small responses are coalesced: they are delayed until the fetch is at most `gatherMs` old.
+ * When many consumers read the end of a partition, small responses are coalesced: each is held back until at most
+ * `gatherMs` after its request arrived, so that it carries more records.
  */
 export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedTask, Expiring {
   readonly #request: FetchRequest;
@@ -50,7 +51,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   #coalescing: 'none' | 'awaited' | 'over' = 'none';
   #timeout: WheelEntry | undefined;
   #mayWait: boolean;
-  /** Disk reads, leadership checks and flushes that the next read waits for. */
+  /** The number of disk reads, leadership checks and flushes that must finish before the next read. */
   #loading = 0;
   /** The results of the leadership checks. Most fetches need none. */
   #leads: Map<Partition, boolean> | undefined;
@@ -134,7 +135,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
         }
         read = { kind: 'served', batches: [], bytes: 0, next: requested.fetchOffset };
       }
-      // Read at the same moment as the records and their aborted transactions.
+      // Take the offsets in the same synchronous step as the records, so that they are consistent with them.
       const { highWatermark, lastStableOffset, startOffset: logStartOffset } = partition?.log ?? NO_OFFSETS;
       if (read.kind === 'served') {
         bytes += read.bytes;
@@ -183,7 +184,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     return true;
   }
 
-  /** Whether the response is delayed until the next coalesced run. */
+  /** Whether the response is held back to collect more records. If so, the scheduler calls `runCoalesced` later. */
   #coalesces(results: readonly PartitionFetchResult[], bytes: number): boolean {
     if (this.#coalescing !== 'none') return this.#coalescing === 'awaited';
     if (bytes === 0 || bytes >= COALESCED_BYTES_MAX) return false;
@@ -220,8 +221,9 @@ function hasRecords(read: PartitionRead): read is Extract<PartitionRead, { reado
 }
 
 /**
- * Copies field by field, because a spread allocates more and this runs for every partition of every fetch. A coalesced
- * response uses no file regions: its records are cached and need one write, where regions need three per partition.
+ * Builds the read parameters of one partition. It avoids a spread, which allocates more, because this runs for every
+ * partition of every fetch. A coalesced response is sent from the cache, not with `sendfile`: that takes one socket
+ * write instead of three per partition.
  */
 function partitionFetch(
   requested: FetchRequest['partitions'][number],
@@ -250,5 +252,5 @@ const NO_OFFSETS = { highWatermark: NONE, lastStableOffset: NONE, startOffset: N
 const UNKNOWN = { kind: 'error', error: Errors.UNKNOWN_TOPIC_OR_PARTITION } as const;
 const NOT_LEADER = { kind: 'error', error: Errors.NOT_LEADER_OR_FOLLOWER } as const;
 const UNREADABLE = { kind: 'error', error: Errors.KAFKA_STORAGE_ERROR } as const;
-/** No replica has a valid copy, so the client may skip the corrupt batch. */
+/** The error for a corrupt batch of which no replica has a valid copy. The client may skip that batch. */
 const CORRUPT = { kind: 'error', error: Errors.CORRUPT_MESSAGE } as const;

@@ -10,7 +10,7 @@ const validationErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.INVALID_TIMESTAMP,
 ]);
 
-/** About 2 MB. The oldest entries are evicted first. */
+/** The most batches remembered, which take about 2 MB. The oldest are evicted first. */
 const BATCHES_MAX = 10_000;
 
 /**
@@ -21,7 +21,7 @@ const BATCHES_MAX = 10_000;
 export class FinalRejections {
   readonly #errors = new Map<string, ErrorCode>();
 
-  /** Has no effect unless the batch is idempotent and `error` is a validation error. */
+  /** Remembers a rejection, provided that the batch is idempotent and `error` is a validation error. */
   add(batch: Buffer, destination: TopicIdPartition, error: ErrorCode): void {
     if (!validationErrors.has(error) || !isIdempotent(batch)) return;
     this.#errors.set(keyOf(batch, destination), error);
@@ -35,6 +35,6 @@ export class FinalRejections {
 }
 
 function keyOf(batch: Buffer, { topicId, partition }: TopicIdPartition): string {
-  // `join` returns a flat string, which takes less memory than a template's.
+  // In V8, `join` returns one flat string, which takes less memory than the linked pieces of a template literal.
   return [producerIdOf(batch), producerEpochOf(batch), baseSequenceOf(batch), crcOf(batch), topicId, partition].join();
 }

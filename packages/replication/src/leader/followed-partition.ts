@@ -21,7 +21,7 @@ export class FollowedPartition implements PartitionWatcher {
   #awaitsReport = false;
   #knownHighWatermark = 0 as Offset;
   #knownStartOffset = 0 as Offset;
-  /** The last response said that this leader waits for the follower's flush. */
+  /** The last response notified the follower that this leader has `log.durability=fsync`. */
   #knowsToFlush = false;
   forgotten = false;
 
@@ -58,7 +58,10 @@ export class FollowedPartition implements PartitionWatcher {
     return this.#partition === partition && this.#report?.leaderEpoch === leaderEpoch && this.#outcome === Errors.NONE;
   }
 
-  /** The replication quota applies only while the follower lacks committed records, and so cannot be in the ISR. */
+  /**
+   * Whether the replication quota applies. It does only while the follower lacks committed records, so never in the
+   * ISR.
+   */
   get isThrottled(): boolean {
     const partition = this.#partition;
     return partition?.isLeaderThrottled === true && (this.#report?.logEndOffset ?? 0) < partition.highWatermark;

@@ -23,7 +23,8 @@ interface PendingIsr extends KnownIsr {
   /** The number of attempts without a response. The controller may still accept any of them. */
   readonly unconfirmed: number;
   /**
-   * The change was rejected, but an earlier attempt has no response. The committed ISR is proposed to fence that one.
+   * An attempt was rejected while an earlier one got no response. The unchanged ISR is now proposed instead, which
+   * bumps the partition epoch, so that the earlier attempt can no longer succeed.
    */
   readonly withdrawn: boolean;
 }
@@ -42,7 +43,7 @@ export interface PendingShrink extends PendingIsr {
 
 export interface IsrMember {
   readonly brokerId: NodeId;
-  /** Identifies the incarnation. A later one may have lost records that this one had. */
+  /** The broker epoch in which the replica was in sync. After a restart the broker may have lost records. */
   readonly brokerEpoch: BrokerEpoch;
 }
 
@@ -50,7 +51,7 @@ export function committedIsr(isr: readonly NodeId[], partitionEpoch: PartitionEp
   return { kind: 'committed', isr, maximalIsr: isr, partitionEpoch };
 }
 
-/** `added` is empty when the leader proposes the same ISR to report that its recovery is complete (KIP-704). */
+/** Starts an expansion. `added` is empty when the leader only reports that its recovery is complete (KIP-704). */
 export function expandIsr({ isr, partitionEpoch }: CommittedIsr, added: readonly IsrMember[]): PendingExpand {
   const maximalIsr = [...isr, ...added.map(({ brokerId }) => brokerId)];
   return { kind: 'pending-expand', isr, maximalIsr, partitionEpoch, added, unconfirmed: 0, withdrawn: false };
@@ -62,7 +63,8 @@ export function shrinkIsr({ isr, partitionEpoch }: CommittedIsr, removed: readon
 
 /**
  * The ISR to send to the controller. An added replica keeps the broker epoch in which it caught up, even on retries.
- * Existing members get their registered epoch from `epochOf`, because the controller keeps no other in an ISR.
+ * Existing members get their registered epoch from `epochOf`, because the controller removes a broker from the ISR when
+ * it registers again.
  */
 export function proposedIsr(state: PendingExpand | PendingShrink, epochOf: (id: NodeId) => BrokerEpoch): IsrMember[] {
   const { isr, withdrawn } = state;

@@ -19,9 +19,9 @@ interface CheckedBroker {
 
 interface Check {
   readonly partition: Partition;
-  /** The leadership that is checked. */
+  /** The partition's role when the check began. The check fails if the role has changed since. */
   readonly role: ReplicaRole;
-  /** Only the first call has an effect. */
+  /** Ends the check with its result. Only the first call has an effect. */
   finish(leads: boolean): void;
 }
 
@@ -90,7 +90,10 @@ export class LeadershipChecks implements IterationTask {
   }
 }
 
-/** A proposal without a partition epoch changes nothing. Only the current leader gets INVALID_UPDATE_VERSION for it. */
+/**
+ * Builds an AlterPartition entry that only tests leadership. Its partition epoch is invalid, so the controller changes
+ * nothing. It responds INVALID_UPDATE_VERSION to the current leader, and another error to a deposed one.
+ */
 function leadershipQuery({ partition, role }: Check): messages.peer.PartitionProposal {
   return {
     topicId: uuidToBytes(partition.topicId),

@@ -56,11 +56,13 @@ export class Leadership {
    */
   readonly epochStart: Offset;
   readonly #self: NodeId;
-  /** In assignment order. There are so few that a linear search is faster than a map, and much smaller. */
+  /** The progress of each replica, in assignment order. For so few, an array is faster and smaller than a map. */
   #replicas: readonly ReplicaProgress[];
   #isr: IsrState;
   #holdUntil: Instant;
-  /** The offset that counts toward the high watermark: `writtenOffset` under `log.durability=page-cache` (P2). */
+  /**
+   * Which offset of a replica advances the high watermark: `writtenOffset` only with `log.durability=page-cache` (P2).
+   */
   commitPosition: 'writtenOffset' | 'flushedOffset' = 'flushedOffset';
 
   constructor(self: NodeId, registration: PartitionRegistration, epochStart: Offset, now: Instant) {
@@ -105,8 +107,9 @@ export class Leadership {
   }
 
   /**
-   * Whether a replica that can be elected may still have a batch of an earlier epoch that this log lacks. A replica has
-   * a position only after it has truncated such batches. Below `minInsyncReplicas`, replicas outside the ISR are eligible.
+   * Whether a replica that can be elected may still have a batch of an earlier epoch that this log lacks. That is so
+   * while an ISR member has not reported matching offsets, which it does only after truncating such batches. It is also
+   * so while the ISR is below `minInsyncReplicas`, because replicas outside it can then be elected.
    */
   mayHaveDivergentReplica(minInsyncReplicas: number): boolean {
     if (this.leaderEpoch === 0) return false;
@@ -114,7 +117,10 @@ export class Leadership {
     return isr.length < minInsyncReplicas || maximalIsr.some((id) => id !== this.#self && this.position(id) < 0);
   }
 
-  /** The smallest flushed offset of all replicas, or undefined if one cannot read compacted logs. See `ReplicaLog`. */
+  /**
+   * The offset below which all replicas have flushed the log, so that compaction may remove tombstones. Undefined,
+   * which forbids compaction, if a replica runs a version that cannot read compacted logs.
+   */
   allHave(peers: Pick<ReplicaPeers, 'takesGaps'>): Offset | undefined {
     let least = Number.POSITIVE_INFINITY;
     for (const { id, flushedOffset, takesGaps } of this.#replicas) {

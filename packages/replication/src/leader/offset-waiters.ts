@@ -6,7 +6,7 @@ import type { Offset } from '@moldau/core';
  */
 export class OffsetWaiters<Waiter> {
   #entries: ({ readonly offset: Offset; readonly waiter: Waiter } | undefined)[] = [];
-  /** The first live entry. Earlier ones are cleared at once, because a waiter may reference megabytes. */
+  /** The index of the first entry. Slots before it are cleared at once, because a waiter may reference megabytes. */
   #head = 0;
   readonly #gaveUp: (waiter: Waiter) => boolean;
 
@@ -18,7 +18,7 @@ export class OffsetWaiters<Waiter> {
     return this.#entries.length - this.#head;
   }
 
-  /** Inserts from the back. Only the waiters of duplicate batches arrive out of order, and those are rare. */
+  /** Adds a waiter in offset order. The search starts at the back, because only rare duplicates arrive out of order. */
   add(offset: Offset, waiter: Waiter): void {
     while (this.size > 0 && this.#gaveUp(this.#entries[this.#head]!.waiter)) this.#dropFirst();
     let at = this.#entries.length;

@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, type Offset } from '@moldau/core';
 import { OffsetWaiters } from './offset-waiters.ts';
 
-/** 0 needs no response, 1 waits for the leader's write, and -1 (all) waits for the flush on every in-sync replica. */
+/** A producer's `acks`: 0 gets no response, 1 waits for the leader's write, and -1 (all) for the high watermark. */
 export type Acks = 0 | 1 | -1;
 
 /** One request's waiter. It is notified once for each append that reached the log and needs a response. */
@@ -9,7 +9,8 @@ export interface AppendWaiter {
   /** The response has been sent, perhaps after a timeout, so the remaining appends no longer matter. */
   readonly isCompleted: boolean;
   /**
-   * `slot` is the value passed to `append`. May be called before `append` returns. `reason` adds detail to the error.
+   * Reports the outcome of one append, possibly before `Partition.append` returns. `slot` is the number that was passed
+   * to that call to identify the append. `reason` is an optional error message.
    */
   settled(slot: number, error: ErrorCode, reason?: string): void;
 }
@@ -25,7 +26,7 @@ interface Parked {
  * wait must never imply that nothing was written (docs/internals/produce-errors.md).
  */
 export class ParkedAppends {
-  /** Both queues are allocated on first use, because most partitions of a large cluster never need them. */
+  /** The acks=1 and acks=all waiters. The queues are created on first use, because many partitions never need them. */
   #forWritten: OffsetWaiters<Parked> | undefined;
   #forCommitted: OffsetWaiters<Parked> | undefined;
 

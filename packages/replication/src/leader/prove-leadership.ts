@@ -11,9 +11,9 @@ export interface FollowerStream {
 }
 
 /**
- * Confirms through the followers that this broker still leads. A new leader comes from the maximal ISR and stops
- * following before it leads, so every member must still follow after this call. The proof fails if the ISR is below
- * `min.insync.replicas`, because other replicas are then eligible too.
+ * Confirms through the followers that this broker still leads. A new leader would come from the maximal ISR, and would
+ * stop following before it leads. So there is none if every member still follows this broker after this call began. The
+ * proof fails if the ISR is below `min.insync.replicas`, because other replicas are then eligible too.
  */
 export function proveLeadership(
   partition: Partition,

@@ -17,9 +17,9 @@ export interface PartitionFetch {
   readonly fromFollowers?: boolean | undefined;
   /** The consumer cannot decompress zstd. */
   readonly lacksZstd?: boolean | undefined;
-  /** `isolation.level=read_committed` */
+  /** The consumer has `isolation.level=read_committed`. */
   readonly readCommitted?: boolean | undefined;
-  /** The connection can send file regions. They are valid only during the current event; see FileRegion. */
+  /** The read may return ranges of segment files for `sendfile`. The caller must send or hold them synchronously. */
   readonly takesRegions?: boolean | undefined;
   /** The consumer's rack, if the leader may redirect it to a preferred read replica. */
   readonly rack?: string | undefined;

@@ -14,11 +14,9 @@ interface RejectedBatch {
   readonly until: Instant;
 }
 
-/** About 10 MB. The oldest entries are evicted first. */
+/** The most batches remembered, which take about 10 MB. The oldest are evicted first. */
 const BATCHES_MAX = 50_000;
-/**
- * Clients retry within seconds. After this time a client has given up the batch and no longer relies on its sequence.
- */
+/** How long a rejection is remembered. Clients retry within seconds, so by then the producer has given up the batch. */
 const REMEMBERED_MS = 5 * 60_000;
 
 /**
@@ -30,7 +28,7 @@ const REMEMBERED_MS = 5 * 60_000;
 export class RejectedBatches {
   readonly #clock: { now(): Instant };
   readonly #batchesMax: number;
-  /** Ordered from oldest to newest. */
+  /** The first rejected batch of each producer and partition, oldest first. */
   readonly #first = new Map<string, RejectedBatch>();
 
   constructor(clock: { now(): Instant }, batchesMax = BATCHES_MAX) {
@@ -78,13 +76,14 @@ export class RejectedBatches {
   }
 }
 
-/** A truncated batch counts as not idempotent. */
+/** Whether the batch has a producer id. False if it is too short to have a header. */
 export function isIdempotent(batch: Buffer): boolean {
   return batch.length >= HEADER_BYTES && producerIdOf(batch) >= 0;
 }
 
 /**
- * The topic may have been unknown when the batch first arrived, so there is one key for its id and one for its name.
+ * The batch's map keys: one with the topic id and one with the name, because a rejection that was recorded while the
+ * topic was unknown has only one of the two.
  */
 function keysOf(batch: Buffer, { topicId, topicName, partition }: TopicIdPartition): string[] {
   const names = topicId === ZERO_UUID ? [topicName] : [topicId, topicName];

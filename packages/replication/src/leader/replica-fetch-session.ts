@@ -62,12 +62,12 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
   /** The partitions in the unacknowledged response. */
   #inFlight: FollowedPartition[] = [];
   /**
-   * Holds on the records of the unacknowledged response. Only the follower's acknowledgment proves that no socket still
-   * uses them, so they are never released if the stream ends first.
+   * References that keep the pooled memory of the unacknowledged response from being reused. Only the follower's
+   * acknowledgment proves that no socket still reads it, so they are never released if the stream ends first.
    */
   readonly #holds: Hold[] = [];
   #heartbeat: WheelEntry | undefined;
-  /** Liveness probes that wait for the next response, and those sent with the unacknowledged one. */
+  /** The callbacks of `probe` that wait for the next response to be sent, and then for its acknowledgment. */
   #queuedProbes: ((isAlive: boolean) => void)[] = [];
   #sentProbes: ((isAlive: boolean) => void)[] = [];
   #closed = false;
@@ -83,7 +83,8 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
   message(request: Request): void {
     if (this.#closed) return;
     const now = this.#scheduler.now();
-    // The stream that the follower used last is current. The first request of an earlier stream may arrive late.
+    // Make this the follower's current session on every request, not only on the first, because a delayed request on an
+    // older stream may have replaced it.
     this.#source.sessions.set(request.replicaId as NodeId, this);
     this.#follower ??= {
       replicaId: request.replicaId as NodeId,
@@ -191,7 +192,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
         continue;
       }
       const update = followed.nextUpdate(remainingBytes, remainingBytes === this.#maxBytes);
-      if (update === 'large') break; // It comes first in the next response, where the limit does not apply.
+      if (update === 'large') break; // The batch starts the next response, where it may exceed the size limit.
       if (update === 'cold') {
         this.#load(followed);
         continue;

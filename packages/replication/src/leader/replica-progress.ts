@@ -47,7 +47,7 @@ export class ReplicaProgress implements LogPositions {
     this.#goalAt = now;
   }
 
-  /** Within one incarnation and leader epoch offsets only increase, so a late report changes nothing. */
+  /** Records the replica's offsets. Within one broker epoch they never decrease, so a late report changes nothing. */
   report(brokerEpoch: BrokerEpoch, positions: LogPositions): void {
     if (brokerEpoch !== this.brokerEpoch) this.forget();
     this.brokerEpoch = brokerEpoch;
@@ -65,8 +65,8 @@ export class ReplicaProgress implements LogPositions {
   }
 
   /**
-   * Updates `caughtUpAt` from the offset that counts toward the high watermark, as known at `asOf`. Under steady load a
-   * replica never has the newest record, so it only has to reach an earlier log end offset of the leader.
+   * Updates `caughtUpAt`, given that the replica had reached `position` at time `asOf`. Under steady load a replica
+   * never has the newest record, so it counts as caught up to the time at which the leader's log ended at `#goal`.
    */
   follow(position: Offset, leaderEnd: Offset, asOf: Instant): void {
     if (position < this.#goal) return;

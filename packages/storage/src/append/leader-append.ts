@@ -56,8 +56,8 @@ export function prepareLeaderAppend(
     return (origin === 'coordinator' && checkCoordinatorBatches(batches, producers)) || batches;
   }
   const prepared = prepareProducedBatch(batches, wall, settings, inspection);
-  // A retry stays a duplicate although the topic's limits or the time have changed since the first attempt. After a
-  // rejection the producer would split the batch and write its records again (I1).
+  // Accept a duplicate even if it now fails validation, because the topic's limits or the time have changed. If it were
+  // rejected, the producer would split the batch and write its records a second time (I1).
   if (!Buffer.isBuffer(prepared) && !isDuplicate(batches, producers)) return rejectAppend(prepared);
   const result = producers.check(batches, 0, transactionVersion);
   if (result === Errors.NONE) return prepared as Buffer;

@@ -55,7 +55,7 @@ export class LogWriter implements Flushable {
   generation = 0;
   writtenOffset: Offset;
   flushedOffset: Offset;
-  /** Bytes written since the last snapshot, which recovery would have to scan. */
+  /** Bytes written since the last producer snapshot, which recovery would have to scan. */
   unsavedBytes = 0;
   /** Set while the disk is full. Queued batches are kept, and client appends are rejected. */
   blocked: IoError | undefined;
@@ -68,11 +68,11 @@ export class LogWriter implements Flushable {
   /** The chunks of the running writev, without those that were truncated meanwhile. */
   #inFlight: Chunk[] = [];
   #jobs: Job[] = [];
-  /** The generation that the latest reset ended, and the same for the latest reset applied to the files. */
+  /** The `generation` at which the latest reset was requested, and that of the latest reset applied to the files. */
   #reset = -1;
   #resetOnDisk = -1;
   #busy = false;
-  /** A closing writer runs its last job, but starts no flush. A stopped one does nothing. */
+  /** A `closing` writer runs its last job, but starts no flush. A `stopped` one does nothing. */
   #state: 'open' | 'closing' | 'stopped' = 'open';
   /** When the oldest unflushed batch was written. */
   #unflushedSince: Instant | undefined;
@@ -93,14 +93,14 @@ export class LogWriter implements Flushable {
   }
 
   /**
-   * Why an append must be rejected, if at all. A full disk rejects only clients: the node's own batches are small, and
-   * have nowhere else to wait.
+   * Returns the error with which to reject an append, if any. A full disk rejects only client appends. The node's own
+   * batches are queued anyway, because they are small and no client would retry them.
    */
   appendError(origin: AppendOrigin): IoError | undefined {
     return (origin === 'client' ? this.blocked : undefined) ?? this.#overload;
   }
 
-  /** The metadata log counts only its own queue, so that other logs cannot block it. */
+  /** An error if too much is queued. The metadata log counts only its own queue, so that other logs cannot block it. */
   get #overload(): IoError | undefined {
     const { reserve, queuedBytes } = this.#directory;
     const bytes = reserve.reservedFor === this.#host ? this.#queuedBytes : queuedBytes;
@@ -130,7 +130,8 @@ export class LogWriter implements Flushable {
       // A write that failed on a full disk may also have left partial data beyond the new end.
       if (this.#torn !== undefined && this.#torn === this.#files.last) await removePartialWrite(this.#torn);
       this.#torn = undefined;
-      // A write that was in flight has completed meanwhile without advancing `writtenOffset`.
+      // The log has changed, so a clean shutdown must save it. Then update `writtenOffset`, because a write that was
+      // running during the truncation has completed without doing so.
       this.unsavedBytes++;
       if (generation === this.generation) this.#wrote(this.#queue[0]?.from ?? this.#endOffset);
       this.requestFlush();
@@ -197,7 +198,7 @@ export class LogWriter implements Flushable {
   finish(work: Work): Promise<void> {
     this.#drop(STOPPED);
     this.generation++;
-    // The files are about to close. A flush that found none open would report unflushed data as flushed.
+    // Start no more flushes. The files are about to close, and a flush that skipped them would still report success.
     if (this.#state === 'open') this.#state = 'closing';
     this.#directory.flusher.withdraw(this);
     return new Promise((resolve, reject) => {
@@ -214,7 +215,7 @@ export class LogWriter implements Flushable {
     if (this.#state === 'stopped') return;
     this.#state = 'stopped';
     this.generation++;
-    this.#directory.flusher.withdraw(this); // A flush after a failed one would falsely succeed.
+    this.#directory.flusher.withdraw(this); // After a failed flush, another could succeed although data is lost.
     this.#directory.blocked.delete(this);
     this.#drop(error ?? STOPPED);
   }
@@ -234,7 +235,7 @@ export class LogWriter implements Flushable {
     this.#directory.queuedBytes += bytes;
   }
 
-  /** Called by the `Flusher`, never while another flush of this log is running. */
+  /** Flushes the written segments. Called by the `Flusher`, never while another flush of this log is running. */
   flush(done: () => void): void {
     const { generation, writtenOffset } = this;
     this.#unflushedSince = undefined;
@@ -245,7 +246,7 @@ export class LogWriter implements Flushable {
       if (error) this.#directory.fail(error);
       else if (generation === this.generation)
         this.#flushed(writtenOffset, truncations === this.#truncations ? segments : [], sizes);
-      this.requestFlush(); // Request before `done` starts the next flush, or an extra one would be queued.
+      this.requestFlush(); // Must precede `done`, which starts the next flush, or one too many would be queued.
       done();
     });
   }
@@ -446,7 +447,7 @@ function firstOffset({ from, next, bytes }: Chunk): Offset {
   return next - from > SEGMENT_OFFSETS_MAX ? first : (Math.min(from, first) as Offset);
 }
 
-/** Splits a chunk that spans more offsets than one segment can index. Usually returns the chunk itself. */
+/** Splits a chunk of batches that spans more offsets than one segment can index. Usually there is only one part. */
 function partsBySegment(chunk: Chunk): Chunk[] {
   const parts: Chunk[] = [];
   for (let rest = chunk; ; ) {

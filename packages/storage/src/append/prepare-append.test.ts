@@ -137,10 +137,10 @@ test('a rejected timestamp is reported together with the time of the broker', as
   expect(rejection(wall + 7_200_000)).toMatchObject({
     error: Errors.INVALID_TIMESTAMP,
     message:
-      'time 1700007201000 is ahead of message.timestamp.after.max.ms: the record says 2023-11-15T00:13:21.000Z, the clock of this broker 2023-11-14T22:13:21.000Z',
+      "timestamp 1700007201000 is more than message.timestamp.after.max.ms ahead of the broker's clock (record: 2023-11-15T00:13:21.000Z, broker: 2023-11-14T22:13:21.000Z)",
   });
-  expect(rejection(wall - 1001).message).toContain('behind message.timestamp.before.max.ms');
-  expect(rejection(2 ** 60).message).toContain('the record says no date');
+  expect(rejection(wall - 1001).message).toContain('message.timestamp.before.max.ms behind');
+  expect(rejection(2 ** 60).message).toContain('record: no date');
   expect(rejection(-1).error).toBe(Errors.NONE); // -1 means no timestamp.
 });
 

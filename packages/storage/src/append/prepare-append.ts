@@ -31,20 +31,23 @@ export interface Rejection {
 
 /** The most record errors reported for one batch. The first ones are enough to show the client the problem. */
 const RECORD_ERRORS_MAX = 1000;
-/** The most that is decompressed only to validate a batch. Each MiB takes up to 3 ms. */
+/** The size limit for decompressing a batch only to validate its records. Each MiB takes up to 3 ms. */
 const VALIDATION_BYTES_MAX = 8 * 1024 * 1024;
 /** Once the batches of one Produce request have decompressed to this size, no more of them are decompressed. */
 const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
-/** Clients retry this error. KafkaJS retries the whole request, and so repeats the accepted batches (docs/reference/limits.md). */
+/**
+ * The retriable rejection of batches beyond that limit. KafkaJS then resends the whole request, including the batches
+ * that were accepted (docs/reference/limits.md).
+ */
 const OVER_BUDGET: Rejection = {
   error: Errors.REQUEST_TIMED_OUT,
-  message: `not written: the request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,
+  message: `this batch was not written, because its request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,
 };
 const NO_TIME = Number.POSITIVE_INFINITY as Timestamp;
 
 /** Checks only the format, checksum and size of batches that this node built. Control batches are allowed. */
 export function checkInternalBatches(batches: Buffer, settings: TopicConfiguration): Rejection | undefined {
-  if (batches.length === 0) return reject(Errors.INVALID_RECORD, 'no record batch');
+  if (batches.length === 0) return reject(Errors.INVALID_RECORD, 'the append contains no record batch');
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
     const fault = checkBatch(batches, at, batches.length);
     if (fault !== undefined) return reject(fault.error, fault.reason);
@@ -64,8 +67,8 @@ interface InspectedBatch {
 }
 
 /**
- * The expensive part of preparing a producer's batch: checksum, decompression, the walk over its records, recompression.
- * The batches of one request share a `meter`.
+ * Runs the expensive checks of a producer's batch: checksum, decompression and record validation. Recompresses it if
+ * the topic requires that. `meter` counts the decompressed bytes of all batches in the request.
  */
 export function inspectProducedBatch(
   batch: Buffer,
@@ -74,7 +77,7 @@ export function inspectProducedBatch(
 ): BatchInspection {
   const fault = checkProducedBatch(batch, 0, batch.length);
   if (fault !== undefined) return reject(fault.error, fault.reason);
-  if (batchBytes(batch) !== batch.length) return reject(Errors.INVALID_RECORD, 'more than one record batch');
+  if (batchBytes(batch) !== batch.length) return reject(Errors.INVALID_RECORD, 'expected a single record batch');
   const rejection = checkSize(batch, settings);
   if (rejection !== undefined) return rejection;
   try {
@@ -157,7 +160,7 @@ function checkSegment(bytes: number, settings: TopicConfiguration): Rejection | 
   return reject(Errors.RECORD_LIST_TOO_LARGE, `a batch of ${bytes} bytes is above segment.bytes=${limit}`);
 }
 
-/** With LogAppendTime the producer's clock does not matter. */
+/** Checks the timestamps against the topic's limits. A topic with LogAppendTime ignores the producer's timestamps. */
 function checkTimes(
   batch: Buffer,
   { newest, oldest }: RecordSummary,
@@ -171,9 +174,9 @@ function checkTimes(
   const isBehind = oldest < wall - settings['message.timestamp.before.max.ms'];
   if (!isAhead && !isBehind) return undefined;
   const time = isAhead ? newest : oldest;
-  const limit = isAhead ? 'ahead of message.timestamp.after.max.ms' : 'behind message.timestamp.before.max.ms';
-  const clocks = `the record says ${formatTimestamp(time)}, the clock of this broker ${formatTimestamp(wall)}`;
-  return reject(Errors.INVALID_TIMESTAMP, `time ${time} is ${limit}: ${clocks}`);
+  const limit = isAhead ? 'message.timestamp.after.max.ms ahead of' : 'message.timestamp.before.max.ms behind';
+  const clocks = `record: ${formatTimestamp(time)}, broker: ${formatTimestamp(wall)}`;
+  return reject(Errors.INVALID_TIMESTAMP, `timestamp ${time} is more than ${limit} the broker's clock (${clocks})`);
 }
 
 /** The codec to recompress the batch with, or undefined if it can be stored as it is. */

@@ -30,8 +30,9 @@ export interface CleaningRules {
   /** The last offsets of the batches that the producer state refers to. */
   readonly producerBatches: ReadonlySet<Offset>;
   isKnownProducer(producer: ProducerId): boolean;
-  /** Tombstones stay until `now` reaches their delete horizon. Those in the dirty range get `horizon` as theirs. */
+  /** The wall-clock time. A tombstone is retained until this reaches the delete horizon of its batch. */
   readonly now: Timestamp;
+  /** The delete horizon for batches that are compacted for the first time. */
   readonly horizon: Timestamp;
   /** Every replica has flushed the log below this offset, so none can miss a tombstone that is removed there. */
   readonly allHave: Offset;

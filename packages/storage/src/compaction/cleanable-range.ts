@@ -7,15 +7,18 @@ export interface CleanableRange {
   /** Closed and committed segments, from the start of the log. */
   readonly segments: readonly LogSegment[];
   readonly upTo: Offset;
-  /** The log's generation when the segments were selected. If it changes, they may have been truncated. */
+  /** The log's change counter when the segments were selected. If it has moved on, they may have been truncated. */
   readonly generation: number;
-  /** The share of their bytes that has never been compacted. */
+  /** The fraction of the bytes in `segments` that has never been compacted. */
   readonly dirtyRatio: number;
   /** Whether some records are older than `max.compaction.lag.ms`. */
   readonly isOverdue: boolean;
 }
 
-/** Returns undefined if nothing can be compacted yet. `now` is the wall clock, or 0 while that is not trusted. */
+/**
+ * Selects the segments to compact, or returns undefined if there are none yet. `now` is the wall clock, or 0 for a
+ * while after a clock jump, so that no record counts as old.
+ */
 export async function cleanableRange(log: Log, now: Timestamp): Promise<CleanableRange | undefined> {
   const { settings, cleaned, flushedOffset, generation } = log;
   if (log.allHave === undefined) return undefined;

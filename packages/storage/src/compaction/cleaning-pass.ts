@@ -21,7 +21,7 @@ import type { SegmentCopy } from './segment-copy.ts';
 import { TransactionOutcomes } from './transaction-outcomes.ts';
 
 export interface PassOptions {
-  /** The wall clock, or 0 while it is not trusted, in which case no tombstone is removed. */
+  /** The wall clock, or 0 for a while after a clock jump, in which case no tombstone is removed. */
   readonly now: Timestamp;
   /** The time from which new delete horizons are counted. */
   readonly wall: Timestamp;
@@ -31,7 +31,7 @@ export interface PassOptions {
   readonly bufferBytes: number;
   /** Yields to other work and throttles the pass, which has read or written `bytes` since the last call. */
   pace(bytes: number): Promise<void>;
-  /** Waits before the next attempt to replace segments of a pinned log. */
+  /** Waits before the next attempt to replace segments, while a reader such as a loading coordinator prevents that. */
   wait(): Promise<void>;
 }
 
@@ -172,8 +172,8 @@ export class CleaningPass {
   }
 
   /**
-   * Copies a batch and builds the transaction index from the retained batches. An entry whose marker was removed would
-   * make consumers drop the producer's next transaction.
+   * Copies a retained batch and updates the new segment's transaction index. The old index cannot be reused: an entry
+   * whose abort marker was removed would make consumers drop the producer's next transaction.
    */
   #add(batch: Buffer, copy: SegmentCopy): void {
     copy.add(batch);
@@ -224,7 +224,10 @@ export class CleaningPass {
   }
 }
 
-/** Whether the next segment fits into the cleaned one. A group's size is limited because a restart loses its work. */
+/**
+ * Whether the next segment can be merged into the cleaned copy. The total input per copy is limited too, because a
+ * restart discards an unfinished copy.
+ */
 function canJoin(
   group: readonly LogSegment[],
   copy: LogSegment,
@@ -236,7 +239,9 @@ function canJoin(
   return read <= GROUP_BYTES_MAX && next.nextOffset - copy.baseOffset <= SEGMENT_OFFSETS_MAX;
 }
 
-/** Older versions did not validate records. An unparsable batch is retained, and the cleaner continues. */
+/**
+ * Runs `work`, and ignores a batch with unparsable records, which older versions accepted. Such a batch is retained.
+ */
 function ignoreUnparsable(work: () => void): void {
   try {
     work();

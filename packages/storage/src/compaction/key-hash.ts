@@ -2,7 +2,7 @@
 export const HASH_SECRET_BYTES = 16;
 
 const BLOCK_BYTES = 8;
-/** The four 64-bit words of the state, each as its low and its high half. */
+/** SipHash's internal state: four 64-bit words, each stored as its low half followed by its high half. */
 const state = new Int32Array(8);
 const INITIAL = [0x70736575, 0x736f6d65, 0x6e646f6d ^ 0xee, 0x646f7261, 0x6e657261, 0x6c796765, 0x79746573, 0x74656462];
 
@@ -69,7 +69,7 @@ function wordAt(bytes: Buffer, at: number): number {
   return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
 }
 
-/** Bytes beyond the end of the key count as zeros. */
+/** Reads a little-endian 32-bit word. Bytes beyond the end of the key count as zeros. */
 function paddedWordAt(key: Buffer, at: number): number {
   const left = key.length - at;
   if (left >= 4) return wordAt(key, at);

@@ -36,9 +36,9 @@ export interface CleanerOptions {
   readonly metrics: Metrics;
   readonly pause: Yield;
   readonly random: Pick<Random, 'bytes'>;
-  /** Called on each use, because the settings are dynamic. If undefined, no log is compacted. */
+  /** Returns a cleaner setting's current value, which can change at runtime. If undefined, no log is compacted. */
   readonly setting: CleanerSetting | undefined;
-  /** The wall clock for computing ages, or 0 while it is not trusted. */
+  /** The wall clock for computing ages, or 0 for a while after a clock jump, so that no record counts as old. */
   trustedTime(): Timestamp;
 }
 
@@ -171,7 +171,7 @@ export class LogCleaner {
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
     const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;
     this.#retryAt.set(log, (this.#options.clock.now() + pauseMs) as Instant);
-    if (error.code === 'EBADMSG') log.verifiedAt = undefined; // The scrubber then starts the repair.
+    if (error.code === 'EBADMSG') log.verifiedAt = undefined; // Makes the background verification find and handle it.
   }
 
   /** Returns a throttle that sleeps as long as the pass has worked, or longer if the rate limit requires it. */

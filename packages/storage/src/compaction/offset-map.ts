@@ -9,7 +9,7 @@ const LOAD_MAX = 0.9;
 /** Maps each key to its last offset. It stores only hashes, so long keys take no extra memory. */
 export class OffsetMap {
   readonly #hashes: Int32Array;
-  /** The offset plus one, so that 0 marks a free slot. */
+  /** For each slot, the key's last offset plus one, so that 0 marks a free slot. */
   readonly #ends: Float64Array;
   readonly #secret: Buffer;
   readonly #keysMax: number;
@@ -25,7 +25,7 @@ export class OffsetMap {
     this.#keysMax = Math.max(Math.floor(slots * LOAD_MAX), 1);
   }
 
-  /** Offsets must increase from call to call. Returns false if the key is new and the map is full. */
+  /** Records a key's offset, which must be the highest so far. Returns false if the key is new and the map is full. */
   set(key: Buffer, offset: Offset): boolean {
     const slot = this.#find(key);
     if (this.#ends[slot] === 0) {
@@ -37,7 +37,7 @@ export class OffsetMap {
     return true;
   }
 
-  /** Returns -1 if the key is not in the map. */
+  /** Returns the key's last offset, or -1 if the key is not in the map. */
   get(key: Buffer): Offset {
     return (this.#ends[this.#find(key)]! - 1) as Offset;
   }

@@ -38,7 +38,7 @@ export class SegmentCopy {
     this.#options = options;
   }
 
-  /** Creates the copy. Its file stays open until the swap has completed or `abandon` is called. */
+  /** Creates the copy. Its file stays open until it has replaced the old segments or `abandon` is called. */
   static async begin(
     directory: LogDirectory,
     files: ReplicaFiles,

@@ -38,7 +38,7 @@ export interface LogDirectoryOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly pause: Yield;
-  /** The pool of frames that may contain appended or loaded batches. */
+  /** The pool of network and read buffers in which appended or loaded batches may be stored. */
   readonly frames: FrameMemory;
   /** The size of the batch cache that all logs share. */
   readonly cacheBytesMax?: number | undefined;
@@ -48,9 +48,12 @@ export interface LogDirectoryOptions {
   readonly snapshotIntervalBytes?: number;
   /** The memory for the indexes of closed segments. */
   readonly indexBytesMax?: number;
-  /** Reads of at least this size may be served as a file region. If omitted, regions are never used. */
+  /** Reads of at least this size may be sent straight from the segment file with `sendfile`. If omitted, none are. */
   readonly regionBytesMin?: number | undefined;
-  /** The memory for tracking verified runs. Each run takes 20 bytes and typically covers 64 KiB. */
+  /**
+   * The memory for tracking which file ranges have verified checksums, so that `sendfile` may send them. A range takes
+   * 20 bytes and typically covers 64 KiB.
+   */
   readonly verifiedRunsBytesMax?: number;
   /** The maximum number of idle segment files that stay open. */
   readonly idleFilesMax?: number | undefined;
@@ -83,7 +86,7 @@ export class LogDirectory {
   queuedBytes = 0;
   /** The writers that wait for disk space, and since when, oldest first. */
   readonly blocked = new Map<object, Instant>();
-  /** Set by the `LogManager`, which fails every log. */
+  /** Called when the directory fails. The `LogManager` sets it to a function that takes every log offline. */
   onFailure: (error: IoError) => void = () => {};
   #failure: IoError | undefined;
   #lastRetiredAt = 0;

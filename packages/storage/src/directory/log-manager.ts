@@ -31,11 +31,11 @@ export interface LogManagerOptions extends LogDirectoryOptions {
   /** The time between checkpoints of recovery points and high watermarks. */
   readonly checkpointIntervalMs?: number;
   readonly retentionIntervalMs?: number;
-  /** Called on each use, because the setting is dynamic. */
+  /** Returns the current `producer.id.expiration.ms`, which can change at runtime. */
   readonly producerExpirationMs?: () => number;
   readonly scrubIntervalMs?: number;
   readonly scrubBytesPerSecondMax?: number;
-  /** Called on each use, because the settings are dynamic. If omitted, no log is compacted. */
+  /** Returns a cleaner setting's current value, which can change at runtime. If omitted, no log is compacted. */
   readonly cleanerSetting?: CleanerSetting;
 }
 
@@ -55,7 +55,7 @@ export interface LostReplica {
 type Positions = Pick<ReplicaCheckpoint, 'recoveryPoint' | 'highWatermark' | 'logStartOffset'>;
 
 const AT_ZERO = { recoveryPoint: 0, highWatermark: 0, logStartOffset: 0 } as Positions;
-const OCCUPIED = { corruption: 'its directory holds another topic' };
+const OCCUPIED = { corruption: 'its directory belongs to a topic with another id' };
 const CLEAN_SHUTDOWN = 'clean-shutdown';
 /** The number of logs that are opened or closed concurrently. */
 const PARALLEL_MAX = 16;
@@ -74,7 +74,7 @@ export class LogManager {
   readonly #state: StateStore;
   readonly #directory: LogDirectory;
   readonly #logs = new ReplicaMap<Log>();
-  /** The entries of the directory after recovery. */
+  /** The names of the files and subdirectories in the log directory, as listed after recovery. */
   #names: readonly string[] = [];
   /** The last checkpointed offsets of each log. Logs whose offsets are all 0 are omitted. */
   readonly #checkpointed = new Map<Log, Positions>();
@@ -136,12 +136,12 @@ export class LogManager {
     return this.#directory.failure;
   }
 
-  /** The time from which record ages are computed. See `RetentionClock`. */
+  /** The current time for retention. It is 0 for an hour after a clock jump, so that no record counts as old. */
   get retentionTime(): Timestamp {
     return this.#retentionClock.time;
   }
 
-  /** Since when the oldest flush has been running, or a write has waited for disk space. Neither is a failure (L3). */
+  /** When the oldest running flush, or the oldest wait for disk space, began. Used to detect a stalled disk (L3). */
   get flushingSince(): Instant | undefined {
     const { flusher, blocked } = this.#directory;
     const [fullSince] = blocked.values();

@@ -45,7 +45,7 @@ export class ReplicaDirectories {
     return (await this.#isOwn(replica)) === false;
   }
 
-  /** Returns undefined if the directory or its `partition.metadata` file does not exist. */
+  /** Whether the directory's `partition.metadata` has this replica's topic ID. Undefined if there is no such file. */
   async #isOwn(replica: Replica): Promise<boolean | undefined> {
     const owner = await this.#files.readFile(`${this.pathOf(replica)}/partition.metadata`);
     return owner?.equals(metadataOf(replica));

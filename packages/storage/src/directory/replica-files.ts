@@ -52,7 +52,10 @@ export class ReplicaFiles {
   #saving: Promise<void> | undefined;
   /** The offsets of all snapshots that may have a file. That includes those whose write or removal failed. */
   readonly #snapshotFiles = new Set<Offset>();
-  /** The remaining steps, in reverse order, of a change already made in memory. A retry could not recompute them. */
+  /**
+   * The file operations that remain of a truncation or deletion, last one first. They are kept for a retry, which could
+   * not recompute them because the state in memory has already changed.
+   */
   #steps: Step[] = [];
   /** The pending deletion of an earlier replica with the same directory name. */
   #leaving: Promise<void> | undefined;
@@ -133,8 +136,8 @@ export class ReplicaFiles {
   }
 
   /**
-   * Loads the latest valid snapshot and removes corrupt ones. `isWhole` means that it has all batches that a producer
-   * may retry.
+   * Loads the latest valid snapshot and removes corrupt ones. `isWhole` is false if each producer's earlier batches,
+   * which duplicate detection needs, could not be loaded.
    */
   async loadProducers(): Promise<{ offset: Offset; producers: ProducerState; isWhole: boolean } | undefined> {
     for (let offset = this.snapshots.at(-1); offset !== undefined; offset = this.snapshots.at(-1)) {
@@ -448,7 +451,10 @@ export class ReplicaFiles {
     ]);
   }
 
-  /** After a restart the log may know less of what is committed than before, and save a state older than the newest. */
+  /**
+   * Records a written snapshot, and removes all but the newest ones. It may be older than an existing one, because
+   * snapshots are taken at the high watermark, which can be lower after a restart.
+   */
   async #registerSnapshot(offset: Offset): Promise<void> {
     if (this.snapshots.includes(offset)) return;
     this.snapshots.push(offset);

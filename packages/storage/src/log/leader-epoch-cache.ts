@@ -11,7 +11,7 @@ export interface EpochEnd {
   readonly endOffset: Offset;
 }
 
-/** Shared by all partitions without entries, to save memory. */
+/** An empty list that all partitions without epochs share, to save memory. */
 const NONE: readonly EpochStart[] = [];
 
 /** Maps each leader epoch to its start offset in the log (KIP-101). Epochs and offsets both increase. */

@@ -31,7 +31,10 @@ export interface LogCleanupHost {
   replaced(range: OffsetRange): void;
 }
 
-/** `pinned`: a reader has pinned the log, so retry later. `stale`: the segments changed during the cleaning. */
+/**
+ * The result of `replaceSegments`. `pinned`: a reader needs the old records, so retry later. `stale`: the segments
+ * changed during compaction, so the copy is useless.
+ */
 export type Replacement = 'done' | 'pinned' | 'stale';
 
 /** Deletes a log's segments by age and size, and replaces segments with their compacted copies. */
@@ -64,7 +67,7 @@ export class LogCleanup {
     });
   }
 
-  /** Deletes the segments below the log start offset. In page-cache mode this may have to wait for a flush. */
+  /** Deletes the segments below the log start offset. Segments that are not flushed yet are left for a later call. */
   deleteBelowStartOffset(): void {
     const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset) as Offset;
     if (this.#files.countBelow(upTo()) === 0) return;
@@ -120,8 +123,8 @@ export class LogCleanup {
   }
 
   /**
-   * Replaces the `old` segments with their cleaned copy, provided that the log is still in `generation`. Rejects if the
-   * log stops first.
+   * Replaces the `old` segments with their cleaned copy, provided that the log's change counter still equals
+   * `generation`. Rejects if the log stops first.
    */
   replaceSegments(
     old: readonly LogSegment[],

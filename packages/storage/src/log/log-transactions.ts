@@ -39,7 +39,10 @@ export class LogTransactions {
     return read.kind === 'served' && read.bytes > 0 ? { ...read, aborted: this.#aborted(from, read.next) } : read;
   }
 
-  /** The transaction indexes in memory cover reads from `from` up to this offset. If that is no range, call `load`. */
+  /**
+   * The offset up to which the loaded transaction indexes cover a read at `from`. If it is not above `from`, the caller
+   * must `load` first.
+   */
   #knownUpTo(from: Offset): Offset {
     let known = Number.POSITIVE_INFINITY;
     for (const segment of this.#segmentsAfter(from)) {

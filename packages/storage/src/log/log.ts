@@ -60,10 +60,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   pinned = 0;
   /** Every replica has flushed the log below this offset, so tombstones there may go. Undefined prevents compaction. */
   allHave: Offset | undefined;
-  /** When the scrubber last began to verify this log. */
+  /** When the background verification of checksums last began on this log. */
   verifiedAt: Instant | undefined;
   readonly #directory: LogDirectory;
-  /** These are created on first use, so that an unused replica costs only its checkpoint, in memory and on disk. */
+  /** The following parts are created on first use, so that an unused replica takes little memory and has no files. */
   #lazyFiles: ReplicaFiles | undefined;
   #lazyWriter: LogWriter | undefined;
   #lazyReader: LogReader | undefined;
@@ -113,7 +113,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return this.#lazyFiles;
   }
 
-  /** Get the writer before the log end offset changes: a new writer treats that offset as written and flushed. */
+  /**
+   * Creates the writer on first use. Read this before changing `#endOffset`, because a new writer assumes that
+   * everything below that offset is written and flushed.
+   */
   get #writer(): LogWriter {
     this.#lazyWriter ??= new LogWriter(this.#directory, this.files, this, this.#endOffset);
     return this.#lazyWriter;
@@ -124,7 +127,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return this.#lazyReader;
   }
 
-  /** Undefined until the log has contained a transaction. */
+  /** Finds aborted transactions for `read_committed` fetches. Undefined until the log has contained a transaction. */
   get transactions(): LogTransactions | undefined {
     return this.#transactions;
   }
@@ -276,7 +279,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** Removes all records from `offset` on: from memory at once, and from the files before the next write. */
   truncateTo(offset: Offset): void {
     if (offset >= this.#endOffset) return;
-    // Compaction removed records because newer ones replaced them. If those are truncated, the log must start over.
+    // Below `gapsBelow`, compaction removed records in favor of newer ones. Truncating there could remove the newer
+    // ones too and lose their keys, so the log starts over.
     if (offset < this.#startOffset || offset < this.gapsBelow)
       return this.resetTo(Math.min(offset, this.#startOffset) as Offset);
     const writer = this.#writer;
@@ -311,7 +315,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#writer.run(async () => {
       await this.#directory.checkpoints.flush(this.checkpoint);
       if (offset > this.#startOffset) return;
-      // Only now: if a crash had lost the new start offset, the older records and their epochs would be needed.
+      // Drop older segments and epochs only after the flush: until then, a crash restores the old start offset.
       this.durableStartOffset = offset;
       this.#epochs.truncateFromStart(offset);
       this.advanced();
@@ -331,7 +335,9 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#lazyWriter?.requestFlush();
   }
 
-  /** Called when a cleaned segment has replaced this range, so that cached batches of it are stale. */
+  /**
+   * Called when a compacted segment has replaced this offset range. Evicts the range's stale batches from the cache.
+   */
   replaced(range: OffsetRange): void {
     this.#fileChanges++;
     this.#lazyReader?.evict(range);
@@ -342,7 +348,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#lazyWriter?.requestFlush();
   }
 
-  /** Closes the log, with `save` after flushing everything. If that fails, it rejects, but the log is closed. */
+  /** Closes the log. With `save`, it first flushes all data and indexes; if that fails, it closes and rejects. */
   async close(save = true): Promise<void> {
     this.#failure ??= { code: 'ECANCELED', message: 'the log is closed' };
     try {
@@ -388,7 +394,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /**
    * The producer snapshot and leader epochs that spare recovery a scan of the log. The snapshot is taken at an offset
-   * that is flushed and committed, because a truncation below it would need state that it no longer has.
+   * that is flushed and committed, because the state cannot be rolled back from a snapshot if the log is later
+   * truncated below it.
    */
   sidecars(): Sidecars {
     const offset = Math.min(this.#highWatermark, this.flushedOffset) as Offset;

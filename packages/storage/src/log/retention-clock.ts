@@ -3,7 +3,7 @@ import type { Clock, Instant, Logger, StateStore, Timestamp } from '@moldau/core
 const MINUTE = 60 * 1000;
 const HOUR = 60 * MINUTE;
 const JUMP_MS = MINUTE;
-/** The limit is higher at startup, when a clock jump cannot be told from a long downtime. */
+/** The smallest difference that counts as a clock jump at startup. It is large because downtime looks the same. */
 const JUMP_AT_START_MS = 24 * HOUR;
 /**
  * How long retention by age pauses after a jump. An operator has time to notice, and deletion soon resumes after a

@@ -54,7 +54,9 @@ async function isTooOld(
   return isFileOld && maxTimestamp < 0;
 }
 
-/** Warns once per segment, because nothing else would explain why the disk fills up. */
+/**
+ * Warns, once per segment, that a future timestamp prevents its deletion. The disk could otherwise fill up silently.
+ */
 export function warnFutureTimestamp(segment: LogSegment, path: string, logger: Logger): void {
   if (segment.isReported) return;
   segment.isReported = true;

@@ -24,7 +24,7 @@ import { checkDataBatch, checkTransactionMarker, isMissingFirstBatch } from './t
 /** Duplicates are detected among this many recent batches, the most that a producer has in flight (KIP-98). */
 const DUPLICATE_WINDOW = 5;
 const SEQUENCES = 2 ** 31;
-/** Shared by all partitions without idempotent producers, to save memory. It is never modified. */
+/** An empty map that all partitions without idempotent producers share, to save memory. It is never modified. */
 const NO_PRODUCERS = new Map<ProducerId, ProducerStateEntry[]>();
 /** When `expire` first saw each producer's latest entry. */
 const idleSince = new WeakMap<ProducerStateEntry, Instant>();
@@ -79,7 +79,7 @@ export class ProducerState {
     return last === undefined ? Errors.NONE : checkDataBatch(last, batch, at);
   }
 
-  /** See `checkTransactionMarker`. */
+  /** Returns NONE if the marker may be appended, the producer's entry if it is a duplicate, or else an error. */
   checkMarker(marker: Buffer, transactionVersion: number): ErrorCode | ProducerStateEntry {
     return checkTransactionMarker(this.#producers.get(producerIdOf(marker))?.at(-1), marker, transactionVersion);
   }
@@ -145,7 +145,7 @@ export class ProducerState {
     this.#transactions = undefined;
   }
 
-  /** The last offsets of all batches and markers in the state. Compaction must retain their headers. */
+  /** The last offsets of all batches and markers in the state. Compaction must retain these batches, even if empty. */
   referencedOffsets(): Set<Offset> {
     const offsets = new Set<Offset>();
     for (const batches of this.#producers.values())
@@ -222,7 +222,7 @@ function hasTransactions({ coordinatorEpoch, transactionStart }: ProducerStateEn
   return coordinatorEpoch >= 0 || transactionStart !== NO_OFFSET;
 }
 
-/** The format is version 1, a CRC-32C of the rest, the count, and 46 bytes per entry. */
+/** Encodes a producer snapshot: the version (1), a CRC-32C of the rest, the count, and 46 bytes per entry. */
 function encodeEntries(entries: readonly (readonly [ProducerId, ProducerStateEntry])[]): Buffer {
   const bytes = Buffer.alloc(SNAPSHOT_HEADER_BYTES + entries.length * SNAPSHOT_ENTRY_BYTES);
   bytes.writeInt16BE(1, 0);

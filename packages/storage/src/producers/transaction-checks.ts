@@ -10,7 +10,7 @@ export function checkDataBatch(last: ProducerStateEntry, batch: Buffer, at: numb
   const epoch = producerEpochOf(batch, at);
   if (epoch < last.epoch) return Errors.INVALID_PRODUCER_EPOCH;
   if (last.transactionStart === NO_OFFSET) return Errors.NONE;
-  // The pending marker of the older transaction would also end the newer one.
+  // Wait for the marker of the open transaction, which would otherwise also end the one in the new epoch.
   if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;
   return isTransactional(batch, at) ? Errors.NONE : Errors.INVALID_TXN_STATE;
 }
@@ -38,7 +38,8 @@ export function checkTransactionMarker(
   if (epoch > last.epoch) return Errors.NONE;
   const isOpen = last.transactionStart !== NO_OFFSET;
   if (transactionVersion >= EPOCH_BUMP_SINCE) return isOpen ? Errors.INVALID_PRODUCER_EPOCH : last;
-  // These transactions share an epoch, so an equal marker may end a later one that a deposed leader never received. Only the
-  // replication of a new marker proves that this replica still leads.
+  // Before transaction version 2, consecutive transactions share an epoch. So a marker that looks like a duplicate may
+  // end a later transaction that this replica missed because it was deposed. Append it again: only replicating it
+  // proves that this replica still leads.
   return Errors.NONE;
 }

@@ -7,7 +7,8 @@ const NOTHING = Buffer.alloc(0);
 
 /**
  * Writes a transaction index. Kafka's `.txnindex` has no checksum and may be absent if nothing was aborted, so Moldau
- * stores a checksum in a `.txncheck` file. `suffix` is for a cleaned segment before its swap.
+ * stores a checksum in a `.txncheck` file. `suffix` is appended to both file names while compaction is still writing
+ * the segment.
  */
 export async function writeTransactionIndex(
   files: FileSystem,

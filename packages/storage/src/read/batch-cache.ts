@@ -2,7 +2,7 @@ import type { FrameMemory, Hold, Offset } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { CacheMemory } from './cache-memory.ts';
 
-/** The maximum size of joined chunks, because a read scans the batches of a chunk linearly. */
+/** Adjacent chunks are merged only up to this size, because a read scans the batches of a chunk linearly. */
 const JOINED_BYTES_MAX = 16 * 1024;
 
 /** Consecutive whole batches in one buffer. They cover the log from offset `from` up to `next`. */
@@ -11,8 +11,8 @@ export class Chunk {
   readonly next: Offset;
   readonly bytes: Buffer;
   /**
-   * The reference to the pooled frame that contains the bytes. A chunk that is split or joined loses it, and the frame
-   * then never returns to the pool.
+   * Set if the bytes are in a pooled buffer (a frame), which this reference keeps from being reused. Splitting or
+   * joining the chunk drops the reference, which leaves the frame to the garbage collector.
    */
   readonly hold: Hold | undefined;
   /** Maintained by the cache: the log that owns the chunk, and its neighbors in eviction order. */
@@ -40,7 +40,10 @@ export class Chunk {
     return start === this.bytes.length ? undefined : new Chunk(offset, this.next, this.bytes.subarray(start));
   }
 
-  /** Joins two chunks that are adjacent in memory. A small batch takes less memory than the objects that track it. */
+  /**
+   * Merges this chunk with the next, to save the overhead of tracking small batches one by one. Returns undefined
+   * unless the two are adjacent in memory and small enough.
+   */
   joinedWith(chunk: Chunk): Chunk | undefined {
     const { buffer, byteOffset, length } = this.bytes;
     const isNext = chunk.bytes.buffer === buffer && chunk.bytes.byteOffset === byteOffset + length;
@@ -172,7 +175,7 @@ export class LogCache {
       const after = this.#chunks[index()];
       if (after === undefined || after.from >= rest.next) break;
       const cut = rest.cut(after.from);
-      // Both chunks start before the same batch, in a compaction gap. Dropping one can shift the indexes.
+      // Nothing of the new chunk precedes the cached one: both start in the same compaction gap. Keep the new one.
       if (cut === undefined) this.#drop(after);
       else rest = cut;
     }
@@ -228,8 +231,8 @@ export class LogCache {
   }
 
   /**
-   * Evicts a chunk if it is written. Only eviction releases the frame, because a truncated chunk may still be part of a
-   * running write.
+   * Evicts a chunk and releases its frame. Returns false if the chunk is not written yet. Truncation does not release
+   * frames, because a running write may still use the truncated chunk.
    */
   release(chunk: Chunk): boolean {
     if (chunk.next > this.writtenOffset) return false;
@@ -244,7 +247,7 @@ export class LogCache {
     const index = this.#before(chunk.from);
     if (index === this.#chunks.length - 1) this.#chunks.pop();
     else if (index > this.#first) this.#chunks.splice(index, 1);
-    // The usual case. Closing the gap each time would shift the whole array.
+    // Usually the first chunk is dropped. Only its slot is cleared, because removing it would shift the whole array.
     else this.#chunks[this.#first++] = undefined;
     if (this.#first * 2 <= this.#chunks.length) return;
     this.#chunks = this.#chunks.slice(this.#first);

@@ -4,16 +4,16 @@ const SLAB_BYTES = 64 * 1024;
 /** Batches are copied if their underlying buffer is at least this many times their size. */
 const WASTE_MAX = 4;
 
-/** Batches in the memory where the cache keeps them. `hold` is set if that is a pooled frame. */
+/** Batches as the cache stores them. `hold` is set if they are in a pooled buffer (a frame), and prevents its reuse. */
 export interface KeptBatches {
   readonly bytes: Buffer;
   readonly hold?: Hold | undefined;
 }
 
 /**
- * Places and accounts for the memory of cached batches. Small batches are copied into shared slabs and are evicted at
- * about the same time. In Node's buffer pool, a 100-byte batch would retain 64 KiB that the cache does not count. A
- * pooled frame is counted once, at its full size.
+ * Decides where cached batches are stored, and counts their memory. Small batches are copied into shared slabs, whose
+ * batches are all evicted at about the same time. Left in Node's buffer pool, a 100-byte batch could retain 64 KiB that
+ * the cache does not count. A pooled frame is counted once, at its full size.
  */
 export class CacheMemory {
   readonly #frames: FrameMemory | undefined;

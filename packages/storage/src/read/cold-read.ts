@@ -44,7 +44,7 @@ export interface LoadedBatches {
 
 export interface ReadOptions {
   readonly bytesMax: number;
-  /** The pool to read into. Set it for batches that go into the cache, which releases their frames. */
+  /** The buffer pool to read into. Set it only for batches that go into the cache, which releases their buffers. */
   readonly frames?: FrameMemory | undefined;
 }
 

@@ -23,12 +23,12 @@ export interface DiskReaderHost {
 
 const ONLY_COPY = 'log is corrupt, and no other replica has its records; its valid batches are still served';
 
-/** Reads batches that are not cached from a log's segments. The log replaces its reader on each truncation. */
+/** Reads batches that are not cached from a log's segments. Each truncation of the log replaces this object. */
 export class DiskReader {
   readonly #directory: LogDirectory;
   readonly #files: ReplicaFiles;
   readonly #log: DiskReaderHost;
-  /** Corrupt batches that no other replica has. Each is logged once and not read again. */
+  /** The offsets of corrupt batches that no other replica has. Each is logged once and not read again. */
   readonly #corruptOffsets = new Set<Offset>();
 
   constructor(directory: LogDirectory, files: ReplicaFiles, log: DiskReaderHost) {

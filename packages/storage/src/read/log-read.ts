@@ -7,7 +7,7 @@ interface Aborted {
   readonly aborted?: readonly AbortedTransaction[];
 }
 
-/** The result of a read. `cold` means that the batches are not cached: call `Log.load`, then read again. */
+/** The result of a read. `cold` means that the batches are not cached: call `LogReader.load`, then read again. */
 export type LogRead<Piece = Buffer> =
   | (Omit<ServedBatches, 'batches'> & Aborted & { readonly batches: Piece[] })
   | { readonly kind: 'cold' }

@@ -25,7 +25,7 @@ export interface LogReaderHost extends DiskReaderHost {
 export class LogReader {
   readonly #directory: LogDirectory;
   readonly #log: LogReaderHost;
-  /** These are created on first use, so that an idle partition costs little memory. */
+  /** The cache and the disk reader are created on first use, so that an idle partition costs little memory. */
   #lazyCache: LogCache | undefined;
   #lazyDisk: DiskReader | undefined;
 
@@ -34,7 +34,7 @@ export class LogReader {
     this.#log = log;
   }
 
-  /** The log adds its appended batches here. */
+  /** This log's part of the batch cache. `Log` adds appended batches to it, and `load` adds those read from disk. */
   get cache(): LogCache {
     this.#lazyCache ??= new LogCache(this.#directory.cache, this.#log.writtenOffset);
     return this.#lazyCache;

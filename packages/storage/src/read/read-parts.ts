@@ -21,15 +21,19 @@ interface Limits {
   readonly atLeastOne: boolean;
 }
 
-/** Runs that together are large enough for a region. `isFull` means that the size limit excluded the next run. */
+/**
+ * Consecutive runs (ranges of batches with verified checksums) that together are large enough for `sendfile`. `isFull`
+ * means that the size limit excluded the next run.
+ */
 interface Choice {
   readonly runs: readonly VerifiedRun[];
   readonly isFull: boolean;
 }
 
 /**
- * Like `cache.read`, but returns whole verified runs as one file region. Batches before the first run and after the last
- * come from the cache. A full response ends at a run boundary, so that the next fetch starts at one.
+ * Like `cache.read`, but returns whole runs of verified batches as one file region for `sendfile`. Batches before the
+ * first run and after the last come from the cache. A full response ends at a run boundary, so that the next fetch
+ * starts at one.
  */
 export function readParts(
   log: WrittenLog,
@@ -61,7 +65,7 @@ export function readParts(
   return { kind: 'served', batches: [...batches, ...tail.batches], bytes: bytes + tail.bytes, next: tail.next };
 }
 
-/** Searches backward, since most reads are near the log end. */
+/** The first segment that ends after `offset`. Searches backward, since most reads are near the log end. */
 function segmentAt(segments: readonly LogSegment[], offset: Offset): LogSegment | undefined {
   let index = segments.length;
   while (index > 0 && segments[index - 1]!.nextOffset > offset) index--;
@@ -86,7 +90,10 @@ function choose(verified: VerifiedRuns, from: Offset, { upTo, bytesMax, atLeastO
   return bytes < regionBytesMin ? undefined : { runs, isFull };
 }
 
-/** Returns undefined if the runs must be read and verified again, because the file is closed or a page was evicted. */
+/**
+ * Returns the runs as a file region or as cached buffers. Returns undefined if they must be read and verified again,
+ * because the file is closed or a page has left the page cache.
+ */
 function partsOf(
   cache: CacheReader,
   file: OpenFile,

@@ -3,7 +3,7 @@ import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { findTimestamp, newestTime, type TimestampFound } from './cold-read.ts';
 import type { TimestampSearches } from './timestamp-searches.ts';
 
-/** An offset as the result means that the search met a corrupt batch there. */
+/** The record found, undefined if there is none, or the offset of a corrupt batch that stopped the search. */
 type Found = TimestampFound | Offset | undefined;
 
 /**

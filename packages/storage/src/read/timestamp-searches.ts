@@ -1,7 +1,7 @@
 import type { Yield } from '@moldau/core';
 import type { DecompressionMeter } from '@moldau/records';
 
-/** Each running search holds a block of its segment in memory. */
+/** The most searches that run at once. Each holds a block of its segment in memory. */
 const RUNNING_MAX = 64;
 /** All searches together decompress about this much in one event-loop iteration, or one larger batch. */
 const SLICE_BYTES = 1024 * 1024;
@@ -34,7 +34,7 @@ export class TimestampSearches {
     }
   }
 
-  /** Runs `work`, which decompresses one batch, after all that was queued before it. */
+  /** Queues `work`, which decompresses one batch. The queue yields to the event loop after every `SLICE_BYTES`. */
   decompress<Result>(work: (meter: DecompressionMeter) => Result): Promise<Result> {
     const result = this.#lastDecompression.then(async () => {
       if (this.#meter.bytes >= SLICE_BYTES) {

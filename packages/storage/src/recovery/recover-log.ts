@@ -72,7 +72,10 @@ class Recovery {
       await this.#directory.checkpoints.flush({ ...this.#checkpoint, resetting: false });
     }
     const { baseOffset: beginning = logStartOffset } = segments[0] ?? {};
-    if (beginning > logStartOffset) return { corruption: `it begins at offset ${beginning}, not ${logStartOffset}` };
+    if (beginning > logStartOffset)
+      return {
+        corruption: `its first segment begins at offset ${beginning}, above log start offset ${logStartOffset}`,
+      };
 
     for (let i = await this.#loadState(); i < segments.length; i++) {
       const corruption = await this.#scan(segments[i]!, segments[i + 1]);
@@ -97,7 +100,8 @@ class Recovery {
 
   #state(): LogState {
     const endOffset = this.#endOffset;
-    // Batches above the recovery point may have been truncated in memory but not on disk, so they are not committed.
+    // Cap the high watermark at the recovery point. The files may still have batches above it that were truncated in
+    // memory before the crash, and those were never committed.
     const { highWatermark: stored, recoveryPoint } = this.#checkpoint;
     const highWatermark = Math.min(stored, recoveryPoint, endOffset) as Offset;
     const files = this.#files;

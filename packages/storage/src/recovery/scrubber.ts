@@ -59,7 +59,10 @@ export class Scrubber {
     this.#timer?.cancel();
   }
 
-  /** Skips empty logs. After startup, thousands of them would otherwise be handled in one event-loop iteration. */
+  /**
+   * Returns a log that is due for verification. It skips empty logs: they would finish without yielding, so thousands
+   * of them could block the event loop after startup.
+   */
   #nextDue(): Log | undefined {
     const dueBefore = this.#options.clock.now() - this.#options.intervalMs;
     for (const log of this.#logs()) {

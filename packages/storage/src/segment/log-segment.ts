@@ -17,7 +17,7 @@ export interface SegmentLimits {
 export interface SegmentIndexes {
   readonly offsets: OffsetIndex;
   readonly times: TimeIndex;
-  /** `times` was truncated, so its last entry may not have the largest timestamp of the remaining batches. */
+  /** Whether `times` was truncated, so its last entry may not have the largest timestamp of the remaining batches. */
   readonly isTruncated: boolean;
 }
 
@@ -29,7 +29,7 @@ const LOOK_AHEAD_BYTES = 1024 * 1024;
 /** One segment file with its indexes. Only the newest segment of a log, the active one, is appended to. */
 export class LogSegment {
   readonly baseOffset: Offset;
-  /** `truncateSegmentFile` may replace it. */
+  /** The segment's `.log` file. A truncation may replace it with a copy; see `truncateSegmentFile`. */
   file: OpenFile;
   /** The size of the complete batches in the file. */
   bytes = 0;
@@ -41,21 +41,21 @@ export class LogSegment {
    * Whether the indexes are in memory. Those of closed segments are loaded on demand and may be evicted at any time.
    */
   indexed = true;
-  /** -1 if no record has a timestamp. */
+  /** The largest record timestamp, or -1 if no record has one. */
   maxTimestamp = -1 as Timestamp;
   /** False until the time index has been loaded once. Until then the timestamps of this segment are unknown. */
   timesKnown = true;
   #maxTimestampOffset = 0;
-  /** `segment.ms` counts from this timestamp of the first batch. If there is none, it counts from `#since`. */
+  /** The first batch's largest timestamp, from which `segment.ms` counts. If it is -1, `#since` is used instead. */
   #firstTimestamp = -1;
   #bytesSinceEntry = 0;
-  /** Keeps the file open while it has unflushed writes. */
+  /** An open handle of the file, set while it has unflushed writes, so that it is not closed before the flush. */
   unflushed: FileHandle | undefined;
   /** The offset and position at which the last read ended. The next read probably starts there. */
   lastRead: { readonly next: Offset; readonly end: number } | undefined;
   /** How many bytes of the segment its index files cover, or -1 if the files cannot be trusted. */
   indexedBytesSaved = 0;
-  /** Undefined if the transaction index is not in memory. Its file may be missing too. */
+  /** The index of the transactions aborted in this segment, or undefined while it is not in memory. */
   aborted: TransactionIndex | undefined = new TransactionIndex();
   #earliestAborted: Offset | undefined;
   /** Whether the warning that future timestamps retain this segment has been logged. */

@@ -25,7 +25,7 @@ export class OffsetIndex {
     return this.#count === 0 ? 0 : this.#entries[this.#count * 2 - 1]!;
   }
 
-  /** -1 if the index is empty. */
+  /** The relative offset of the last entry, or -1 if the index is empty. */
   get lastRelativeOffset(): number {
     return this.#count === 0 ? -1 : this.#entries[this.#count * 2 - 2]!;
   }
@@ -62,7 +62,7 @@ export class OffsetIndex {
     return bytes;
   }
 
-  /** Returns undefined unless offsets and positions increase and the positions are below `segmentBytes`. */
+  /** Decodes an `.index` file. Returns undefined unless the entries increase and lie within `segmentBytes`. */
   static decode(bytes: Buffer, segmentBytes: number): OffsetIndex | undefined {
     if (bytes.length % OFFSET_ENTRY_BYTES !== 0) return undefined;
     const index = new OffsetIndex();

@@ -7,7 +7,7 @@ export class OpenFiles {
   readonly files: FileSystem;
   readonly verifiedRuns: VerifiedRunsPool;
   readonly #idleMax: number;
-  /** Ordered by last use, oldest first. */
+  /** The open files that are not in use, least recently used first. */
   readonly #idle = new Set<OpenFile>();
 
   constructor(files: FileSystem, idleMax: number, verifiedRuns: VerifiedRunsPool) {
@@ -34,7 +34,10 @@ export class OpenFiles {
 export class OpenFile {
   path: string;
   readonly verified: VerifiedRuns;
-  /** No byte beyond this position was ever offered to `sendfile`. See `truncateSegmentFile`. */
+  /**
+   * The end of the bytes that were ever offered to `sendfile`. A socket may still read them, so the file must not be
+   * truncated in place below this position.
+   */
   lentBytes = 0;
   readonly #pool: OpenFiles;
   #handle: FileHandle | undefined;
@@ -98,7 +101,7 @@ export class OpenFile {
     if (this.#users === 0) await this.close();
   }
 
-  /** Call only while the file is idle. Errors are ignored, because all writes that matter have been flushed. */
+  /** Closes the file, which must be idle. Errors are ignored, because all writes that matter have been flushed. */
   async close(): Promise<void> {
     const handle = this.#handle;
     this.#handle = undefined;

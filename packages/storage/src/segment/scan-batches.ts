@@ -1,7 +1,10 @@
 import type { FileHandle, Yield } from '@moldau/core';
 import { batchBytes, HEADER_BYTES, isControl } from '@moldau/records';
 
-/** Returns false to stop the scan before this batch, or a promise to make it wait. `bytes` is shared by batches. */
+/**
+ * Visits the batch that starts at `at` in the read buffer `bytes`, and at `position` in the file. Returns false to stop
+ * the scan before this batch. The scan waits if the result is a promise.
+ */
 export type BatchVisitor = (bytes: Buffer, at: number, position: number) => boolean | Promise<boolean>;
 
 export interface ScanRange {

@@ -6,7 +6,10 @@ import { updateDigest, type VerifiedRun } from './verified-runs.ts';
 /** The most that `copy` reads at once, unless a single run is larger. */
 const COPY_BYTES = 256 * 1024;
 
-/** Consecutive verified runs of an open file. While held, it stays readable if its segment is deleted or compacted. */
+/**
+ * A range of a segment file to send with `sendfile`. It consists of runs: ranges of batches with verified checksums.
+ * Between `hold` and `release` it stays readable, even if its segment is deleted or compacted.
+ */
 export class SegmentRegion implements FileRegion {
   readonly file: FileHandle;
   readonly position: number;
@@ -25,7 +28,7 @@ export class SegmentRegion implements FileRegion {
   }
 
   hold(): void {
-    invariant(this.#source.hold() === this.file, 'a region is held before its file is closed');
+    invariant(this.#source.hold() === this.file, 'cannot hold a file region after its file was closed');
   }
 
   release(): void {

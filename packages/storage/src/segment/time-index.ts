@@ -22,17 +22,17 @@ export class TimeIndex {
     return this.#count;
   }
 
-  /** -1 if the index is empty. */
+  /** The timestamp of the last entry, or -1 if the index is empty. */
   get lastTimestamp(): number {
     return this.#count === 0 ? -1 : this.#timestamps[this.#count - 1]!;
   }
 
-  /** -1 if the index is empty. */
+  /** The relative offset of the last entry, or -1 if the index is empty. */
   get lastRelativeOffset(): number {
     return this.#count === 0 ? -1 : this.#relativeOffsets[this.#count - 1]!;
   }
 
-  /** Does nothing unless the timestamp is larger than that of the last entry. */
+  /** Adds an entry, provided that its timestamp is larger than that of the last one. */
   add(timestamp: number, relativeOffset: number): void {
     if (timestamp <= this.lastTimestamp) return;
     if (this.#count === this.#timestamps.length) this.#grow();
@@ -68,7 +68,7 @@ export class TimeIndex {
     return bytes;
   }
 
-  /** Returns undefined unless timestamps and offsets increase. */
+  /** Decodes a `.timeindex` file. Returns undefined unless timestamps and offsets increase. */
   static decode(bytes: Buffer): TimeIndex | undefined {
     if (bytes.length % TIME_ENTRY_BYTES !== 0) return undefined;
     const index = new TimeIndex();

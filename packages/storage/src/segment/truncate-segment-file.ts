@@ -5,14 +5,14 @@ import { fdatasync, OpenFile } from './open-files.ts';
 import { readAt } from './scan-batches.ts';
 
 const BLOCK_BYTES = 1024 * 1024;
-/** Recovery removes files with this suffix. */
+/** The suffix of the copy while it is written. Recovery removes every file that ends in `.deleted`. */
 const UNFINISHED = '.front.deleted';
 
 /**
  * Truncates a segment file to `size` and flushes it. `sendfile` shares pages with a socket until the client has read
- * them, and a truncation would zero the rest of its last page. So if the removed bytes were ever part of a region, the
- * file is left intact and replaced by a copy of its first `size` bytes. This happens only when committed records are
- * truncated, as after an unclean leader election.
+ * them, and a truncation would zero the rest of its last page. So if the removed bytes were ever offered to `sendfile`,
+ * the file is left intact and replaced by a copy of its first `size` bytes. This happens only when committed records
+ * are truncated, as after an unclean leader election.
  */
 export async function truncateSegmentFile(directory: LogDirectory, segment: LogSegment, size: number): Promise<void> {
   const old = segment.file;

@@ -1,14 +1,14 @@
 import type { Clock, FilePages, Offset } from '@moldau/core';
 import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset } from '@moldau/records';
 
-/** Consecutive batches whose checksums were verified. A region starts and ends at run boundaries. */
+/** Consecutive batches whose checksums were verified. `sendfile` is used only for whole runs. */
 export interface VerifiedRun {
   readonly position: number;
   readonly end: number;
   /** A read at this offset returns the first batch of the run. */
   readonly from: Offset;
   readonly next: Offset;
-  /** See `updateDigest`. */
+  /** A hash of the batches' offsets, leader epochs and checksums, to detect a change when they are read again. */
   readonly digest: number;
 }
 
@@ -165,7 +165,7 @@ export function updateDigest(digest: number, batch: Buffer, at: number): number 
   return mix(mix(withOffset, leaderEpochOf(batch, at)), crcOf(batch, at));
 }
 
-/** The factor is odd, so changing one word always changes the result. */
+/** Mixes a 32-bit word into the digest. The factor is odd, so a different word always gives a different result. */
 function mix(digest: number, word: number): number {
   return Math.imul(digest ^ word, 0x01000193) >>> 0;
 }
@@ -176,12 +176,13 @@ function mix(digest: number, word: number): number {
  */
 export class VerifiedRunsPool {
   readonly clock: Clock;
-  /** Smaller reads are served from the batch cache. If undefined, all reads are. */
+  /** The smallest read that uses `sendfile`. Smaller ones, or all if this is undefined, use the batch cache. */
   readonly regionBytesMin: number | undefined;
   /** The maximum size of a run, unless it is a single batch. */
   readonly runBytes: number | undefined;
   /**
-   * Set when a fetch first qualifies for a region. Until then the page cache is not queried, as that loads native code.
+   * Set when a fetch is first large enough for `sendfile`. Until then the page cache is not queried, because that would
+   * load native code.
    */
   isInUse = false;
   readonly #bytesMax: number;

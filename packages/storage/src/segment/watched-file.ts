@@ -3,14 +3,15 @@ import type { VerifiedRuns } from './verified-runs.ts';
 
 /** The largest page size of the supported systems. */
 const PAGE_BYTES = 64 * 1024;
-/** Kernel read-ahead fetches up to twice `read_ahead_kb`, which is usually 128 and seldom above 16,384. */
+/** How far beyond a read the kernel may load pages: twice `read_ahead_kb`, which is seldom above 16 MiB. */
 const READ_AHEAD_BYTES = 32 * 1024 * 1024;
 /** A page that was written this recently is assumed to be in the page cache still. */
 const FRESH_MS = 1000;
 
 /**
- * A segment file that keeps its `VerifiedRuns` accurate. A read or write can bring evicted pages back from disk
- * unverified, and they then look as if they had never left. So runs that have lost a page are dropped before the call.
+ * A segment file that keeps track of which ranges are still verified in the page cache (`VerifiedRuns`). A read or
+ * write can load evicted pages from disk again, unverified, and the eviction can then no longer be detected. So ranges
+ * that have lost a page are forgotten before each such call.
  */
 export class WatchedFile implements FileHandle {
   readonly path: string;
@@ -28,7 +29,7 @@ export class WatchedFile implements FileHandle {
     return this.#file.pages;
   }
 
-  /** If the page in which the write starts was evicted, the kernel reads it back first. */
+  /** Checks the page in which the write starts, because the kernel reads it back from disk if it was evicted. */
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
     const now = this.#verified.pool.clock.now();
     if (now - this.#writtenAt >= FRESH_MS) this.#verified.forgetEvicted(this, pageOf(position), position);

@@ -115,7 +115,10 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
   ];
 }
 
-/** Returns the fields that Kafka's response lacks. This broker's image may not contain the new partitions yet. */
+/**
+ * Returns the topic id and sizes, which Kafka's CreatePartitions response lacks. The partition count comes from the
+ * request, because this broker's image may not contain the new partitions yet.
+ */
 function grownTopic({ image }: ApiBroker, name: string, numPartitions: number) {
   const topicId = image.topicNamed(name)?.id ?? ZERO_UUID;
   return { topicId, numPartitions, replicationFactor: image.partition(topicId, 0)?.replicas.length ?? -1 };
@@ -144,7 +147,7 @@ function topicResult(result: {
   });
 }
 
-/** Indexed by Kafka's config source ids. */
+/** The names of config sources, indexed by Kafka's `ConfigSource` id. */
 const sources = ['', 'topic', 'broker', 'cluster', 'static', 'default', '', '', 'group'];
 
 const resourceTypes = new Map([

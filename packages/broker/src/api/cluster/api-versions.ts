@@ -10,12 +10,11 @@ const supportedFeatures = Object.entries(features).map(([name, { min, max }]) =>
   maxVersion: max,
 }));
 
-/** Clients of older versions cannot handle a feature whose minimum level is 0. */
+/** The first ApiVersions version that may list a feature whose minimum level is 0. Older clients fail on one. */
 const LEVEL_0_SINCE = 4;
-/**
- * The first versions in which clients send their software name, and the cluster and node that they expect (KIP-1242).
- */
+/** The first version in which clients send their software name and version. */
 const SOFTWARE_NAME_SINCE = 3;
+/** The first version in which clients send the cluster id and node id that they expect (KIP-1242). */
 const CLUSTER_CHECK_SINCE = 5;
 const softwareName = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
 
@@ -28,7 +27,7 @@ export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandl
       errorCode: Errors.NONE,
       apiKeys: byKey(handlers()).map(({ name, versions }) => ({
         apiKey: apis[name].key,
-        // Old librdkafka rejects a broker unless Produce starts at version 0, although it never sends that
+        // Old librdkafka rejects a broker unless Produce starts at version 0, although it never uses that version
         // (KAFKA-18659).
         minVersion: name === 'produce' ? 0 : versions.min,
         maxVersion: versions.max,

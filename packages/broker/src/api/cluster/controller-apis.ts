@@ -4,7 +4,7 @@ import type { ApiBroker } from '../api-broker.ts';
 import { forwarded } from '../forward-to-controller.ts';
 import { electLeaders } from './elect-leaders.ts';
 
-/** The APIs that are forwarded to the controller. Each entry builds the error response for a failure to forward. */
+/** The handlers that forward to the controller. Each callback builds the error response for when forwarding fails. */
 export function controllerApis(broker: ApiBroker): ApiHandler[] {
   const handlers = [
     forwarded(broker, 'createTopics', (request, error) => ({

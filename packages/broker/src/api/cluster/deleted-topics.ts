@@ -6,7 +6,7 @@ const RECENT_MS = 10_000;
 /** The names of the topics that were deleted within the last few seconds. */
 export class DeletedTopics {
   readonly #clock: Pick<Clock, 'now'>;
-  /** Oldest first. */
+  /** The deletion time by topic name, oldest first. */
   readonly #deletedAt = new Map<string, Instant>();
 
   constructor(clock: Pick<Clock, 'now'>) {

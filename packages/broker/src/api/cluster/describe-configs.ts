@@ -62,7 +62,10 @@ function distinct({ resources }: Request): readonly Request['resources'][number]
   return [...new Map(byKey).values()];
 }
 
-/** `defaults` caches the entries of topic configs without an override, which all topics in the request share. */
+/**
+ * Returns the config entries of one resource. `defaults` caches the entries of topic configs that have no override, so
+ * that all topics in the request share them.
+ */
 function entriesOf(
   broker: ApiBroker,
   type: number,
@@ -102,7 +105,7 @@ function entriesOf(
     const shown = resource === '' ? origins.filter(({ source }) => source === Source.CLUSTER) : origins;
     return shown.length === 0 ? [] : describe(name, setting, shown, setting.scope === undefined, request);
   });
-  if (resource === '') return entries.flat(); // The default resource has only cluster-wide values.
+  if (resource === '') return entries.flat(); // An empty name selects the cluster-wide defaults.
   const older = legacySettingNames(node).map(({ name, setting, origins }) =>
     describe(name, setting, origins, true, request),
   );

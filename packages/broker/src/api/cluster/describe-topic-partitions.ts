@@ -17,7 +17,7 @@ export function describeTopicPartitions(broker: ApiBroker): ApiHandler<'describe
   );
 }
 
-/** A cursor must name one of the requested topics and a partition that is not negative. */
+/** A cursor is invalid if its topic is not among the requested ones, or if its partition is negative. */
 export function isCursorInvalid({ topics, cursor }: Request): boolean {
   if (cursor === null) return false;
   const isNamed = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);

@@ -7,7 +7,7 @@ interface LegacyName {
   readonly name: string;
   readonly of: string;
   readonly type: Setting['type'];
-  /** Returns undefined for a value that the older setting cannot express. */
+  /** Converts a value of the setting named in `of`. Returns undefined if the older setting cannot express it. */
   readonly convert: (value: string) => string | undefined;
 }
 
@@ -18,7 +18,10 @@ const legacyNames: readonly LegacyName[] = [
   { name: 'log.roll.hours', of: 'log.roll.ms', type: 'int', convert: inHours },
 ];
 
-/** Kafka's older names of broker settings, which tools still read. They are static, so dynamic values do not show in them. */
+/**
+ * Describes Kafka's older broker settings, such as `log.retention.hours`, which tools still read. Their values are
+ * derived from the static or default values of the newer settings, never from dynamic ones.
+ */
 export function legacySettingNames(
   node: Parameters<typeof nodeSettingOrigins>[0],
 ): { name: string; setting: Setting; origins: Origin[] }[] {

@@ -3,7 +3,7 @@ import { type ClusterImage, ResourceType } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-/** Sorted in the order of Kafka's response. */
+/** All resource types, in the order in which Kafka lists them. */
 const everyType: readonly number[] = Object.values(ResourceType).sort((a, b) => b - a);
 
 /** Lists the resources that can have configs (KIP-1142). Version 0 lists only client metrics subscriptions. */

@@ -20,7 +20,9 @@ const { TOPIC, CLUSTER } = AclResource;
 
 type RequestedTopic = ItemOf<RequestOf<'metadata'>['topics']>;
 
-/** The handler runs even if every topic is denied, because any client may list the brokers. */
+/**
+ * Authorizes each requested topic. The handler runs even if all are denied, because any client may list the brokers.
+ */
 const namedTopics: AccessRule<'metadata'> = (request, auth) => {
   if (usesUnsupportedTopicIds(request, auth.version)) return undefined;
   const creates = request.allowAutoTopicCreation && auth.configuration['auto.create.topics.enable'];
@@ -101,7 +103,7 @@ function filterMetadata(
   };
 }
 
-/** Replaces the handler's list of all operations, if there is one, with those that the client may perform. */
+/** The handler reports every operation as authorized. This narrows that to what the client may do on the topic. */
 function withOperations<Topic extends { readonly name: string | null; readonly topicAuthorizedOperations?: number }>(
   topic: Topic,
   { authorizer }: AuthorizationContext,

@@ -27,7 +27,8 @@ export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
   return apiHandler('metadata', (request, context, reply) => {
     if (usesUnsupportedTopicIds(request, context.apiVersion)) return reply(invalidRequestResponse(request));
     const missing = request.allowAutoTopicCreation ? missingTopics(broker, request) : [];
-    // Kafka clients such as kafka-go confirm a deletion with this request. As in Kafka, they see the topic as unknown once.
+    // Clients such as kafka-go confirm a deletion with this request, which would auto-create the topic again. As in
+    // Kafka, the response that triggers the creation still reports the recently deleted topic as unknown.
     const hidden = new Set(
       context.requester.protocol === 'kafka' ? missing.filter((name) => broker.deletedTopics.has(name)) : [],
     );

@@ -43,19 +43,20 @@ function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { reques
   const registration = leader === undefined || leader === NO_LEADER ? undefined : image.brokers.get(leader);
   const endpoint = registration && advertisedEndpoint(registration, requester);
   if (endpoint === undefined) return noCoordinator(Errors.COORDINATOR_NOT_AVAILABLE);
-  // A broker that is cut off from its peers does not learn of its successor. The client tries another broker.
+  // If this broker's coordinator is stalled, it may be cut off and not know that it was replaced. The error makes the
+  // client try another broker.
   const { shards } = keyType === GROUP_KEY ? broker.groups : broker.transactions.coordinator;
   if (shards.isStalled(key)) return noCoordinator(Errors.COORDINATOR_NOT_AVAILABLE);
   return { errorCode: Errors.NONE, errorMessage: '', nodeId: leader!, ...endpoint };
 }
 
-/** `cause` is the reason why the internal topic could not be created. */
+/** Explains COORDINATOR_NOT_AVAILABLE with `cause`, the reason why the internal topic could not be created. */
 function withCause(found: Coordinator, cause: string | undefined): Coordinator {
   const isMissing = found.errorCode === Errors.COORDINATOR_NOT_AVAILABLE;
   return isMissing && cause !== undefined ? { ...found, errorMessage: cause } : found;
 }
 
-/** In the versions with one key, Kafka sends the name of the error code on success, and KafkaJS's tests expect it. */
+/** Sets the error message to "NONE" on success, as Kafka does before version 4. KafkaJS's tests expect it. */
 function withSuccessMessage(found: Coordinator): Coordinator {
   return found.errorCode === Errors.NONE ? { ...found, errorMessage: 'NONE' } : found;
 }

@@ -26,7 +26,10 @@ export function groupCaller({
   return { version: apiVersion, client };
 }
 
-/** Submits a request to a group's coordinator. `done` receives an error code if that is elsewhere or not ready. */
+/**
+ * Submits a request to this broker's group coordinator. `done` receives an error code instead of a response if, for
+ * example, another broker coordinates the group.
+ */
 export function submitToGroup<Name extends Exclude<GroupCallName, 'listGroups'>>(
   { groups }: Pick<ApiBroker, 'groups'>,
   type: Name,

@@ -30,12 +30,11 @@ interface OffsetTopic {
   readonly partitions: readonly { readonly partitionIndex: number }[];
 }
 
-/**
- * The first versions of FindCoordinator with several keys, of JoinGroup with a null protocol name in errors, and of
- * DescribeGroups with an error message.
- */
+/** The first version of FindCoordinator with several keys in one request. */
 const BATCHED_SINCE = 4;
+/** The first version of JoinGroup whose error responses have a null protocol name. */
 const NULL_PROTOCOL_SINCE = 7;
+/** The first version of DescribeGroups with an error message. */
 const ERROR_MESSAGE_SINCE = 6;
 
 const NO_COORDINATOR = { nodeId: -1, host: '', port: -1 };
@@ -43,7 +42,10 @@ const NO_GROUP = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorNa
 
 export const authorizeGroupRead = onGroup(READ);
 
-/** The handler may create an internal topic, so a request without keys must not reach it either (W15). */
+/**
+ * Authorizes each key. A request without keys gets an empty response here, because the handler would otherwise create
+ * an internal topic for a client that passed no check (W15).
+ */
 const findCoordinator: AccessRule<'findCoordinator'> = (request, auth) => {
   const { keyType, coordinatorKeys } = request;
   if (auth.version < BATCHED_SINCE) {
@@ -76,8 +78,8 @@ const consumerGroupDescribe = filteringResponse<'consumerGroupDescribe'>(
 );
 
 /**
- * A subscription pattern is resolved with one member's permissions. Other members see only the topics they may
- * describe.
+ * Requires Read on the group and Describe on the subscribed topics. It also removes topics that this member may not
+ * describe from its assignment, because a pattern may have been resolved with another member's permissions.
  */
 const consumerGroupHeartbeat = filteringResponse<'consumerGroupHeartbeat'>(
   perRequest('consumerGroupHeartbeat', (request, auth) => {
@@ -174,7 +176,7 @@ function filterGroup(group: ConsumerGroup, auth: AuthorizationContext): Consumer
   return { groupId: group.groupId, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED, errorMessage, ...NO_GROUP };
 }
 
-/** Replaces the handler's list of all operations, if there is one, with those that the client may perform. */
+/** The handler reports every operation as authorized. This narrows that to what the client may do on the group. */
 function withOperations<Group extends { readonly groupId: string; readonly authorizedOperations?: number }>(
   group: Group,
   { authorizer }: AuthorizationContext,

@@ -95,8 +95,8 @@ function offsetMethods(clients: ClientMethods): ServedMethod[] {
 }
 
 /**
- * Kafka has separate APIs for classic and consumer groups. Groups that the first does not find are tried with the
- * second.
+ * Describes groups of both types. Kafka's DescribeGroups finds only classic groups, so the others are then requested
+ * with ConsumerGroupDescribe.
  */
 function describeGroups(
   groups: readonly string[],
@@ -165,7 +165,7 @@ function groupMember(
   instanceId: string | null,
   assignment: readonly Sendable<messages.client.AssignedPartitions>[],
 ): Sendable<messages.client.GroupMember> {
-  const host = clientHost.replace(/^\//, ''); // Java prints a leading slash.
+  const host = clientHost.replace(/^\//, ''); // Kafka's APIs report a host as `/10.0.0.1`.
   return { id: memberId, instanceId: instanceId ?? '', clientId, host, assignment };
 }
 

@@ -6,7 +6,7 @@ import { submitToGroup } from './group-calls.ts';
 /** From this version on, the protocol name in an error response is null instead of empty. */
 const NULL_PROTOCOL_SINCE = 7;
 
-/** Responds when all members have joined, which may take minutes. */
+/** Adds a member to a classic group. Responds when all members have joined, which may take minutes. */
 export function joinGroup(broker: ApiBroker): ApiHandler<'joinGroup'> {
   return apiHandler('joinGroup', (request, context, reply) => {
     const errorFields = {

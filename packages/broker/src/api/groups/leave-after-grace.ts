@@ -8,11 +8,11 @@ export type GroupShardHost = Exclude<ReturnType<GroupCoordinator['shards']['of']
 const CHECK_INTERVAL_MS = 1_000;
 
 /**
- * Leaves the group on behalf of a member whose stream has ended, once the member has had `group.consumer.stream.grace.ms` to
- * open another. The coordinator ignores the request if the member has done so.
+ * Removes a member from its group after its gRPC stream has ended, unless it opens another within
+ * `group.consumer.stream.grace.ms`. The coordinator ignores the leave request if the member has reconnected.
  *
- * `shard` received the member's last heartbeat. A later leadership cannot know of streams to other brokers, so it does not get
- * the request: it removes members that do not reconnect by itself.
+ * `shard` is the coordinator instance that received the member's last heartbeat. If another has replaced it, nothing is
+ * sent: the new coordinator removes the members that do not reconnect to it.
  */
 export function leaveAfterGrace(
   { scheduler, configuration, groups }: Pick<ApiBroker, 'scheduler' | 'configuration' | 'groups'>,

@@ -20,18 +20,18 @@ const LEAVE_GROUP_EPOCH = -1;
 /** A static member leaves with this epoch, and keeps its assignment for a while. */
 const LEAVE_GROUP_STATIC_EPOCH = -2;
 
-/** How many heartbeats a member may miss before the stream sends them on its behalf. */
+/** How many heartbeats a member may miss before the broker starts to heartbeat on its behalf. */
 const MISSED_HEARTBEATS_MAX = 2;
 
 /**
- * The gRPC stream of one consumer group member. It forwards the member's heartbeats, and sends its own when the
- * assignment may have changed, so that changes are pushed. One heartbeat is in flight at a time. The stream sends none
- * of its own while the member has not acknowledged the last change, because a member that falls two epochs behind is
- * fenced.
+ * The broker's end of the gRPC stream of one consumer group member. It forwards the member's heartbeats to the
+ * coordinator, one at a time. When the assignment may have changed, it sends an extra heartbeat and pushes the result
+ * to the member. It waits until the member has acknowledged the previous change, because a member that falls two epochs
+ * behind is fenced.
  *
- * A member whose handler blocks its only thread sends nothing. While the connection is open, the stream heartbeats for
- * it, up to the rebalance timeout. It does not do so while an acknowledgment is due, because TCP takes a long time to
- * detect a dead host when data is in flight.
+ * A member whose record handler blocks its only thread sends nothing. While the connection is open, this class
+ * heartbeats for it, up to the rebalance timeout. It stops while a pushed change is unacknowledged, because TCP takes a
+ * long time to detect a dead host when data is in flight.
  */
 export class MemberStream implements StreamSession<MemberRequest> {
   readonly #broker: ApiBroker;
@@ -41,12 +41,12 @@ export class MemberStream implements StreamSession<MemberRequest> {
   #member: Identity | undefined;
   /** The member epoch last sent to the member; undefined before it has joined and after it has left. */
   #epoch: number | undefined;
-  /** The shard that the member's last heartbeat went to; undefined after the member has left. */
+  /** The coordinator instance that received the member's last heartbeat; undefined after the member has left. */
   #shard: GroupShardHost | undefined;
   #subscription: MemberRequest['subscription'];
   /**
-   * An error response hides any change of the assignment. The coordinator repeats an unchanged assignment only for a
-   * heartbeat with all fields, so the stream adds the subscription until one of the member's heartbeats succeeds.
+   * Set after an error response, because the member may then have missed an assignment. The coordinator resends it only
+   * for a heartbeat with all fields, so the subscription is added until one of the member's heartbeats succeeds.
    */
   #needsFullHeartbeat = false;
   #isHeartbeatInFlight = false;
@@ -90,7 +90,10 @@ export class MemberStream implements StreamSession<MemberRequest> {
     );
   }
 
-  /** The leave bypasses the request pipeline, and without a successful heartbeat nothing has authorized this client. */
+  /**
+   * Whether the client has Read on the group. The leave request in `closed` bypasses the usual authorization, so it
+   * needs this check unless a heartbeat has already succeeded.
+   */
   #mayReadGroup(): boolean {
     const authorizer = this.#broker.access.forRequest(this.#client.requester, 'ConsumerGroupHeartbeat');
     return authorizer?.permissions.may(Operation.READ, AclResource.GROUP, this.#member!.groupId) ?? true;

@@ -4,7 +4,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroup } from './group-calls.ts';
 
-/** Responds when the offsets are on all in-sync replicas. */
+/** Commits a group's offsets. Responds when they are on all in-sync replicas of `__consumer_offsets`. */
 export function offsetCommit(broker: ApiBroker): ApiHandler<'offsetCommit'> {
   return apiHandler('offsetCommit', (request, context, reply) => {
     submitToGroup(broker, 'offsetCommit', request, context, (result) =>

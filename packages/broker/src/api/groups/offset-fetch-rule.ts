@@ -23,8 +23,9 @@ interface RequestedTopic {
 
 const { DESCRIBE } = Operation;
 
-/** The first versions with several groups in one request, and with a group-level error code. */
+/** The first version with several groups in one request. */
 const BATCHED_SINCE = 8;
+/** The first version with a group-level error code. */
 const GROUP_ERROR_SINCE = 2;
 
 /** Requires Describe on each group and each topic. A request for all topics omits those the client may not describe. */
@@ -72,7 +73,10 @@ function deniedGroup(
   return denial && { groupId, errorCode: denial.errorCode, topics: [] };
 }
 
-/** Returns one group's allowed topics, and a function that filters or completes the response. Null means all topics. */
+/**
+ * Authorizes the topics requested for one group, where null means all topics. `allowed` goes to the handler. `shown`
+ * adds the denied topics to the handler's result or, for all topics, removes those that the client may not describe.
+ */
 function authorizeTopics<Topic extends RequestedTopic>(topics: readonly Topic[] | null, auth: AuthorizationContext) {
   const deny = (topic: Topic) => {
     const denial = authorizeTopic(auth, DESCRIBE, topic.name, topic.topicId);

@@ -8,8 +8,9 @@ import { submitToGroups } from './group-calls.ts';
 type RequestedGroup = GroupCalls['offsetFetch']['request'];
 type FetchedGroup = GroupCalls['offsetFetch']['response'];
 
-/** The first versions with several groups in one request (KIP-709), and with a group-level error code. */
+/** The first version with several groups in one request (KIP-709). */
 const BATCHED_SINCE = 8;
+/** The first version with a group-level error code. */
 const GROUP_ERROR_SINCE = 2;
 
 /** Returns the committed offsets of groups. */

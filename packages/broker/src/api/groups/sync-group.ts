@@ -2,7 +2,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroup } from './group-calls.ts';
 
-/** Responds when the group leader has sent the assignment. */
+/** Returns a classic group member's assignment, once the group leader has sent it. */
 export function syncGroup(broker: ApiBroker): ApiHandler<'syncGroup'> {
   return apiHandler('syncGroup', (request, context, reply) => {
     submitToGroup(broker, 'syncGroup', request, context, (result) =>

@@ -32,7 +32,7 @@ export function dataService(clients: ClientMethods): ServedMethod[] {
   ];
 }
 
-/** Returns undefined if the client is not throttled. */
+/** Converts a throttle time to the gRPC `Throttle` message, or to undefined if the client is not throttled. */
 export function throttleOf(waitMs = 0): messages.client.Throttle | undefined {
   return waitMs > 0 ? { waitMs } : undefined;
 }
@@ -51,8 +51,8 @@ function toProduce(request: ProduceRequest): RequestOf<'produce'> {
 }
 
 /**
- * With acks=0, aborting the stream is the only way to make a producer refresh its metadata. Records with other errors
- * are dropped silently, because one invalid record could otherwise block all the rest.
+ * Whether an acks=0 request must abort its stream, which is the only way to make the producer refresh its metadata.
+ * Records with non-retriable errors are dropped silently, so that one invalid record does not block the rest.
  */
 function hasRetriableError({ responses }: ResponseInputOf<'produce'>): boolean {
   return responses.some((topic) => topic.partitionResponses.some(({ errorCode }) => errorInfo(errorCode).retriable));

@@ -10,7 +10,7 @@ import { leaderPartition } from '../leader-partition.ts';
 type PartitionResult = ResponseInputOf<'deleteRecords'>['topics'][number]['partitions'][number];
 type Done = (errorCode: ErrorCode, lowWatermark?: Offset) => void;
 
-/** This offset stands for the high watermark. */
+/** A request with this offset deletes all records below the high watermark. */
 const ALL = -1;
 
 /** Advances the log start offset of partitions, and responds when all in-sync replicas have followed (KIP-107). */
@@ -48,7 +48,7 @@ export function deleteRecords(broker: ApiBroker): ApiHandler<'deleteRecords'> {
   });
 }
 
-/** As in Kafka, the last entry for a partition wins. */
+/** Groups the requested offsets by topic and partition. As in Kafka, the last entry for a partition wins. */
 function offsetsByTopic({ topics }: RequestOf<'deleteRecords'>): Map<string, Map<number, number>> {
   const all = new Map<string, Map<number, number>>();
   for (const { name, partitions } of topics) {
@@ -60,7 +60,7 @@ function offsetsByTopic({ topics }: RequestOf<'deleteRecords'>): Map<string, Map
   return all;
 }
 
-/** A topic that is only compacted must keep the last record of each key. */
+/** Whether DeleteRecords is allowed. It is not under `cleanup.policy=compact`, which keeps each key's last record. */
 function mayDelete({ image, nodeId, configuration }: ApiBroker, topicName: string): boolean {
   const policy = topicConfiguration(image, nodeId, configuration, topicName)['cleanup.policy'];
   return policy.length === 0 || policy.includes('delete');

@@ -17,7 +17,7 @@ const LAST_EPOCH = 2 ** 31 - 1;
 
 /** Caches a consumer's partitions, so that fetch requests and responses contain only what has changed (KIP-227). */
 export class FetchSession {
-  /** Always positive, because 0 means no session. */
+  /** The session id. It is always positive, because 0 means no session. */
   readonly id: number;
   /** A session identifies topics either by id or by name for its whole lifetime. */
   readonly usesTopicIds: boolean;
@@ -26,7 +26,7 @@ export class FetchSession {
   usedAt: Instant;
   /** The epoch that the next request must have. */
   epoch = FIRST_EPOCH;
-  /** In the order in which they are read. */
+  /** The session's partitions, in the order in which a fetch reads them. */
   readonly #partitions = new Map<string, CachedPartition>();
 
   constructor(id: number, usesTopicIds: boolean, now: Instant, principal = '') {
@@ -84,7 +84,10 @@ function partitionKey(topic: RequestedTopic, partition: number): string {
   return `${topicKey(topic)}:${partition}`;
 }
 
-/** Records the offsets sent to the client. An error must always be sent, and so must the first result after it. */
+/**
+ * Whether an incremental response must include the partition: it has records, new offsets, a redirect or an error, or
+ * it had an error last time. Also stores the offsets in `cached` for the next comparison.
+ */
 function mustRespond(cached: CachedPartition, response: FetchedPartition['response']): boolean {
   const { errorCode, highWatermark, logStartOffset = NO_OFFSET, divergingEpoch, preferredReadReplica } = response;
   const isSame = highWatermark === cached.highWatermark && logStartOffset === cached.logStartOffset;

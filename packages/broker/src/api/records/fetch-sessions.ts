@@ -6,7 +6,7 @@ import { type FetchedPartition, type RequestedPartition, requestedPartitions } f
 /** The partitions that one fetch reads, and how their results become the response. */
 export interface FetchContext {
   readonly partitions: readonly RequestedPartition[];
-  /** Call it once, with one result for each of `partitions`, in order. */
+  /** Builds the response. Call it once, with one result for each of `partitions`, in order. */
   complete(fetched: readonly FetchedPartition[], now: Instant): FetchOutcome;
 }
 
@@ -23,7 +23,7 @@ const NO_SESSION = 0;
 const ID_MAX = 2 ** 31 - 1;
 /** A session may be evicted when it has been unused for this long, or by a larger one once it is this old. */
 const EVICTION_MS = 120_000;
-/** A cached partition takes about 300 bytes, and one request may name 20,000. */
+/** The limit on the partitions of all sessions together. Each takes about 300 bytes of memory. */
 const PARTITIONS_MAX = 1_000_000;
 
 /**
@@ -34,7 +34,7 @@ export class FetchSessions {
   readonly #slots: number;
   readonly #partitionsMax: number;
   readonly #random: Random;
-  /** Least recently used first. */
+  /** The sessions by id, least recently used first. */
   readonly #sessions = new Map<number, FetchSession>();
 
   /** `partitionsMax` limits the partitions of all sessions together. */
@@ -76,7 +76,7 @@ export class FetchSessions {
     return incremental(session);
   }
 
-  /** The session is created with the response, because the client cannot use it earlier. */
+  /** Starts a full fetch that opens a session when it completes. The client learns the session id only then. */
   #newSession(partitions: readonly RequestedPartition[], usesTopicIds: boolean, principal: string): FetchContext {
     return {
       partitions,

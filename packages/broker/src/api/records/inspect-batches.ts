@@ -17,8 +17,9 @@ export interface ProducedBatch {
 }
 
 /**
- * Sets the `inspection` of each batch, which is the expensive part of an append. Yields between batches when requests have used up
- * their share of the event-loop iteration; the client's later requests wait meanwhile. `done` may be called before this returns.
+ * Runs the expensive checks of each batch, such as checksum and decompression, and stores the result in its
+ * `inspection`. When requests have used up their share of the event-loop iteration, it continues in a later one, and
+ * the client's next requests wait. `done` may be called before this returns.
  */
 export function inspectBatches(
   { replicas, requestScheduler }: Pick<ApiBroker, 'replicas' | 'requestScheduler'>,

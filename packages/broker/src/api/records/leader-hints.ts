@@ -31,7 +31,8 @@ export class LeaderHints {
     const registration = this.#isSupported ? image.partition(resolveTopicId(image, topic), partition) : undefined;
     if (registration === undefined || registration.leader === NO_LEADER) return NO_HINT;
     const { leader, leaderEpoch } = registration;
-    // This broker could not confirm its leadership, so its metadata may be stale. The client must refresh its own.
+    // The metadata names this broker as leader, yet it responds NOT_LEADER_OR_FOLLOWER. A hint would only send the
+    // client back here.
     if (leader === this.#broker.nodeId && error === Errors.NOT_LEADER_OR_FOLLOWER) return NO_HINT;
     const node = image.brokers.get(leader);
     const endpoint = node && advertisedEndpoint(node, this.#context.requester);

@@ -29,7 +29,7 @@ const DEBUGGING_REPLICA_ID = -2;
 
 const READ_COMMITTED = 1;
 
-/** Older versions have no leader epoch field. */
+/** The first version whose response has a leader epoch. */
 const FIRST_WITH_LEADER_EPOCH = 4;
 
 /** Finds the first committed offset at or after a timestamp, or one of the special offsets. */
@@ -121,7 +121,8 @@ function lookUp(
   if (reader.isDebugging) find(partition, timestamp, reader, done);
   else if (timestamp === LATEST || timestamp === MAX_TIMESTAMP) findConfirmed();
   else {
-    // A committed record is the right result on any replica. That there is none depends on where the log ends.
+    // A committed record that matches is correct even on a deposed leader. "Not found" is not, because a newer leader
+    // may have a match, so that result needs a leadership check.
     find(partition, timestamp, reader, (result) => {
       if (timestamp >= 0 && result.offset === undefined && result.errorCode === Errors.NONE) findConfirmed();
       else done(result);
@@ -131,7 +132,7 @@ function lookUp(
 
 function find(partition: Partition, wanted: number, { isDebugging, readCommitted }: Reader, done: Done): void {
   const { log, leaderEpoch } = partition;
-  /** A log that never had a record has no epochs, so the current leader epoch is used. */
+  /** The leader epoch at an offset. A log that never had a record has no epochs, so it reports the current one. */
   const epochAt = (offset: Offset) => (log.endOffset === 0 ? leaderEpoch : log.epochAt(offset));
   switch (wanted) {
     case EARLIEST:
@@ -150,7 +151,8 @@ function find(partition: Partition, wanted: number, { isDebugging, readCommitted
   const timestamp = wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp);
   log.reader.offsetForTimestamp(timestamp, (error, found) => {
     if (error) return done({ errorCode: Errors.KAFKA_STORAGE_ERROR });
-    // A new leader may have acknowledged records that it does not know to be committed yet.
+    // A new leader's high watermark may still be below records that its predecessor committed. A match there gets the
+    // retriable error of `latestOffset` instead of "not found".
     const end = readCommitted ? log.lastStableOffset : partition.highWatermark;
     const isUncommitted = !isDebugging && found !== undefined && found.offset >= end;
     const errorCode = isUncommitted ? partition.latestOffset().error : Errors.NONE;

@@ -47,8 +47,9 @@ function lookUp(
 }
 
 /**
- * Whether no newer leader can have more records of the epoch. No replica has more of an epoch than its leader, and every later
- * leader has the committed record that follows an older epoch.
+ * Whether the epoch's end offset can be returned without a leadership check. That holds for this leader's own epoch, of
+ * which no replica has more records. It also holds for an older epoch that is followed by a committed record, because
+ * every later leader has that record too.
  */
 function isEndFinal({ leaderEpoch: current, log, highWatermark }: Partition, epoch: LeaderEpoch): boolean {
   return epoch === current || (epoch < current && log.endOffsetForEpoch(epoch).endOffset < highWatermark);

@@ -6,11 +6,12 @@ import type { TransactionalProducer } from '../../coordination/transactions/tran
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-/** The first versions in which Produce adds partitions implicitly (KIP-890), and that know TRANSACTION_ABORTABLE. */
+/** The first version in which Produce adds its partitions to the transaction implicitly (KIP-890). */
 const TRANSACTION_V2_SINCE = 12;
+/** The first version that may return TRANSACTION_ABORTABLE. */
 const ABORTABLE_SINCE = 11;
 
-/** The batches of a Produce request, and at the same index the error found for each so far. */
+/** The batches of a Produce request. `faults[i]` is the error found so far for `partitions[i]`, if any. */
 export interface Produced {
   readonly partitions: readonly (TopicIdPartition & { readonly batches: Buffer })[];
   readonly faults: (BatchFault | undefined)[];
@@ -24,7 +25,7 @@ interface TransactionalBatch {
 
 /**
  * Verifies the partitions of transactional batches with the coordinator, and records a failure in `faults`. Calls
- * `append` once, possibly synchronously. It must append the batches without a fault synchronously.
+ * `append` once, possibly synchronously. Before `append` returns, it must have appended every batch that has no fault.
  */
 export function verifyTransaction(
   broker: Pick<ApiBroker, 'transactions' | 'replicas'>,
@@ -80,8 +81,8 @@ function verify(
 }
 
 /**
- * The verifier reports an unavailable coordinator as NOT_ENOUGH_REPLICAS, as Kafka does, because every producer retries
- * that error.
+ * Returns the error message for the producer. The verifier reports an unavailable coordinator as NOT_ENOUGH_REPLICAS,
+ * as Kafka does, so the usual text of that error would mislead.
  */
 function reasonOf(error: ErrorCode): string {
   if (error !== Errors.NOT_ENOUGH_REPLICAS) return errorInfo(error).meaning;

@@ -46,7 +46,7 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
         partitionResponses: topic.partitionData.map(({ index }) => onAppended(topic, index, slot++)),
       }));
       reply({ responses, throttleTimeMs: 0, ...leaders.nodes });
-      context.frame?.release(); // The logs have their own holds on the appended batches.
+      context.frame?.release(); // Safe: the logs keep their own references to the request's pooled memory.
     };
     if (acks !== 0 && acks !== 1 && acks !== -1) {
       return respond((_topic, index) => partitionError(index, Errors.INVALID_REQUIRED_ACKS));
@@ -82,7 +82,7 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
   });
 }
 
-/** Appends the batches without a fault, all in the same event-loop iteration. */
+/** Runs the remaining checks, then appends the batches that have no entry in `faults`, all in one synchronous step. */
 function appendBatches(
   broker: ApiBroker,
   { acks, timeoutMs, transactionalId }: RequestOf<'produce'>,

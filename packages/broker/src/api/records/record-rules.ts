@@ -29,9 +29,9 @@ const produce = inOrder<'produce'>(
 );
 
 /**
- * A session contains topics that the request does not name, and a permission can be revoked while a fetch waits. So the
- * handler authorizes each topic before and after it reads. This rule only stops a request that may read nothing from
- * opening a session.
+ * The Fetch handler authorizes each topic itself, before and after it reads: a fetch session contains topics that the
+ * request does not name, and a permission can be revoked while a fetch waits. This rule only rejects a full fetch in
+ * which every topic is denied, so that it cannot open a session.
  */
 const fetch: AccessRule<'fetch'> = (request, auth) => {
   const { topics, sessionEpoch } = request;
@@ -74,7 +74,10 @@ export const recordRules = {
   }),
 } satisfies Partial<AccessRules<ApiName>>;
 
-/** The handler rejects transactional records that come without a transactional id. */
+/**
+ * Requires Write on the transactional id if the request has transactional records. Without an id, the Produce handler
+ * rejects such records.
+ */
 function authorizeTransaction(
   { transactionalId, topicData }: RequestOf<'produce'>,
   { authorizer }: AuthorizationContext,

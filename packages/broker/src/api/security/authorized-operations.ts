@@ -2,7 +2,8 @@ import { Errors } from '@moldau/core';
 import { AclResource, OPERATIONS_OF } from '@moldau/security';
 
 /**
- * The authorized operations (KIP-430) when authorization is disabled. Otherwise the API's access rule replaces them.
+ * All operations of each resource type, which handlers report as authorized (KIP-430). If authorization is enabled, the
+ * API's access rule narrows them to what the client may do.
  */
 export const allOperations = {
   topic: OPERATIONS_OF[AclResource.TOPIC]!,

@@ -4,10 +4,11 @@ import type { ApiBroker } from '../api-broker.ts';
 import { forwarded } from '../forward-to-controller.ts';
 
 /**
- * The forwarded APIs that change ACLs, quotas and credentials, each with its error response for a failure to forward.
+ * The handlers that forward changes of ACLs, quotas and credentials to the controller. Each callback builds the error
+ * response for when forwarding fails.
  */
 export function securityChanges(broker: ApiBroker): ApiHandler[] {
-  /** Only a controller that lacks the API rejects the whole request as invalid. Newer ones reject single items. */
+  /** Reports INVALID_REQUEST for a whole request as an outdated controller. Newer ones reject only single items. */
   const toClientError = (error: RequestError): RequestError => {
     if (error.errorCode !== Errors.INVALID_REQUEST) return error;
     const errorMessage = `an earlier version on node ${broker.quorum.status().leader}, the active controller, cannot read users, ACLs or quotas: upgrade first`;

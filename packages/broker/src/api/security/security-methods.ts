@@ -71,7 +71,10 @@ function aclMethods(clients: ClientMethods): ServedMethod[] {
   ];
 }
 
-/** Kafka has no such API. It reveals as much as DescribeAcls, so a DescribeAcls that matches nothing authorizes it. */
+/**
+ * Explains whether a principal may perform an operation, and by which ACL. That reveals as much as DescribeAcls, so the
+ * caller is authorized by running a DescribeAcls request that matches nothing.
+ */
 function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMethod {
   const emptyFilter = filterToRequest({ ...ANY_ACL, resourceName: '' });
   return clients.unary(methods.Admin.ExplainAccess, ({ question: query }, client, reply) => {
@@ -83,7 +86,7 @@ function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMet
   });
 }
 
-/** Throws INVALID_REQUEST for an invalid query. */
+/** Evaluates the queried access against the ACLs. Throws INVALID_REQUEST for an invalid query. */
 function explanationOf(access: Access, query: messages.client.AccessEntry | undefined) {
   const acl = aclFromWords(nonEmptyFields(query) as NewAcl);
   const { principal, host, operation, resourceType, resourceName } = acl;
@@ -161,7 +164,10 @@ function quotaMethods(clients: ClientMethods): ServedMethod[] {
   ];
 }
 
-/** Kafka has no such API. A DescribeClientQuotas that matches nothing authorizes it. */
+/**
+ * Reports the clients that use the largest share of their quotas. Kafka has no such API, so the caller is authorized by
+ * running a DescribeClientQuotas request that matches nothing.
+ */
 function describeQuotaUse({ quotas }: ApiBroker, clients: ClientMethods): ServedMethod {
   return clients.unary(methods.Admin.DescribeQuotaUse, (_request, client, reply) => {
     client.call('describeClientQuotas', { components: [], strict: true }, (response) => {
@@ -190,7 +196,7 @@ function nonEmptyFields(entry: messages.client.AccessEntry | undefined): AclFilt
   return Object.fromEntries(Object.entries(entry ?? {}).filter(([, word]) => word !== ''));
 }
 
-/** Turns a parse error, such as a misspelled operation, into an error result. No part of that request is executed. */
+/** Returns the result of `read`, or an error result if it throws a MoldauError, as for a misspelled operation. */
 function parseOrError<Parsed>(read: () => Parsed): Parsed | messages.client.ChangeResult {
   try {
     return read();
@@ -200,7 +206,7 @@ function parseOrError<Parsed>(read: () => Parsed): Parsed | messages.client.Chan
   }
 }
 
-/** A request without items has no result, which counts as success. */
+/** Converts a Kafka result to a gRPC result. Undefined, as for a request without items, counts as success. */
 function resultOf(result: Result | undefined): messages.client.ChangeResult {
   return { error: result?.errorCode ?? Errors.NONE, message: result?.errorMessage ?? '' };
 }

@@ -32,7 +32,7 @@ export function initProducerId(broker: ApiBroker): ApiHandler<'initProducerId'> 
           reply({ throttleTimeMs: 0, ...result, errorCode });
         }),
       );
-      // The coordinator decides synchronously and may need a new id, so make sure that one is available.
+      // The coordinator may need a new producer id and cannot wait for one, so make sure first that one is available.
       broker.producerIds.prepare(submit);
     },
     MAX_VERSION,

@@ -4,7 +4,8 @@ import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
 /**
- * Submits a request to a transaction's coordinator. `done` receives an error code if that is elsewhere or not ready.
+ * Submits a request to this broker's transaction coordinator. `done` receives an error code instead of a response if,
+ * for example, the transactional id is invalid or another broker coordinates it.
  */
 export function submitToTransaction<Name extends Exclude<TransactionCallName, 'listTransactions'>>(
   { transactions }: Pick<ApiBroker, 'transactions'>,

@@ -8,8 +8,9 @@ import { submitToGroup } from '../groups/group-calls.ts';
 import { leaderPartition } from '../leader-partition.ts';
 import { missingPartitionError, type RequestedTopic, resolveTopicId } from '../requested-topic.ts';
 
-/** The first versions that add the offsets partition implicitly (KIP-890), and that know TRANSACTION_ABORTABLE. */
+/** The first version that adds the group's `__consumer_offsets` partition to the transaction implicitly (KIP-890). */
 const TRANSACTION_V2_SINCE = 5;
+/** The first version that may return TRANSACTION_ABORTABLE. */
 const ABORTABLE_SINCE = 4;
 
 /** Stores a group's offsets in a transaction. They take effect when it commits. */
@@ -24,7 +25,8 @@ export function txnOffsetCommit(broker: ApiBroker): ApiHandler<'txnOffsetCommit'
     if (index === undefined) return reject(Errors.COORDINATOR_NOT_AVAILABLE);
     const partition = leaderPartition(broker, OFFSETS_TOPIC, index);
     if (typeof partition === 'number') return reject(Errors.NOT_COORDINATOR);
-    // A request that waited here for the shard to load could end up in the producer's next transaction.
+    // Reject instead of waiting for the group coordinator to load. The transaction could end during that wait, and the
+    // offsets would then become part of the producer's next one.
     if (!broker.groups.isServing(groupId)) return reject(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     const version = context.apiVersion >= TRANSACTION_V2_SINCE ? 2 : 1;
     const producer = { transactionalId, producerId: request.producerId as ProducerId, producerEpoch, version } as const;

@@ -6,7 +6,7 @@ import { leaderPartition } from '../leader-partition.ts';
 
 type Marker = RequestOf<'writeTxnMarkers'>['markers'][number];
 
-/** Every four bytes of a request can cause an append, so a large request is spread over event-loop iterations. */
+/** The most markers appended per event-loop iteration. A small request can name thousands of partitions. */
 export const MARKERS_PER_ITERATION = 500;
 
 /** Writes markers to the partitions that this broker leads, and responds when each is committed or rejected. */

@@ -31,7 +31,7 @@ export interface GroupCoordinatorOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly replicas: Pick<ReplicaManager, 'prove'>;
-  /** Called, often, while a group on this broker has committed offsets. */
+  /** Called on each offset commit, and after loading a partition that has offsets. The broker then samples lag. */
   readonly hasOffsets: () => void;
 }
 
@@ -41,7 +41,10 @@ export interface GroupCaller {
   readonly version: number;
 }
 
-/** Coordinates the groups whose partition of `__consumer_offsets` this broker leads. */
+/**
+ * Coordinates the groups whose partition of `__consumer_offsets` this broker leads. A shard is the coordinator state of
+ * one such partition.
+ */
 export class GroupCoordinator {
   readonly shards: Shards<GroupInput, GroupRecord, GroupReply>;
   readonly watchers: GroupWatchers;

@@ -52,7 +52,10 @@ export class GroupWatchers {
   }
 }
 
-/** A group shard that notifies watchers when a target assignment or a member's current assignment changes. */
+/**
+ * The coordinator of one `__consumer_offsets` partition, extended to notify watchers when a group's target assignment
+ * or a member's current assignment changes.
+ */
 export class WatchedGroupShard extends GroupShard {
   readonly #watchers: GroupWatchers;
   readonly #hasOffsets: () => void;

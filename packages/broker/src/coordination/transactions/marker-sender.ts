@@ -83,7 +83,7 @@ export class MarkerSender {
     this.#acknowledged(round);
   }
 
-  /** Stops retrying the rounds that match. Their `done` is never called. */
+  /** Stops sending the markers of the transactions that match. The `done` passed to `begin` is then never called. */
   cancel(matches: (markers: MarkerRound) => boolean): void {
     for (const round of this.#rounds) {
       if (!matches(round.markers)) continue;
@@ -102,8 +102,8 @@ export class MarkerSender {
     if (round.isCancelled) return;
     const topic = this.#options.image.topicNamed(name);
     const registration = topic?.partitions[partition];
-    // The partition was in the coordinator's image when it was added, and a later coordinator's image is newer. So a
-    // missing partition has been deleted.
+    // A missing partition has been deleted and needs no marker. It cannot be merely unknown yet: the coordinator knew
+    // it when it was added to the transaction, and a later coordinator has newer metadata.
     if (topic === undefined || registration === undefined) return this.#acknowledged(round);
     const { leader, leaderEpoch } = registration;
     if (leader === NO_LEADER) return this.#retry(pending, RETRY_MS);

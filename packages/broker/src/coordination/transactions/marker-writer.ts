@@ -8,7 +8,8 @@ export interface PartitionMarker extends TransactionMarker {
   readonly topicId: TopicId;
   readonly partition: number;
   /**
-   * The epoch of the leader that the marker was sent to. A marker from an older epoch could end a later transaction.
+   * The leader epoch that the sender expects. A marker for another epoch is rejected, because a delayed one could end
+   * the producer's next transaction.
    */
   readonly leaderEpoch: LeaderEpoch;
 }
@@ -39,8 +40,8 @@ export class MarkerWriter {
     if (partition === undefined) return done(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     this.#verifier.onMarker(partition, producerId);
     const append = partition.appendMarker(marker, leaderEpoch, this.#clock.wall(), done);
-    // Notify the group coordinator synchronously, so that the offsets take effect as soon as the transaction's records
-    // do.
+    // Notify the group coordinator synchronously, so that the transaction's offset commits take effect no later than
+    // its records become visible.
     if (partition.topicName === OFFSETS_TOPIC && append.error === Errors.NONE && !append.duplicate)
       this.#groups.transactionEnded(index, { ...marker, offset: append.baseOffset });
   }

@@ -5,9 +5,7 @@ export interface MessageBatcherPorts {
   readonly timers: Timers;
 }
 
-/**
- * Sends the items of one event-loop iteration to a peer as one message, because a message costs more than its items.
- */
+/** Collects the items added in one event-loop iteration and sends them as one message, to save per-message overhead. */
 export class MessageBatcher<Item> {
   readonly #ports: MessageBatcherPorts;
   readonly #send: (items: Item[]) => void;

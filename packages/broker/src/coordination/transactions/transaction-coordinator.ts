@@ -42,7 +42,10 @@ export interface TransactionCoordinatorOptions {
 const RETRY_MS = 100;
 const COMMIT_TIMEOUT_MS = 5_000;
 
-/** Coordinates the transactional ids whose partition of `__transaction_state` this broker leads. */
+/**
+ * Coordinates the transactional ids whose partition of `__transaction_state` this broker leads. A shard is the
+ * coordinator state of one such partition.
+ */
 export class TransactionCoordinator {
   readonly shards: Shards<TransactionInput, TransactionRecord, TransactionReply>;
   readonly #options: TransactionCoordinatorOptions;
@@ -85,7 +88,7 @@ export class TransactionCoordinator {
   onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== TRANSACTIONS_TOPIC) return;
     const isInPartition = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
-    // The new leader sends these markers again with its own coordinator epoch.
+    // Stop sending this partition's markers. Its next leader sends them again with its own coordinator epoch.
     this.#options.markerSender.cancel(({ transactionalId }) => isInPartition(transactionalId));
     this.#ending.releaseWhere(isInPartition);
     this.#leadership.onLeadershipChange(partition);

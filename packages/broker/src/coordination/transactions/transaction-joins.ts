@@ -28,7 +28,8 @@ export interface TransactionJoinsOptions extends MessageBatcherPorts {
 const TIMEOUT_MS = 2_000;
 
 /**
- * Calls the transaction coordinator, local or remote, to add partitions or, in transaction version 1, to verify them.
+ * Sends a partition leader's requests to the transaction coordinator, on this or another broker. A "join" adds
+ * partitions to a transaction or, in transaction version 1, only verifies that the producer has added them (KIP-890).
  */
 export class TransactionJoins {
   readonly #options: TransactionJoinsOptions;
@@ -117,7 +118,8 @@ export class TransactionJoins {
 
   #joinLocally({ topics, verifyOnly, producerId, ...rest }: Request, done: (error: ErrorCode) => void): void {
     const { coordinator, image } = this.#options;
-    // `MarkerSender` treats a partition that the image lacks as deleted. Leaders of every release retry this error.
+    // Reject partitions that this broker does not know yet, because it would later take them for deleted and skip their
+    // markers. Partition leaders of every release retry this error.
     if (!topics.every((topic) => isInImage(image, topic))) return done(Errors.COORDINATOR_NOT_AVAILABLE);
     const partitions = topics.map(({ topic, partitions: partitionIds }) => ({ topic, partitionIds }));
     const request = { ...rest, producerId: producerId as ProducerId, partitions };

@@ -21,7 +21,9 @@ export interface TransactionalProducer {
   readonly version: TransactionVersion;
 }
 
-/** The id distinguishes a topic from a deleted one of the same name. */
+/**
+ * The partitions of one topic to add to a transaction. `topicId` distinguishes it from a deleted topic of that name.
+ */
 export interface JoiningTopic extends TopicPartitions {
   readonly topicId: TopicId;
 }
@@ -48,7 +50,9 @@ interface Verification extends Pick<TransactionalProducer, 'producerEpoch' | 've
   readonly leaderEpoch: LeaderEpoch;
 }
 
-/** The coordinator is moving or still ending the previous transaction, so the call is retried. */
+/**
+ * These errors mean that the coordinator is moving or still ending the previous transaction, so the call is retried.
+ */
 const retriableErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.NETWORK_EXCEPTION,
   Errors.COORDINATOR_LOAD_IN_PROGRESS,
@@ -91,7 +95,10 @@ export class TransactionVerifier {
     }
   }
 
-  /** Called for every marker, even one that the log rejects. Later writes belong to a new transaction. */
+  /**
+   * Forgets the producer's verification, because writes after a marker belong to a new transaction. Called for every
+   * marker, even one that the log rejects.
+   */
   onMarker(partition: Partition, producerId: ProducerId): void {
     this.#verified.get(partition)?.delete(producerId);
     for (const write of this.#queues.get(producerId) ?? []) write.isStale = true;
@@ -131,7 +138,7 @@ export class TransactionVerifier {
     });
   }
 
-  /** Backs off only after an error. A stale response is retried at once. */
+  /** Repeats the call to the coordinator: after a backoff if it failed, or at once if its response was stale. */
   #retry(write: PendingWrite, error: ErrorCode): void {
     const { configuration, clock, timers } = this.#ports;
     const backoffMs = error === Errors.NONE ? 0 : configuration['add.partitions.to.txn.retry.backoff.ms'];

@@ -27,8 +27,8 @@ export interface TransactionsOptions {
 }
 
 /**
- * Wires up a broker's two roles in transactions: coordinator of transactional ids, and leader of the partitions
- * written.
+ * Wires up a broker's two roles in transactions: coordinator of transactional ids, and leader of the partitions that
+ * transactions write to.
  */
 export class Transactions {
   readonly coordinator: TransactionCoordinator;
