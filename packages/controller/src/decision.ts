@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, type LogFields } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 
-/** An action to perform once all records that a decision depends on are committed. */
+/** A response to send or a line to log, once the decision's records and all earlier ones are committed. */
 export type ControllerEffect<Response> =
   /**
    * With `everywhere`, the response waits until all unfenced brokers have applied the records, so that the client's

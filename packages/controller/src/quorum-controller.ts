@@ -29,9 +29,9 @@ export interface ControllerOptions {
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
   readonly random: Pick<Random, 'uuid'>;
-  /** Required for handling client requests. */
+  /** The audit log for authorization. It may be omitted only if no client requests are submitted. */
   readonly audit?: AuditLog;
-  /** Omit it when this node is the only voter. */
+  /** Returns the `security.version` level that each other voter supports. Omit it when this node is the only voter. */
   readonly voterLevels?: () => VoterLevels;
   /** The SCRAM users that a new cluster starts with. */
   readonly firstUsers?: readonly UserCredential[] | undefined;
@@ -46,8 +46,9 @@ type Handlers = {
 };
 
 /**
- * The state machine of the active controller. `decide` returns records and changes only soft state; `replay` is the
- * only writer of the image. It is built from the committed image on activation and discarded when leadership is lost.
+ * The state machine of the active controller. `decide` returns records and changes only soft state (kept in memory,
+ * such as broker sessions); `replay` is the only writer of the metadata image. The machine is built from the committed
+ * image on activation and discarded when leadership is lost.
  */
 export class QuorumController {
   /** Includes records that are written but not yet committed. */
@@ -127,7 +128,7 @@ export class QuorumController {
   ): Decision<ControllerCalls[Name]['response']> {
     this.#now = now;
     const decideOn = (allowed: typeof request) => this.#handlers[type](allowed, now, requester);
-    // A retried request is not authorized again, because its first attempt may have revoked its own permission.
+    // A retried request is not authorized again, because its first attempt may have deleted the ACL that allowed it.
     const decide = () =>
       requester === undefined ? decideOn(request) : this.#authorizeAndDecide(type, request, requester, decideOn);
     const decision = requestId === undefined ? decide() : this.#deduplicator.once(type as AdminName, requestId, decide);

@@ -5,7 +5,8 @@ import type { GroupCallName, GroupCalls, GroupInput } from './group/group-calls.
 /** The limit for a group id, transactional id or client id: the longest string that fits Kafka's keys and headers. */
 const ID_BYTES_MAX = 32_767;
 /**
- * The limit for a member id, instance id, rack id, protocol type or name, or subscribed topic. V8 hashes these in full.
+ * The limit for a member id, instance id, rack id, protocol type or name, or subscribed topic. These are used as Map
+ * keys, and much longer strings would collide, because V8 hashes those by length alone.
  */
 export const NAME_BYTES_MAX = 4_096;
 const SUBSCRIBED_TOPICS_MAX = 100_000;
@@ -46,7 +47,7 @@ function checkJoin(request: GroupCalls['joinGroup']['request']): ExceededLimit |
   const metadataBytes = protocols.reduce((sum, { metadata }) => sum + metadata.length, 0);
   const protocolNames = protocols.map(({ name }) => name);
   return (
-    // After this error the client requests a new member id.
+    // UNKNOWN_MEMBER_ID makes the client request a new member id.
     checkBytes('member id', memberId, NAME_BYTES_MAX, Errors.UNKNOWN_MEMBER_ID) ??
     checkNames('instance id', [groupInstanceId]) ??
     checkNames('protocol type', [protocolType]) ??

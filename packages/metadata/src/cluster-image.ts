@@ -61,7 +61,7 @@ export class ClusterImage {
   get endOffset(): Offset {
     return this.#endOffset;
   }
-  /** An `endOffset` since which the cluster has not changed. An idle controller's NoOpRecords do not advance it. */
+  /** The cluster state has not changed since `endOffset` had this value. NoOpRecords do not count as changes. */
   get unchangedSince(): Offset {
     return this.#unchangedSince;
   }
@@ -267,7 +267,7 @@ export class ClusterImage {
     const previous = this.#brokers.get(id as NodeId);
     invariant(
       previous?.epoch === (epoch as BrokerEpoch),
-      `a change of broker ${id} at epoch ${epoch}, not ${previous?.epoch}`,
+      `a record changes broker ${id} at epoch ${epoch}, but its registered epoch is ${previous?.epoch}`,
     );
     this.#setBroker(previous.id, { ...previous, ...change }, delta);
   }
@@ -288,7 +288,7 @@ export class ClusterImage {
   /** Also removes the topic's configs, so that a new topic with the same name starts without them. */
   #removeTopic(id: TopicId, delta: ImageDelta | undefined): void {
     const topic = this.#topics.get(id);
-    invariant(topic !== undefined, `removal of topic ${id}, which is unknown`);
+    invariant(topic !== undefined, `a record removes the unknown topic ${id}`);
     for (const partition of topic.partitions) {
       this.#replicas.update(partition, undefined);
       delta?.notePartition(partition, undefined);
@@ -303,7 +303,7 @@ export class ClusterImage {
 
   #setPartition(after: PartitionRegistration, delta: ImageDelta | undefined): void {
     const partitions = this.#topics.get(after.topicId)?.partitions;
-    invariant(partitions !== undefined, `partition ${after.partition} of topic ${after.topicId}, which is unknown`);
+    invariant(partitions !== undefined, `a record adds partition ${after.partition} to unknown topic ${after.topicId}`);
     invariant(after.partition <= partitions.length, `partition ${after.partition} of ${after.topicId} leaves a gap`);
     const before = partitions[after.partition];
     partitions[after.partition] = after;
@@ -313,10 +313,7 @@ export class ClusterImage {
 
   #changePartition(record: MetadataRecordOf<'PartitionChangeRecord'>, delta: ImageDelta | undefined): void {
     const previous = this.partition(record.topicId, record.partitionId);
-    invariant(
-      previous !== undefined,
-      `a change of partition ${record.topicId}-${record.partitionId}, which is unknown`,
-    );
+    invariant(previous !== undefined, `a record changes the unknown partition ${record.topicId}-${record.partitionId}`);
     this.#setPartition(changePartition(previous, changeFromRecord(record)), delta);
   }
 
@@ -326,7 +323,10 @@ export class ClusterImage {
     delta?.noteConfig(resource);
   }
 
-  /** Clears the ELR of one topic, or of all if the name is empty. A leaderless partition keeps its only candidates. */
+  /**
+   * Clears the ELR of one topic, or of all if the name is empty. A leaderless partition keeps its ELR, because its next
+   * leader must come from there.
+   */
   #clearElr(topicName: string, delta: ImageDelta | undefined): void {
     const topics = topicName === '' ? this.#topics.values() : [this.#topicsByName.get(topicName)];
     for (const topic of topics) {

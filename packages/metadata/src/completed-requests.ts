@@ -6,7 +6,7 @@ export interface CompletedRequest {
   readonly response: Buffer;
 }
 
-/** A retry arrives within seconds if the response was lost in a controller failover. */
+/** How many responses are kept. A retry follows within seconds, so only the most recent ones are needed. */
 const REQUESTS_MAX = 1_000;
 
 /** The most recent admin requests that changed the cluster, so that a retry is not executed twice. */

@@ -25,12 +25,12 @@ export class CredentialImage {
     return this.of(user).find((credential) => credential.mechanism === mechanism);
   }
 
-  /** Sorted by mechanism. */
+  /** The user's credentials, sorted by mechanism. */
   of(user: string): readonly UserCredential[] {
     return this.#users.get(user) ?? [];
   }
 
-  /** Sorted. */
+  /** The names of all users, sorted. */
   users(): string[] {
     return [...this.#users.keys()].sort();
   }

@@ -8,14 +8,16 @@ export interface Feature {
 }
 
 /**
- * Moldau's own feature. Level 1 allows ACLs, credentials and quotas in the metadata log. The first of them enables it.
+ * Moldau's own feature. Level 1 allows ACLs, credentials and quotas in the metadata log. The controller raises the
+ * level when it writes the first such record.
  */
 export const SECURITY_VERSION = 'security.version';
 
 /**
  * The cluster's features (KIP-584), with Kafka's levels: metadata.version 33 is that of Kafka 4.4.0. Brokers advertise
  * these ranges, and the controller accepts only them. Levels of unimplemented features have no effect. The minimum
- * metadata.version is 23, which added eligible leader replicas; without them records could be lost (P11).
+ * metadata.version is 23, which added eligible leader replicas; without those, a replica that lacks committed records
+ * could be elected (P11).
  */
 export const features: Readonly<Record<string, Feature>> = {
   'eligible.leader.replicas.version': { min: 1, max: 1, first: 1 },

@@ -27,7 +27,7 @@ export function groupSetting(
   return nodeSetting(configs, configuration, name);
 }
 
-/** Returns why the value is out of bounds, or undefined. `own` is the setting's group-level name. */
+/** Returns why the value is out of bounds, or undefined. `own` is the setting's name without the `group.` prefix. */
 export function groupSettingError(configuration: Configuration, own: string, value: number): string | undefined {
   const bound = (side: 'min' | 'max') => `group.${own.replace('.', `.${side}.`)}` as keyof Configuration;
   const [min, max] = [bound('min'), bound('max')];

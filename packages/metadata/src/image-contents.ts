@@ -2,8 +2,8 @@ import { hash } from 'node:crypto';
 import type { ClusterImage } from './cluster-image.ts';
 
 /**
- * The image's contents as one string per entity, for comparing images. It serializes the registrations rather than
- * their records, because a field that the record conversion forgot would be missing on both sides.
+ * The image's contents as one string per entity, for comparing images. It serializes the in-memory objects rather than
+ * their metadata records, so that a comparison also detects a field that is lost in the conversion to records.
  */
 export function imageContents(image: ClusterImage): Set<string> {
   const topics = Array.from(image.topics.values(), ({ id, name }) => ({ id, name }));
@@ -11,7 +11,7 @@ export function imageContents(image: ClusterImage): Set<string> {
   const settings = Array.from(image.configs.entries(), ({ resource, settings }) => [resource, [...settings].sort()]);
   const others = [...image.brokers.values(), ...image.features, ...image.completedRequests.entries()];
   const quotas = Array.from(image.quotas.entries(), ({ entity, limits }) => [entity, [...limits].sort()]);
-  // Differences get printed, so credentials are hashed (W14).
+  // Credentials are hashed, because callers print the strings that differ (W14).
   const credentials = image.credentials.users().map((user) => {
     return { user, credentials: hash('sha256', JSON.stringify(image.credentials.of(user), inOrder)) };
   });

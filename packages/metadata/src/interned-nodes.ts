@@ -3,7 +3,9 @@ import type { NodeId } from '@moldau/core';
 const SLOTS = 1024;
 const NO_NODES: readonly NodeId[] = [];
 
-/** A direct-mapped cache with one list per slot. It is bounded without bookkeeping, and a miss costs only a copy. */
+/**
+ * A direct-mapped cache with one list per slot. A new list overwrites the one in its slot, so the cache never grows.
+ */
 const slots: (readonly NodeId[])[] = new Array(SLOTS).fill(NO_NODES);
 
 /**

@@ -29,7 +29,7 @@ export class MetadataLoader {
   #parts: Iterator<ImageDelta, undefined> | undefined;
   #nextPart: ImageDelta | undefined;
 
-  /** Larger deltas are published in parts. A broker applies 200 new replicas in a few milliseconds. */
+  /** A delta with more partitions than this is published in parts. A broker applies 200 in a few milliseconds. */
   constructor(partitionsPerDelta = 200) {
     this.#partitionsPerDelta = partitionsPerDelta;
   }
@@ -38,7 +38,10 @@ export class MetadataLoader {
   get loadedOffset(): Offset {
     return this.#loadedOffset;
   }
-  /** The epoch of the last loaded batch, including control batches. A new quorum leader waits until it is its own. */
+  /**
+   * The epoch of the last loaded batch, including control batches. A new quorum leader becomes the active controller
+   * once this equals its own epoch.
+   */
   get loadedEpoch(): LeaderEpoch {
     return this.#loadedEpoch;
   }
@@ -46,7 +49,7 @@ export class MetadataLoader {
   get inTransaction(): boolean {
     return this.#transaction !== undefined;
   }
-  /** Compare with `metadata.log.max.record.bytes.between.snapshots`. */
+  /** The bytes loaded since the last snapshot, which `metadata.log.max.record.bytes.between.snapshots` limits. */
   get bytesSinceSnapshot(): number {
     return this.#bytesSinceSnapshot;
   }
@@ -81,7 +84,7 @@ export class MetadataLoader {
     this.#publish(delta);
   }
 
-  /** Loads a snapshot, unless it is not ahead of the image. Throws a MoldauError if the snapshot is corrupt. */
+  /** Loads a snapshot if it is ahead of what has been loaded. Throws a MoldauError if the snapshot is corrupt. */
   loadSnapshot(bytes: Buffer, id: SnapshotId): void {
     if (id.endOffset <= this.#loadedOffset) return;
     while (this.isPublishing) this.publishMore();
@@ -148,7 +151,9 @@ export class MetadataLoader {
     if (delta.partitionCount <= this.#partitionsPerDelta) return this.#notifyListeners(delta);
     this.#parts = delta.inParts(this.#partitionsPerDelta);
     this.#nextPart = this.#parts.next().value;
-    this.publishMore(); // Publish broker changes immediately, so that offsets of previous incarnations stop counting.
+    // The first part has the broker changes and must not wait: partition leaders have to stop counting the
+    // replication progress that a restarted broker reported before its restart.
+    this.publishMore();
   }
 
   #notifyListeners(delta: ImageDelta): void {

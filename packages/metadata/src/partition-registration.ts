@@ -18,7 +18,10 @@ export interface PartitionRegistration {
    * (KIP-966).
    */
   readonly elr: readonly NodeId[];
-  /** Replicas that lost their eligibility while the ISR was below its minimum. A clean election ignores them. */
+  /**
+   * Former ISR or ELR members that lost their data while the ISR was below its minimum. Only an unclean election can
+   * choose one.
+   */
   readonly lastKnownElr: readonly NodeId[];
   /** Members of `elr` whose broker restarted after an unclean shutdown. They may lack flushed records (P14). */
   readonly inDoubt: readonly NodeId[];
@@ -69,7 +72,7 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
   };
 }
 
-/** The record shares its arrays with the registration, because one request may create ten thousand of them at once. */
+/** The record reuses the registration's arrays to save memory: one request may create ten thousand partitions. */
 export function partitionToRecord(partition: PartitionRegistration): PartitionRecord {
   const unlessEmpty = (nodes: readonly NodeId[]) => (nodes.length === 0 ? null : nodes);
   return {
@@ -91,7 +94,9 @@ export function partitionToRecord(partition: PartitionRegistration): PartitionRe
   };
 }
 
-/** Kafka's directory id for "unassigned", since a node has only one log directory. Cached per number of replicas. */
+/**
+ * Kafka's "unassigned" directory id for each replica, since a node has only one log directory. The lists are cached.
+ */
 function unassigned({ length }: readonly NodeId[]): readonly Uuid[] {
   UNASSIGNED[length] ??= new Array(length).fill(ZERO_UUID);
   return UNASSIGNED[length];

@@ -5,7 +5,10 @@ export interface EntityLimits {
   readonly limits: ReadonlyMap<string, number>;
 }
 
-/** Shared by all images, so that an image from a snapshot never has the revision of the one that it replaces. */
+/**
+ * Counts quota changes across all images, so that different quotas never have the same `revision`, even after a
+ * snapshot replaces the image.
+ */
 let revisions = 0;
 
 /** The quotas of users, client ids and addresses (KIP-546). */

@@ -5,11 +5,11 @@ const internal = new Set(['__consumer_offsets', '__transaction_state', '__share_
 
 /** Returns why the name is invalid, or undefined if it is valid. */
 export function topicNameError(name: string): string | undefined {
-  if (name === '') return 'a topic name has at least one character';
+  if (name === '') return 'a topic name must not be empty';
   if (name === '.' || name === '..') return `a topic cannot be named '${name}'`;
-  if (name.length > MAX_LENGTH) return `a topic name has at most ${MAX_LENGTH} characters, this one ${name.length}`;
+  if (name.length > MAX_LENGTH) return `the topic name has ${name.length} characters; the limit is ${MAX_LENGTH}`;
   if (!/^[a-zA-Z0-9._-]+$/.test(name)) return `a topic name has only letters, digits, '.', '_' and '-'`;
-  if (name === METADATA_LOG) return 'this name belongs to the metadata of the cluster';
+  if (name === METADATA_LOG) return 'this name is reserved for the metadata log';
   return undefined;
 }
 

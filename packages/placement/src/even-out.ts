@@ -8,7 +8,7 @@ interface Step {
 
 /**
  * Moves replicas from fuller brokers to emptier ones until no two brokers differ by more than one replica, or rack
- * constraints prevent further steps. Every step is necessary for an even placement.
+ * constraints prevent further steps. A replica moves only to a broker that has at least two fewer.
  */
 export function evenOut(
   placement: ReplicaPlacement,

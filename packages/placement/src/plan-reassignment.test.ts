@@ -60,7 +60,7 @@ describe('planReassignment', () => {
 
   test('throws when too few brokers are eligible', () => {
     const plan = () => planReassignment([current(0, [1, 2, 3])], brokers([1, 2, 3], [], [3]), drain(3));
-    expect(plan).toThrow('web-0 needs 3 replicas and only 2 (1, 2) may take them');
+    expect(plan).toThrow('web-0 needs 3 replicas and only these brokers (1, 2) may take them');
   });
 
   test('another replication factor keeps what is in sync and spreads the leaders', () => {

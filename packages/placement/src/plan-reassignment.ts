@@ -35,8 +35,8 @@ export interface Reassignment {
 }
 
 /**
- * Plans the reassignments that reach a goal with as little copying as possible. The result includes ongoing
- * reassignments that lead there. Throws a PlacementError if too few brokers are eligible.
+ * Plans the reassignments that reach a goal with as little copying as possible. Ongoing reassignments that already
+ * serve the goal are part of the result. Throws a PlacementError if too few brokers are eligible.
  */
 export function planReassignment(
   partitions: readonly CurrentPartition[],
@@ -123,8 +123,7 @@ function throwTooFewBrokers(
   factor = replicas.length,
 ): never {
   const eligibleBrokers = placement.eligibleBrokers().sort((one, other) => one - other);
-  const who =
-    eligibleBrokers.length === 0 ? 'no broker' : `only ${eligibleBrokers.length} (${eligibleBrokers.join(', ')})`;
+  const who = eligibleBrokers.length === 0 ? 'no broker' : `only these brokers (${eligibleBrokers.join(', ')})`;
   const what = `${topic}-${partition} needs ${factor} replicas and ${who} may take them`;
   throw new PlacementError(what);
 }

@@ -1,11 +1,11 @@
 /** A broker as the planner sees it. */
 export interface PlacementBroker {
   readonly id: number;
-  /** Empty if the broker has no rack, in which case it shares one with no other broker. */
+  /** Empty if the broker has no rack. Such a broker counts as being alone in a rack of its own. */
   readonly rack: string;
   /** Whether the broker may receive replicas. */
   readonly isEligible: boolean;
-  /** The number of its replicas outside the plan, which breaks ties between equally loaded brokers. */
+  /** How many replicas the broker has of partitions that the planner was not given. It only breaks ties. */
   readonly elsewhere: number;
 }
 

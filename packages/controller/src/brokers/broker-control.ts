@@ -62,8 +62,8 @@ export class BrokerControl {
   }
 
   /**
-   * Fences one broker whose session has expired. One per decision, because each fencing affects the next one's
-   * elections.
+   * Fences one broker whose session has expired. Further ones wait for later calls, because their leader elections must
+   * start from the result of this one's.
    */
   fenceExpired(now: Instant): Outcome {
     const id = this.#sessions.takeExpired(now);
@@ -74,7 +74,7 @@ export class BrokerControl {
   #fence(broker: BrokerRegistration, now: Instant, reason = {}): Outcome {
     const records = [registrationChange(broker, { fenced: 1 })];
     const [level, message] = broker.shuttingDown
-      ? (['info', 'broker left'] as const)
+      ? (['info', 'broker completed its controlled shutdown'] as const)
       : (['warn', 'broker fenced'] as const);
     const report = { type: 'report', level, message, fields: { broker: broker.id, ...reason } } as const;
     return join({ records, reports: [report] }, this.#partitions.withdraw(broker.id, now));

@@ -35,8 +35,8 @@ export class BrokerRegistrationControl {
 
   /**
    * Registers a new incarnation of a broker (KIP-631) and decides how far its replicas can be trusted (P14). A replica
-   * leaves the ISR and ELR if the disk has changed or the broker reports it lost. After an unclean shutdown it stays
-   * eligible but is marked in doubt, because it may lack records.
+   * leaves the ISR and ELR if the disk has changed or the broker reports it lost. After an unclean shutdown it stays in
+   * the ELR but is marked "in doubt": it may lack records, so it is elected only if no better replica exists.
    *
    * The broker epoch is the offset of the registration record, so it exceeds all earlier ones. The same decision fences
    * the previous incarnation and bumps the leader epoch of every partition it led, even if no other replica can lead.
@@ -45,9 +45,12 @@ export class BrokerRegistrationControl {
   register(request: Request, now: Instant): Decision<Response> {
     const reject = (error: number, message: string) => respond(Response.create({ error, message }));
     if (request.clusterId !== this.#clusterId)
-      return reject(Errors.INCONSISTENT_CLUSTER_ID, `this cluster is ${this.#clusterId}, not ${request.clusterId}`);
+      return reject(
+        Errors.INCONSISTENT_CLUSTER_ID,
+        `the cluster id is ${this.#clusterId}, but the broker has ${request.clusterId}`,
+      );
     if (request.incarnationId.length !== 16 || request.directoryId.length !== 16 || request.brokerId < 0)
-      return reject(Errors.INVALID_REQUEST, 'broker id, incarnation id and directory id are needed');
+      return reject(Errors.INVALID_REQUEST, 'the broker id, incarnation id or directory id is missing or invalid');
     if (hasSecurityRecords(this.#image) && !readsSecurityRecords(request))
       return reject(
         Errors.UNSUPPORTED_VERSION,
@@ -62,7 +65,10 @@ export class BrokerRegistrationControl {
     const sameDisk = previous?.directoryIds.includes(uuidFromBytes(request.directoryId)) ?? false;
     // A running broker locks its data directory, so a registration from the same one proves the previous process dead.
     if (previous !== undefined && !sameDisk && this.#sessions.isConnected(id, previous.epoch, now))
-      return reject(Errors.DUPLICATE_BROKER_REGISTRATION, `broker ${id} is running, with another directory`);
+      return reject(
+        Errors.DUPLICATE_BROKER_REGISTRATION,
+        `broker ${id} is already running with a different data directory`,
+      );
 
     const registration = registrationOf(request, this.#image.endOffset);
     const lost = lostPartitions(request);

@@ -28,7 +28,8 @@ const NEW_STREAM_MS = 300;
 const MAX_GAP_FRACTION = 1 / 3;
 
 /**
- * Tracks which brokers are alive. This is soft state: it is not in the metadata log, and each activation rebuilds it.
+ * Tracks which brokers are alive. This is soft state: it is not in the metadata log, and each new active controller
+ * rebuilds it.
  */
 export class BrokerSessions {
   readonly #sessions = new Map<NodeId, Session>();
@@ -68,7 +69,7 @@ export class BrokerSessions {
     session.applied = Math.max(session.applied, applied) as Offset;
   }
 
-  /** Records that this incarnation responded to a ping on its peer port. */
+  /** Records that the broker process with this epoch responded to a ping on its peer (replication) port. */
   reached(id: NodeId, epoch: BrokerEpoch): void {
     const session = this.#sessions.get(id);
     if (session?.epoch === epoch) session.unreachableMs = 0;
@@ -86,7 +87,7 @@ export class BrokerSessions {
     return unreached * 2 < this.#sessions.size;
   }
 
-  /** Shortens the session that uses this stream. A stream that has already been replaced has no effect. */
+  /** Called when a heartbeat stream breaks. Its broker has `NEW_STREAM_MS` to open a new one, unless it already has. */
   streamBroke(stream: number, now: Instant): void {
     for (const session of this.#sessions.values()) {
       if (session.stream !== stream) continue;
@@ -103,7 +104,9 @@ export class BrokerSessions {
     return session?.epoch === epoch && session.deadline > now;
   }
 
-  /** Records the offset reported in a metadata fetch, which arrives sooner than the next heartbeat. */
+  /**
+   * Records how far the broker has applied the metadata log. Its metadata fetch reports this before its next heartbeat.
+   */
   recordApplied(id: NodeId, offset: Offset): void {
     const session = this.#sessions.get(id);
     if (session !== undefined) session.applied = Math.max(session.applied, offset) as Offset;
@@ -113,7 +116,10 @@ export class BrokerSessions {
     return this.#sessions.get(id)?.applied ?? (0 as Offset);
   }
 
-  /** The metadata offset that the other brokers must reach before this one may shut down. The first call fixes it. */
+  /**
+   * The metadata offset that the other brokers must reach before this one may shut down. It is the `endOffset` of the
+   * session's first call.
+   */
   shutdownOffset(id: NodeId, endOffset: Offset): Offset {
     const session = this.#sessions.get(id);
     if (session === undefined) return endOffset;

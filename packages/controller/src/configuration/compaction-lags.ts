@@ -25,9 +25,10 @@ const ANY_BROKER = -1 as NodeId;
 const ANY_TOPIC = '';
 
 /**
- * Rejects the changes of one request that would put a topic's effective `min.compaction.lag.ms` above its `max.compaction.lag.ms` on
- * some broker. The controller's own startup configuration stands in for that of the brokers. Lags that contradict each other already
- * do not block unrelated changes, nor a change of the brokers' defaults that narrows the gap.
+ * Validates the config changes of one request: on no broker may a topic's effective `min.compaction.lag.ms` exceed its
+ * `max.compaction.lag.ms`. The brokers' static configs are assumed to equal the controller's. If the minimum already
+ * exceeds the maximum, unrelated changes are still accepted, and so are broker config changes that do not widen the
+ * gap.
  */
 export class CompactionLags {
   readonly #image: ClusterImage;
@@ -43,7 +44,9 @@ export class CompactionLags {
     this.#configuration = configuration;
   }
 
-  /** `changes` must parse. If they are accepted, later calls see them. */
+  /**
+   * Returns an error, or accepts the changes so that later calls see them. The caller has already validated each value.
+   */
   apply({ type, name }: ConfigResource, changes: Changes): ApiError | undefined {
     const before = this.#configs.of(type, name);
     const overrides = changed(before, changes);
@@ -107,7 +110,7 @@ function isCompacted(overrides: Overrides): boolean {
   return overrides.get(POLICY)?.includes('compact') ?? false;
 }
 
-/** Returns NaN for a value that only a newer version can have stored. */
+/** Parses a lag. Returns NaN, which passes the check, if a newer version stored a value that this one cannot parse. */
 function milliseconds(name: string, { value }: Origin): number {
   const parsed = parseSetting(name, value ?? '', topicSettings);
   return 'value' in parsed ? Number(parsed.value) : Number.NaN;

@@ -142,7 +142,7 @@ export class ConfigurationControl {
       if (failure !== undefined) return failure;
       const ofListener = isNode && (listenerRow(name) ?? idleListenerRow(name));
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
-      // Kafka uses these two error codes in the same way.
+      // As in Kafka, an invalid value is INVALID_REQUEST for a broker and INVALID_CONFIG for other resources.
       if ('error' in parsed) return apiError(isNode ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, parsed.error);
       const rangeError =
         resource.type === ResourceType.GROUP && groupSettingError(this.#configuration, name, Number(parsed.value));
@@ -173,7 +173,8 @@ export class ConfigurationControl {
     if (operation === Operation.SET) return value;
     if (operation !== Operation.APPEND && operation !== Operation.SUBTRACT)
       return apiError(Errors.INVALID_REQUEST, `${name}: unknown operation ${operation}`);
-    if (setting.type !== 'list') return apiError(Errors.INVALID_CONFIG, `${name}: is not a list`);
+    if (setting.type !== 'list')
+      return apiError(Errors.INVALID_CONFIG, `${name}: append and subtract apply only to list settings`);
     const current = listItems(
       this.#image.configs.of(resource.type, resource.name).get(name) ?? this.#default(name, setting),
     );
@@ -196,7 +197,10 @@ export class ConfigurationControl {
   }
 }
 
-const DUPLICATE_ERROR = apiError(Errors.INVALID_REQUEST, 'named twice in one request');
+const DUPLICATE_ERROR = apiError(
+  Errors.INVALID_REQUEST,
+  'the request lists this resource or one of its settings twice',
+);
 
 const GROUP_ID_BYTES_MAX = 32_767;
 const settingsOfNode = { ...nodeSettings, ...idleSettings };
@@ -221,7 +225,7 @@ function validateSecuritySetting({ type }: ConfigResource, name: string): ApiErr
   return reason === undefined ? undefined : apiError(Errors.INVALID_REQUEST, reason);
 }
 
-/** No coordinator accepts such a group, so its settings would never apply. */
+/** Rejects an overlong group id. No coordinator accepts that id, so the group's settings would never apply. */
 function validateGroupId({ type, name }: ConfigResource): ApiError | undefined {
   if (type !== ResourceType.GROUP || Buffer.byteLength(name) <= GROUP_ID_BYTES_MAX) return undefined;
   return apiError(Errors.INVALID_GROUP_ID, 'the group id exceeds the limit of 32,767 bytes');

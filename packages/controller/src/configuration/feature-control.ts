@@ -18,7 +18,8 @@ const UpgradeType = { UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 } as co
 
 /**
  * The first records of a new cluster: its feature levels, its initial SCRAM users, and a cluster-wide
- * `min.insync.replicas`, because leaders and the controller must use the same value (P9).
+ * `min.insync.replicas`, which is stored in the log because partition leaders and the controller must agree on its
+ * value (P9).
  */
 export function bootstrapRecords(
   configuration: Configuration,
@@ -77,7 +78,7 @@ function validateUpdate({ feature, maxVersionLevel: level, allowDowngrade, upgra
   if (!Object.values<number>(UpgradeType).includes(upgradeType))
     return 'the upgrade type must be an upgrade, a safe downgrade or an unsafe downgrade';
   if (level >= current) return undefined;
-  if (staysUp) return `is at ${current}, and cannot be downgraded`;
+  if (staysUp) return `is at level ${current}, and cannot be downgraded`;
   const mayDowngrade = allowDowngrade || upgradeType !== UpgradeType.UPGRADE;
-  return mayDowngrade ? undefined : `is at ${current}, and the request does not allow a downgrade`;
+  return mayDowngrade ? undefined : `is at level ${current}, and the request does not allow a downgrade`;
 }

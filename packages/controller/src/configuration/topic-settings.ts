@@ -16,7 +16,7 @@ export function validateTopicSetting(name: string, value: string | null): string
 /** Lists the effective value of every setting for a topic with these overrides. */
 export type DescribeSettings = (overrides: ReadonlyMap<string, string>) => DescribedSetting[];
 
-/** Describes the topics of one request. Most have no overrides, so they share one cached description. */
+/** Returns a describer for one request. Most topics have no overrides, so it computes their settings only once. */
 export function settingsDescriber(configuration: Configuration, { configs }: ClusterImage): DescribeSettings {
   const node = { configs, configuration, nodeId: configuration['node.id'] as NodeId };
   const describe = (overrides: ReadonlyMap<string, string>) =>

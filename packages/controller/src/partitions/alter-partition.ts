@@ -27,11 +27,11 @@ type ProposalResult = messages.peer.ProposalResult;
 
 /**
  * Handles ISR changes proposed by partition leaders (KIP-497, KIP-841, KIP-903). A proposal based on a stale epoch is
- * rejected. Every accepted proposal bumps the partition epoch, even if the ISR is unchanged, so that the leader knows
- * which of its earlier proposals can still take effect (P10).
+ * rejected. Every accepted proposal bumps the partition epoch, even if the ISR is unchanged, so that the leader can be
+ * sure that none of its earlier proposals will take effect later (P10).
  *
- * A proposal without a partition epoch only checks the leadership: INVALID_UPDATE_VERSION confirms it. That response
- * waits for a record to be committed, which a deposed controller cannot achieve.
+ * A leader sends a proposal without a partition epoch to check that it still leads; INVALID_UPDATE_VERSION then means
+ * that it does. That response waits until a NoOpRecord is committed, so a deposed controller cannot send it.
  */
 export function alterPartition(
   request: Request,

@@ -29,7 +29,10 @@ export function placementFor(image: ClusterImage, available: Available): Replica
   );
 }
 
-/** Fenced brokers count as replicas, because they are expected back. At least one broker must be available to lead. */
+/**
+ * Fenced brokers count toward the replication factor, because they are expected back. At least one broker must be
+ * available, to be the leader.
+ */
 export function validateReplicationFactor(
   replicationFactor: number,
   image: ClusterImage,
@@ -65,14 +68,14 @@ export function validateAssignment(
         `partition ${partition} has ${replicas.length} replicas, but the other partitions have ${replicationFactor}`,
       );
     if (!replicas.some((id) => available(id as NodeId)))
-      return reject(`no broker of partition ${partition} is running`);
+      return reject(`none of the brokers assigned to partition ${partition} is running`);
   }
   return undefined;
 }
 
 /** Returns why these brokers are not a valid replica list, or undefined if they are. */
 export function validateReplicas(replicas: readonly number[], image: ClusterImage): string | undefined {
-  if (replicas.length === 0) return 'there are no replicas';
+  if (replicas.length === 0) return 'the replica list is empty';
   if (new Set(replicas).size !== replicas.length) return 'a broker is named twice';
   const unknown = replicas.find((id) => !image.brokers.has(id as NodeId));
   return unknown === undefined ? undefined : `broker ${unknown} is not registered`;

@@ -10,18 +10,21 @@ export interface ReplicaEnd {
 
 interface Leaderless {
   partition: PartitionRegistration;
-  /** When this controller first saw that every ELR member is in doubt. */
+  /** When this controller first saw that every ELR member had shut down uncleanly (see `allInDoubt`). */
   inDoubtSince: Instant | undefined;
-  /** The metadata offset a replica must have applied for its report to count. From then on it follows no old leader. */
+  /**
+   * A reported log end counts only if its broker has applied the metadata up to this offset. The broker then knows that
+   * the partition has no leader and has stopped fetching, so its log end is final.
+   */
   asOf: Offset;
   readonly ends: Map<NodeId, ReplicaEnd>;
   isExpired: boolean;
 }
 
 /**
- * Tracks partitions without a leader and, when all their ELR members are in doubt, the log ends that those report
- * (P14). The partitions are derived from the image. The reports are soft state, which each new controller requests
- * again.
+ * Tracks partitions without a leader. If all ELR members of one are in doubt (they shut down uncleanly), it collects
+ * their log ends, so that the longest log can be elected (P14). The log ends are kept in memory only, and each new
+ * controller requests them again.
  */
 export class LeaderlessPartitions {
   readonly #partitions = new Map<string, Leaderless>();
@@ -93,7 +96,7 @@ export class LeaderlessPartitions {
     return since !== undefined && now - since >= this.#recoveryTimeoutMs;
   }
 
-  /** When the next recovery timeout expires. Each timeout is reported once. */
+  /** When the next recovery timeout expires. Those that `takeExpired` has returned are skipped. */
   nextDeadline(): Instant | undefined {
     let next: Instant | undefined;
     for (const { inDoubtSince, isExpired } of this.#partitions.values()) {

@@ -8,9 +8,9 @@ export const MIN_ISR = 'min.insync.replicas';
  * Returns the partition changes that follow from new values of `min.insync.replicas`. `values` is keyed by topic, with
  * '' for the cluster default. Null removes the override.
  *
- * Lowering the minimum clears the ELR (KIP-966). Its members were complete only while the high watermark could not
- * advance, and now it may advance without them. A partition without a leader keeps its ELR, because its high watermark
- * cannot move.
+ * Lowering the minimum clears the ELR (KIP-966). Its members have all committed records only as long as the high
+ * watermark stands still, and with a lower minimum it may advance without them. A partition without a leader keeps its
+ * ELR, because its high watermark cannot move.
  *
  * Every affected partition epoch is bumped, so that a leader must learn the new minimum before it can change its ISR.
  * Otherwise it might acknowledge records alone while the controller assumes that the high watermark is stalled.

@@ -49,12 +49,15 @@ export class MutationBudget {
     this.#now = now;
   }
 
-  /** The throttle time for the response: how long until the account is no longer overdrawn. */
+  /** The throttle time for the response: how long until the client is within its quota again. */
   get throttleTimeMs(): number {
     return this.#hasRejected || !this.#isStrict ? (this.#account?.waitMs(this.#now) ?? 0) : 0;
   }
 
-  /** Charges one topic. A topic of any size is accepted unless the account is already overdrawn. */
+  /**
+   * Charges one topic's partitions, however many. Returns an error instead if the client is already over its quota and
+   * understands THROTTLING_QUOTA_EXCEEDED.
+   */
   take(partitions: number): ApiError | undefined {
     const account = this.#account;
     if (account === undefined || partitions === 0) return undefined;

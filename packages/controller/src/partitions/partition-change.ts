@@ -4,7 +4,7 @@ import type { Assignment } from './reassignment.ts';
 
 /** How a leader is chosen. `regular` keeps the current leader while it is in sync and available. */
 export type Election =
-  /** Elects from the ISR, then from ELR members that are not in doubt, in assignment order. */
+  /** Elects from the ISR, then from ELR members that did not shut down uncleanly, in assignment order. */
   | { readonly kind: 'regular' }
   /** Elects the first replica of the assignment if it is in sync. */
   | { readonly kind: 'preferred' }
@@ -28,7 +28,10 @@ export interface PartitionUpdate {
   readonly election?: Election;
   /** The leader has finished recovering from an unclean election. */
   readonly recovered?: boolean;
-  /** The cause is a controlled shutdown. The replica is expected back, so no last-resort election is held. */
+  /**
+   * The cause is a controlled shutdown. The replica is expected back, so no `longest-log` or `unclean` election is
+   * held.
+   */
   readonly planned?: boolean;
 }
 
@@ -134,7 +137,7 @@ function leaderInSync(
 }
 
 /**
- * Returns only the fields that differ. A change that names the leader bumps the leader epoch, even for the same one.
+ * Returns only the fields that differ. An unchanged leader is omitted, because naming it would bump the leader epoch.
  */
 function difference(partition: PartitionRegistration, wanted: Required<PartitionChange>): PartitionChange | undefined {
   let change: PartitionChange | undefined;

@@ -38,7 +38,7 @@ export class PartitionControl {
 
   /**
    * Removes a broker from all leaderships and ISRs because it is stopping, is gone or has restarted. `evidence` says
-   * whether its replica of a partition is lost or in doubt.
+   * whether its replica of a partition is lost, or is in doubt: it may lack records after an unclean shutdown.
    */
   withdraw(id: NodeId, now: Instant, evidence?: (partition: PartitionRegistration) => PartitionUpdate): Outcome {
     const available: Available = (other) => other !== id && this.available(other);
@@ -102,8 +102,8 @@ export class PartitionControl {
 
   /**
    * Changes one partition, runs an election if it would have no leader, and completes its reassignment if possible. The
-   * completion is a separate record. A leader that proposed the last new ISR member sees only the result of that
-   * proposal, so it cannot change the ISR again until its image has the new replicas and their minimum ISR.
+   * completion is a separate record with its own partition epoch, which the AlterPartition response does not carry. So
+   * the leader cannot change the ISR again until its metadata has the new replicas and their minimum ISR.
    */
   resolve(partition: PartitionRegistration, update: PartitionUpdate, available: Available, now: Instant): Outcome {
     const { outcome, after } = this.#change(partition, update, available, now);
@@ -138,7 +138,10 @@ export class PartitionControl {
     return effectiveMinInsyncReplicas(this.#image, this.#image.topics.get(partition.topicId)!.name, partition);
   }
 
-  /** Chooses an election for a partition whose available ISR and ELR members, if any, are all in doubt (P14). */
+  /**
+   * Chooses an election when every available ISR and ELR member has shut down uncleanly, or none is available (P14).
+   * Returns undefined if the partition must stay without a leader for now.
+   */
   #lastResort(
     partition: PartitionRegistration,
     minIsr: number,
@@ -149,7 +152,8 @@ export class PartitionControl {
       const hasTimedOut = this.#leaderless.hasTimedOut(partition, now);
       const known = this.#knownEnds(partition, available);
       const { elr, lastKnownElr } = partition;
-      // There may never have been `minIsr` complete replicas: few were in sync at creation, or the minimum was raised.
+      // Do not wait for more reports than there were in-sync replicas. There may have been fewer than `minIsr`, if
+      // brokers were down when the partition was created or the minimum was raised later.
       const minReports = Math.min(minIsr, elr.length + lastKnownElr.length);
       const requiredReports = hasTimedOut ? minReports : Math.max(minReports, elr.length);
       if (known.length >= requiredReports) return { kind: 'longest-log', leader: longest(known) };
@@ -196,7 +200,7 @@ export class PartitionControl {
       isUnclean: unclean,
       message: unclean
         ? 'unclean leader election: acknowledged records may be lost'
-        : 'leader elected among replicas that all stopped uncleanly: the one with the longest log',
+        : 'all eligible replicas had shut down uncleanly, so the one with the longest log was elected leader',
       fields: {
         topic: this.#image.topics.get(before.topicId)!.name,
         partition: before.partition,

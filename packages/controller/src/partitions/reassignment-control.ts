@@ -37,7 +37,7 @@ export function alterPartitionReassignments(
     partitions: partitions.map(({ partitionIndex, replicas }) => {
       const partition = image.topicNamed(name)?.partitions[partitionIndex];
       const wanted = seen.has(partition!)
-        ? apiError(Errors.INVALID_REQUEST, 'named twice in one request')
+        ? apiError(Errors.INVALID_REQUEST, 'the request lists this partition twice')
         : assignmentFor(partition, replicas as readonly NodeId[] | null, allowReplicationFactorChange, image);
       if ('error' in wanted) return { partitionIndex, errorCode: wanted.error, errorMessage: wanted.message };
       seen.add(partition!);
@@ -94,8 +94,8 @@ function assignmentFor(
 }
 
 /**
- * Replicas added by an unfinished reassignment are dropped at once. Rejects the change if that would leave acknowledged
- * records on too few replicas.
+ * Canceling or replacing a reassignment drops the replicas that it was adding at once, unless the new target has them.
+ * Rejects the change if that would leave acknowledged records on too few replicas.
  */
 function validateRemainingReplicas(
   partition: PartitionRegistration,
@@ -110,6 +110,6 @@ function validateRemainingReplicas(
   const leaving = members.filter((id) => !replicas.includes(id));
   return apiError(
     Errors.INVALID_REPLICA_ASSIGNMENT,
-    `replica ${leaving.join(', ')} of the reassignment in progress is still needed; wait until the other replicas are in sync`,
+    `dropping replica ${leaving.join(', ')}, which the reassignment in progress added, would leave too few copies of acknowledged records; wait until the other replicas are in sync`,
   );
 }

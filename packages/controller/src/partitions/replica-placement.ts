@@ -15,7 +15,7 @@ interface Candidate extends PlacementBroker {
   readonly faultDomain: string | NodeId;
   replicas: number;
   preferred: number;
-  /** The same two counts within the topic being placed. */
+  /** Like `replicas` and `preferred`, but only for the topic being placed. */
   topicReplicas: number;
   topicPreferred: number;
   /** How many replicas of this topic the broker has yet to receive. */
@@ -89,7 +89,7 @@ export class ReplicaPlacement {
           isFull(a) - isFull(b) ||
           a.topicReplicas + a.remaining - b.topicReplicas - b.remaining ||
           a.replicas + a.remaining - b.replicas - b.remaining ||
-          a.preferred - b.preferred, // A broker with fewer replicas and leaderships can take one of each.
+          a.preferred - b.preferred, // On a tie, prefer the broker that leads less: it can lead this replica.
       );
       next.remaining++;
       perRack.set(next.faultDomain, (perRack.get(next.faultDomain) ?? 0) + 1);
@@ -134,7 +134,10 @@ export class ReplicaPlacement {
     return [leader, ...chosen.filter((broker) => broker !== leader)];
   }
 
-  /** Transfers preferred leaderships along chains of partitions until no transfer improves the balance. */
+  /**
+   * Evens out the preferred leaders by reordering replica lists. A transfer may take several steps: broker A hands one
+   * partition to B, and B hands another to C.
+   */
   #balanceLeaders(partitions: Candidate[][]): void {
     for (let transfers = pathToLessBusy(this.#brokers, partitions); transfers !== undefined; ) {
       for (const { partition, to } of transfers) {
@@ -155,8 +158,8 @@ export class ReplicaPlacement {
 }
 
 /**
- * Orders followers so that each is equally often the second replica, which takes over when the leader fails. Ties
- * rotate from topic to topic, by the number of partitions that the leader already had.
+ * Orders followers so that each is equally often the second replica, which takes over when the leader fails. Ties are
+ * broken by the number of partitions that the leader already led, so that different topics choose differently.
  */
 function balanceSuccessors(leader: Candidate, partitions: readonly Candidate[][]): void {
   const inherited = new Map<Candidate, number>();

@@ -169,7 +169,7 @@ export class TopicControl {
     existing: readonly (readonly NodeId[])[] = [],
   ): NodeId[][] | ApiError {
     if (placement.placed + partitions > PARTITIONS_MAX)
-      return apiError(Errors.POLICY_VIOLATION, `more than ${PARTITIONS_MAX} new partitions in one request`);
+      return apiError(Errors.POLICY_VIOLATION, `one request may create at most ${PARTITIONS_MAX} partitions`);
     const failure = validateReplicationFactor(replicationFactor, this.#image, this.#available);
     return failure ?? placement.place(partitions, replicationFactor, existing);
   }
@@ -232,7 +232,7 @@ export class TopicControl {
   }
 }
 
-const DUPLICATE_ERROR = apiError(Errors.INVALID_REQUEST, 'named twice in one request');
+const DUPLICATE_ERROR = apiError(Errors.INVALID_REQUEST, 'the request lists this topic twice');
 
 /** Keeps one entry per topic name, because the response has one result per name. */
 function distinct<Topic extends { readonly name: string }>(topics: readonly Topic[]): Topic[] {

@@ -37,7 +37,8 @@ export interface ActiveControllerPorts {
 const PROPAGATION_TIMEOUT_MS = 1_000;
 
 /**
- * Runs the controller for one leader epoch: appends each decision, replays it at once, and responds after the commit.
+ * Runs the controller for one epoch of the metadata quorum. It appends the records of each decision, applies them to
+ * its image at once, and responds after they are committed.
  */
 export class ActiveController {
   uncleanElections = 0;
@@ -103,7 +104,10 @@ export class ActiveController {
     for (const waiting of this.#unapplied) waiting.send(); // These are committed, so the responses remain valid.
   }
 
-  /** A client request whose handler throws changes nothing. It must not crash one controller after another. */
+  /**
+   * If the handler of a client request throws, the error is logged and only that request fails. A crash would repeat on
+   * each new controller as the request is retried.
+   */
   #decide<Name extends CallName>(
     input: ControllerInput<Name>,
     reply: Reply<ControllerCalls[Name]['response']>,

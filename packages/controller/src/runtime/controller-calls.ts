@@ -57,7 +57,7 @@ export interface Requester extends AccessSubject {
   readonly clientId: string;
   /** The API version of the client's request. */
   readonly apiVersion: number;
-  /** The broker makes this request for itself. The client only triggered it and needs no permission. */
+  /** True if the broker itself needs the change, such as an internal topic. The client then needs no permission. */
   readonly isClustersOwn: boolean;
   readonly brokersAuthorizer: AuthorizerOptions | undefined;
 }

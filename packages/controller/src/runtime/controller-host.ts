@@ -21,7 +21,7 @@ export interface ControllerHostOptions {
 
 export interface ControllerHostPorts extends ActiveControllerPorts {
   readonly replica: Pick<QuorumReplica, 'append' | 'appliedBy' | 'status' | 'subscribe'>;
-  /** The caller must feed it every record that `replica` commits. */
+  /** Builds the committed metadata image. The caller must pass it every record that `replica` commits. */
   readonly loader: MetadataLoader;
   readonly transport: Transport;
   readonly random: Random;
@@ -115,7 +115,10 @@ export class ControllerHost {
     if (this.#epoch !== undefined) this.#announced.set(id, level);
   }
 
-  /** Returns undefined unless this node leads the quorum. It needs no commit, so it works while a majority is down. */
+  /**
+   * Handles DescribeQuorum, or returns undefined if this node does not lead the quorum. It waits for no commit, so it
+   * works while a majority is down.
+   */
   describeQuorum(
     request: RequestOf<'describeQuorum'>,
     requester: Requester,
@@ -156,7 +159,7 @@ export class ControllerHost {
       clock.now(),
     );
     this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#deactivate());
-    logger.info('active controller', { epoch, metadataOffset: image.endOffset });
+    logger.info('this node is now the active controller', { epoch, metadataOffset: image.endOffset });
     this.submit({ type: 'activate', request: undefined });
     for (const submit of this.#pendingRequests.splice(0)) submit(this.#active);
   }

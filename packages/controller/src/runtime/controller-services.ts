@@ -11,7 +11,7 @@ const { peer } = messages;
  */
 export function controllerServices(host: ControllerHost): Services {
   const { Controller } = methods;
-  /** Submits a request and adds the leader id to the response. Without a response it sends NOT_CONTROLLER. */
+  /** Submits a request and adds the leader id to the response. An inactive controller responds with NOT_CONTROLLER. */
   const submit = <Name extends CallName, Response extends { error: number; leaderId: number }>(
     type: Name,
     request: ControllerCalls[Name]['request'],

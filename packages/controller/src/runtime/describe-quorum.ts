@@ -71,7 +71,7 @@ function quorumPartition(status: QuorumStatus, knowsDirectories: boolean, clock:
 function unknown(partitionIndex: number): Partition {
   const errorCode = Errors.UNKNOWN_TOPIC_OR_PARTITION;
   const errorMessage = `only partition 0 of ${METADATA_TOPIC} has a quorum`;
-  // These are Kafka's default values.
+  // Kafka also leaves these fields at zero or empty in an error response.
   const nothing = { leaderId: 0, leaderEpoch: 0, highWatermark: 0, currentVoters: [], observers: [] };
   return { partitionIndex, errorCode, errorMessage, ...nothing };
 }

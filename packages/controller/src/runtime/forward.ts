@@ -48,8 +48,9 @@ export function forward(host: ControllerHost, request: Request, reply: (response
   const requestId = id === ZERO_UUID ? undefined : id;
   const respond = (response: object | undefined, why?: NoResponseReason) => {
     if (why === 'faulty') return reject(Errors.UNKNOWN_SERVER_ERROR);
-    // On NOT_CONTROLLER the broker retries with the next controller. That is unsafe without a request id: the retry
-    // could find the topic already created, or delete a newer topic of the same name.
+    // On NOT_CONTROLLER the broker retries with the next controller. If the request may have taken effect and has no id
+    // to deduplicate it, that is unsafe: the retry could find the topic already created, or delete a newer topic of the
+    // same name.
     if (response === undefined)
       return reject(why === 'uncertain' && requestId === undefined ? Errors.REQUEST_TIMED_OUT : Errors.NOT_CONTROLLER);
     if (name !== undefined) auditChanges(host.audit, name, requester, decoded, response as never);

@@ -1,8 +1,8 @@
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 
-/** The maximum weight of a batch: about as many records as can be written and replayed in a few milliseconds. */
+/** The size limit of a batch, in short records: about as many as can be written and replayed in a few milliseconds. */
 const WEIGHT_MAX = 200;
-/** Long records weigh more. Only names, setting values and stored responses can be long. */
+/** A record counts once more per this many characters. Only names, setting values and stored responses can be long. */
 const CHARACTERS_PER_WEIGHT = 1000;
 
 /**

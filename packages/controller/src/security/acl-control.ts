@@ -68,6 +68,6 @@ export class AclControl {
 
 function validateCount(entries: number): string | undefined {
   return entries > ENTRIES_MAX
-    ? `one request changes ${ENTRIES_MAX} ACLs at most; split it into smaller requests`
+    ? `one request may change at most ${ENTRIES_MAX} ACLs; split it into smaller requests`
     : undefined;
 }

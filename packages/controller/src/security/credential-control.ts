@@ -43,7 +43,10 @@ function validateChange(change: Change, image: ClusterImage): Result | undefined
   return errorResult(Errors.RESOURCE_NOT_FOUND, `user ${change.name} has no credential for ${mechanism}`);
 }
 
-/** Both mechanisms may change in one request, so that an old password does not stay valid for one of them. */
+/**
+ * Rejects contradictory changes to one user. Changing both mechanisms in one request is allowed, so that a password can
+ * be replaced for both at once.
+ */
 function findConflict(changes: readonly Change[]): Result | undefined {
   const hasDuplicate = new Set(changes.map(({ mechanism }) => mechanism)).size < changes.length;
   const isMixed = new Set(changes.map(isUpsertion)).size > 1;

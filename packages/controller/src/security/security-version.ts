@@ -9,8 +9,8 @@ import { NO_OUTCOME, type Outcome } from '../decision.ts';
 export type VoterLevels = ReadonlyMap<NodeId, number | undefined>;
 
 /**
- * A node stops when it meets an unknown record type. The first ACL, credential or quota is therefore written only after
- * every broker and voter has announced support. The same decision raises `security.version`.
+ * Guards the first ACL, credential or quota record. An older node stops at an unknown record type, so that record is
+ * written only after every broker and voter has announced support. `security.version` is raised together with it.
  */
 export class SecurityVersion {
   readonly #image: ClusterImage;
@@ -38,7 +38,10 @@ export class SecurityVersion {
       : `the controller has not heard from ${nodes(silent)}: every voter must run when the first user, ACL or quota is made`;
   }
 
-  /** Wraps the records in an outcome, raising `security.version` first if needed. Check `unsupportedReason` before. */
+  /**
+   * Wraps the records in an outcome, raising `security.version` first if needed. The caller must have checked
+   * `unsupportedReason`.
+   */
   outcome(records: readonly MetadataRecord[]): Outcome {
     if (records.length === 0) return NO_OUTCOME;
     return { records: hasSecurityRecords(this.#image) ? records : [securityLevelRecord(), ...records], reports: [] };

@@ -8,12 +8,12 @@ import type { GroupPorts } from './group-ports.ts';
 
 /** The first TxnOffsetCommit version with topic ids. Its clients understand the errors of consumer groups. */
 const IDS_SINCE = 6;
-/** The equivalent OffsetCommit versions. */
+/** TxnOffsetCommit is handled as an OffsetCommit of one of these versions, depending on how it identifies topics. */
 const PLAIN_VERSION = { withIds: 10, withNames: 9 };
 
 /**
  * Handles TxnOffsetCommit. The offsets take effect when the producer's transaction commits. The broker has already
- * verified that this partition is part of the transaction.
+ * verified that the group's partition of `__consumer_offsets` is part of the transaction.
  */
 export function commitInTransaction(
   { request, version, caller }: GroupInput<'txnOffsetCommit'>,

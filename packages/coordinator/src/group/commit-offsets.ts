@@ -33,7 +33,8 @@ export function commitEach(
   { image, configuration }: GroupPorts,
   at: Moment,
 ): GroupDecision {
-  // Each record repeats the group id, so a partition that the request names many times gets one.
+  // Write one record per partition, however often the request names it. Each record repeats the group id, which can be
+  // long, so duplicates could turn a small request into a huge write.
   const records = new Map<string, GroupRecord>();
   const errors = new Set<ErrorCode>();
   const topics = request.topics.map((topic) => {
@@ -98,7 +99,7 @@ function commitRecord(
       leaderEpoch: committedLeaderEpoch,
       metadata: committedMetadata ?? '',
       commitTimestamp: wall,
-      // No version of the record has both fields.
+      // No version of the OffsetCommit record has both `topicId` and `expireTimestamp`.
       ...(retentionTimeMs === -1
         ? { topicId: topic.id }
         : { expireTimestamp: Math.min(wall + retentionTimeMs, INT64_MAX) }),

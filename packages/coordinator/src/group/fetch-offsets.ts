@@ -20,7 +20,8 @@ export function fetchOffsets(
   const client = { memberId: memberId ?? '', instanceId: null, epoch: memberEpoch, version };
   const errorCode = group?.checkFetch?.(client) ?? Errors.NONE;
   const topics = errorCode === Errors.NONE ? fetchedTopics(request, version, offsets, image) : [];
-  // Check the leadership first, because a deposed coordinator may not know the latest commit.
+  // `proven` delays the response until this broker has confirmed that it is still the coordinator. A deposed one may
+  // not know the latest commit.
   return {
     records: [],
     whenCommitted: [{ type: 'response', caller, reply: { groupId, topics, errorCode }, proven: true }],

@@ -10,8 +10,8 @@ interface Whole<Name extends ApiName> {
 type FetchedGroup = RequestOf<'offsetFetch'>['groups'][number];
 
 /**
- * The requests that a group shard handles. Each concerns one group or the whole shard: the broker splits requests for
- * several groups and converts older versions first.
+ * The requests that a group shard (the coordinator for one partition of `__consumer_offsets`) handles. Each concerns
+ * one group or the whole shard: the broker splits requests for several groups and converts older versions first.
  */
 export interface GroupCalls {
   readonly joinGroup: Whole<'joinGroup'>;
@@ -54,7 +54,10 @@ export interface GroupClient {
   readonly host: string;
   /** A number that increases with each connection that this broker accepts. */
   readonly connection: number;
-  /** True for an SDK member stream whose member has never blocked its event loop for two heartbeat intervals. */
+  /**
+   * True if the member is expected to find a new coordinator quickly: it uses the gRPC stream of Moldau's own client
+   * (the SDK), and has never been silent for two heartbeat intervals.
+   */
   readonly reconnectsPromptly?: boolean | undefined;
   /** True for the SDK, whose `pattern` never matches an internal topic. A Kafka client's pattern does. */
   readonly excludesInternalTopics?: boolean | undefined;

@@ -1,7 +1,7 @@
 import type { Configuration, Random } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 
-/** What the groups of a shard need from their broker. */
+/** What the group coordinator needs from its broker. */
 export interface GroupPorts {
   /** The current metadata. It is updated in place. */
   readonly image: ClusterImage;

@@ -70,7 +70,10 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
     }
   }
 
-  /** Returns one piece of work per call, so that a failed append does not affect unrelated work. */
+  /**
+   * Does time-driven work, such as expiring sessions or offsets. Each call decides one piece of it, so that a failed
+   * append does not affect unrelated work.
+   */
   tick(at: Moment): GroupDecision {
     for (const each of [this.#classic, this.#consumer, this.#expiry]) {
       const decision = each.tick(at);

@@ -11,8 +11,9 @@ export interface TopicCommits {
 }
 
 /**
- * A read-only view of a shard's groups for monitoring. It makes no leadership check and includes commits that are not
- * replicated yet, so it must never give a consumer its position.
+ * A read-only view, for monitoring, of the groups in one partition of `__consumer_offsets`. It does not check that this
+ * broker is still their coordinator, and it includes commits that are not replicated yet, so it must never give a
+ * consumer its position.
  */
 export class GroupSurvey {
   readonly #groups: Groups;
@@ -25,7 +26,7 @@ export class GroupSurvey {
     this.#image = image;
   }
 
-  /** Includes the pending offsets of open transactions. */
+  /** Whether any group has an offset, including the pending offsets of open transactions. */
   get hasOffsets(): boolean {
     return this.#offsets.groups().next().done !== true;
   }

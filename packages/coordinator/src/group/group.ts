@@ -28,15 +28,15 @@ export interface Group {
   subscribesTo(topicName: string): boolean;
   /** Whether no offset may expire now because the subscriptions are unknown, as during a rebalance. */
   readonly keepsOffsets: boolean;
-  /** Returns one error code for the whole request, or a function if it depends on the partition. */
+  /** Validates the member of an offset commit. Returns one error code, or a function if it depends on the partition. */
   checkCommit(client: OffsetClient): ErrorCode | ((topicId: TopicId, partition: number) => ErrorCode);
-  /** Absent if any client may fetch the offsets, whatever member id it sends. */
+  /** Validates the member of an offset fetch. It is absent if the protocol ignores the member id of a fetch. */
   checkFetch?(client: OffsetClient): ErrorCode;
   /** The tombstones for the group's own records, in the order in which they must be written. */
   tombstones(): GroupRecord[];
 }
 
-/** The groups of one protocol in a shard. */
+/** The groups of one protocol (classic or consumer) in one partition of `__consumer_offsets`. */
 export interface GroupProtocol<Name extends GroupCallName> {
   get(groupId: string): Group | undefined;
   groups(): Iterable<Group>;

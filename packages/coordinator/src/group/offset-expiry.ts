@@ -52,7 +52,7 @@ export class OffsetExpiry {
     return this.#search !== undefined || this.#deletedTopics.size > 0 ? (0 as Instant) : this.#nextSearch;
   }
 
-  /** Continues the scan. */
+  /** Starts a scan if one is due, or continues the current one. Returns the tombstones of at most one group. */
   tick(at: Moment): GroupDecision {
     this.#search ??= this.#begin(at);
     for (let left = GROUPS_MAX; left > 0 && this.#search !== undefined; left--) {

@@ -6,7 +6,10 @@ export interface OffsetKey {
   readonly partition: number;
 }
 
-/** A map from group, topic and partition to a value. It is nested, so that partitions share their names. */
+/**
+ * A map from group, topic and partition to a value. It is nested, so that each group id and topic name is stored only
+ * once.
+ */
 export class OffsetMap<Value> {
   readonly #groups = new IdMap<Map<string, Map<number, Value>>>();
 

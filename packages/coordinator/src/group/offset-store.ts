@@ -13,7 +13,7 @@ interface PendingOffset {
   superseded: boolean;
 }
 
-/** The committed and pending offsets of all groups of a shard, built by replaying their records. */
+/** The committed and pending offsets in one partition of `__consumer_offsets`, built by replaying its records. */
 export class OffsetStore {
   readonly #committed = new OffsetMap<CommittedOffset>();
   readonly #pending = new OffsetMap<Map<ProducerId, PendingOffset>>();

@@ -3,7 +3,10 @@ import type { GroupRecord } from '@moldau/kafka-protocol';
 import type { Caller } from '../runtime/coordinator-shard.ts';
 import type { GroupDecision, GroupEffect, GroupReply } from './group-calls.ts';
 
-/** These errors evict a healthy member, so the coordinator confirms that it still leads before it sends one. */
+/**
+ * These errors make a member give up its partitions. A deposed coordinator could send one by mistake, so the broker
+ * first confirms that it is still the coordinator.
+ */
 const fencingErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.UNKNOWN_MEMBER_ID,
   Errors.FENCED_INSTANCE_ID,
@@ -12,7 +15,7 @@ const fencingErrors: ReadonlySet<ErrorCode> = new Set([
 
 export const NOTHING: GroupDecision = { records: [], whenCommitted: [] };
 
-/** `errors` lists the error codes in the response. */
+/** Builds a response. `errors` lists its error codes, so that a fencing error triggers the check described above. */
 export function responseEffect(caller: Caller, reply: GroupReply, errors: readonly ErrorCode[] = []): GroupEffect {
   return { type: 'response', caller, reply, ...(errors.some((error) => fencingErrors.has(error)) && { proven: true }) };
 }

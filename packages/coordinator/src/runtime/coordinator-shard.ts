@@ -5,7 +5,7 @@ declare const caller: unique symbol;
 /** A handle for a request that waits for its response. */
 export type Caller = number & { readonly [caller]: true };
 
-/** The clock readings for one decision. */
+/** The clock readings that the coordinator uses while it handles one request or timer. */
 export interface Moment {
   /** Monotonic time, for deadlines. */
   readonly now: Instant;
@@ -25,7 +25,7 @@ export type CoordinatorEffect<Reply> =
        * decision with records needs no such check: their commit proves the leadership.
        */
       readonly proven?: boolean;
-      /** Requires a leadership check unless one has succeeded within this time. */
+      /** Like `proven`, but the check is skipped if one has succeeded within this many milliseconds. */
       readonly provenWithinMs?: number;
     }
   /** An action outside this shard, such as writing transaction markers. */
@@ -89,7 +89,7 @@ export interface CoordinatorShard<Input, Entry, Reply> {
   replay(entry: ShardEntry<Entry>): void;
   /** Called once the loaded state is committed. Starts all timers with their full timeouts. */
   lead(at: Moment): void;
-  /** Reports a metadata change. Its consequences are decided in the tick that follows at once. */
+  /** Reports a metadata change. `tick` is called right afterward, and writes any records that the change requires. */
   imageChanged(delta: ImageDelta): void;
   nextDeadline(): Instant | undefined;
 }

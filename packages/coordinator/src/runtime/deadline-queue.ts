@@ -6,12 +6,12 @@ interface Deadline {
   readonly at: Instant;
 }
 
-/** A heap with fewer stopped or replaced entries is not worth rebuilding. */
+/** The heap is not rebuilt for fewer canceled or replaced entries than this. */
 const STALE_ENTRIES_MIN = 64;
 
 /**
- * A priority queue of deadlines by id. Postponing a deadline is free: the old one fires, and its owner schedules the
- * next. A group of idle members thus fires once per session timeout, however many heartbeats arrive.
+ * A priority queue of deadlines by id. A deadline is never postponed in the queue: it fires at the old time, and the
+ * caller then schedules the new one. So a session costs one queue update per timeout, not one per heartbeat.
  */
 export class DeadlineQueue {
   /** The current deadline of each id. Heap entries that differ from it are stale. */

@@ -39,7 +39,7 @@ const posix: Readonly<Record<string, RegExp>> = {
 };
 const controls: Readonly<Record<string, string>> = { a: '\x07', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 
-/** Maps a character of a name to the reduced alphabet. */
+/** Maps a character to the reduced alphabet that patterns match against: ASCII, plus `OTHER` for everything else. */
 export function inAlphabet(char: string): string {
   return char < '\x7f' ? char : OTHER;
 }
@@ -204,7 +204,7 @@ class PatternParser {
     if (octal !== undefined) return String.fromCodePoint(Number.parseInt(octal, 8));
     const [, short, long] = this.#take(/\\x(?:([\da-f]{2})|\{([\da-f]{1,8})\})/iy) ?? [];
     const code = Number.parseInt(short ?? long ?? '0', 16);
-    if (code > 0x10ffff) this.#fail(`there is no character ${code.toString(16)}`);
+    if (code > 0x10ffff) this.#fail(`0x${code.toString(16)} is not a Unicode code point`);
     if (short !== undefined || long !== undefined) return String.fromCodePoint(code);
     const control = this.#take(/\\([afnrtv])/y)?.[1];
     if (control !== undefined) return controls[control]!;

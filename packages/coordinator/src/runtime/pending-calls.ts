@@ -1,11 +1,15 @@
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 
-/** How long requests wait. Most shards have nothing to load, and are ready after one fetch from their followers. */
+/**
+ * The longest time that a request is held. It usually suffices: most coordinator partitions have nothing to load, and
+ * are ready after one fetch by their followers.
+ */
 const WAIT_MS = 500;
 
 /**
- * Briefly holds the requests that arrive before a shard is ready. Clients can retry COORDINATOR_LOAD_IN_PROGRESS, but
- * KafkaJS first stops its consumer and reports a crash.
+ * Briefly holds the requests that arrive before a shard (the coordinator for one partition) is ready, instead of
+ * returning COORDINATOR_LOAD_IN_PROGRESS. That error is retriable, but KafkaJS first stops its consumer and reports a
+ * crash.
  */
 export class PendingCalls {
   readonly #clock: Clock;

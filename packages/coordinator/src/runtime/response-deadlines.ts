@@ -1,7 +1,7 @@
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 import type { Caller } from './coordinator-shard.ts';
 
-/** The responses of one decision, which wait for a commit or a leadership check. */
+/** Responses that wait together for records to be committed, or for a check that this broker still leads. */
 export interface PendingResponses {
   readonly until: Instant;
   readonly callers: readonly Caller[];
@@ -14,7 +14,7 @@ export interface ResponseDeadlinesOptions {
   readonly commitTimeoutMs: number;
 }
 
-/** Times out the responses that wait for the replicas of a shard, with one timer for all of them. */
+/** Times out the responses that wait for the replicas of a coordinator's partition, with one timer for all of them. */
 export class ResponseDeadlines {
   readonly #options: ResponseDeadlinesOptions;
   readonly #timedOut: (caller: Caller) => void;

@@ -33,7 +33,7 @@ export interface ShardEnvironment<Entry> {
   readonly bytesPerRead: number;
   /** A response that waits this long for the replicas becomes COORDINATOR_NOT_AVAILABLE: the outcome is unknown. */
   readonly commitTimeoutMs: number;
-  /** The time for retention checks. See `Moment`. */
+  /** Wall-clock time for retention checks. It is 0 for an hour after the clock jumps, so that nothing expires. */
   readonly retentionTime: () => Timestamp;
   readonly clock: Clock;
   readonly timers: Timers;
@@ -43,12 +43,13 @@ export interface ShardEnvironment<Entry> {
 type ResponseEffect<Reply> = Extract<CoordinatorEffect<Reply>, { readonly type: 'response' }>;
 type Respond<Reply> = (reply: Reply | ErrorCode) => void;
 
-/** The delay before a tick is retried after a failed append. */
+/** The delay before a tick (the shard's time-driven work) is retried after a failed append. */
 const RETRY_MS = 100;
 
 /**
- * Runs one shard for one leader epoch of its partition. It loads the log and serves requests once all of it is
- * committed. When the leadership ends, the state is discarded, and the next leader loads it from the log.
+ * Runs one shard (the coordinator for one partition of an internal topic) for one leader epoch. It loads the log and
+ * serves requests once all of it is committed. When the leadership ends, the state is discarded, and the next leader
+ * loads it from the log.
  */
 export class ShardHost<Input, Entry, Reply extends object> {
   readonly #shard: CoordinatorShard<Input, Entry, Reply>;
@@ -59,14 +60,14 @@ export class ShardHost<Input, Entry, Reply extends object> {
   readonly #pendingCalls: PendingCalls;
   #machine: ReplicatedMachineHost<ReturnType<ShardWriter<Entry>['encode']>, CoordinatorEffect<Reply>> | undefined;
   #loadEnded: () => void = () => {};
-  /** Markers that arrived during loading. They are replayed after the older records. */
+  /** Transaction markers that arrived during loading. They are replayed after the older records. */
   readonly #laterMarkers: ShardMarker[] = [];
   #state: 'loading' | 'loaded' | 'serving' | 'unusable' | 'closed' = 'loading';
   readonly #callers = new Map<Caller, Respond<Reply>>();
   #lastCaller = 0;
   readonly #deadlines: ResponseDeadlines;
   #loadedAt = 0 as Instant;
-  /** When the latest successful leadership check began. */
+  /** When the latest successful check that this broker still leads the partition began. */
   #provenAt = Number.NEGATIVE_INFINITY;
 
   /** Overrides the shard's own deadline after a tick that wrote records, because more work may be waiting. */
@@ -158,7 +159,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
 
   #unavailableError(): ErrorCode {
     if (this.#state === 'closed') return Errors.NOT_COORDINATOR;
-    // After COORDINATOR_LOAD_IN_PROGRESS clients retry at the same broker.
+    // A shard that is stalled or has failed must make clients look up the coordinator again. After
+    // COORDINATOR_LOAD_IN_PROGRESS they would keep retrying at this broker.
     return this.#state === 'unusable' || this.isStalled
       ? Errors.COORDINATOR_NOT_AVAILABLE
       : Errors.COORDINATOR_LOAD_IN_PROGRESS;
@@ -255,7 +257,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
       },
       abandoned: (why) => {
         settle();
-        if (why === 'rejected') rejected(); // Otherwise the host closes and fails all pending requests.
+        if (why === 'rejected') rejected(); // In the other cases, `close` fails all pending requests.
       },
     });
   }

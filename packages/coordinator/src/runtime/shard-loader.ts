@@ -26,7 +26,7 @@ export interface ShardLoaderOptions<Entry> {
   readonly clock: Clock;
   readonly timers: Timers;
   replay(entry: ShardEntry<Entry>): void;
-  /** With an `error`, the state is incomplete and must not be used. */
+  /** Called when loading ends. With an `error`, the state is incomplete and must not be used. */
   done(error?: unknown): void;
 }
 
@@ -73,7 +73,8 @@ export class ShardLoader<Entry> {
       }
       const read = log.read(this.#next, bytesPerRead);
       if (read.kind === 'cold') return log.load(this.#next, bytesPerRead, this.#loaded);
-      if (read.kind === 'error') throw new Error(`reading from offset ${this.#next} fails with error ${read.error}`);
+      if (read.kind === 'error')
+        throw new Error(`reading from offset ${this.#next} failed with error code ${read.error}`);
       this.#batches = read.batches;
       this.#next = read.next;
     }

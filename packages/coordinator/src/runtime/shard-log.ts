@@ -1,7 +1,7 @@
 import type { ErrorCode, IoError, LeaderEpoch, Offset } from '@moldau/core';
 
 export type ShardRead =
-  /** Whole batches, or none at the end of the log. `next` skips any gap that follows them. */
+  /** Whole batches, or none at the end of the log. `next` is the offset to read next, after any gap. */
   | { readonly kind: 'served'; readonly batches: readonly Buffer[]; readonly next: Offset }
   /** The data is not in memory. Call `load`, and then read again. */
   | { readonly kind: 'cold' }
@@ -17,7 +17,7 @@ export interface ShardLog {
   readonly highWatermark: Offset;
   /** The maximum batch size. */
   readonly maxBytes: number;
-  /** Compaction removes nothing while this is above 0, so that a loading shard cannot miss a tombstone. */
+  /** The number of loads in progress. Compaction pauses while it is above 0, so that no load can miss a tombstone. */
   pinned: number;
   /** Appends all batches or none. Returns an error once the leadership has ended. */
   append(batches: Buffer): ErrorCode;

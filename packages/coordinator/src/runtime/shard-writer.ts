@@ -7,7 +7,7 @@ import type { ShardLog } from './shard-log.ts';
 
 interface Encoded<Entry> {
   readonly record: Entry;
-  /** The same for all records of a decision. */
+  /** The producer whose transaction the record belongs to, if any. It is the same for all records of one batch. */
   readonly producer: TransactionalProducer | undefined;
   readonly key: Buffer;
   readonly value: Buffer | null;
@@ -25,7 +25,7 @@ export interface ShardWriterOptions<Entry> {
 const RECORD_OVERHEAD = 40;
 const BATCH_OVERHEAD = 100;
 
-/** Appends decisions to a shard's log and replays them synchronously. */
+/** Appends a coordinator's records to its partition, and replays them into its state at once, before they commit. */
 export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
   readonly #options: ShardWriterOptions<Entry>;
   /** The error that clients get for the last failed append. */

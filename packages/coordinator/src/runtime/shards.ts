@@ -13,7 +13,7 @@ export interface ShardsOptions<Input, Entry, Reply> {
   makeShard(log: ShardLog): CoordinatorShard<Input, Entry, Reply>;
 }
 
-/** The shards of one internal topic on this broker, one for each partition that it leads. */
+/** The coordinators of one internal topic on this broker: one shard for each partition that the broker leads. */
 export class Shards<Input, Entry, Reply extends object> {
   readonly #options: ShardsOptions<Input, Entry, Reply>;
   readonly #hosts = new Map<number, ShardHost<Input, Entry, Reply>>();

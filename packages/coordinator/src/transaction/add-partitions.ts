@@ -6,7 +6,7 @@ import { respond, writeAndRespond } from './respond.ts';
 import { isCurrent, isPrepared, Status, type Transaction } from './transaction.ts';
 import type { TopicPartitions, TransactionDecision, TransactionInput } from './transaction-calls.ts';
 
-/** Adds partitions to the transaction. The first ones start it. */
+/** Adds partitions to the transaction. If none is open, this starts one. */
 export function addPartitions(
   { request, caller }: TransactionInput<'addPartitions'>,
   known: Transaction | undefined,

@@ -86,14 +86,15 @@ function endWithoutOpenTransaction({ request, caller }: End, known: Transaction,
   );
 }
 
-/** The error for a producer that is not the current one: a wrong epoch is fenced, and a wrong id has no mapping. */
+/** The error for a stale producer: PRODUCER_FENCED for a wrong epoch, INVALID_PRODUCER_ID_MAPPING for a wrong id. */
 export function staleProducerError(known: Transaction, { producerId }: { readonly producerId: number }): ErrorCode {
   return producerId === known.producerId ? Errors.PRODUCER_FENCED : Errors.INVALID_PRODUCER_ID_MAPPING;
 }
 
 /**
- * Aborts the open transaction and bumps the epoch to fence its producer. A producer with `lastEpoch` may recover the
- * new epoch. Returns undefined if the epochs are exhausted and no new producer id is available yet.
+ * Aborts the open transaction and bumps the epoch to fence its producer. A producer that retries with `lastEpoch` is
+ * not fenced, but receives the new epoch. Returns undefined if the epochs are exhausted and no new producer id is
+ * available yet.
  */
 export function abortOpen(
   transactionalId: string,

@@ -7,8 +7,8 @@ import type { TransactionDecision, TransactionEffect, TransactionReply } from '.
 export const NOTHING: TransactionDecision = { records: [], whenCommitted: [] };
 
 /**
- * Results that need a leadership check. From a deposed coordinator, they could falsely confirm a request, abort a
- * transaction or fence a producer.
+ * Before it sends one of these results, the broker confirms that it is still the coordinator. From a deposed
+ * coordinator, they could falsely confirm a request, abort a transaction or fence a producer.
  */
 const needsProof: ReadonlySet<ErrorCode> = new Set([
   Errors.NONE,

@@ -18,7 +18,10 @@ interface OfTransaction extends ProducerIdentity {
 type Identified = ProducerIdentity & { readonly errorCode: ErrorCode };
 type Plain = { readonly errorCode: ErrorCode };
 
-/** The requests that a transaction shard handles. Each concerns one transactional id or the whole shard. */
+/**
+ * The requests that a transaction shard (the coordinator for one partition of `__transaction_state`) handles. Each
+ * concerns one transactional id or the whole shard.
+ */
 export interface TransactionCalls {
   readonly initProducerId: {
     /** An id and epoch of -1 mean a new producer instance, which aborts its predecessor's open transaction. */

@@ -12,7 +12,7 @@ import { isPrepared, Status, type Transaction } from './transaction.ts';
 import type { TransactionDecision, TransactionInput, TransactionPorts, TransactionReply } from './transaction-calls.ts';
 import { TransactionalIdExpiry } from './transactional-id-expiry.ts';
 
-/** The delay before an abort is retried when no new producer id is available. */
+/** The delay before an abort is retried if its producer has run out of epochs and no new id is available. */
 const RETRY_MS = 100;
 
 /** The transaction coordinator for one partition of `__transaction_state`. */
@@ -37,7 +37,7 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
       case 'initProducerId':
         return initProducerId(input, known, this.#ports, at);
       case 'addPartitions': {
-        // The timeout applies only while a transaction is open, so it is harmless if the append fails.
+        // Start the timeout before the append. If the append fails, no transaction is open and the timeout is ignored.
         if (known !== undefined && known.transactionStatus !== Status.Ongoing)
           this.#startTimeout(transactionalId, known, at);
         return addPartitions(input, known, at);

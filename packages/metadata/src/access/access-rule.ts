@@ -23,7 +23,10 @@ export type AccessDecision<Name extends ApiName> =
       complete(response: ResponseInputOf<Name>): ResponseInputOf<Name>;
     };
 
-/** Authorizes the requests of one API. Undefined allows everything: request and response then pass through uncopied. */
+/**
+ * Authorizes the requests of one API. It returns undefined if everything is allowed and the response needs no
+ * filtering.
+ */
 export type AccessRule<Name extends ApiName> = (
   request: RequestOf<Name>,
   context: AuthorizationContext,
@@ -181,8 +184,8 @@ const UNKNOWN_ID: Denial = {
 
 /**
  * Authorizes an operation on a topic. The id takes precedence over the name, as in the handlers. An unknown id is
- * denied here, because it might be known by the time the handler runs. The error reveals the topic's name only to a
- * client that may describe it.
+ * rejected here: otherwise its topic could appear before the handler runs, and be accessed without authorization. The
+ * error reveals the topic's name only to a client that may describe it.
  */
 export function authorizeTopic(
   { authorizer, image }: Pick<AuthorizationContext, 'authorizer' | 'image'>,
@@ -202,7 +205,7 @@ export function authorizeTopic(
   );
 }
 
-/** For filtering lists: it writes nothing to the audit log. */
+/** Whether the client may describe the topic. It writes nothing to the audit log, so it suits filtering lists. */
 export function mayDescribe({ authorizer }: Pick<AuthorizationContext, 'authorizer'>, topic: string): boolean {
   return authorizer.permissions.may(Operation.DESCRIBE, AclResource.TOPIC, topic);
 }

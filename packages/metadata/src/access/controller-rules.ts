@@ -68,7 +68,7 @@ const deleteEach = perItem('deleteTopics', 'topics', 'responses', ({ name, topic
     const known = context.image.topics.get(topicId)?.name;
     return denial && { name: known !== undefined && mayDescribe(context, known) ? known : null, topicId, ...denial };
   }
-  // A client that may describe the topic gets UNKNOWN_TOPIC_OR_PARTITION from the handler.
+  // If the topic does not exist and the client may describe it, let the handler return UNKNOWN_TOPIC_OR_PARTITION.
   if (mayDescribe(context, name) && context.image.topicNamed(name) === undefined) return undefined;
   const denial = authorizeTopic(context, DELETE, name) ?? authorizeTopic(context, DESCRIBE, name);
   return denial && { name, topicId, ...denial };

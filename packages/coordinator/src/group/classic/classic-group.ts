@@ -9,7 +9,7 @@ import type { JoinPhase } from './join-phase.ts';
 
 export type GroupValue = NonNullable<GroupRecord<'GroupMetadata'>['value']>;
 
-/** The state timestamp of a generation that is still waiting for its assignment. */
+/** The `currentStateTimestamp` that is stored while a generation is still waiting for its assignment. */
 export const UNSETTLED = -1 as Timestamp;
 
 const UNSTORED: Omit<GroupValue, 'members'> = {
@@ -26,7 +26,7 @@ const UNSTORED: Omit<GroupValue, 'members'> = {
 export class ClassicGroup implements Group {
   readonly id: string;
   readonly type = 'classic';
-  /** The members in the last record, plus the joins and leaves of the rebalance in progress. */
+  /** The members in the last GroupMetadata record, plus the joins and leaves of the rebalance in progress. */
   members: ClassicMembers = new ClassicMembers();
   /** Member ids that were issued but not yet used to join (KIP-394), with their expiry. */
   readonly pendingMemberIds = new DeadlineQueue();
@@ -116,7 +116,8 @@ export class ClassicGroup implements Group {
   }
 
   /**
-   * A commit of the current generation is accepted in PreparingRebalance, because it records work that is already done.
+   * Validates the member of an offset commit. A commit of the current generation is accepted even in
+   * PreparingRebalance, because members commit their progress before they rejoin.
    */
   checkCommit({ memberId, instanceId, epoch }: OffsetClient): ErrorCode {
     if (epoch < 0 && !this.hasMembers) return Errors.NONE;
@@ -162,7 +163,7 @@ export class ClassicGroup implements Group {
     this.#topics = undefined;
   }
 
-  /** When the group next needs a tick. */
+  /** The earliest time at which a session, a pending member id, the join phase or the wait for SyncGroup expires. */
   nextDeadline(now: Instant): Instant {
     if (this.isLeaderless) return now;
     let next = this.#groupDeadline();
@@ -174,7 +175,8 @@ export class ClassicGroup implements Group {
   }
 
   /**
-   * The deadlines that a JoinGroup can move earlier without starting a rebalance: the group's and the joining member's.
+   * A cheap substitute for `nextDeadline` after a JoinGroup that started no rebalance. Only the group's own deadlines
+   * and the joining member's session can have changed, so the other members are not scanned.
    */
   deadlineAfterJoin(memberId: string, now: Instant): Instant {
     const member = this.members.get(memberId);

@@ -19,7 +19,7 @@ import { syncGroup } from './sync-group.ts';
 
 export type ClassicCallName = 'joinGroup' | 'syncGroup' | 'heartbeat' | 'leaveGroup';
 
-/** The groups of a shard that use the classic protocol. */
+/** The classic-protocol groups of one shard, that is, of one partition of `__consumer_offsets`. */
 export class ClassicGroups implements GroupProtocol<ClassicCallName> {
   readonly #ports: GroupPorts;
   readonly #groups = new IdMap<ClassicGroup>();
@@ -48,7 +48,10 @@ export class ClassicGroups implements GroupProtocol<ClassicCallName> {
     return decision;
   }
 
-  /** Scans the members only when the request starts a rebalance or changes the stored group. */
+  /**
+   * Handles JoinGroup and schedules the group's next deadline. Finding that deadline scans all members only if the
+   * request starts a rebalance or writes a record.
+   */
   #join(input: GroupInput<'joinGroup'>, at: Moment): GroupDecision {
     const { groupId } = input.request;
     const joinPhase = this.#groups.get(groupId)?.joinPhase;
@@ -77,7 +80,9 @@ export class ClassicGroups implements GroupProtocol<ClassicCallName> {
     if (member !== undefined) renewSession(member, now);
   }
 
-  /** Handles one group per call. A group stays due until it has no work left. */
+  /**
+   * Handles the expired deadlines of one group per call. The group stays first in the queue until it has no work left.
+   */
   tick(at: Moment): GroupDecision {
     for (let id = this.#deadlineQueue.nextDue(at.now); id !== undefined; id = this.#deadlineQueue.nextDue(at.now)) {
       const group = this.#groups.get(id);

@@ -54,7 +54,9 @@ export function metadataFor({ protocols }: ClassicMember, protocol: string | nul
   return protocols.find(({ name }) => name === protocol)?.metadata ?? NO_BYTES;
 }
 
-/** Builds a member from its record, keeping the soft state of `known`. */
+/**
+ * Builds a member from its record, keeping what only the in-memory member `known` has, such as its session deadline.
+ */
 export function memberFrom(
   { subscription, assignment, ...identity }: StoredMember,
   protocol: string | null,

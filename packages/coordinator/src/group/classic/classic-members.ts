@@ -7,7 +7,9 @@ export class ClassicMembers extends Map<string, ClassicMember> {
   readonly #supporters = new Map<string, number>();
   /** How many members have each rebalance timeout. */
   readonly #timeouts = new Map<number, number>();
-  /** Undefined after the last member with the longest timeout has left. */
+  /**
+   * Caches the longest rebalance timeout. Undefined means that it must be computed again, because its member has left.
+   */
   #longestTimeoutMs: number | undefined = 0;
   #joined = 0;
 

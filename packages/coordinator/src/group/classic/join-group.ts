@@ -66,7 +66,7 @@ export function joinGroup(
   const leaves = previous === undefined || previous.memberId === id ? [] : [previous];
   const effects = removeMembers(group, leaves, Errors.FENCED_INSTANCE_ID, now);
   if (previous?.memberId === id && previous.joining !== undefined)
-    // The client has abandoned that request.
+    // The new JoinGroup replaces the member's earlier one, which the client has abandoned.
     effects.push(rejectJoin(previous.joining, Errors.REBALANCE_IN_PROGRESS, id));
   group.pendingMemberIds.cancel(id);
   group.members.set(id, member);
@@ -122,8 +122,8 @@ function joining(
 }
 
 /**
- * An unchanged member may have lost its response, so it gets the current generation again. The leader of a stable group
- * rejoins to have the assignment recomputed, so that triggers a rebalance.
+ * A member that rejoins with unchanged protocols may have lost its response, so it gets the current generation again.
+ * Returns undefined if a rebalance is needed, as when the leader of a stable group rejoins to recompute the assignment.
  */
 function rejoinUnchanged(
   group: ClassicGroup,

@@ -1,6 +1,6 @@
 import { type Random, uuidToBytes } from '@moldau/core';
 
-/** Keeps the member id within its size limit even at three bytes per character. */
+/** Keeps the member id below its limit of 4,096 bytes, even at three bytes per character. */
 const ORIGIN_LENGTH_MAX = 1_000;
 
 /** `origin` is the instance id or client id. It makes the member recognizable in listings and logs. */

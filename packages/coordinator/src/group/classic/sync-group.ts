@@ -27,7 +27,10 @@ export function syncGroup(input: SyncInput, group: ClassicGroup | undefined, { n
   return previous === undefined ? NOTHING : only(rejectSync(previous, Errors.REBALANCE_IN_PROGRESS));
 }
 
-/** Changes no state until the record is replayed: the append may fail, and the leader then has to retry. */
+/**
+ * Stores the leader's assignments in a record and responds to the waiting members. The group itself changes only when
+ * that record is replayed, because the append may fail.
+ */
 function takeAssignments({ request, caller }: SyncInput, group: ClassicGroup, wall: Timestamp): GroupDecision {
   const ofMembers = request.assignments.filter(({ memberId }) => group.members.has(memberId));
   const assignments = new Map(ofMembers.map(({ memberId, assignment }) => [memberId, assignment]));

@@ -66,7 +66,7 @@ export function checkIdentity(
   if (joins && known === undefined && holder === undefined && group.members.size >= membersMax)
     return heartbeatError(
       Errors.GROUP_MAX_SIZE_REACHED,
-      `The group has ${membersMax} members (group.consumer.max.size).`,
+      `The group has reached its limit of ${membersMax} members (group.consumer.max.size).`,
     );
   if (joins && holder !== undefined && holder !== memberId && !isReplaceable(group, holder))
     return heartbeatError(Errors.UNRELEASED_INSTANCE_ID, `Member ${holder} still has the instance id '${instanceId}'.`);
@@ -82,8 +82,8 @@ export function checkIdentity(
 }
 
 /**
- * A static member can be replaced after it has left temporarily. A classic member never announces that, so it always
- * can.
+ * Whether a new member may take over this static member's instance id. A consumer-protocol member must have left with
+ * epoch -2 first. The classic protocol has no such signal, so a classic member can always be replaced.
  */
 function isReplaceable({ assignments, members }: GroupState, memberId: string): boolean {
   return (
@@ -107,6 +107,6 @@ export function checkEpoch(
   if (lostResponse && memberEpoch < member.epoch) return undefined;
   return heartbeatError(
     Errors.FENCED_MEMBER_EPOCH,
-    `The epoch of the member is ${member?.epoch ?? 0}, not ${memberEpoch}.`,
+    `The heartbeat has member epoch ${memberEpoch}, but the current one is ${member?.epoch ?? 0}.`,
   );
 }

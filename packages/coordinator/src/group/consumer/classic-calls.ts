@@ -129,7 +129,10 @@ function checkGeneration(group: GroupState, { memberId, groupInstanceId, generat
   return generationId === group.assignments.get(memberId)?.epoch ? Errors.NONE : Errors.ILLEGAL_GENERATION;
 }
 
-/** A member that is revoking partitions already knows the latest target. */
+/**
+ * Whether the target assignment is newer than the member's epoch. It is false for a member that is still revoking
+ * partitions, because that must finish before its epoch can advance.
+ */
 function hasNewTarget({ assignments, assignmentEpoch }: GroupState, memberId: string): boolean {
   const member = assignments.get(memberId);
   return member?.state !== MemberState.UNREVOKED_PARTITIONS && (member?.epoch ?? 0) < assignmentEpoch;
@@ -151,7 +154,10 @@ function decided(effect: GroupEffect): GroupDecision {
   return { records: [], whenCommitted: [effect] };
 }
 
-/** Requires a leadership check, because a deposed coordinator could return partitions that the member has revoked. */
+/**
+ * Makes the response wait until this broker has confirmed that it is still the coordinator. A deposed one could return
+ * partitions that the member has since revoked.
+ */
 function proven(effect: GroupEffect): GroupEffect {
   return { ...effect, proven: true } as GroupEffect;
 }

@@ -27,12 +27,14 @@ export class ConsumerGroup extends GroupState implements Group {
     return this.members.size > 0;
   }
 
-  /** When the last member leaves, an empty target assignment is written with that time. */
+  /** When the group became empty. Removing the last member stores that time as the assignment timestamp. */
   get emptySince(): Timestamp | undefined {
     return this.hasMembers ? undefined : this.assignmentTimestamp;
   }
 
-  /** An unresolved pattern might match any topic. */
+  /**
+   * No offset may expire while the topics of a subscribed pattern are still unknown, because it might match any topic.
+   */
   get keepsOffsets(): boolean {
     return this.subscribedPatterns.keys().some((pattern) => !this.patterns.has(pattern));
   }
@@ -55,7 +57,8 @@ export class ConsumerGroup extends GroupState implements Group {
       return epoch === member.epoch ? Errors.NONE : Errors.ILLEGAL_GENERATION;
     if (version < EPOCHS_SINCE) return Errors.UNSUPPORTED_VERSION;
     if (epoch > member.epoch) return Errors.STALE_MEMBER_EPOCH;
-    // Use UNKNOWN_MEMBER_ID here, because a client would retry STALE_MEMBER_EPOCH until it times out.
+    // A partition that another member owns gets UNKNOWN_MEMBER_ID. A client would retry STALE_MEMBER_EPOCH until it
+    // times out.
     if (epoch === member.epoch)
       return (topicId, partition) =>
         this.owners.isFreeFor(memberId, topicId, partition) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;

@@ -29,14 +29,15 @@ import { MemberState } from './reconcile.ts';
 
 /** The maximum number of groups handled in one event-loop iteration. */
 const GROUPS_MAX = 100;
-/** After this time without a heartbeat response the SDK looks for another coordinator. */
+/** After this time without a heartbeat response, Moldau's own client (the SDK) looks for another coordinator. */
 const SDK_HEARTBEAT_TIMEOUT_MS = 10_000;
 
 type ConsumerCallName = 'consumerGroupHeartbeat' | 'describeConsumerGroup' | ClassicCallName;
 type Heartbeat = GroupInput<'consumerGroupHeartbeat'>;
 
 /**
- * The consumer groups of a shard (KIP-848). The coordinator computes assignments and reconciles each member separately.
+ * The consumer groups (KIP-848) of one shard, that is, of one partition of `__consumer_offsets`. The coordinator
+ * computes assignments and reconciles each member separately.
  */
 export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   readonly #ports: GroupPorts;
@@ -46,7 +47,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   readonly #connections = new LastConnections();
   /** The time of the decision whose records are being replayed. */
   #now = 0 as Instant;
-  /** When a heartbeat last required a leadership check. */
+  /** When a heartbeat response last had to wait for a check that this broker is still the coordinator. */
   #provenAt = 0 as Instant;
 
   constructor(ports: GroupPorts) {
@@ -92,7 +93,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       if (groupId === undefined) break;
       const group = this.#groups.get(groupId);
       const work = group && dueWork(group, this.#softStateOf(groupId), { ...this.#workContext(groupId), at });
-      // The group stays due until it has no work left, because the append may fail.
+      // Leave the group in the deadline queue until it has no work left, so that a failed append is retried.
       if (work !== undefined && work.records.length > 0) return work;
       this.#deadlineQueue.cancel(groupId);
       if (work !== undefined) this.#deadlineQueue.schedule(groupId, work.next);
@@ -157,7 +158,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   #heartbeat(input: Heartbeat, at: Moment, group: ConsumerGroup | undefined): GroupDecision {
     const { request, client, caller } = input;
     const { groupId } = request;
-    // The client has abandoned this request. Use an error that says nothing about the group.
+    // The client has reconnected and abandoned this request. Use a retriable error that cannot make it leave the group.
     if (this.#connections.isOutdated(groupId, request.memberId, client.connection, at.now))
       return this.#reject(
         input,
@@ -192,9 +193,9 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   }
 
   /**
-   * How long a live SDK member can take to reach a new coordinator. An unresponsive previous coordinator holds it until
-   * its next heartbeat times out. A deposed one serves it for one more heartbeat interval, and then fails its
-   * leadership check.
+   * The longest time that a live SDK member can take to reach a new coordinator. It sends its next heartbeat to the
+   * previous one, and waits for it to time out. Or the previous one, unaware that it is deposed, serves the member for
+   * one more heartbeat interval and then times out while checking its leadership.
    */
   #reconnectTimeoutMs(groupId: string): number {
     const { configuration } = this.#ports;
@@ -204,7 +205,10 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     return Math.min(timeoutMs, this.#setting(groupId, 'group.consumer.session.timeout.ms'));
   }
 
-  /** Remembers which topics this client may describe. A new coordinator resolves no patterns until it knows that. */
+  /**
+   * Remembers which topics this client may describe, because its pattern may match only those. With an authorizer, a
+   * new coordinator resolves no patterns until a heartbeat has supplied this.
+   */
   #rememberPermissions({ request, client }: Heartbeat, previousPattern: string | null | undefined): void {
     if (!(request.subscribedTopicRegex ?? previousPattern) || request.memberEpoch < JOIN_EPOCH) return;
     const softState = this.#softStateOf(request.groupId);
@@ -299,8 +303,8 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   }
 
   /**
-   * Without regular leadership checks, a member could keep consuming partitions that a newer coordinator has
-   * reassigned.
+   * Whether it is time to check that this broker is still the coordinator. Without that, a member could keep consuming
+   * partitions that a newer coordinator has reassigned.
    */
   #isProofDue(groupId: string): boolean {
     return this.#now - this.#provenAt > this.#setting(groupId, 'group.consumer.session.timeout.ms') / 2;

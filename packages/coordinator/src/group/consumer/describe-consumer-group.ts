@@ -15,7 +15,7 @@ export function describeConsumerGroup(
   const named = (partitions: Partitions) => ({
     topicPartitions: listed(partitions).flatMap((topic) => {
       const topicName = image.topics.get(topic.topicId)?.name;
-      return topicName === undefined ? [] : { ...topic, topicName }; // A deleted topic will be revoked soon.
+      return topicName === undefined ? [] : { ...topic, topicName }; // Omit deleted topics.
     }),
   });
   return {

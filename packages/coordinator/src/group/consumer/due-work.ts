@@ -15,15 +15,15 @@ import { PatternSearch } from './pattern-search.ts';
 import { assignTargets, hashTopics } from './target-assignment.ts';
 import { toClassicGroup } from './to-classic-group.ts';
 
-/** The minimum interval between two pattern searches of a group. */
+/** The minimum interval between two searches for the topics that match a group's subscription patterns. */
 const SEARCH_INTERVAL_MS = 10_000;
-/** The budget of a pattern search in one event-loop iteration. */
+/** How many steps of regular expression matching a search may take in one event-loop iteration. */
 const STEPS_MAX = 200_000;
 
 const LONG_AGO = Number.NEGATIVE_INFINITY as Instant;
 const NEVER = Number.POSITIVE_INFINITY as Instant;
 
-/** The soft state of a group. It is lost on a coordinator failover. */
+/** The state of a group that is kept in memory only. It is lost on a coordinator failover. */
 export class GroupSoftState {
   readonly deadlines = new MemberDeadlines();
   readonly internalTopics = new InternalTopicFilter();
@@ -31,8 +31,8 @@ export class GroupSoftState {
   searchedAt = LONG_AGO;
   search: PatternSearch | undefined;
   /**
-   * The topic permissions of the last member with a pattern that sent a heartbeat. As in Kafka, they apply to all
-   * patterns.
+   * Whether a topic may be described by the pattern subscriber that sent the latest heartbeat. As in Kafka, this one
+   * member's permissions filter the matches of all the group's patterns.
    */
   sees: GroupClient['sees'];
   /** Whether the patterns may match different topics than in the last search. */
@@ -130,7 +130,7 @@ function resolvePatterns(group: GroupState, softState: GroupSoftState, context: 
   return { records, due: (at.now + SEARCH_INTERVAL_MS) as Instant };
 }
 
-/** A stored pattern that only another release can parse matches nothing. */
+/** Compiles a stored pattern. If another release stored one that this release cannot parse, it matches no topic. */
 function patternOf(source: string): NamePattern {
   try {
     return new NamePattern(source);

@@ -15,8 +15,9 @@ export type ResolvedPatterns = ReadonlyMap<string, readonly string[]>;
 export const STATIC_LEAVE_EPOCH = -2;
 
 /**
- * The replicated state of a consumer group: the last value of each record key, in whatever order they arrive. The
- * indexes of partition owners and static members are derived from these values. `replay` is the only writer.
+ * The replicated state of a consumer group: the latest value of each record key. Keys may be replayed in any order, as
+ * after compaction. The indexes of partition owners and static members are derived from these values. `replay` is the
+ * only writer.
  */
 export class GroupState {
   readonly id: string;
@@ -49,7 +50,7 @@ export class GroupState {
     return stored === 0 && !this.hasPartitionMetadata;
   }
 
-  /** The number of subscribers of each pattern, resolved or not. */
+  /** The number of subscribers of each pattern, including patterns whose matching topics are not known yet. */
   get subscribedPatterns(): ReadonlyMap<string, number> {
     return this.#wantedPatterns;
   }

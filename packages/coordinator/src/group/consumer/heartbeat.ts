@@ -20,9 +20,14 @@ import { PatternSearch } from './pattern-search.ts';
 import type { AssignedPartitions } from './reconcile.ts';
 import { type StepContext, updateMember } from './update-member.ts';
 
-/** The budget for resolving a pattern inside a heartbeat, which blocks others. Longer searches are left to `tick`. */
+/**
+ * How many matching steps a heartbeat may spend on finding the topics of a pattern, while it blocks other requests.
+ * Longer searches run in the background.
+ */
 const STEPS_MAX = 50_000;
-/** Beyond this many patterns, a group's new ones are left to `tick`, which also removes unused ones. */
+/**
+ * Once a group stores this many patterns, new ones are resolved only in the background, which also drops unused ones.
+ */
 const PATTERNS_MAX = 100;
 
 export interface HeartbeatOutcome {
@@ -72,7 +77,10 @@ interface Resolved {
   readonly records: readonly GroupRecord[];
 }
 
-/** Resolves a new pattern at once if that is cheap. See `InternalTopicFilter` for internal topics. */
+/**
+ * Finds the topics that match a new pattern, if that is cheap. Members with the same pattern share the result, so
+ * internal topics are left out if one of them may use Moldau's SDK, whose patterns never match those.
+ */
 function resolveNow(
   { subscribedTopicRegex: source }: MemberMetadata,
   { sees, excludesInternalTopics }: GroupClient,
@@ -94,7 +102,7 @@ function resolveNow(
     const search = new PatternSearch(new Map([[source, new NamePattern(source)]]), image, sees);
     const topics = group.patterns.size < PATTERNS_MAX ? search.search(STEPS_MAX)?.get(source) : undefined;
     if (topics === undefined) return known;
-    // If the pattern is already in use, its other members may be SDK members.
+    // If other members already use the pattern, they may be SDK members, so leave out internal topics.
     return resolved(topics, excludesInternalTopics === true || group.subscribedPatterns.has(source));
   } catch (error) {
     if (!(error instanceof PatternSyntaxError)) throw error;

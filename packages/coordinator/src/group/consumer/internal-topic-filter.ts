@@ -3,15 +3,19 @@ import { IdMap } from '../../runtime/id-map.ts';
 import type { GroupState, ResolvedPatterns } from './group-state.ts';
 
 /**
- * A Kafka client's pattern matches internal topics, and the SDK's does not. Members with the same pattern share one list of
- * topics, and the log does not record which kind a member is. So an internal topic enters a list only when this coordinator has
- * identified every member with that pattern as a Kafka client, and it leaves the list when an SDK member subscribes.
+ * A Kafka client's pattern matches internal topics, and a pattern of Moldau's own client (the SDK) does not. Members
+ * with the same pattern share one list of topics, and the log does not record which kind a member is. So an internal
+ * topic enters a list only when this coordinator has identified every member with that pattern as a Kafka client, and
+ * it leaves the list when an SDK member subscribes.
  */
 export class InternalTopicFilter {
   readonly #kafkaClients = new Set<string>();
   #hasWithheld = false;
 
-  /** Returns whether the member is new, and may be the reason why the last search withheld a topic. */
+  /**
+   * Marks the member as a Kafka client. Returns true if the topics should be searched again: the member was not marked
+   * before, and the last search withheld an internal topic.
+   */
   addKafkaClient(memberId: string): boolean {
     if (this.#kafkaClients.has(memberId)) return false;
     this.#kafkaClients.add(memberId);

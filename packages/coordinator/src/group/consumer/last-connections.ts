@@ -1,7 +1,9 @@
 import type { Instant } from '@moldau/core';
 import { IdMap } from '../../runtime/id-map.ts';
 
-/** Longer than any client waits for a response before it reconnects. */
+/**
+ * The minimum time for which a connection is remembered: longer than clients wait for a response before reconnecting.
+ */
 const KEPT_MS = 120_000;
 
 /**
@@ -13,7 +15,9 @@ export class LastConnections {
   #older = new IdMap<number>();
   #since = 0 as Instant;
 
-  /** Connection numbers increase in the order in which the connections were accepted. */
+  /**
+   * Whether the member has already used a newer connection. Connections are numbered in the order they were accepted.
+   */
   isOutdated(groupId: string, memberId: string, connection: number, now: Instant): boolean {
     if (now - this.#since > KEPT_MS) {
       this.#older = this.#recent;

@@ -19,7 +19,8 @@ export function removeMembers(group: GroupState, memberIds: ReadonlySet<string>,
 }
 
 /**
- * A static member leaves to restart. It keeps its assignment until its session expires; pending revocations are done.
+ * Handles a static member that leaves in order to restart. It keeps its assignment until its session expires. The
+ * partitions that it was revoking count as revoked.
  */
 export function leaveTemporarily(group: GroupState, memberId: string): GroupRecord[] {
   const { epoch: previousEpoch = 0, assigned = NO_PARTITIONS } = group.assignments.get(memberId) ?? {};

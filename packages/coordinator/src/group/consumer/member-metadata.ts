@@ -37,8 +37,8 @@ export function metadataAfter(
     rebalanceTimeoutMs: rebalanceTimeoutMs < 0 ? before.rebalanceTimeoutMs : rebalanceTimeoutMs,
     serverAssignor: request.serverAssignor ?? before.serverAssignor,
     classicMemberMetadata: null,
-    // A static member keeps its partitions for a whole session. A member that was slow once counts as slow until it
-    // rejoins.
+    // This flag shortens the wait for the member after a coordinator failover. A static member never has it, because it
+    // is promised a whole session timeout. Once cleared, the flag stays false until the member rejoins.
     reconnectsPromptly:
       reconnectsPromptly &&
       (request.memberEpoch === JOIN_EPOCH ? request.instanceId === null : before.reconnectsPromptly),

@@ -10,7 +10,7 @@ export class PatternSearch {
   readonly #sees: GroupClient['sees'];
   readonly #found: ReadonlyMap<string, string[]>;
 
-  /** `patterns` is keyed by pattern source. */
+  /** `patterns` is keyed by the text of each pattern. Topics for which `sees` returns false are skipped. */
   constructor(patterns: ReadonlyMap<string, NamePattern>, image: ClusterImage, sees?: GroupClient['sees']) {
     this.#sees = sees;
     this.#patterns = patterns;

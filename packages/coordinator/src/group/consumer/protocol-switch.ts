@@ -14,7 +14,7 @@ import { toConsumerGroup } from './to-consumer-group.ts';
 
 /**
  * Routes each request to the protocol that its group uses. An empty group adopts the protocol of its next member. A
- * classic group is upgraded when a consumer-protocol member joins, and downgraded after the last one leaves.
+ * classic group is upgraded when a consumer-protocol member joins, and downgraded after the last such member leaves.
  */
 export class ProtocolSwitch {
   readonly #classic: ClassicGroups;
@@ -62,12 +62,12 @@ export class ProtocolSwitch {
       return `its members use the classic protocol, and group.consumer.migration.policy is ${policy}`;
     if (protocolType !== CONSUMER) return `its members are not consumers, but of type '${protocolType}'`;
     if (members.size >= this.#ports.configuration['group.consumer.max.size'])
-      return `it has ${members.size} members (group.consumer.max.size)`;
+      return `it is full, with ${members.size} members (group.consumer.max.size)`;
     return undefined;
   }
 }
 
-/** Deletes the group's records of the previous protocol first. Its offsets stay. */
+/** Prepends tombstones for the group's records of its previous protocol. Its committed offsets stay. */
 function replacing(previous: Group, { records, whenCommitted }: GroupDecision): GroupDecision {
   return { records: [...previous.tombstones(), ...records], whenCommitted };
 }

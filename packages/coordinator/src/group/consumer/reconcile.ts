@@ -6,7 +6,8 @@ export const MemberState = { STABLE: 0, UNREVOKED_PARTITIONS: 1, UNRELEASED_PART
 export type MemberState = (typeof MemberState)[keyof typeof MemberState];
 
 /**
- * Maps each partition to the member epoch in which it was assigned. Commits with an older epoch are checked against it.
+ * Maps each partition to the member epoch in which it was assigned. An offset commit with a stale member epoch is still
+ * accepted if the member already had the partition in that epoch.
  */
 export type AssignedPartitions = ReadonlyMap<TopicId, ReadonlyMap<number, number>>;
 

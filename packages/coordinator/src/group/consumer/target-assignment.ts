@@ -23,7 +23,10 @@ export interface TargetAssignment {
   readonly targets: ReadonlyMap<string, Assignment>;
 }
 
-/** Computes a new target assignment. It writes only changed targets, and last the epoch that puts them into effect. */
+/**
+ * Computes a new target assignment. Only members whose target changes get a record. The assignment epoch is written
+ * last, because it puts the targets into effect.
+ */
 export function assignTargets(
   group: GroupState,
   { members, patterns, epoch }: Assignees,
@@ -98,7 +101,7 @@ class Subscriptions {
     this.#patterns = patterns;
   }
 
-  /** A member whose pattern is not resolved yet keeps its current topics. */
+  /** The member's subscribed topics. Until the matches of its pattern are known, it also keeps the `present` topics. */
   of(metadata: MemberMetadata, present: Iterable<TopicId>): ReadonlySet<TopicId> {
     const { subscribedTopicNames: names, subscribedTopicRegex: pattern } = metadata;
     const isOpen = pattern !== null && !this.#patterns.has(pattern);

@@ -16,7 +16,7 @@ export function toConsumerGroup(group: ClassicGroup, image: ClusterImage, wall: 
   const epoch = Math.max(group.generation, 1);
   const [members, targets, assignments]: GroupRecord[][] = [[], [], []];
   for (const member of group.members.values()) {
-    if (member.isNew) continue; // It must rejoin, like every member with a pending request.
+    if (member.isNew) continue; // It has no generation yet, and joins again after the upgrade.
     const { memberId } = member;
     const metadata = metadataOfClassic(member);
     if (metadata === undefined) return `the subscription of member ${memberId} cannot be read`;

@@ -33,8 +33,8 @@ export function assignUniformly(
 
   const taken = new Map([...topics].map(([topicId]) => [topicId, new Set<number>()]));
   for (const [index, { topics: subscribed, target }] of members.entries()) {
-    // Sort by partition number, so that a member that gives some up keeps part of each topic. One topic may carry all
-    // the traffic.
+    // Keep previous partitions in order of partition number, not topic by topic. A member that must give some up then
+    // keeps part of each topic, which spreads the load if one topic carries most of the traffic.
     for (const [topicId, partition] of [...each(target)].sort(([, one], [, other]) => one - other)) {
       const pool = poolOf.get(topicId);
       const assignee = assignees[index]!;
@@ -50,7 +50,10 @@ export function assignUniformly(
   return new Map(assignees.map((assignee) => [assignee.id, assignmentOf(assignee)]));
 }
 
-/** Pools with the fewest subscribers come first, because the other pools can compensate for them. */
+/**
+ * Groups the topics into pools. Those with the fewest subscribers come first: they leave the least choice, and later
+ * pools can even out the load.
+ */
 function poolsOf(
   members: readonly AssignorMember[],
   assignees: readonly Assignee[],
@@ -88,7 +91,7 @@ function* unassignedIn(
 /** Gives each partition to a subscriber with the lowest load. */
 function distribute(pool: Pool, partitions: Iterable<Partition>): void {
   const ordered = [...pool.subscribers].sort((a, b) => a.load - b.load);
-  let next = 0; // The members before this index have equal loads, one above its own.
+  let next = 0; // Each member before this index has one partition more than the member at it.
   for (const partition of partitions) {
     const assignee = ordered[next]!;
     give(assignee, pool, partition);

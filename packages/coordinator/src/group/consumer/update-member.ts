@@ -34,7 +34,10 @@ export interface MemberReport {
   readonly patterns: ResolvedPatterns;
   /** Undefined if the request did not list the owned partitions. */
   readonly owned: Partitions | undefined;
-  /** What the member knows: 'nothing' when it joins, and 'its last state' when it lost the last response. */
+  /**
+   * How current the member's view of its assignment is: 'its state' if it is up to date, 'nothing' if it is joining,
+   * and 'its last state' if it missed the last response and is one epoch behind.
+   */
   readonly knows: 'its state' | 'nothing' | 'its last state';
 }
 
