@@ -261,7 +261,8 @@ export class Admin {
   /**
    * Writes an abort marker to one partition. Use it only for a result of {@link Admin.hangingTransactions}: a live
    * transaction would lose its records in that partition while its producer continues.
-   * @throws `INVALID_PRODUCER_EPOCH` or `TRANSACTION_COORDINATOR_FENCED` if the producer's state has changed since.
+   * @throws `INVALID_PRODUCER_EPOCH` or `TRANSACTION_COORDINATOR_FENCED` if the producer's state in the partition has
+   *   changed since `hanging` was read.
    */
   abortHangingTransaction(hanging: OpenTransaction, options: CallOptions = {}): Promise<void> {
     return this.#transactions.abortHangingTransaction(hanging, options);
@@ -328,7 +329,10 @@ export class Admin {
     return this.#security.listQuotas(options);
   }
 
-  /** Returns current rates and throttle times. Each reachable broker reports the 1,000 that are closest to their limits. */
+  /**
+   * Returns the current rate and throttle time of each quota in use. Each reachable broker reports up to 1,000 quotas:
+   * those that are closest to their limits.
+   */
   quotaUse(options: CallOptions = {}): Promise<QuotaUse[]> {
     return this.#security.quotaUse(options);
   }

@@ -1,6 +1,6 @@
 import type { Clock, Offload, Random, Timers, Transport } from '@moldau/core';
 
-/** @internal The I/O ports of a client. `connect` supplies the real ones, and the simulator supplies its own. */
+/** @internal The I/O interfaces of a client. `connect` supplies the real ones, and the simulator supplies its own. */
 export interface ClientPorts {
   /** Opens streams to brokers. */
   readonly transport: Transport;

@@ -166,6 +166,6 @@ function resolveIdempotence(options: ClientOptions): ClientOptions {
   if (all && maxInFlightRequestsPerConnection <= 5) return options;
   if (enableIdempotence !== true) return { ...options, enableIdempotence: false };
   const why = all ? `maxInFlightRequestsPerConnection=${maxInFlightRequestsPerConnection}` : `acks=${acks}`;
-  const hint = 'it needs acks=all and at most 5 requests in flight';
+  const hint = 'idempotence needs acks=all and at most 5 requests in flight';
   throw new MoldauError('INVALID_CONFIG', `enableIdempotence with ${why}`, { hint });
 }

@@ -36,7 +36,7 @@ export interface ConsumerOptions extends ConsumerClientOptions, SubscriptionOpti
    * for open ones. With `read_uncommitted` it receives every record.
    */
   readonly isolation?: ConsumerClientOptions['isolationLevel'];
-  /** Ends loops, polls and `run`. The consumer stays open, so it can still commit. */
+  /** When it aborts, `for await` loops, polls and `run` end. The consumer stays open, so it can still commit. */
   readonly signal?: AbortSignal;
 }
 
@@ -49,8 +49,8 @@ export interface ConsumerParts extends ClientParts {
 }
 
 /**
- * The iterator reports taken records to the state machine in groups of this size, because a report costs more than a
- * record.
+ * The iterator notifies the state machine only once per this many records, because a notification costs more than
+ * delivering a record.
  */
 const REPORT_EVERY_RECORDS = 100;
 
@@ -97,7 +97,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   #running: Promise<void> | undefined;
   #run: ParallelRun | undefined;
   #isInLoop = false;
-  /** A loop has ended, and the application has not polled since. */
+  /** True from the end of a `for await` loop or of `run` until the next poll. */
   #hasLeftLoop = false;
   #closed: Promise<void> | undefined;
 
@@ -128,7 +128,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
         reportError: (error) => this.#fail(error),
         wake: () => this.#wake(),
         timedOut: (error) => {
-          // An ending run no longer polls, so it would never see the error.
+          // A `run` that only waits for its last handlers no longer polls, so it must get the error directly.
           if (this.#run?.isEnding) this.#run.abandon({ error });
         },
       });
@@ -260,7 +260,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     return this.#forTransaction().handOver(records);
   }
 
-  /** @internal Lets a transaction rewind this consumer after a rejection. */
+  /** @internal Called when a transaction starts, so that this consumer can redeliver its records if it fails. */
   [claimRecords](how: Parameters<ClaimableConsumer[typeof claimRecords]>[0]): Claim | undefined {
     if (!how.isBound) return this.#group?.input.claim(how.producerHasCommitted);
     const { input } = this.#forTransaction();
@@ -287,7 +287,11 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
    */
   commitLater(record: ConsumerRecord): void {
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'commitLater is not allowed', 'run commits processed records automatically');
+      throw usageError(
+        'INVALID_REQUEST',
+        'commitLater is not allowed during run',
+        'run commits processed records automatically',
+      );
     this.#requireGroup('commitLater').commitLater(record);
   }
 
@@ -328,8 +332,8 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   /**
-   * A group consumer allows only one loop: each poll marks the previous records as processed, also those of another
-   * loop.
+   * Registers a reading loop, and returns the function to call when it ends. A group consumer allows only one loop,
+   * because each poll marks all earlier records as processed, including those that another loop is still working on.
    */
   #beginLoop(): () => void {
     const hint = 'use run({ concurrency: 16, handle }) to process records concurrently';
@@ -343,15 +347,15 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   /**
-   * Settles the records of the last poll. If their loop has ended they are not processed, because an exception may have
-   * ended it.
+   * Marks the records of the last poll as processed. If their loop has ended, perhaps by an exception, they are
+   * redelivered instead.
    */
   #settleLastPoll(): void {
     this.#group?.settleLastPoll(!this.#hasLeftLoop);
     this.#hasLeftLoop = false;
   }
 
-  /** The synchronous fast path of `#pollInGroup` for one record. Its promises would cost more than the record. */
+  /** Like `#pollInGroup` for one record, but synchronous, because the promises would dominate the cost per record. */
   #takeOne(): ConsumerRecord | undefined {
     const group = this.#group;
     if (this.#parts.signal?.aborted || this.#running !== undefined || this.#errors.length > 0) return undefined;
@@ -370,7 +374,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     if (group === undefined || this.#closing.signal.aborted) return this.#poll(maxRecords, options);
     if (this.#running !== undefined)
       throw usageError('INVALID_REQUEST', 'poll is not allowed', 'run is already reading from this consumer');
-    // The function of a transaction that has timed out must not take records: no transaction would process them.
+    // The callback of a timed-out transaction may still be running. It must not take records, as it cannot commit them.
     const interrupted = TransactionScope.current?.interrupted;
     interrupted?.throwIfAborted();
     this.#settleLastPoll();
@@ -412,7 +416,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   #requireGroup(what: string): GroupSession {
     const name = "name a group: client.consumer({ group: 'billing', … })";
     const end = 'uncommitted records are delivered again; to finish a loop first, abort its signal and then call close';
-    if (this.#group === undefined) throw usageError('INVALID_GROUP_ID', `${what} without a group`, name);
+    if (this.#group === undefined) throw usageError('INVALID_GROUP_ID', `cannot use ${what} without a group`, name);
     if (this.#closing.signal.aborted) throw usageError('INVALID_REQUEST', `${what}: the consumer is closed`, end);
     return this.#group;
   }

@@ -84,7 +84,7 @@ export interface ProducerParts extends ClientParts {
 }
 
 const CLOSE_TIMEOUT_MS = 30_000;
-/** Once every record is acknowledged or has failed, `close` does not wait longer for an unreachable broker to end its stream. */
+/** How long `close` waits for the brokers to end their streams after every record is acknowledged or has failed. */
 const STREAM_END_MS = 1000;
 const PRODUCER_ID_TIMEOUT_MS = 60_000;
 
@@ -162,8 +162,8 @@ export class Producer extends EventEmitter<ProducerEvents> {
    * Runs `work` in a transaction, which commits its records and offsets atomically. The producer needs a
    * `transactionalId`. It runs one transaction at a time, and queues further calls.
    *
-   * After a rejection, the next poll of this client's group consumers redelivers the records of their last poll, unless
-   * those have been committed meanwhile.
+   * If the transaction fails, the next poll of this client's group consumers redelivers the records of their last poll,
+   * unless those have been committed meanwhile.
    *
    * @param work Sends records and commits offsets through its argument. It must finish within `transaction.timeout.ms`
    *   (default 1 minute). If it throws, the transaction is aborted.

@@ -1,10 +1,13 @@
 import { type ErrorName, MoldauError } from '@moldau/core';
 
 const usageErrors = new WeakSet<object>();
-/** A chain of causes may be circular. */
+/** How many levels of `cause` are searched. The chain may be circular. */
 const CAUSES_MAX = 10;
 
-/** An error for a call that the SDK rejects whatever the record is. `run` does not retry it, and writes no dead letter for it. */
+/**
+ * Creates an error for a misuse of the SDK. It would recur for every record, so when a handler throws it,
+ * `consumer.run` neither retries the record nor writes a dead letter.
+ */
 export function usageError(name: ErrorName, what: string, hint?: string): MoldauError {
   const error = new MoldauError(name, what, { isLocal: true, ...(hint !== undefined && { hint }) });
   usageErrors.add(error);

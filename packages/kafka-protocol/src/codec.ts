@@ -22,7 +22,10 @@ export function encodeResponse<F extends Fields>(api: Api<Fields, F>, version: n
   return encode(api, api.response, version, value);
 }
 
-/** Has no item limit: responses come only from brokers that were called, and one may describe 3,000 topics' configs. */
+/**
+ * Unlike requests, responses have no limit on array items. They come from a broker that the caller chose, and can be
+ * very large, such as the configs of 3,000 topics.
+ */
 export function decodeResponse<F extends Fields>(
   api: Api<Fields, F>,
   version: number,

@@ -8,7 +8,10 @@ import { defaultOf, type Field, type Fields, isIn, isNullableIn, type Kind } fro
 
 export type Read = (reader: MessageReader) => unknown;
 export type Write = (writer: MessageWriter, value: unknown) => void;
-/** Yields periodically between the structs of an array. A message without such an array is written in one step. */
+/**
+ * A writer that returns a generator, which yields now and then within arrays of structs. For a message without such an
+ * array, it writes everything at once and returns undefined.
+ */
 export type WriteInSteps = (writer: MessageWriter, value: unknown) => Iterable<undefined> | undefined;
 
 export function compileReader(fields: Fields, version: number, flexible: boolean): Read {
@@ -225,7 +228,7 @@ class WriterSource extends Source {
   }
 }
 
-/** Generates the functions that write arrays of structs, and their callers, as generator functions. */
+/** Like WriterSource, but every function that writes an array of structs, or calls one that does, is a generator. */
 class StepwiseWriterSource extends WriterSource {
   readonly #generators = new Set<string>();
 

@@ -8,7 +8,7 @@ import { completed, type Fields, type Message, type MessageInput } from './schem
 /** The key and value schemas of one record type in an internal topic. */
 export interface RecordKind<Key extends Fields = Fields, Value extends Fields = Fields> {
   readonly id: number;
-  /** The type IDs under which older releases wrote the same record. */
+  /** The type IDs under which older Kafka releases wrote the same record. */
   readonly legacyIds: readonly number[];
   readonly key: MessageCodec<Key>;
   readonly value: MessageCodec<Value>;

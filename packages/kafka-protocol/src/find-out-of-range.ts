@@ -28,5 +28,5 @@ function findInField(field: Field, value: unknown): string | undefined {
   if (field.fields !== undefined) return value ? findOutOfRange(field.fields, value) : undefined;
   const [min, max] = bounds[field.kind] ?? [];
   if (typeof value !== 'number' || min === undefined || (value >= min && value <= max!)) return undefined;
-  return `: ${value}, where ${min} to ${max} fit`;
+  return `: ${value} is outside the range of ${min} to ${max}`;
 }

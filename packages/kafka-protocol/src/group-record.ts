@@ -20,7 +20,7 @@ const classicMember = {
   assignment: bytes(),
 };
 
-/** Only version 1 has an explicit expiry timestamp. */
+/** The version of the OffsetCommit value that has `expireTimestamp`. No other version has it. */
 const COMMIT_WITH_EXPIRY = 1;
 const COMMIT = 4;
 const GROUP_METADATA = 3;
@@ -65,7 +65,7 @@ export const groupRecordTable = {
     key: group,
     value: { epoch: int32(), metadataHash: int64({ default: 0, tag: 0 }) },
   }),
-  /** No longer written. It is read so that the coordinator can write its tombstone. */
+  /** Obsolete. It is still decoded so that the coordinator can delete an existing record with a tombstone. */
   ConsumerGroupPartitionMetadata: recordKind({
     id: 4,
     version: 0,
@@ -99,8 +99,8 @@ export const groupRecordTable = {
         { nullable: true, default: null, tag: 0 },
       ),
       /**
-       * A Moldau extension that Kafka's tools skip. A new coordinator waits less than a session timeout for this
-       * member.
+       * A Moldau extension that Kafka's tools skip. The member reconnects at once when its coordinator fails, so a new
+       * coordinator removes it after a shorter wait than the session timeout.
        */
       reconnectsPromptly: bool({ default: false, tag: 1000 }),
     },
@@ -143,11 +143,14 @@ export const groupRecordTable = {
 
 type Table = typeof groupRecordTable;
 
-/** 'OffsetCommit', 'GroupMetadata', … */
+/** The name of a record type, such as 'OffsetCommit' or 'GroupMetadata'. */
 export type GroupRecordType = keyof Table;
 
 /** A record of `__consumer_offsets`, discriminated by `type`. */
 export type GroupRecord<Type extends GroupRecordType = GroupRecordType> = RecordOf<Table, Type>;
 
-/** `groupRecords.make('OffsetCommit', { group, topic, partition }, { offset, … })` */
+/**
+ * Builds, encodes and decodes the records of `__consumer_offsets`. Example:
+ * `groupRecords.make('OffsetCommit', { group, topic, partition }, { offset, … })`.
+ */
 export const groupRecords = new CoordinatorRecords(groupRecordTable);

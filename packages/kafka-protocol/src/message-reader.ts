@@ -10,7 +10,8 @@ const TAGS_MAX = 64;
  */
 const ITEMS_MAX = 100_000;
 /**
- * This many plain numbers, such as a partition's replicas, count as one item. Each can still cause work in a handler.
+ * This many numbers in an array count as one item toward ITEMS_MAX, so a typical list of three replica IDs costs one
+ * item. They are not free, because each can cause work in a request handler.
  */
 const NUMBERS_PER_ITEM = 3;
 
@@ -51,16 +52,20 @@ export class MessageReader extends ByteReader {
     return length === -1 ? null : this.bytes(length);
   }
 
-  /** Rejects an impossible or excessive array length before anything is allocated. `heavy` items count in full. */
+  /**
+   * Rejects an impossible or excessive array length before anything is allocated. `heavy` is false for numbers and
+   * UUIDs, which count less toward the item limit (see NUMBERS_PER_ITEM).
+   */
   expectItems(count: number, itemBytesMin: number, heavy: boolean): void {
-    if (count < 0 || count * itemBytesMin > this.remaining) this.fail(`${count} items in ${this.remaining} bytes`);
+    if (count < 0 || count * itemBytesMin > this.remaining)
+      this.fail(`an array declares ${count} items, but ${this.remaining} bytes remain`);
     this.#itemsLeft -= heavy ? count : count / NUMBERS_PER_ITEM;
     if (this.#itemsLeft < 0) this.fail(`more than ${this.#itemsMax} items`);
   }
 
   tagCount(): number {
     const count = this.unsignedVarint();
-    if (count > TAGS_MAX) this.fail(`${count} tagged fields`);
+    if (count > TAGS_MAX) this.fail(`${count} tagged fields exceed the limit of ${TAGS_MAX}`);
     return count;
   }
 

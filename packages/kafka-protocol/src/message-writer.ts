@@ -6,7 +6,10 @@ type Records = Buffer | readonly (Buffer | FileRegion)[] | null;
 /** The number of structs that a stepwise writer encodes between two yields. They take about 0.1 ms. */
 const STEP_STRUCTS = 100;
 
-/** The output of compiled writers. `compact` methods use the flexible encoding: the length plus one, or 0 for null. */
+/**
+ * The buffer that compiled writers write to. `compact` methods use the flexible encoding: the length plus one, or 0 for
+ * null.
+ */
 export class MessageWriter extends ByteWriter {
   #structs = 0;
 
@@ -68,7 +71,7 @@ export class MessageWriter extends ByteWriter {
 
   /** Throws because this version of the message cannot represent the value of a field that is not ignorable. */
   cannotCarry(field: string, version: number): never {
-    throw new MoldauError('UNSUPPORTED_VERSION', `version ${version} cannot carry the value of ${field}`);
+    throw new MoldauError('UNSUPPORTED_VERSION', `message version ${version} does not support this value of ${field}`);
   }
 }
 

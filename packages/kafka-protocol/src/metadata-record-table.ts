@@ -108,7 +108,10 @@ export const metadataRecordTable = {
     permissionType: int8(),
   }),
   RemoveAccessControlEntryRecord: defineRecord(19, 0, { id: uuid() }),
-  /** Moldau uses this record to store the result of the admin request that the neighboring records carry out. */
+  /**
+   * Moldau adds tagged fields that store an admin request's ID and response next to the records of its change. A retry
+   * of that request then gets the same response instead of being applied twice.
+   */
   NoOpRecord: defineRecord(20, 0, {
     requestId: uuid({ tag: 1000 }),
     responseVersion: int16({ tag: 1001 }),

@@ -8,7 +8,7 @@ import { completed, type Fields, type Message, type MessageInput } from './schem
 type Table = typeof metadataRecordTable;
 type FieldsOf<Type extends MetadataRecordType> = Table[Type]['codec']['fields'];
 
-/** 'TopicRecord', 'PartitionRecord', … */
+/** The name of a record type, such as 'TopicRecord' or 'PartitionRecord'. */
 export type MetadataRecordType = keyof Table;
 
 /** A metadata record of one type, with all of its fields. */
@@ -18,8 +18,8 @@ export type MetadataRecordOf<Type extends MetadataRecordType> = { readonly type:
 export type MetadataRecord = { [Type in MetadataRecordType]: MetadataRecordOf<Type> }[MetadataRecordType];
 
 /**
- * Builds a record, with defaults for omitted fields: `metadataRecord('PartitionChangeRecord', { partitionId, topicId,
- * isr })`.
+ * Builds a record, with defaults for omitted fields. Example:
+ * `metadataRecord('PartitionChangeRecord', { partitionId, topicId, isr })`.
  */
 export function metadataRecord<Type extends MetadataRecordType>(
   type: Type,
@@ -55,8 +55,8 @@ export function encodeMetadataRecord(record: MetadataRecord): Buffer {
 }
 
 /**
- * Throws a MoldauError: UNSUPPORTED_VERSION for a record from a newer release, which must not be skipped, and
- * INVALID_REQUEST for a malformed one.
+ * Decodes the value of a log record. Throws a MoldauError: UNSUPPORTED_VERSION for a record from a newer release, which
+ * must not be skipped, and INVALID_REQUEST for a malformed one.
  */
 export function decodeMetadataRecord(value: Buffer): MetadataRecord {
   const reader = new MessageReader(value);

@@ -1,7 +1,10 @@
 import { LONG_STRINGS_BYTES_MAX, SHORT_STRING_BYTES_MAX, TOO_MANY_LONG_STRINGS } from '@moldau/core';
 import { MessageReader } from './message-reader.ts';
 
-/** Each item costs its handler a few microseconds, and a whole request is handled in one event-loop iteration. */
+/**
+ * The maximum number of array items in a request. It limits how long one request blocks the event loop, because each
+ * item takes a few microseconds to handle.
+ */
 const REQUEST_ITEMS_MAX = 20_000;
 
 /** Reads a request within the limits of docs/reference/limits.md. */

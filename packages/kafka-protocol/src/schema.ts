@@ -117,7 +117,9 @@ export function array<Item extends Field | Fields, const O extends Options = Rec
 type ItemOut<Item> = Item extends Field<infer Out> ? Out : Item extends Fields ? Message<Item> : never;
 type ItemIn<Item> = Item extends Field<unknown, infer In> ? In : Item extends Fields ? MessageInput<Item> : never;
 
-/** The default value of a field. Unless the schema gives one, arrays and structs are newly created. */
+/**
+ * The schema's default for a field, or else the empty value of its type. Each call creates a new empty array or struct.
+ */
 export function defaultOf(field: Field): unknown {
   if ('default' in field.options) return field.options.default;
   switch (field.kind) {

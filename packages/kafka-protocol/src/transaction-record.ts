@@ -23,8 +23,8 @@ export const transactionRecordTable = {
       transactionStartTimestampMs: int64(),
       clientTransactionVersion: int16({ from: 1, default: 0, tag: 2 }),
       /**
-       * The epoch before the last bump, if its producer may continue. A request with this epoch is a retry. Kafka 4.4
-       * skips this field.
+       * The epoch before the last bump, or -1 if that producer was fenced. A request with this epoch is treated as a
+       * retry. Kafka 4.4 skips this tagged field.
        */
       lastProducerEpoch: int16({ from: 1, default: -1, tag: 4 }),
     },

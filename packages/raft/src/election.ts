@@ -26,9 +26,9 @@ export function pollElection(quorum: QuorumState, role: Prospective | Candidate,
 }
 
 /**
- * The votes needed if some are provisional. A majority with empty logs shows that the cluster is new. Otherwise a voter
- * may have lost its disk, so the candidate needs enough votes to include another voter that has every committed record
- * (R13).
+ * The votes needed if some are provisional, that is, from voters that have never caught up and may have lost their
+ * disk. If the candidate's log is empty, so are those of its voters: the cluster is new, and a majority is enough.
+ * Otherwise the votes must include an intact voter from every majority that may have committed a record (R13).
  */
 function votesNeeded({ log, settings: { voters } }: QuorumState): number {
   return log.endOffset === 0 ? voters.majority : voters.cautiousMajority;

@@ -13,7 +13,8 @@ const MATCHES: FetchPosition = { kind: 'matches' };
 /**
  * Validates a fetch. Two logs with a record of the same epoch at the same offset are identical up to that record, so
  * comparing the last record is enough. A diverged replica is sent back to the end of the last epoch that both may
- * share, one epoch at a time (KIP-101, KIP-279). It never truncates to its own high watermark.
+ * share, one epoch at a time (KIP-101, KIP-279). Truncating to its own high watermark instead could lose committed
+ * records.
  */
 export function fetchPosition(log: RaftLogView, fetchOffset: Offset, lastFetchedEpoch: LeaderEpoch): FetchPosition {
   const held = log.endOffsetForEpoch(lastFetchedEpoch);
@@ -21,7 +22,7 @@ export function fetchPosition(log: RaftLogView, fetchOffset: Offset, lastFetched
     const matches = held.epoch === lastFetchedEpoch && fetchOffset <= held.endOffset;
     return matches ? MATCHES : { kind: 'diverges', at: held };
   }
-  // A log starts above 0 only if a snapshot covers the deleted records.
+  // The replica needs deleted records. Records are deleted only if a snapshot covers them, so it gets that snapshot.
   return log.latestSnapshot === undefined
     ? { kind: 'diverges', at: held }
     : { kind: 'behind', snapshot: log.latestSnapshot };

@@ -12,7 +12,10 @@ import type { QuorumState } from './quorum-state.ts';
 import { type Follower, NEVER, type SnapshotCopy } from './role.ts';
 import { backoff, becomeProspective, becomeUnattached } from './transition.ts';
 
-/** A link of a few Mbit/s delivers this much within the fetch timeout. A larger response would time out every time. */
+/**
+ * The size limit of a response. A link of a few Mbit/s delivers this much within the fetch timeout, whereas a much
+ * larger response would time out on every attempt.
+ */
 const PART_BYTES_MAX = 256 * 1024;
 const FIRST_BYTES_MAX = 16 * 1024;
 
@@ -130,7 +133,7 @@ function handleSnapshotPart(quorum: QuorumState, role: Follower, response: Fetch
   quorum.emit({ type: 'storeSnapshot', copy, bytes: response.bytes });
 }
 
-/** Continues the snapshot download after a part has been written. Ignores a download that an earlier role began. */
+/** Continues the snapshot download after a part has been written. Ignores a download that has been abandoned. */
 export function snapshotStored(
   quorum: QuorumState,
   role: Follower,

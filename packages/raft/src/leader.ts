@@ -64,8 +64,8 @@ export function handleFetch(
   }
   const previous = role.waiting.get(request.replicaId);
   if (previous !== undefined) quorum.reply(previous.call, baseResponse(quorum, previous.request));
-  // pollLeader serves the fetch after it has counted toward the high watermark. The wait is capped, because a voter
-  // with a longer fetch timeout would otherwise fetch too rarely for this leader's check-quorum.
+  // The fetch is only queued here, so that `pollLeader` first updates the high watermark and then responds. The wait is
+  // capped: a voter with a longer fetch timeout would otherwise fetch so rarely that this leader resigns.
   const until = (now + Math.min(request.maxWaitMs, quorum.settings.fetchTimeoutMs / 2, WAIT_MS_MAX)) as Instant;
   role.waiting.set(request.replicaId, { call, request, until });
 }
@@ -103,7 +103,7 @@ function recordFetch(
   return replica;
 }
 
-/** Check-quorum: the time at which fewer than a majority, counting the leader, will have fetched within the timeout. */
+/** When the leader must resign unless more fetches arrive: one fetch timeout after it last heard from a majority. */
 function majorityExpiresAt({ settings }: QuorumState, role: Leader): Instant {
   const { voters, nodeId, fetchTimeoutMs } = settings;
   if (voters.majority === 1) return NEVER;

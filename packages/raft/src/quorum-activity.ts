@@ -32,7 +32,7 @@ export class QuorumActivity {
     return this.#state.isVoter;
   }
 
-  /** `first` is the log end offset before the append. */
+  /** Called after the leader has appended records. `first` is the log end offset before the append. */
   appended(first: Offset): void {
     const { epoch } = this.#state;
     this.appendedRecords += this.logEnd - first;

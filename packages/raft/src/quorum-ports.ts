@@ -33,7 +33,7 @@ export interface QuorumPorts {
   readonly halt: Halt;
 }
 
-/** The controller or the broker on this node. Callbacks come in the order of the events. */
+/** How the controller and the broker on this node observe the quorum. Callbacks come in the order of the events. */
 export interface QuorumListener {
   /** This node leads `epoch`. The listener must not act as leader until the high watermark is above `epochStart`. */
   onLeader?(epoch: LeaderEpoch, epochStart: Offset): void;

@@ -28,7 +28,7 @@ export class QuorumReplica {
   /** Inbound requests that await a response, by call number. The transport's deadline limits each one. */
   readonly #calls = new Map<number, Reply>();
   #nextCall = 0;
-  /** Undefined if the listeners apply records synchronously in `onCommitted`. */
+  /** The offset last passed to `applied`. Undefined if the listeners apply records synchronously in `onCommitted`. */
   #applied: Offset | undefined;
   /** Why the last fetched records were rejected. A repeated reason is not logged again. */
   #rejected: string | undefined;
@@ -59,7 +59,10 @@ export class QuorumReplica {
     this.#host.handle({ type: 'start' });
   }
 
-  /** A leader resigns first, so that the other voters need not wait for a timeout. No listener is called afterwards. */
+  /**
+   * Stops the replica. A leader resigns first, so that the other voters need not wait for a timeout. No listener is
+   * called afterwards.
+   */
   close(): void {
     this.resign();
     this.#closed = true;
@@ -184,7 +187,8 @@ export class QuorumReplica {
       return;
     }
     const { to, request } = outgoing;
-    // Set the applied offset at send time, after the listeners have applied what this input committed.
+    // A fetch's `highWatermark` reports what this node has applied. It is set only now, because the listeners may have
+    // applied more since the request was built.
     const stamped =
       request.type === 'fetch' ? { ...request, highWatermark: this.#atMostApplied(request.highWatermark) } : request;
     this.#ports.transport.send(to, stamped, (response) => {
@@ -196,7 +200,8 @@ export class QuorumReplica {
   #warnOfForeignNode(node: NodeId): void {
     if (this.#foreignNodes.has(node)) return;
     this.#foreignNodes.add(node);
-    const hint = 'to join the two nodes, set the same cluster.id on both and empty the data directory of the newer one';
+    const hint =
+      'to put both nodes in one cluster, set the same cluster.id on both and empty the data directory of the newer one';
     this.#ports.logger.warn(`node ${node} belongs to another cluster; ${hint}`);
   }
 

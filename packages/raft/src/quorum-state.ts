@@ -99,8 +99,8 @@ export class QuorumState {
   }
 
   /**
-   * Marks this replica as caught up once it has flushed up to the leader's high watermark. That must cover a record of
-   * the current epoch, because only then does the leader know of all earlier commits.
+   * Marks this replica as caught up once it has flushed up to the leader's high watermark. The high watermark must be
+   * past the first record of the current epoch, because only then does the leader know of all earlier commits.
    */
   committedByLeader(highWatermark: Offset): void {
     const { log, epoch } = this;
@@ -114,7 +114,7 @@ export class QuorumState {
     this.#voteFlushed = vote;
   }
 
-  /** Every role transition goes through here. `vote` also changes the epoch or the vote. */
+  /** Switches to a new role, and optionally to a new epoch or vote. Every role transition goes through here. */
   become(role: Role, vote: QuorumVote = this.#vote): void {
     checkTransition(this.#role, role, vote.epoch === this.#vote.epoch, vote.epoch);
     const previous = this.#role;

@@ -37,7 +37,10 @@ export type RaftInput =
   | { readonly type: 'snapshotStored'; readonly copy: SnapshotCopy; readonly bytes: number }
   | { readonly type: 'resign' };
 
-/** Messages may be delayed safely: each states only a vote or a flushed offset within one epoch. */
+/**
+ * A message to another node. Holding it back until the vote is on disk is safe, because it only states a vote or a
+ * flushed offset for one epoch, and that statement stays true.
+ */
 export type Outgoing =
   | { readonly type: 'send'; readonly to: NodeId; readonly request: RaftRequest }
   | { readonly type: 'reply'; readonly call: number; readonly response: RaftResponse };

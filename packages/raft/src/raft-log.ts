@@ -7,9 +7,12 @@ export interface RaftLogView {
   readonly startOffset: Offset;
   /** Offset of the next record, flushed or not. */
   readonly endOffset: Offset;
-  /** Everything below survives a crash. Never above `endOffset`. */
+  /** The records below this offset are on disk and survive a crash. It is never above `endOffset`. */
   readonly flushedOffset: Offset;
-  /** Records below this offset are in the log and known to be committed. It includes what earlier runs checkpointed. */
+  /**
+   * Records below this offset are in the log and known to be committed. The value is checkpointed, so it includes
+   * commits from before a restart.
+   */
   readonly committedOffset: Offset;
   /** The epoch of the last record, or of the snapshot if no record follows it. NO_EPOCH for an empty log. */
   readonly lastEpoch: LeaderEpoch;

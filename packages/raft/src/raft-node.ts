@@ -108,12 +108,13 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
       case 'resign':
         if (role.name === 'leader') resign(state, role, now);
         break;
-      case 'logAdvanced': // The poll that follows handles it.
+      case 'logAdvanced': // Nothing to do here: `handle` polls the role after every input.
     }
   }
 
   /**
-   * After a process pause, timers fire before the sockets are read. A timeout counts only after they have been read.
+   * Whether to postpone a timeout that fired late. After a process pause, timers fire before the sockets are read, and
+   * an unread message may show that the peer is alive.
    */
   #defersTimeout(expired: Instant, now: Instant): boolean {
     if (this.#deferredTimeout?.expired === expired) return now < this.#deferredTimeout.until;
@@ -170,7 +171,7 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
       case 'leader':
         pollLeader(this.state, role, now);
         break;
-      case 'resigned': // It only waits for its timeout.
+      case 'resigned': // A resigned leader only waits for its timeout.
     }
   }
 }

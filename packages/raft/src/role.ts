@@ -96,7 +96,7 @@ export interface ReplicaProgress {
   leaderEndOffset: Offset;
   /** The offset below which the replica has applied all records. */
   applied: Offset;
-  /** The high watermark last sent to the replica, so that the same value never ends two long polls. */
+  /** The high watermark last sent to the replica. A waiting fetch returns early only for a higher one. */
   sentHighWatermark: Offset;
 }
 

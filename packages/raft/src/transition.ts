@@ -5,8 +5,8 @@ import type { QuorumState } from './quorum-state.ts';
 import { type Ballot, NEVER, type ReplicaProgress } from './role.ts';
 
 /**
- * Voters that start together begin their elections one after another, so that the first election has one candidate. The
- * first voter waits only until the others have appeared.
+ * At startup, the voter with the lowest id begins an election after FIRST_ELECTION_MS, or as soon as it has heard from
+ * all others. Each further voter waits STAGGER_MS longer, so that the first election has only one candidate.
  */
 const FIRST_ELECTION_MS = 50;
 const STAGGER_MS = 100;
@@ -15,8 +15,8 @@ const STAGGER_MS = 100;
 const BACKOFF_MIN_MS = 20;
 
 /**
- * Enters the first role. The short timeout also applies after a restart: a pre-vote does not disturb a working leader,
- * and a restarted cluster recovers quickly.
+ * Enters the first role. The short startup election delay also applies after a restart: a pre-vote does not disturb a
+ * working leader, and a restarted cluster recovers quickly.
  */
 export function becomeStarted(quorum: QuorumState, now: Instant): void {
   const { voters, nodeId } = quorum.settings;
@@ -43,7 +43,7 @@ export function becomeUnattached(
       expiresAt: quorum.isVoter ? expiresAt : NEVER,
       inFlight: undefined,
       fetchAt: now,
-      // Spread the first queries over the voters.
+      // Each node begins with a different voter, so that they do not all query the same one.
       nextVoter: nodeId % Math.max(1, voters.ids.length),
       awaited,
     },

@@ -12,8 +12,9 @@ export interface QuorumVote {
   /** The leader of `epoch` once a follower knows it, otherwise NO_LEADER. */
   readonly leader: NodeId;
   /**
-   * True once this replica has had all committed records. Until then its disk may have been wiped, and its vote is
-   * provisional. Older versions omit the field; a log that is not empty then counts as caught up.
+   * True once this replica has had all committed records. Until then its disk may have been wiped, so a candidate needs
+   * more than a simple majority if it counts this node's vote. Older versions omit the field; a log that is not empty
+   * then counts as caught up.
    */
   readonly hasCaughtUp?: boolean;
 }

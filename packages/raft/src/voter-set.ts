@@ -8,7 +8,7 @@ export interface Voter {
 
 /** The nodes whose votes and offsets count. It is immutable: a changed quorum is a new set. */
 export class VoterSet {
-  /** Sorted. */
+  /** The voters' node ids in ascending order. */
   readonly ids: readonly NodeId[];
   readonly #directories: ReadonlyMap<NodeId, Uuid | undefined>;
 
@@ -22,7 +22,10 @@ export class VoterSet {
     return Math.floor(this.ids.length / 2) + 1;
   }
 
-  /** This many voters overlap every majority in two, so that one of the two may have lost its disk. */
+  /**
+   * The size of a group that shares at least two voters with every majority (or all voters, if there are too few). Such
+   * a group has every committed record even if one voter has lost its disk.
+   */
   get cautiousMajority(): number {
     return Math.min(this.ids.length, this.ids.length - this.majority + 2);
   }

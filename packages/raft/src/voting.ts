@@ -42,8 +42,8 @@ function canVote(quorum: QuorumState, request: VoteRequest): boolean {
 
 /**
  * A pre-vote is not binding, and a voter with a working leader rejects it (KIP-996). When a leader dies, all followers
- * request pre-votes at once, and granting them all would split the vote. Between equal logs the smaller id therefore
- * goes first, unless the other voter has already rejected it.
+ * request pre-votes at once, and granting them all would split the vote. So if the logs are equal, a voter in its own
+ * pre-vote rejects a candidate with a higher id, unless that candidate has already rejected this voter.
  */
 function wouldVote(quorum: QuorumState, request: VoteRequest): boolean {
   const { role } = quorum;

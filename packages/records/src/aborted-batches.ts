@@ -8,7 +8,7 @@ export interface AbortedTransaction {
 
 /** Identifies the batches of aborted transactions in one fetch response. Pass it the batches in order. */
 export class AbortedBatches {
-  /** The aborted transactions that have not started yet, in reverse order. */
+  /** The aborted transactions whose first offset has not been reached yet, highest offset first. */
   readonly #pending: AbortedTransaction[];
   readonly #producers = new Set<number>();
 

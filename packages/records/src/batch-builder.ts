@@ -27,9 +27,11 @@ export interface BatchFields {
   readonly control?: boolean;
   /** With 'append' (LogAppendTime), all records have the batch's maximum timestamp. */
   readonly timestampType?: 'create' | 'append';
-  /** Set this to keep the original value when compaction has removed the last records. */
+  /**
+   * Defaults to the last record's delta. Pass the original value if compaction has removed the batch's last records.
+   */
   readonly lastOffsetDelta?: number;
-  /** See `deleteHorizonOf`. It must equal the base timestamp. */
+  /** When compaction may remove the batch's tombstones (KIP-534). It must equal the base timestamp, which stores it. */
   readonly deleteHorizon?: Timestamp;
 }
 

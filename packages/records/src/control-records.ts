@@ -223,7 +223,7 @@ function writeArray<Item>(
 
 function readArray<Item>(reader: ByteReader, read: (reader: ByteReader) => Item): Item[] {
   const length = reader.unsignedVarint() - 1;
-  if (length > reader.remaining) reader.fail(`${length} items in ${reader.remaining} bytes`);
+  if (length > reader.remaining) reader.fail(`an array declares ${length} items, but ${reader.remaining} bytes remain`);
   const items: Item[] = [];
   for (let i = 0; i < length; i++) {
     items.push(read(reader));

@@ -3,7 +3,8 @@ import { nativeModule } from './native-module.ts';
 type Crc32c = (bytes: Uint8Array, seed: number) => number;
 
 /**
- * Fastest first. Moldau's own addon exists only where it was compiled, and the second lacks builds for some platforms.
+ * The native implementations, fastest first. Either may be missing: Moldau's own addon exists only where it was
+ * compiled, and `@node-rs/crc32` lacks builds for some platforms.
  */
 const NATIVE = [`@moldau/records/crc32c-${process.platform}-${process.arch}.node`, '@node-rs/crc32'];
 let fastest: Crc32c | undefined;

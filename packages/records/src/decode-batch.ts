@@ -27,7 +27,7 @@ export interface DecodeOptions {
   readonly meter?: DecompressionMeter | undefined;
 }
 
-/** Adds up the bytes that batches decompress to. A batch that fails to decompress counts as the most that was allowed. */
+/** Adds up the bytes that batches decompress to. A batch that fails to decompress counts as `maxBytes`. */
 export interface DecompressionMeter {
   bytes: number;
 }
@@ -81,14 +81,17 @@ export function decodeRecords<Made>(
     const value = nullableBytes();
     const headers = decodeHeaders(reader, nullableBytes);
     if (reader.position !== start + length)
-      reader.fail(`a record of ${reader.position - start} bytes declares ${length}`);
+      reader.fail(`a record declares ${length} bytes, but has ${reader.position - start}`);
     records.push(make(offset, appendTime ?? timestamp, key, value, headers));
   }
   if (reader.remaining > 0) reader.fail(`${reader.remaining} bytes after the last record`);
   return records;
 }
 
-/** Returns a reader over the decompressed records, and checks that their count can fit. Throws like `decodeBatch`. */
+/**
+ * Returns a reader over the decompressed records, after checking that there are enough bytes for the declared record
+ * count. Throws like `decodeBatch`.
+ */
 export function decompressRecords(batch: Buffer, at: number, options: DecodeOptions = {}): ByteReader {
   const compression = compressionOf(batch, at);
   if (compression === undefined) throw new MoldauError('CORRUPT_MESSAGE', 'unknown compression codec');

@@ -32,8 +32,8 @@ export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, 
 
 /**
  * Returns the batch with only the records that `keep` accepts. If nothing changes, the result is a view of the input.
- * Otherwise it is a copy with the same offsets, epochs and producer, whose maximum timestamp is recomputed unless it is
- * empty. `deleteHorizon` is written into the header (KIP-534). Throws like `scanKeys`.
+ * Otherwise it is a copy with the same offsets, epochs and producer, and with the maximum timestamp of the remaining
+ * records, if any. `deleteHorizon` is written into the header (KIP-534). Throws like `scanKeys`.
  */
 export function filterRecords(
   batch: Buffer,

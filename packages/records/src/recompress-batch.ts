@@ -4,7 +4,7 @@ import { decompressRecords } from './decode-batch.ts';
 
 /**
  * Returns a copy of the batch that is compressed with another codec. Throws a MoldauError if the records cannot be
- * decompressed. For `maxBytes`, see `compress`.
+ * decompressed. With gzip it throws MESSAGE_TOO_LARGE if the output exceeds `maxBytes`.
  */
 export function recompressBatch(batch: Buffer, compression: Compression, maxBytes?: number): Buffer {
   const compressed = compress(compression, decompressRecords(batch, 0).buffer, maxBytes);

@@ -31,8 +31,8 @@ export function summarizeRecords(batch: Buffer, at = 0, options: DecodeOptions =
 }
 
 /**
- * This runs on every append, so it allocates nothing per record and decodes lengths and timestamps inline. Varints are
- * zigzag-encoded: the lowest bit is the sign.
+ * Validates and summarizes uncompressed records. This runs on every append, so it allocates nothing per record and
+ * decodes lengths and timestamps inline. Varints are zigzag-encoded: the lowest bit is the sign.
  */
 function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
   const end = bytes.length;

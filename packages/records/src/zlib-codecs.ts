@@ -56,7 +56,10 @@ interface OutputOptions {
   readonly chunkSize: number;
 }
 
-/** Highly compressible data would fill thousands of tiny chunks, so decoding then restarts with larger ones. */
+/**
+ * Calls `decode` with small output chunks first. Highly compressible data would need thousands of those, so after
+ * SMALL_CHUNKS_MAX chunks it starts over with large ones.
+ */
 function inFittingChunks<Output>(options: OutputOptions, decode: (options: OutputOptions) => Output): Output {
   const { chunkSize, maxOutputLength } = options;
   const firstLimit = chunkSize * SMALL_CHUNKS_MAX;
@@ -69,7 +72,10 @@ function inFittingChunks<Output>(options: OutputOptions, decode: (options: Outpu
   }
 }
 
-/** Halves the chunk size for each further frame, because data with several frames probably has small ones. */
+/**
+ * Returns zlib's output limit and chunk size. The chunk size halves with each further zstd frame, because data with
+ * several frames probably has small ones.
+ */
 function outputOptions(bytes: Buffer, maxBytes: number, frame = 0): OutputOptions {
   const maxOutputLength = Math.max(maxBytes, 1);
   const chunkSize = Math.max(Math.floor((bytes.length * USUAL_RATIO) / 2 ** frame), CHUNK_BYTES_MIN);

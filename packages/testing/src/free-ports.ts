@@ -20,7 +20,8 @@ let next = randomInt(size);
 export async function freePorts(count: number): Promise<number[]> {
   const ports = new Set<number>();
   for (let attempts = 0; ports.size < count; attempts++) {
-    const draw = () => (attempts < size ? first + (next++ % size) : randomInt(FIRST, LAST)); // The worker's range may be full.
+    // After trying the worker's whole range, fall back to random ports.
+    const draw = () => (attempts < size ? first + (next++ % size) : randomInt(FIRST, LAST));
     const candidates = Array.from({ length: count - ports.size }, draw);
     const free = await Promise.all(candidates.map(isFree)); // If a port was drawn twice, only one of its checks succeeds.
     for (const [index, port] of candidates.entries()) if (free[index]) ports.add(port);

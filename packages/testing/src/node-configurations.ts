@@ -22,13 +22,19 @@ export function portsFor(brokers: number): number {
   return brokers * PORTS_PER_NODE;
 }
 
-/** Returns the parts of the given `advertised.listeners` that the nodes keep. Throws for listeners that they cannot serve. */
+/**
+ * Returns what the nodes keep of the given `advertised.listeners` when they get their own ports. Throws if that setting
+ * cannot work in a test cluster.
+ */
 export function advertisedAddressOf(brokers: number, settings: GivenSettings): Promise<AdvertisedAddress> {
   if (advertisesProxy(brokers, settings)) return Promise.resolve({});
   return advertisedAddress(listenerOf(settings), '127.0.0.1', brokers);
 }
 
-/** An advertised address that belongs to no given listener is meant for a proxy, so a single broker keeps it. */
+/**
+ * Whether `advertised.listeners` is used unchanged. That is so for a single broker without a `listeners` setting, where
+ * the address is assumed to be that of a proxy.
+ */
 function advertisesProxy(brokers: number, settings: GivenSettings): boolean {
   return brokers === 1 && listenerOf(settings).listeners.length === 0;
 }
@@ -72,12 +78,14 @@ export function nodeConfigurations(
   const defaults = {
     ...replication(brokers),
     'group.initial.rebalance.delay.ms': 0,
-    'native.calls.enable': false, // They help only under load, and their probes would run in every test process.
+    // Native system calls help only under load, and detecting them would slow every test process's start.
+    'native.calls.enable': false,
     'cluster.id': clusterId,
   };
   const common = sets({ ...defaults, ...settings });
   const resolved = assigned.map((own) => resolveConfiguration({ sets: [...common, ...own] }));
-  // The given listeners are checked too: a name such as SASL_TLS, which has no protocol, must not end as PLAINTEXT.
+  // Also validate the settings as given, before their listeners are replaced. Otherwise a listener name without a
+  // security protocol, such as SASL_TLS, would silently become PLAINTEXT.
   const errors = new Set([...resolveConfiguration({ sets: common }).errors, ...resolved[0]!.errors]);
   if (errors.size > 0) throw new Error([...errors].join('\n'));
   const overridden = overriddenSettings(given, assigned).map(

@@ -19,7 +19,7 @@ export class TestNode {
     this.#logger = logger.child({ node: this.id });
   }
 
-  /** Throws a StartRefused if another process has taken one of the node's ports. */
+  /** Starts the node. Throws a StartRefused if another process has taken one of the node's ports. */
   async start(): Promise<void> {
     this.#server = await Server.start({
       configuration: this.#configuration,

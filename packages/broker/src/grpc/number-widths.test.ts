@@ -57,7 +57,7 @@ test.each(cases)('%s: %s reaches Kafka’s request intact, or is rejected', (_na
       return decodeRequest(api, version, encodeRequest(api, version, request as never));
     });
     if (rejected === '') expect(has(arrived, value) || has(response, value)).toBe(true);
-    else expect(rejected).toContain(`${value}, where`);
+    else expect(rejected).toContain(`${value} is outside the range`);
   }
 });
 
@@ -65,6 +65,6 @@ test('a number that does not fit its Kafka field is rejected', () => {
   const topic = { name: 'wrap', partitions: 1, replicationFactor: 65_537, configs: new Map(), assignment: [] };
   const request = { topics: [topic], timeoutMs: 1000, validateOnly: false };
   expect(() => broker.call(methods.Admin.CreateTopics, request)).toThrow(
-    /replicationFactor: 65537, where -32768 to 32767/,
+    /replicationFactor: 65537 is outside the range of -32768 to 32767/,
   );
 });

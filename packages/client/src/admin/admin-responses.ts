@@ -11,8 +11,8 @@ import {
 import type { NewTopic, TopicResult } from './admin-contract.ts';
 
 /**
- * Returns undefined for NONE. The error includes the broker's `message` if that adds to the standard text. Otherwise an
- * authorization error names the missing permission from `details`.
+ * Converts an error code to a MoldauError about `what`, or to undefined for NONE. The error includes the broker's
+ * `message` if that adds to the standard text. Otherwise an authorization error names the missing permission.
  */
 export function errorOf(
   code: number,
@@ -42,7 +42,7 @@ export function partitionError(
   );
 }
 
-/** `alreadyDone` is the error that means success, because it shows that an earlier attempt made the change. */
+/** Converts the result for one topic. The error `alreadyDone` counts as success: an earlier attempt made the change. */
 export function topicResult(result: messages.client.TopicResult, alreadyDone: ErrorCode): TopicResult {
   const { name, id, partitions, replicationFactor, message } = result;
   const error = result.error === alreadyDone ? undefined : errorOf(result.error, `topic ${name}`, message);
@@ -62,7 +62,10 @@ export function isTransient(code: number): boolean {
   return code !== Errors.REQUEST_TIMED_OUT && code !== Errors.UNKNOWN_TOPIC_OR_PARTITION && errorInfo(code).retriable;
 }
 
-/** A throttled response is not retried here: `retryThrottled` first waits for the throttle time. */
+/**
+ * Whether every topic failed with a transient error. False for a throttled response, which `retryThrottled` retries
+ * after the throttle time.
+ */
 export function allTransient({ topics, throttle }: messages.client.TopicResults): boolean {
   return throttle === undefined && topics.length > 0 && topics.every(({ error }) => isTransient(error));
 }
@@ -86,8 +89,9 @@ const REPLICAS_MAX = 2 ** 15 - 1;
 export function newTopic(topic: NewTopic): Sendable<messages.client.NewTopic> {
   checkOptions(topic, { name: true, partitions: true, replicationFactor: true, configs: true, assignment: true });
   const { name, partitions = -1, replicationFactor = -1, configs = {}, assignment = [] } = topic;
-  if (partitions === 0) throw new MoldauError('INVALID_PARTITIONS', `topic ${name} without partitions`);
-  if (replicationFactor === 0) throw new MoldauError('INVALID_REPLICATION_FACTOR', `topic ${name} without replicas`);
+  if (partitions === 0) throw new MoldauError('INVALID_PARTITIONS', `topic ${name} needs at least 1 partition`);
+  if (replicationFactor === 0)
+    throw new MoldauError('INVALID_REPLICATION_FACTOR', `topic ${name} needs at least 1 replica`);
   if (replicationFactor > REPLICAS_MAX)
     throw new MoldauError(
       'INVALID_REPLICATION_FACTOR',

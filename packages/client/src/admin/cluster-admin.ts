@@ -66,7 +66,7 @@ export class ClusterAdmin {
   async describeConfigs(resources: readonly ConfigResource[], options: CallOptions): Promise<ConfigDescription[]> {
     checkOptions(options, callOptions);
     const described = new Map<ConfigResource, ConfigDescription>();
-    // Only the broker itself knows its static configuration.
+    // Only a broker itself knows its static configuration, so each broker is queried for its own settings.
     const byBroker = Map.groupBy(resources, ({ type, name }) => (type === 'broker' ? name : ''));
     const calls = [...byBroker].map(async ([id, batch]) => {
       const address = id === '' ? undefined : await this.#addressOf(id, options);
@@ -205,7 +205,10 @@ export class ClusterAdmin {
     return (await Promise.all(described)).flat();
   }
 
-  /** Returns undefined for an unknown broker id, for which any broker can return the error. */
+  /**
+   * Returns the broker's address, or undefined for an unknown id. The request then goes to any broker, which rejects
+   * it.
+   */
   async #addressOf(id: string, options: CallOptions): Promise<string | undefined> {
     const { brokers } = await this.metadata({ ...options, topics: [] });
     const broker = brokers.find((one) => String(one.id) === id);

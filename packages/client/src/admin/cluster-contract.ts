@@ -147,7 +147,7 @@ export interface QuorumMember {
 
 /** The options of {@link Admin.electLeaders}. */
 export interface ElectLeadersOptions extends CallOptions {
-  /** The partitions that need an election. Defaults to all partitions. */
+  /** The partitions for which to elect a leader. Defaults to all partitions. */
   partitions?: readonly TopicPartition[];
   /** Elects an out-of-sync replica for a leaderless partition. This can lose acknowledged records. */
   unclean?: boolean;

@@ -107,7 +107,7 @@ export class CoordinatorCalls {
   async #find(groups: readonly string[], options: CoordinatorCallOptions): Promise<FoundCoordinators> {
     const found = new Map<Coordinator, string[]>();
     if (groups.length === 0) return { coordinators: found };
-    // The broker that responded last may be partitioned from the cluster and name a stale coordinator, so rotate.
+    // Start at a different broker each time, because one that is cut off from the cluster may name a stale coordinator.
     const rotating = { ...options, hedgeAfterMs: HEDGE_AFTER_MS, roundRobin: true };
     const { response } = await callBroker(
       this.#brokers,
@@ -126,7 +126,7 @@ export class CoordinatorCalls {
       );
       throw new MoldauError(errorInfo(error).name, group, needed);
     }
-    // An id that exceeds the broker's limit never gets a coordinator.
+    // An invalid id, such as one that is too long, never gets a coordinator, so a retry is useless.
     const invalid = response.coordinators.find(
       ({ error }) => error === Errors.INVALID_GROUP_ID || error === Errors.INVALID_REQUEST,
     );
@@ -151,12 +151,12 @@ export class CoordinatorCalls {
   }
 }
 
-/** `error` is undefined if there has been no response yet. */
+/** Whether to send a group's request again. `error` is undefined if there has been no response yet. */
 function needsRetry(error: number | undefined): boolean {
   return error === undefined || errorInfo(error).retriable;
 }
 
-/** If a coordinator is unreachable, another broker may take over from it. */
+/** Whether the broker could not be reached. Callers then retry, because another broker may become the coordinator. */
 export function isUnreachable(error: unknown): error is MoldauError {
   return error instanceof MoldauError && error.error === 'BROKER_NOT_AVAILABLE';
 }

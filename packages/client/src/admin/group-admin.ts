@@ -176,7 +176,9 @@ export class GroupAdmin {
   }
 }
 
-/** Throws if the offset is not an integer, because the request would encode it as 0. */
+/**
+ * Fills in the default metadata. Throws if the offset is not an integer, which the request could not encode correctly.
+ */
 function newOffset({ topic, partition, offset, metadata = '' }: NewGroupOffset): Required<NewGroupOffset> {
   if (/^-?\d+$/.test(String(offset))) return { topic, partition, offset, metadata };
   const hint = 'pass the offset of the next record to read';

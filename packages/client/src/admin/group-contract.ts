@@ -68,7 +68,7 @@ export interface NewGroupOffset extends TopicPartition {
 
 /** The options of {@link Admin.alterGroupOffsets}. */
 export interface AlterGroupOffsetsOptions extends CallOptions {
-  /** Keeps the offsets for this long, even if the group has no members. */
+  /** Keeps the offsets for at least this many milliseconds, even if the group has no members. */
   readonly retentionMs?: number;
 }
 

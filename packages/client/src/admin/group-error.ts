@@ -5,7 +5,7 @@ const IN_USE = 'the group has members: stop its consumers first; admin.describeG
 const UNKNOWN_PARTITION =
   'check the topic name and the partition number; admin.metadata() lists all topics and their partitions';
 
-/** The hints address an administrator, not a member of the group. */
+/** Hints by error code. They are worded for an administrator, not for a member of the group. */
 const hints: Readonly<Record<number, string>> = {
   [Errors.UNKNOWN_MEMBER_ID]: IN_USE,
   [Errors.NON_EMPTY_GROUP]: IN_USE,

@@ -22,7 +22,10 @@ interface LagParts {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Measures the lag of each group. The log offsets are read after the committed offsets, so that a commit cannot overtake them. */
+/**
+ * Measures the lag of each group. The log end offsets are read after the committed offsets. In the opposite order, a
+ * commit in between could appear to be beyond the log end.
+ */
 export async function measureLag(groups: readonly GroupState[], parts: LagParts): Promise<PartitionLag[][]> {
   const partitionsByGroup = groups.map(partitionsOf);
   const distinct = new Map(partitionsByGroup.flat().map((entry) => [nameOf(entry), entry]));

@@ -48,7 +48,10 @@ export async function queryAllCoordinators<Item>(
   return listed.flat();
 }
 
-/** A leaderless partition yields undefined. If the topic does not exist yet, there are no coordinators. */
+/**
+ * Returns the addresses of the topic's partition leaders, with undefined for a missing leader. The list is empty if the
+ * topic does not exist yet.
+ */
 async function coordinatorAddresses(
   brokers: AnyBroker,
   name: string,

@@ -9,7 +9,7 @@ export interface OffsetRange extends TopicPartition {
   readonly end: number;
 }
 
-/** Large enough for a typical batch, and small enough that discarding the rest is cheap. */
+/** The fetch size per partition. It fits a typical batch, and is small because only the first record is used. */
 const FETCH_BYTES = 16_384;
 const POLL_TIMEOUT_MS = 50;
 const TIMEOUT_MS = 5000;

@@ -5,8 +5,9 @@ import type { AdminParts } from './admin-parts.ts';
 type Results = messages.client.TopicResults;
 
 /**
- * Changes topics, and retries those that a quota throttled once the throttle time has passed (KIP-599). If that would be
- * after the timeout, they keep THROTTLING_QUOTA_EXCEEDED. `send` receives the topics to omit and the remaining time.
+ * Calls `send`, and repeats it after the throttle time for the topics that a quota throttled (KIP-599). If the timeout
+ * would expire first, their result stays THROTTLING_QUOTA_EXCEEDED. `send` receives the topics that already have a
+ * final result, which it must omit, and the remaining time.
  */
 export async function retryThrottled(
   parts: Pick<AdminParts, 'ports' | 'brokers'>,

@@ -140,7 +140,11 @@ export class SecurityAdmin {
     const { mechanisms: _, ...call } = options;
     const user = (await this.listUsers(call)).find((other) => other.name === name);
     const remove = requested.filter((one) => user?.credentials.some(({ mechanism }) => mechanism === one));
-    if (remove.length === 0) throw new MoldauError('RESOURCE_NOT_FOUND', `user ${name}`);
+    if (remove.length === 0)
+      throw new MoldauError(
+        'RESOURCE_NOT_FOUND',
+        `user ${name} is unknown, or has no ${requested.join(' or ')} credential`,
+      );
     const { response, repeated } = await this.#send(
       methods.Admin.AlterUser,
       { name, set: [], remove },
@@ -287,7 +291,7 @@ function filterToSend(filter: AclFilterWords): Acl {
   return aclInWords({ ...numbers, principal: principal ?? '', host: host ?? '', resourceName: resourceName ?? '' });
 }
 
-/** Also removes duplicates. */
+/** Returns the ACLs without duplicates, sorted by resource and then by principal. */
 function sortedAcls(acls: readonly Acl[]): Acl[] {
   const keyOf = (acl: Acl) =>
     [acl.resourceType, acl.resourceName, acl.pattern, acl.principal, acl.permission, acl.operation, acl.host].join(

@@ -19,17 +19,22 @@ export interface BrokerCallOptions<Response> {
    */
   readonly hedgeAfterMs?: number;
   /**
-   * Starts each call at a different broker. The preferred broker may be cut off from its peers, and respond with stale
-   * data.
+   * Starts each call at a different broker, instead of the one that responded last. That broker may be cut off from the
+   * cluster and keep returning stale data.
    */
   readonly roundRobin?: boolean;
   /** Returns true if the response is a transient failure, so that the request is retried until the timeout. */
   readonly again?: (response: Response) => boolean;
-  /** Sends the request once, to this broker only. An attempt that ends during the DNS lookup is retried. */
+  /**
+   * Sends the request to this broker only. A connection failure then ends the call, unless the DNS lookup is still in
+   * progress.
+   */
   readonly address?: string;
 }
 
-/** `repeated` is true if an earlier attempt was interrupted, and so may have taken effect. */
+/**
+ * Receives the outcome of a call. `repeated` is true if an earlier attempt was interrupted and may have taken effect.
+ */
 export type CallDone<Response> = (
   error: MoldauError | undefined,
   response: Response | undefined,
@@ -122,7 +127,10 @@ type Attempt<Response> = (
 ) => { cancel(): void };
 
 interface Call<Response> extends AnyBrokerOptions, BrokerCallOptions<Response> {
-  /** If brokers are known, a server that lacks a method is an older broker rather than another kind of server. */
+  /**
+   * Whether a Metadata response has named any brokers. If so, the cluster is Moldau, and a server that does not
+   * implement a method is an older broker rather than some other gRPC server.
+   */
   readonly knowsBrokers: () => boolean;
 }
 
@@ -141,7 +149,7 @@ class BrokerCall<Response> {
   #rounds = 0;
   #finished = false;
   #repeated = false;
-  /** A broker does not implement the method. */
+  /** True once a server has responded that it does not implement the method. */
   #lacksMethod = false;
   #lastResponse: Response | undefined;
   #lastFailure = '';

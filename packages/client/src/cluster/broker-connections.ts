@@ -17,20 +17,24 @@ export interface BrokerConnectionsOptions<Link> {
   readonly make: (connected: Connected) => Link;
   readonly connect: (connection: number, address: string) => void;
   readonly disconnect: (connection: number) => void;
-  /** The stream has ended, so its in-flight requests will get no response. */
+  /** Called when a connection has ended. Its in-flight requests will get no response. */
   readonly lost: (link: Link) => void;
-  /** False when all its open requests were retried at another leader or given up, so no response on it matters. */
+  /**
+   * Whether a response on this connection still matters. False if all its requests were retried elsewhere or given up.
+   */
   readonly isAwaited: (link: Link) => boolean;
   readonly wakeAt: (at: Instant) => void;
 }
 
 /**
- * A failure this long after the last backoff resets the failure count. With `acks=0` no response would ever reset it.
+ * A failure this long after the last backoff counts as the first one again. Normally a response resets the count, but a
+ * producer with `acks=0` gets no responses.
  */
 const BACKOFF_RESET_MS = 10_000;
 /**
- * A connection on which no response is awaited is closed after this much more silence. It may be deep in TCP's retransmission
- * backoff, and would hold up all requests until `request.timeout.ms` if that broker became a leader again.
+ * Replaces `request.timeout.ms` in `checkSilence` for a connection whose responses no longer matter. It is closed early
+ * because TCP may be in a long retransmission backoff, which would delay new requests if that broker became a leader
+ * again.
  */
 const UNAWAITED_MS = 3000;
 
@@ -49,7 +53,7 @@ export class BrokerConnections<Link extends BrokerLinkState> {
     return this.#links.values();
   }
 
-  /** Undefined if the connection has ended. */
+  /** Returns the connection with this id, or undefined if it has ended. */
   get(connection: number): Link | undefined {
     for (const link of this.#links.values()) if (link.connection === connection) return link;
     return undefined;
@@ -87,8 +91,8 @@ export class BrokerConnections<Link extends BrokerLinkState> {
   }
 
   /**
-   * Returns true if a broker has been silent for so long that it may no longer be the leader. Closes the connections
-   * that stay silent for another `request.timeout.ms`.
+   * Returns true if a broker has not responded for `silenceMs`, so that it may no longer be the leader. Also closes the
+   * connections that stay silent for another `request.timeout.ms`.
    */
   checkSilence(silenceMs: number, now: Instant): boolean {
     const { configuration, isAwaited, wakeAt } = this.#options;

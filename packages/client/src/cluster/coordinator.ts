@@ -11,7 +11,8 @@ const HEDGE_AFTER_MS = 500;
 const coordinatorMovedErrors: readonly number[] = [Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE];
 
 /**
- * Finds and calls the coordinator of a group or transactional id. It moves with the leader of its internal partition.
+ * Finds and calls the coordinator of a group or transactional id. The coordinator is the leader of a partition of an
+ * internal topic, so it can change.
  */
 export class Coordinator {
   readonly kind: 'group' | 'transactional id';
@@ -19,7 +20,7 @@ export class Coordinator {
   readonly name: string;
   readonly #parts: ClientParts;
   #address: Promise<string> | undefined;
-  /** The result of the last lookup. Another lookup means that this coordinator has failed. */
+  /** The address that the last lookup found. A new lookup happens only after that coordinator has failed. */
   #lastFound: string | undefined;
   #hasTooFewBrokers = false;
 
@@ -34,7 +35,7 @@ export class Coordinator {
     return this.#parts.brokers.principal;
   }
 
-  /** The last lookup timed out because the internal topic needs more brokers than the cluster has or expects. */
+  /** Whether the last lookup failed because the internal topic's replication factor exceeds the number of brokers. */
   get hasTooFewBrokers(): boolean {
     return this.#hasTooFewBrokers;
   }
@@ -80,10 +81,10 @@ export class Coordinator {
     const { response } = await callBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, {
       timeoutMs: configuration['default.api.timeout.ms'],
       hedgeAfterMs: HEDGE_AFTER_MS,
-      roundRobin: true, // The preferred broker may be cut off, and name a stale coordinator.
+      roundRobin: true, // The broker that responded last may be cut off, and name a stale coordinator.
       again: ({ coordinators }) => errorInfo(coordinators[0]?.error ?? Errors.COORDINATOR_NOT_AVAILABLE).retriable,
     });
-    // Brokers from before transactions return no coordinator for a transactional id.
+    // A broker that is too old to support transactions returns no entry for a transactional id.
     const { error, host, port, message, tooFewBrokers } =
       response.coordinators[0] ?? messages.client.Coordinator.create({ error: Errors.UNSUPPORTED_VERSION });
     if (error === Errors.INVALID_GROUP_ID || error === Errors.INVALID_REQUEST)
@@ -101,8 +102,8 @@ export class Coordinator {
   }
 
   /**
-   * A deposed coordinator that is cut off from its peers keeps naming itself. So all other brokers are queried before the
-   * client returns to one that has just failed. Resolves to `failed` if none of them names a different coordinator in time.
+   * Queries all other brokers for a coordinator other than `failed`, because a former coordinator that is cut off from
+   * the cluster keeps naming itself. Resolves to `failed` if none of them names another one in time.
    */
   #successorOf(failed: string): Promise<string> {
     const { brokers } = this.#parts;

@@ -20,7 +20,9 @@ type SendToLeader<Query, Reply> = (queries: readonly Query[], address: string, t
 
 const RETRY_BACKOFF_MS = 50;
 const HEDGE_AFTER_MS = 100;
-/** Metadata reaches brokers with a delay, so a topic counts as missing only when none has known it for this long. */
+/**
+ * Metadata reaches brokers with a delay, so a topic counts as missing only when no broker has known it for this long.
+ */
 const MISSING_TOPIC_GRACE_MS = 2000;
 
 /** Sends requests that only partition leaders can serve, such as ListOffsets. */
@@ -95,7 +97,7 @@ export class LeaderCalls {
         address === undefined ? [] : await send(leaderQueries, address, options.timeoutMs).catch(ignoreUnavailable);
       return leaderQueries.map((query, index) => {
         const reply: Reply | undefined = replies[index];
-        // A new leader may be the last broker to learn about its topic.
+        // The leader may not have learned of a new topic yet, so the metadata decides whether the partition exists.
         const isUnknown = reply === undefined || reply.error === Errors.UNKNOWN_TOPIC_OR_PARTITION;
         return [query, isUnknown ? resultWithoutLeader(view, query) : reply] as const;
       });
@@ -109,7 +111,7 @@ export class LeaderCalls {
     const pending = this.#views.get(key);
     if (pending !== undefined && pending.signal === options.signal) return pending.view;
     const request = { topics, topicIds: [], allTopics: false, createMissing: false, internal: false };
-    // The preferred broker may be cut off, and name a stale leader.
+    // Use round robin, because the broker that responded last may be cut off and name a stale leader.
     const metadataOptions = { ...options, hedgeAfterMs: HEDGE_AFTER_MS, roundRobin: true };
     const view = callBroker(this.#brokers, methods.Admin.Metadata, request, metadataOptions)
       .then(({ response }) => updatedView(EMPTY_VIEW, response))

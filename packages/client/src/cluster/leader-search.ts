@@ -2,7 +2,8 @@ import type { Instant } from '@moldau/core';
 
 const BACKOFF_MIN_MS = 20;
 /**
- * The backoff as a fraction of the time without a leader: short outages end quickly, and long ones cause few requests.
+ * The backoff is this fraction of the time without a leader so far. A new leader is thus found quickly after a short
+ * outage, while a long outage causes few requests.
  */
 const BACKOFF_FRACTION = 0.1;
 

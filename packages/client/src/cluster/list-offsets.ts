@@ -30,8 +30,8 @@ export async function listOffsets(
 }
 
 /**
- * ListOffsets uses -1 for the log end and -2 for the log start. Throws INVALID_TIMESTAMP for a time that is not in
- * milliseconds.
+ * Returns the timestamp to send: ListOffsets uses -1 for the log end and -2 for the log start. Throws INVALID_TIMESTAMP
+ * for a time that seems to be in a unit other than milliseconds.
  */
 function timestampOf(at: OffsetSpec, now: Timestamp): number {
   if (at === 'end') return -1;

@@ -4,7 +4,7 @@ import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from './any-broker.ts';
 import { type ClusterView, EMPTY_VIEW, updatedView } from './cluster-view.ts';
 
-/** A broker that has not responded by then may be the failed one that prompted the refresh, so another is tried too. */
+/** After this long without a response, the request also goes to another broker, because the first one may be down. */
 const HEDGE_AFTER_MS = 100;
 
 /** Keeps one view of the cluster for all producers and consumers of a client. */
@@ -16,7 +16,10 @@ export class MetadataCache {
   readonly #topics = new Set<string>();
   #view = EMPTY_VIEW;
   #inFlight: { cancel(): void } | undefined;
-  /** `refresh` was called during a request, whose response may predate the reason for the refresh. */
+  /**
+   * True if `refresh` was called while a request was in flight. That response may be too old, so another request
+   * follows.
+   */
   #needsRefresh = false;
   #refreshTimer: Timer | undefined;
   #closed = false;
@@ -87,7 +90,7 @@ export class MetadataCache {
     for (const listener of this.#listeners.keys()) listener(view);
   }
 
-  /** Schedules the periodic refresh. This also runs after a failure, because no caller may trigger another one. */
+  /** Schedules the periodic refresh. It also runs after a failed request, or the view could stay stale forever. */
   #scheduleRefresh(): void {
     this.#refreshTimer?.cancel();
     const refreshAt = (this.#ports.clock.now() + this.#options.maxAgeMs) as Instant;

@@ -8,7 +8,7 @@ export interface AssignmentOptions {
   /** Topics of which the consumer reads all partitions. */
   readonly topics: readonly string[];
   readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint })[];
-  /** Topics whose partitions a group assigns. */
+  /** The topics that a group member subscribes to. The group decides which of their partitions it reads. */
   readonly shared?: readonly string[];
   readonly from: StartingPoint | undefined;
 }
@@ -18,11 +18,13 @@ interface Topic {
   readonly readers: Map<number, PartitionReader>;
   /** The application named the topic, so it gets an error if the topic does not exist. */
   readonly isNamed: boolean;
-  /** How many partitions it had when this consumer first saw it. */
+  /**
+   * The topic's partition count when this consumer first saw it. Partitions added later are read from the beginning.
+   */
   partitionsBefore: number;
   id: Buffer | undefined;
   missingSince: Instant | undefined;
-  /** The missing topic has been reported to the application. */
+  /** Whether the application has already got an error because the topic is missing. */
   isReported: boolean;
 }
 
@@ -83,7 +85,8 @@ export class Assignment {
   }
 
   /**
-   * Like `get`, but creates the reader if the partition belongs to a whole topic whose metadata has not arrived yet.
+   * Like `get`, but creates a missing reader if the topic is in `options.topics`. Its metadata may not have arrived
+   * yet.
    */
   getOrCreate(topicPartition: TopicPartition): PartitionReader | undefined {
     const existing = this.get(topicPartition);
@@ -91,7 +94,10 @@ export class Assignment {
     return this.#include(topicPartition, this.#from);
   }
 
-  /** Adds a partition that the group has assigned. Without `from` it starts as a partition of a whole topic would. */
+  /**
+   * Adds a partition that the group has assigned. Without `from` it starts at the consumer's default position, or at
+   * the beginning if the partition was created after the consumer first saw the topic.
+   */
   add(topicPartition: GroupPartition, from?: StartingPoint): void {
     if (!this.#topics.has(topicPartition.topic)) this.#add(topicPartition.topic, false);
     if (this.get(topicPartition) !== undefined) return;

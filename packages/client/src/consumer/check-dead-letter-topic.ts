@@ -24,7 +24,7 @@ export async function checkDeadLetterTopic(
     parts.ports.warn?.(
       `deadLetterTopic '${topic}' is one of the consumer's own topics: run handles each dead letter again, and ends if it fails again`,
     );
-  // The run does not wait for this response, which only decides about a warning.
+  // This check is not awaited, because it can only lead to a warning.
   void isCompacted(parts, topic, signal).then((compacted) => {
     if (!compacted) return;
     parts.ports.warn?.(
@@ -38,11 +38,11 @@ function includes({ topics, pattern }: Subscription, topic: string): boolean {
   try {
     return pattern !== '' && new RegExp(`^(?:${pattern})$`).test(topic);
   } catch {
-    return false; // RE2 has syntax that JavaScript lacks
+    return false; // The pattern is in RE2 syntax, which JavaScript cannot always parse.
   }
 }
 
-/** False also where the principal may not describe the topic's configuration. */
+/** Whether `cleanup.policy` includes `compact`. False if the topic's settings cannot be read. */
 async function isCompacted(
   { brokers, configuration }: ClientParts,
   name: string,

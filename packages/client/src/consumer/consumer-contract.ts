@@ -14,7 +14,7 @@ export interface PollOptions {
 
 export interface AssignedPartition extends GroupPartition {
   readonly from?: StartingPoint;
-  /** The leader epoch that the group committed with its offset; -1: none. */
+  /** The leader epoch that the group committed with its offset, or -1 if there is none. */
   readonly committedEpoch: number;
 }
 
@@ -33,11 +33,11 @@ export type ConsumerInput =
       readonly partitions: readonly TopicPartition[] | undefined;
     }
   /**
-   * Starts fetching these partitions, but withholds their records. Without `from`, the consumer's default start
-   * applies.
+   * Starts fetching these partitions, but delivers no records until a `give` input. A partition without `from` starts
+   * at the consumer's default position.
    */
   | { readonly type: 'assign'; readonly partitions: readonly AssignedPartition[] }
-  /** Starts or stops delivering the records of these partitions, or removes them from the assignment. */
+  /** `give` starts delivering these partitions' records, `withhold` stops it, and `unassign` removes the partitions. */
   | { readonly type: 'give' | 'withhold' | 'unassign'; readonly partitions: readonly TopicPartition[] }
   /** The application has taken records, so the buffers have space for more. */
   | { readonly type: 'taken' }
@@ -54,7 +54,7 @@ export type ConsumerEffect =
       readonly seek: number;
       readonly at: Exclude<StartingPoint, { readonly offset: number }>;
     } & TopicPartition)
-  /** `take` may now return records. */
+  /** Records may be available, so a waiting poll should check again. */
   | { readonly type: 'records' }
   /** A topic is unusable, or a partition cannot continue without a seek. */
   | { readonly type: 'failed'; readonly error: MoldauError };

@@ -61,8 +61,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   /**
-   * The hot path, which bypasses `handle`. Returns up to `maxRecords` records, and up to `roomOf` per partition. The
-   * caller must pass a `taken` input afterward.
+   * Returns up to `maxRecords` buffered records, and at most `roomOf(partition)` from each partition. For speed it does
+   * not go through `handle`, so the caller must pass a `taken` input afterward to trigger new fetches.
    */
   take(maxRecords: number, roomOf?: (partition: TopicPartition) => number): ConsumerRecord[] {
     const records: ConsumerRecord[] = [];
@@ -150,7 +150,10 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     }
   }
 
-  /** The metadata may be minutes old, and the previous owner of a partition may have read from a newer leader (KIP-320). */
+  /**
+   * Adds partitions, and refreshes the metadata. The cached leader may be older than the one that the previous owner
+   * read from, so fetching waits for a leader epoch at least as high as the committed one (KIP-320).
+   */
   #assign(partitions: readonly AssignedPartition[]): void {
     const until = (this.#now + this.#configuration['request.timeout.ms']) as Instant;
     for (const { from, committedEpoch: epoch, ...partition } of partitions) {
@@ -229,7 +232,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   #notLocated(reader: PartitionReader, error: MoldauError): void {
-    // The brokers that responded may have stale metadata. Only the consumer's view, which never goes back, proves a deletion.
+    // UNKNOWN_TOPIC_OR_PARTITION may come from a broker with stale metadata. So the lookup is retried while the
+    // consumer's own metadata, which is never replaced by an older version, still has the partition.
     const isKnown = this.#view.topics.get(reader.topic)?.partitions[reader.partition] !== undefined;
     const mayExist = isKnown || this.assignment.awaits(reader.topic);
     if (error.error !== 'UNKNOWN_TOPIC_OR_PARTITION' || !mayExist) return this.#fail(reader, error);

@@ -13,7 +13,7 @@ export type RoomOf = (partition: TopicPartition) => number;
 /** Called synchronously with the records of a poll, as soon as the position has moved past them. */
 export type OnTaken = (records: readonly ConsumerRecord[]) => void;
 
-/** What `run` needs of its consumer. */
+/** The parts of the consumer that `ConsumerRun` uses. */
 export interface RunHost extends ClientParts {
   readonly deadLetters: DeadLetters;
   readonly subscription: Subscription;

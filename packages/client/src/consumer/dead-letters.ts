@@ -3,7 +3,7 @@ import type { Producer, ProducerOptions } from '../producer.ts';
 import type { ConsumerRecord, ProducerRecord } from '../record.ts';
 import { describeFailure } from './describe-failure.ts';
 
-/** The length to which a message is cut when it makes its dead letter too large. */
+/** The length to which the error message is cut if the dead letter is too large with all of it. */
 const SHORT_MESSAGE = 1000;
 /** Consumers decompress batches of up to 64 MiB, so no record that they deliver is larger. */
 const RECORD_BYTES_MAX = 64 * 1024 * 1024;
@@ -16,7 +16,10 @@ const headerNames = {
   omitted: 'x-omitted',
 } as const;
 
-/** The offset of a record is committed once its dead letter is acknowledged, so these options override those of the client. */
+/**
+ * A dead letter must not be lost, because the original record's offset is committed once it is acknowledged. So these
+ * options override the client's.
+ */
 const durable: ProducerOptions = { acks: 'all', enableIdempotence: true, maxInFlightRequestsPerConnection: 5 };
 const compressed: ProducerOptions = { ...durable, compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX };
 
@@ -29,7 +32,10 @@ export class DeadLetters {
     this.#newProducer = newProducer;
   }
 
-  /** Rejects with the producer's error, whose `cause` is the handler's error. */
+  /**
+   * Writes the record to the dead-letter topic. On failure it rejects with the producer's error, whose `cause` is
+   * `error`.
+   */
   async send(record: ConsumerRecord, topic: string, error: unknown): Promise<void> {
     let rejection: unknown;
     for (const [options, letter] of shrinkingLetters(record, topic, describeFailure(error)))
@@ -63,8 +69,8 @@ function isTooLarge({ error }: MoldauError): boolean {
 }
 
 /**
- * A dead letter that is too large must not stop the partition, so each attempt is smaller than the previous one. A letter keeps
- * the record's other headers, among them `moldau.redriven`, which counts how often it was redriven.
+ * Yields ever smaller versions of the dead letter, to try in turn, so that a large record cannot block its partition.
+ * All but the last keep the record's own headers, including the redrive counter `moldau.redriven`.
  */
 function* shrinkingLetters(
   record: ConsumerRecord,

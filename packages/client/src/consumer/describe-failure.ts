@@ -1,10 +1,10 @@
 import { inspect } from 'node:util';
 
-/** Chains of causes may be long or circular. */
+/** How many levels of `cause` are described. A chain of causes may be long or circular. */
 const DEPTH_MAX = 5;
 const AGGREGATED_MAX = 5;
 
-/** The text for `x-exception-message`. It begins with the error's message, and never throws. */
+/** Describes a handler's error for the `x-exception-message` header of a dead letter. Never throws. */
 export function describeFailure(thrown: unknown): string {
   try {
     return describe(thrown, 0);
@@ -32,7 +32,9 @@ function isError(thrown: unknown): thrown is Error {
   return thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]';
 }
 
-/** An object with a `toString` of its own describes itself. */
+/**
+ * Describes a thrown value that is not an Error: by its `toString` if that is informative, and otherwise by `inspect`.
+ */
 function describeValue(value: unknown): string {
   const text = typeof value === 'object' && typeof value?.toString !== 'function' ? undefined : String(value);
   if (text !== undefined && !text.includes('[object Object]')) return text;

@@ -39,7 +39,7 @@ export function withFailureHandling(
           await backOff(failures);
           continue;
         }
-        // Another dead letter would return to this handler endlessly.
+        // The record is itself a dead letter from that topic. Writing it there again would create an endless loop.
         if (record.topic === deadLetterTopic && isDeadLetter(record)) throw error;
         await deadLetters.send(record, deadLetterTopic!, error);
         return true;

@@ -34,7 +34,10 @@ export interface RunOptions {
 export interface ParallelRunOptions extends Required<Pick<RunOptions, 'concurrency' | 'by'>> {
   /** Resolves to whether the record was processed. After a false result no more handlers start. */
   readonly handle: (record: ConsumerRecord) => Promise<boolean>;
-  /** Limits each partition's backlog. It may grow beyond this while all its records wait for busy keys. */
+  /**
+   * Limits the records per partition that are polled but not started. With `by: 'key'` the limit is raised while all of
+   * them wait behind a running handler for their key.
+   */
   readonly backlog: BacklogLimits;
 }
 
@@ -47,7 +50,10 @@ export interface WorkSource {
   /** Reports that a partition's backlog has space again, so that a waiting `next` checks it. */
   onSpaceAvailable(): void;
   isPaused(partition: TopicPartition): boolean;
-  /** Returns the function that ends the record, or undefined if its partition was revoked meanwhile. */
+  /**
+   * Marks the record as being processed. Returns a callback for when its handler finishes, with true if it succeeded.
+   * Returns undefined if the partition has been revoked.
+   */
   begin(record: TrackedRecord): ((isDone: boolean) => void) | undefined;
   /** Whether this member still owns the record's partition. */
   has(record: TrackedRecord): boolean;
@@ -80,7 +86,7 @@ export class ParallelRun {
   readonly #options: ParallelRunOptions;
   readonly #backlogs = new PartitionMap<PartitionBacklog>();
   readonly #queues = new Map<QueueKey, OrderedQueue>();
-  /** Queues that have no running handler. */
+  /** The queues whose next record can start, because none of their records is being handled. */
   readonly #ready = new Fifo<OrderedQueue>();
   /** Queues of paused partitions. */
   #paused: OrderedQueue[] = [];
@@ -106,7 +112,8 @@ export class ParallelRun {
       while (await this.#pollMore());
     } catch (error) {
       this.#isEnding = true;
-      // A hung handler may have caused the error. Its partition is lost then, so do not wait for it.
+      // A hung handler may have caused the error. The consumer has then lost its partitions, so wait only for handlers
+      // whose partition it still owns.
       while (!this.#isAbandoned && this.#inProgress.values().some((record) => this.#source.has(record)))
         await this.#nextChange();
       throw error;
@@ -207,7 +214,7 @@ export class ParallelRun {
         ended(isDone);
         if (!isDone) {
           this.#failed.push(tracked);
-          this.#isEnding = true; // Otherwise the next record of its queue would overtake it.
+          this.#isEnding = true; // Otherwise the next record of the queue would overtake this unprocessed one.
         }
       } catch (error) {
         ended(false);

@@ -2,7 +2,7 @@ import type { ConsumerRecord } from '../record.ts';
 
 export interface BacklogLimits {
   readonly records: number;
-  /** Counts keys and values. */
+  /** The limit for the total size of the records' keys and values. */
   readonly bytes: number;
 }
 
@@ -15,11 +15,14 @@ export const BLOCKED_BACKLOG_FACTOR = 20;
  */
 export class PartitionBacklog {
   readonly #limits: BacklogLimits;
-  /** False when the partition has a single queue, in which more records would only wait behind the others. */
+  /**
+   * Whether BLOCKED_BACKLOG_FACTOR applies. It does only with ordering by key, where further records may have other
+   * keys and so could start at once.
+   */
   readonly #mayGrow: boolean;
   #bytes = 0;
   #records = 0;
-  /** The number of queues that could start a record. */
+  /** The number of this partition's queues (one per key, or one in all) whose next record could start now. */
   ready = 0;
   /** The last call of `takeRoom` returned 0. */
   #isFull = false;
@@ -50,7 +53,7 @@ export class PartitionBacklog {
     return room;
   }
 
-  /** Returns true once when space has become available since `takeRoom` returned 0. */
+  /** Whether there is space again after `takeRoom` returned 0. It returns true only once each time. */
   hasRegainedSpace(): boolean {
     if (!this.#isFull || this.#room() === 0) return false;
     this.#isFull = false;

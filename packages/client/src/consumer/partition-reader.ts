@@ -11,14 +11,15 @@ export class PartitionReader implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
   readonly buffer: RecordBuffer;
-  /** The id of the topic that the group's start position refers to, if the group supplied one. */
+  /** The topic id that the group's committed offset belongs to, if any. A recreated topic has another id. */
   topicId: Buffer | undefined;
   /** The leader's broker id, or -1 if there is none or it is unknown. */
   leader = -1;
   leaderEpoch = -1;
   /**
-   * The group's offset was committed under this leader epoch, so an older leader may lack it. The wait is limited, because an
-   * offset that was copied from another cluster may carry an epoch that this partition never reaches.
+   * Fetching waits for a leader with at least `epoch`, the leader epoch of the committed offset, because an older
+   * leader may lack that offset. The wait ends at `until`, because an offset copied from another cluster may carry an
+   * epoch that this partition never reaches.
    */
   awaitedLeader: { readonly epoch: number; readonly until: Instant } | undefined;
   /**
@@ -34,11 +35,11 @@ export class PartitionReader implements TopicPartition {
   failures = 0;
   /** When a fetch last succeeded, with or without records. */
   servedAt = Number.NEGATIVE_INFINITY as Instant;
-  /** The end of the readable log at that time. */
+  /** The high watermark, or the last stable offset with `read_committed`, as of the last successful fetch. */
   end: Offset | undefined;
   /** The application has paused the partition. */
   isPaused = false;
-  /** The group is still assigning the partition, or is revoking it. */
+  /** No records are delivered, because the group is still assigning the partition or is revoking it. */
   isWithheld = false;
   /** An error was reported to the application, and the partition needs a seek to continue. */
   isStuck = false;
@@ -75,8 +76,8 @@ export class PartitionReader implements TopicPartition {
   }
 
   /**
-   * The leader epoch to commit with an offset; -1: unknown. It may be higher than that of the record before the offset, but never
-   * lower, because Kafka's consumers would take a lower one for a log truncation.
+   * The leader epoch to commit with an offset, or -1 if it is unknown. It may be higher than that of the record before
+   * the offset, but never lower, because Kafka's consumers would take a lower one for a log truncation.
    */
   leaderEpochBefore(offset: number): number {
     return this.pendingReset === undefined && offset <= this.#fetchOffset ? this.#lastEpoch : -1;
@@ -106,7 +107,9 @@ export class PartitionReader implements TopicPartition {
     this.#goTo(offset, -1);
   }
 
-  /** The leader's log diverges from the fetched records at this offset. */
+  /**
+   * Called when the leader's log diverges from the fetched records at `end`. Discards the buffer, and fetches again.
+   */
   truncated(end: Offset, epoch: number): void {
     this.#goTo(Math.min(this.#position, end) as Offset, epoch);
   }

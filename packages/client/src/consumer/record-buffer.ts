@@ -128,9 +128,12 @@ export class RecordBuffer {
   }
 }
 
-/** Keys and values are views of the response, so an application that keeps a few would otherwise retain all of it. */
+/**
+ * Copies batches out of a response. Keys and values are views of their batch's memory, so an application that keeps a
+ * few records would otherwise keep the whole response in memory.
+ */
 function copyOf(batches: Buffer): Buffer {
-  const copy = Buffer.allocUnsafeSlow(batches.length); // Node's buffer pool is shared too.
+  const copy = Buffer.allocUnsafeSlow(batches.length); // A slice of Node's buffer pool would retain the whole pool.
   batches.copy(copy);
   return copy;
 }

@@ -82,7 +82,9 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   }
 }
 
-/** Undefined for a client without TLS, which then does not load the TLS module. */
+/**
+ * Returns the function that secures a socket with TLS, or undefined without TLS. The TLS module loads only if needed.
+ */
 async function tlsOf(configuration: ClientConfiguration, onRejected: (error: MoldauError) => void) {
   if (!hasTls(configuration['security.protocol'])) return undefined;
   const { clientTls } = await import('@moldau/security/tls');

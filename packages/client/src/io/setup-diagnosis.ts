@@ -17,9 +17,9 @@ const CERTIFICATE_HINT =
   "the broker may not trust the client certificate: check ssl.keystore.location against the broker's truststore, and see the broker's log";
 const PROBE_TIMEOUT_MS = 5000;
 const CORRELATION_ID = '6d6f6c64';
-/** Size, ApiVersions, version 0, the correlation id and the client id `moldau`. */
+/** A complete Kafka ApiVersions request of version 0, with the client id `moldau`. */
 const API_VERSIONS = Buffer.from(`0000001000120000${CORRELATION_ID}00066d6f6c646175`, 'hex');
-/** The connection preface and an empty SETTINGS frame. */
+/** The HTTP/2 connection preface and an empty SETTINGS frame. */
 const HTTP2_PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0', 'latin1');
 
 /** Finds out why the first connection of a client fails. */
@@ -48,14 +48,16 @@ export class SetupDiagnosis {
     });
   };
 
-  /** Gives a timeout the hint that fits the step at which the connections failed. */
+  /**
+   * Gives BROKER_NOT_AVAILABLE a more specific hint if the connections failed in DNS or right after the TLS handshake.
+   */
   explain(error: unknown): unknown {
     const isUnavailable = error instanceof MoldauError && error.error === 'BROKER_NOT_AVAILABLE';
     if (!isUnavailable || this.#kafkaBroker !== undefined) return error;
     const failures = [...this.#failures.values()];
     const { what, detail } = error.parts();
     const closed = this.#options.secure && failures.find(isClosedByServer);
-    // A broker that has not joined its cluster closes connections at the same step.
+    // The broker may have rejected the client certificate, but one that has not joined its cluster behaves the same.
     if (closed)
       return new MoldauError(error.error, what, {
         detail: `${closed.address} closed the connection after the TLS handshake`,
@@ -70,7 +72,10 @@ export class SetupDiagnosis {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** Another bootstrap address may still lead to a Moldau broker, so each is tried first. */
+  /**
+   * Reports that the server is Apache Kafka, but only after every bootstrap address has failed, because another one may
+   * lead to a Moldau broker.
+   */
   #conclude(): void {
     const { bootstrap, failed } = this.#options;
     if (this.#kafkaBroker === undefined || !bootstrap.every((address) => this.#failures.has(address))) return;
@@ -82,7 +87,10 @@ export class SetupDiagnosis {
     );
   }
 
-  /** A Moldau broker speaks Kafka's protocol too, and may have closed the first connection while it started or was at a limit. */
+  /**
+   * Whether the server responds to Kafka's protocol but closes HTTP/2 connections. It probes twice, because a Moldau
+   * broker serves both protocols, but may close a connection while it starts or is at a connection limit.
+   */
   async #speaksOnlyKafka(address: string): Promise<boolean> {
     for (let round = 0; round < 2; round++) {
       const response = await this.#exchange(address, API_VERSIONS);
@@ -92,7 +100,10 @@ export class SetupDiagnosis {
     return true;
   }
 
-  /** The first bytes of the response: none if the server closes the connection, undefined after any other failure. */
+  /**
+   * Sends the request on a new connection, and returns the first bytes of the response. The result is empty if the
+   * server closes the connection without responding, and undefined after any other failure.
+   */
   async #exchange(address: string, request: Buffer): Promise<Buffer | undefined> {
     if (this.#isClosed) return undefined;
     const { dial, secure } = this.#options;

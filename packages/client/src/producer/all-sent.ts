@@ -8,7 +8,7 @@ export class AllSent {
   /** The number of unsettled records, plus one until `end` is called. */
   #open = 1;
 
-  /** Registers one more record, and returns its listener token. */
+  /** Registers one more record. Returns its index in the results, which the caller passes back to `listener`. */
   expect(): number {
     this.#open++;
     return this.#results.push(undefined) - 1;
@@ -20,7 +20,7 @@ export class AllSent {
     this.#settleOne();
   };
 
-  /** Called after the last record. */
+  /** Call this after registering the last record. The promise resolves when all records are acknowledged. */
   end(): Promise<RecordMetadata[]> {
     this.#settleOne();
     return this.#outcome.promise;

@@ -8,7 +8,7 @@ export type BatchAction =
   | 'retry'
   /** Refresh the metadata, and send it again to the current leader. */
   | 'find-leader'
-  /** The batch is not in the log, and the broker expects another sequence number. */
+  /** Send it again with a new sequence number, because it is not in the log and the broker expects another one. */
   | 'renumber'
   /** Split it in half, and send both parts. */
   | 'split'
@@ -29,9 +29,9 @@ const sequenceErrors: ReadonlySet<number> = new Set<ErrorCode>([
 ]);
 
 /**
- * `first` means that the partition has no older unacknowledged batch. A later batch gets a sequence error when an older
- * one did not arrive, so it is simply retried after that one. Brokers recognize the last five batches as duplicates, so
- * a first batch with a sequence error is not in the log.
+ * Chooses the action for a batch's error code. `first` means that the partition has no older unacknowledged batch. A
+ * later batch gets a sequence error when an older one did not arrive, so it is simply retried. A first batch with that
+ * error is not in the log, or the broker would have recognized it as a duplicate, so it can be renumbered.
  */
 export function batchActionFor(
   error: number,

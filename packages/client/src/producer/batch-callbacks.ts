@@ -2,7 +2,7 @@ import type { Instant, Timestamp } from '@moldau/core';
 import type { AnyProducerRecord } from '../record.ts';
 import type { Listener, PendingRecord } from './pending-record.ts';
 
-/** The data shared by consecutive records. */
+/** A run of consecutive records in a batch that have the same listener and were sent at about the same time. */
 export interface CallbackGroup {
   /** The number of records. */
   length: number;
@@ -11,13 +11,17 @@ export interface CallbackGroup {
   readonly timestamp: Timestamp;
   /** When the first record was accepted. The others followed within a millisecond. */
   readonly acceptedAt: Instant;
-  /** The partition that the records specified, if any, or the record itself if a custom partitioner needs it. */
+  /**
+   * Needed to choose a partition again: the `partition` that the records specified, if any, or the original record if
+   * the producer has a custom partitioner.
+   */
   readonly origin: number | undefined | AnyProducerRecord;
 }
 
 /**
- * The listeners and tokens of a batch's records. Consecutive similar records share one entry, because an object per
- * record that lives until the acknowledgement would make garbage collection the producer's largest cost.
+ * The callbacks (`listener`) of a batch's records, and the per-record argument (`token`) to pass to each. Consecutive
+ * similar records share one entry, because an object per record that lives until the acknowledgement would make garbage
+ * collection the producer's largest cost.
  */
 export class BatchCallbacks {
   /** The number of records. */

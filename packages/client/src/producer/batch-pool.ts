@@ -2,8 +2,8 @@ import type { Instant } from '@moldau/core';
 import type { BatchMemory } from '@moldau/records';
 
 /**
- * Pooled sizes double from here. They are an eighth above the powers of two, because a full batch may exceed its
- * estimate.
+ * The smallest pooled buffer size; each further size is twice the previous one. Each is an eighth above a power of two,
+ * so that a batch that slightly exceeds such a `batch.size` still fits.
  */
 const POOLED_BYTES_MIN = 4608;
 const POOLED_BYTES_MAX = 1024 * POOLED_BYTES_MIN;
@@ -11,8 +11,8 @@ const POOLED_BYTES_MAX = 1024 * POOLED_BYTES_MIN;
 const IDLE_MS = 1000;
 
 /**
- * Reuses the buffers of acknowledged batches. V8 counts the bytes of new buffers, and marks its whole heap whenever
- * they add up to some dozen megabytes.
+ * Reuses the buffers of acknowledged batches. Allocating new ones is expensive, because V8 starts a full garbage
+ * collection after every few dozen megabytes of them.
  */
 export class BatchPool implements BatchMemory {
   readonly #bytesMax: number;

@@ -2,7 +2,7 @@ import { nearestName } from '@moldau/core';
 import type { AnyProducerRecord } from '../record.ts';
 
 export const RECORD_FIELDS: readonly string[] = ['topic', 'value', 'key', 'headers', 'partition', 'timestamp'];
-/** Bounds the memory and the comparisons when an application generates its field names. */
+/** At most this many distinct field names are checked, in case an application generates its field names. */
 const NAMES_MAX = 1000;
 const LONG_NAME = 8;
 
@@ -13,7 +13,7 @@ const LONG_NAME = 8;
 export class MisspelledFields {
   readonly #warn: ((message: string) => void) | undefined;
   readonly #checked = new Set(RECORD_FIELDS);
-  /** The field names of the last records by position. A record of the same shape costs one pointer comparison per field. */
+  /** The field names of the previous record, in order. A record with the same names skips the spelling check. */
   readonly #shape: string[] = [];
 
   constructor(warn: ((message: string) => void) | undefined) {

@@ -46,7 +46,8 @@ export class PartitionQueue {
   readonly #waiting: ProducerBatch[] = [];
   readonly #inFlight: ProducerBatch[] = [];
   /**
-   * Ordinals of batches that were acknowledged before an older one, whose request may still wait for other partitions.
+   * The ordinals (positions in sending order) of batches that were acknowledged while an older one is still pending.
+   * That happens when the older batch's request also waits for other partitions. They count as in flight.
    */
   #ahead: number[] = [];
   #records = 0;
@@ -54,7 +55,7 @@ export class PartitionQueue {
   #sentBytes = 0;
   #identity: { readonly producerId: ProducerId; readonly epoch: number } | undefined;
   #nextSequence = 0;
-  /** The next sequence number may not be the one that the broker expects. */
+  /** True if the broker may expect another sequence number than `#nextSequence`, for example after a failed batch. */
   #gap = false;
   /**
    * The in-flight limit. It is 1 until the first acknowledgement and after a retry, because a broker that does not know
@@ -136,8 +137,8 @@ export class PartitionQueue {
   }
 
   /**
-   * A broker remembers only the last five batches. If more followed the oldest unacknowledged one, a retry of that
-   * batch would not be recognized as a duplicate.
+   * Whether another batch may be sent. A broker remembers only a producer's last five batches. If more followed the
+   * oldest unacknowledged one, a retry of that batch would not be recognized as a duplicate.
    */
   get #hasRoom(): boolean {
     const isNew = this.#waiting[0]?.sequence === undefined;
@@ -209,7 +210,10 @@ export class PartitionQueue {
     }
   }
 
-  /** Batches without a sequence number will start a new epoch, for which the broker's five-batch window starts over. */
+  /**
+   * Makes the next batch without a sequence number start a new epoch. The broker then forgets the earlier batches, so
+   * `#ahead` no longer counts.
+   */
   #leaveGap(): void {
     this.#gap = true;
     this.#ahead = [];

@@ -2,11 +2,11 @@ import { Buffer } from 'node:buffer'; // The global `Buffer` is a getter, which 
 import type { Instant, MoldauError, Timestamp } from '@moldau/core';
 import type { AnyProducerRecord, RecordMetadata } from '../record.ts';
 
-/** An estimate for the length, attributes, deltas, and the lengths of key, value and headers. */
+/** The estimated bytes that a record needs in a batch besides its key, value and headers. */
 const RECORD_OVERHEAD_BYTES = 10;
 const HEADER_OVERHEAD_BYTES = 3;
 
-/** The records accepted between two calls of `flush`. `open` counts those that are not settled. */
+/** The records accepted between two calls of `flush`. `open` counts those that are neither acknowledged nor failed. */
 export interface FlushGroup {
   open: number;
 }
@@ -44,11 +44,11 @@ function sizeOfHeaders(headers: NonNullable<AnyProducerRecord['headers']>): numb
   return bytes;
 }
 
-/** NaN for content that is neither text nor bytes. */
+/** Returns the size in bytes, or NaN for content that is neither text nor bytes. */
 export function lengthOf(content: AnyProducerRecord['key']): number {
   if (typeof content === 'string') return Buffer.byteLength(content);
   if (content === null || content === undefined) return 0;
-  // `instanceof` fails across realms, as under jest.
+  // `instanceof Uint8Array` would fail for an array from another realm, as under jest.
   const isBytes = ArrayBuffer.isView(content) && content.BYTES_PER_ELEMENT === 1;
   return isBytes ? content.length : Number.NaN;
 }

@@ -33,7 +33,9 @@ export class ProducerBatch {
   readonly baseTimestamp: Timestamp;
   /** The estimated size: the header plus `sizeOf` each record. */
   bytes = HEADER_BYTES;
-  /** Set when the batch is first sent, and cleared if the broker reports that it never arrived. */
+  /**
+   * Set when the batch is first sent. It is cleared if the batch turns out not to be in the log and needs a new one.
+   */
   sequence: Sequence | undefined;
   /** How often the batch was sent. A response to an earlier attempt is ignored. */
   attempts = 0;
@@ -89,8 +91,8 @@ export class ProducerBatch {
   }
 
   /**
-   * Returns the memory of an acknowledged batch to the pool, but only if it was sent once. After a retry, the earlier
-   * attempt may still be queued in a stalled socket.
+   * Returns the memory of an acknowledged batch to the pool, but only if it was sent once. After a retry, a stalled
+   * socket may still hold the earlier attempt, which refers to the same memory.
    */
   releaseMemory(): void {
     if (this.attempts === 1) this.#builder.release();
@@ -111,7 +113,7 @@ export class ProducerBatch {
         ...(origin !== undefined && { partition: origin as number }),
       };
       const record = this.#options.keepsRecords ? (origin as AnyProducerRecord) : decoded;
-      // The sizes must add up to what the accumulator counted, even if the application has changed a record since.
+      // The last record takes the remainder, so that the sizes add up to what was charged against `buffer.memory`.
       const bytes = index === contents.length - 1 ? bytesLeft : sizeOf(decoded);
       bytesLeft -= bytes;
       records.push({ record, listener, token, timestamp, bytes, acceptedAt, flushGroup: this.flushGroup });

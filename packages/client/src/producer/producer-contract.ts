@@ -53,7 +53,10 @@ export type ProducerInput =
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
   /** A batch has become ready to send. */
   | { readonly type: 'ready' }
-  /** Sends all records accepted so far without lingering. A `flushed` effect follows when they are settled. */
+  /**
+   * Sends all records accepted so far without lingering. A `flushed` effect follows when each is acknowledged or has
+   * failed.
+   */
   | { readonly type: 'flush' }
   /** Fails all pending records. */
   | { readonly type: 'abandon'; readonly error?: MoldauError }

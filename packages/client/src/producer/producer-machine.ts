@@ -64,10 +64,13 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   #view = EMPTY_VIEW;
   /** Undefined while the producer waits for a producer id. */
   #identity: ProducerIdentity | undefined;
-  /** Empty unless the producer is transactional. In that case `Transactions` supplies the producer id and epoch. */
+  /** Empty unless the producer is transactional. A transactional producer gets its id and epoch from `Transactions`. */
   readonly #transactionalId: string;
   #isRequestingProducerId = false;
-  /** A stream broke since the last `#drain`. With `acks=0`, that is how a previous leader rejects records. */
+  /**
+   * A stream broke since the last `#drain`. That triggers a metadata refresh, because with `acks=0` a broker that is no
+   * longer the leader can only report it by closing the stream.
+   */
   #hasBrokenStream = false;
   #correlation = 0;
   #effects: ProducerEffect[] = [];
@@ -93,7 +96,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       wakeAt: (at) => this.#wakeAt(at),
     });
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
-    // A batch's buffer may be twice as large as its content.
+    // The pool holds up to twice `buffer.memory`, because a batch's buffer may be twice as large as its content.
     this.#pool = new BatchPool(2 * configuration['buffer.memory']);
     this.#accumulator = new RecordAccumulator({
       configuration,
@@ -101,8 +104,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       random,
       partitions: {
         batchBytes,
-        // A batch too large for its topic cannot be split in a transaction, and with `acks=0` its rejection goes
-        // unnoticed.
+        // Batches grow beyond `batch.size` during a backlog only if one that is too large can be split and retried. A
+        // transaction cannot split batches, and with `acks=0` the rejection would go unnoticed.
         backlogBatchBytes:
           this.#transactionalId === '' && configuration.acks !== '0'
             ? Math.max(batchBytes, Math.min(batchBytes * BACKLOG_GROWTH, limits.requestBytesMax / 4))
@@ -118,7 +121,10 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#settler = new RecordSettler(this.#accumulator);
   }
 
-  /** The hot path, which bypasses `handle`. If it returns true, the caller must pass a `ready` input next. */
+  /**
+   * Accepts a record. For speed it does not go through `handle`, so if it returns true, the caller must pass a `ready`
+   * input next.
+   */
   append(
     record: AnyProducerRecord,
     listener: Listener | undefined,
@@ -151,7 +157,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#deadline = undefined;
     this.#apply(input);
     this.#drain();
-    // `ready` arrives during a call by the application, whose callbacks must not run before that call returns.
+    // A `ready` input arrives inside `send`. Results then wait for the next tick, so that no callback of the
+    // application runs before `send` has returned.
     if (input.type !== 'ready') this.#effects = this.#effects.concat(this.#settler.takeEffects());
     else if (this.#settler.hasResults) this.#wakeAt(now);
   }
@@ -310,7 +317,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       return this.#settler.acknowledged(partition, batch, ack.baseOffset as Offset, ack.logAppendTime, this.#now);
     }
     batch.lastError = ackError(partition, ack);
-    // A transaction cannot bump its epoch to reuse sequence numbers, so it fails as a whole.
+    // Splitting and renumbering need a new producer epoch. An open transaction cannot bump it, so the batch fails.
     if (this.#transactionalId !== '' && (action === 'split' || action === 'renumber'))
       return this.#settler.fail(partition, batch, batch.lastError, this.#now);
     if (action === 'split') return partition.remove(batch, batch.split());
@@ -386,13 +393,16 @@ function ackError(
   const { name, meaning } = errorInfo(error);
   const reason = message === meaning ? '' : message;
   const what = `${topic}-${partition}${reason && ` (${reason})`}`;
-  // A broker with a full disk also sends NOT_ENOUGH_REPLICAS_AFTER_APPEND. Only then does the error carry a reason.
+  // NOT_ENOUGH_REPLICAS_AFTER_APPEND comes with a reason only if the cause is a full disk.
   const waitsForDisk = error === Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND && reason !== '';
   const isDisk = error === Errors.KAFKA_STORAGE_ERROR || waitsForDisk;
   return new MoldauError(name, what, isDisk ? { hint: `make room on the disk of broker ${leader}` } : {});
 }
 
-/** The error for a denied InitProducerId request. WRITE permission on any topic would have been enough. */
+/**
+ * The error for a denied InitProducerId request. It names the record's topic, because WRITE permission on any topic
+ * authorizes that request.
+ */
 function writeDenied(topic: string, view: ClusterView): MoldauError {
   const needed = permissionHint(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic], view);
   return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);

@@ -50,14 +50,14 @@ export class RecordAccumulator {
     return this.#bytes >= this.#options.configuration['buffer.memory'];
   }
 
-  /** Returns true once each time that a full buffer has become half empty. */
+  /** Whether a buffer that was full is now at most half full. It returns true only once each time. */
   findRoom(): boolean {
     if (!this.#wasFull || this.#bytes > this.#options.configuration['buffer.memory'] / 2) return false;
     this.#wasFull = false;
     return true;
   }
 
-  /** Returns true if the state machine has work to do at once, or a new deadline. */
+  /** Validates and queues a record. Returns true if the state machine must run now, to send, fail or set a timer. */
   append(
     record: AnyProducerRecord,
     listener: Listener | undefined,
@@ -133,13 +133,13 @@ export class RecordAccumulator {
     });
   }
 
-  /** Frees the buffer space of a settled record that is in no batch. */
+  /** Frees the buffer space of a record that failed before it was added to a batch. */
   release({ bytes, flushGroup }: PendingRecord): void {
     flushGroup.open--;
     this.#bytes -= bytes;
   }
 
-  /** Frees the buffer space of a settled batch. */
+  /** Frees the buffer space of a batch that was acknowledged or has failed. */
   releaseBatch({ bytes, flushGroup, length }: ProducerBatch): void {
     flushGroup.open -= length;
     this.#bytes -= bytes - HEADER_BYTES;
@@ -151,8 +151,8 @@ export class RecordAccumulator {
   }
 
   /**
-   * Rejects records whose partition is still missing: after the grace period if newer metadata lacks it, else after
-   * `max.block.ms`.
+   * Rejects records that name a partition that the topic lacks. A record waits for the grace period if metadata has
+   * arrived since it was accepted, and otherwise for `max.block.ms`.
    */
   #rejectUnknownPartitions(
     { name, awaitingPartition, partitions }: TopicQueue,
@@ -201,7 +201,10 @@ export class RecordAccumulator {
 }
 
 function unknownPartition(topic: string, index: number | undefined, partitions: number): MoldauError {
-  return new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `partition ${index} of ${topic}, which has ${partitions}`);
+  return new MoldauError(
+    'UNKNOWN_TOPIC_OR_PARTITION',
+    `partition ${index} of ${topic}, which has ${partitions} partition(s)`,
+  );
 }
 
 function blockedTooLong({ name, partitions }: TopicQueue, maxBlockMs: number): MoldauError {

@@ -25,7 +25,7 @@ export class RecordPartitioner {
     this.#batchBytes = batchBytes;
   }
 
-  /** The result may be out of range if the record or a custom partitioner supplied it. */
+  /** Returns the partition number. It may be out of range if the record or a custom partitioner supplied it. */
   choose({ record, bytes }: PendingRecord, partitions: readonly PartitionQueue[]): number {
     if (record.partition !== undefined) return record.partition;
     if (typeof this.#choice === 'function') return this.#choice(withBuffers(record), partitions.length);
@@ -49,8 +49,8 @@ export class RecordPartitioner {
   }
 
   /**
-   * Picks the less loaded of two random partitions. A slow leader gets less, and producers do not all pick the same
-   * one.
+   * Picks the less loaded of two random partitions. A slow leader thus gets fewer records, while the randomness keeps
+   * producers from all picking the same partition.
    */
   #leastBusy(partitions: readonly PartitionQueue[]): number {
     const [one, other] = [this.#random.integer(partitions.length), this.#random.integer(partitions.length)];

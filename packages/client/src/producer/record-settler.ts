@@ -8,7 +8,7 @@ import { ProducerStats } from './producer-stats.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import type { TopicQueue } from './topic-queue.ts';
 
-/** Settles acknowledged and failed records, and holds their results until the application may be called back. */
+/** Frees the buffer space of acknowledged and failed records, and holds their results until callbacks may run. */
 export class RecordSettler {
   readonly stats = new ProducerStats();
   readonly #accumulator: RecordAccumulator;
@@ -23,7 +23,9 @@ export class RecordSettler {
     return this.#results.length > 0;
   }
 
-  /** Closes the current flush group. `takeEffects` reports when all its records are settled. */
+  /**
+   * Starts a flush. `takeEffects` returns `flushed` once every record accepted so far is acknowledged or has failed.
+   */
   flush(): void {
     this.#flushes.push(this.#accumulator.flushGroup);
     this.#accumulator.flushGroup = { open: 0 };

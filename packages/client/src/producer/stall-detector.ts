@@ -3,7 +3,7 @@ import type { PartitionQueue } from './partition-queue.ts';
 
 /** The hint for errors that have none of their own. */
 export const DIAGNOSIS_HINT = "run moldau doctor, or check the brokers' logs";
-/** Longer than a leader election should take. */
+/** A partition counts as stalled after this long without an acknowledgement. A leader election should take less. */
 const STALL_MS = 3000;
 /** A storage error that lasts this long needs an operator, so it is reported sooner. */
 const DISK_STALL_MS = 1000;

@@ -12,7 +12,7 @@ export class TopicQueue {
   readonly partitions: PartitionQueue[] = [];
   /** Records that wait for the topic's metadata or for buffer space. */
   readonly blocked = new Fifo<PendingRecord>();
-  /** Records for partitions that the metadata lacks. Those were either just added, or specified by mistake. */
+  /** Records for partitions that the metadata lacks. Such a partition was either just added, or is a mistake. */
   readonly awaitingPartition = new Fifo<PendingRecord>();
   /** When brokers first reported that the topic does not exist. */
   missingSince: Instant | undefined;

@@ -3,7 +3,9 @@ import type { Claim } from './transaction.ts';
 
 const scopes = new AsyncLocalStorage<TransactionScope>();
 
-/** Lets a consumer recognize the calls that come from the function of a transaction. */
+/**
+ * The async context of the callback of `producer.transaction`. A consumer uses it to find which transaction is calling.
+ */
 export class TransactionScope {
   readonly claims: readonly Claim[];
   readonly #interruption = new AbortController();
@@ -13,13 +15,13 @@ export class TransactionScope {
     this.claims = claims;
   }
 
-  /** The scope of the calling code. Background work that outlives the function has none. */
+  /** The scope of the calling code. It is undefined outside a transaction's callback, and once that has returned. */
   static get current(): TransactionScope | undefined {
     const scope = scopes.getStore();
     return scope?.isRunning ? scope : undefined;
   }
 
-  /** Aborts when the transaction is rejected while its function is still running. */
+  /** Aborts if the transaction fails, for example by a timeout, while its callback is still running. */
   get interrupted(): AbortSignal {
     return this.#interruption.signal;
   }

@@ -28,16 +28,16 @@ export interface GroupReader {
   handOver(records?: readonly ConsumerRecord[]): HandedOver;
 }
 
-/** A consumer's records that a transaction may be processing, from the call of `transaction` until its outcome. */
+/** Reports a transaction's outcome to a consumer whose records it may be processing. `rejected` redelivers them. */
 export interface Claim {
   committed(): void;
   rejected(error: unknown): void;
 }
 
-/** The key of the method by which a transaction claims a consumer's records. It is not for applications. */
+/** The key of the internal method that notifies a consumer of a new transaction. Applications do not use it. */
 export const claimRecords: unique symbol = Symbol('claimRecords');
 
-/** A consumer that a transaction can rewind after a rejection. {@link Consumer} implements it. */
+/** A consumer that can redeliver its records when a transaction fails. {@link Consumer} implements it. */
 export interface ClaimableConsumer {
   /** @internal */
   [claimRecords](how: { readonly isBound: boolean; readonly producerHasCommitted: boolean }): Claim | undefined;
@@ -46,10 +46,10 @@ export interface ClaimableConsumer {
 /** Options for {@link Producer.transaction}. */
 export interface TransactionOptions {
   /**
-   * Binds the group consumers whose records the transaction processes. Any rejection rewinds them to their last commit.
-   * They need `enableAutoCommit: false`. Use it when one transaction covers several polls, or when the consumer belongs
-   * to another client. With `[]` the transaction affects no consumer. By default a rejection redelivers the last poll
-   * of this client's group consumers.
+   * The group consumers whose records the transaction processes. If it fails, they return to their last committed
+   * offsets. They need `enableAutoCommit: false`. Use this option when one transaction covers several polls, or when
+   * the consumer belongs to another client. With `[]` the transaction affects no consumer. By default a failure
+   * redelivers the last poll of this client's group consumers.
    */
   readonly consumer?: ClaimableConsumer | readonly ClaimableConsumer[] | undefined;
 }
@@ -109,14 +109,15 @@ export class OpenTransaction implements Transaction {
     this.#checkIsOpen('commit');
     if (typeof consumer?.handOver !== 'function') {
       const hint = 'write tx.commit(consumer, records); the transaction itself is committed when its function returns';
-      throw usageError('INVALID_REQUEST', 'commit in a transaction without a consumer', hint);
+      throw usageError('INVALID_REQUEST', 'the first argument of tx.commit must be a consumer', hint);
     }
     try {
       this.handedOver.push(
         consumer.handOver(records === undefined || 'topic' in records ? records && [records] : records),
       );
     } catch (error) {
-      // If the function catches this, its output must still not be committed without the offsets.
+      // Remember the failure: even if the application catches it, the records must not be committed without the
+      // offsets.
       if (error instanceof MoldauError) this.failure ??= error;
       throw error;
     }

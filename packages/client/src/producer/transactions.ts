@@ -51,7 +51,7 @@ export class Transactions {
    */
   #undecided: { readonly commit: boolean; requests: number } | undefined;
   #fenced: MoldauError | undefined;
-  /** Set when closing has run out of time. No transaction begins after that. */
+  /** Set when `close` has stopped waiting for transactions. No transaction begins after that. */
   #closed: MoldauError | undefined;
   /** Rejects the transaction whose function is running. */
   #interrupt: (error: MoldauError) => void = () => {};
@@ -73,7 +73,10 @@ export class Transactions {
     return this.#hasCommitted;
   }
 
-  /** The claims learn the outcome before the caller does, and before the next transaction begins. */
+  /**
+   * Queues a transaction. Its consumers learn the outcome through `claims`, before the caller does and before the next
+   * transaction begins.
+   */
   run<Result>(work: (transaction: Transaction) => Promise<Result> | Result, claims: readonly Claim[]): Promise<Result> {
     if (this.#isWithinOpen) {
       const hint = 'nested transactions would deadlock: use the outer one, or begin the next after it has ended';
@@ -97,8 +100,8 @@ export class Transactions {
   }
 
   /**
-   * Resolves when no transaction is open or queued, or after `timeoutMs`. One that is open shortly before that is
-   * aborted.
+   * Resolves when no transaction is open or queued, or after `timeoutMs`. A transaction whose function is still running
+   * shortly before the timeout is aborted.
    */
   async close(timeoutMs: number): Promise<void> {
     const { clock, timers } = this.#parts.ports;
@@ -136,7 +139,8 @@ export class Transactions {
       await this.#producer.flush();
       if (transaction.failure !== undefined) throw transaction.failure;
       for (const handedOver of transaction.handedOver) await this.#commitOffsets(handedOver, transaction);
-      // From here on the coordinator makes the next owner of these partitions wait for the outcome, also if that is this member.
+      // The offsets are now pending at the group coordinator, so any later owner of these partitions waits for the
+      // outcome. It is therefore enough to check now that the consumer has not lost them.
       for (const handedOver of transaction.handedOver) handedOver.verify?.();
     } catch (cause) {
       transaction.end();
@@ -167,8 +171,8 @@ export class Transactions {
   }
 
   /**
-   * Runs the transaction's function, and rejects after `transaction.timeout.ms`, when the coordinator aborts the
-   * transaction.
+   * Runs the transaction's function, and rejects after `transaction.timeout.ms`, because the coordinator aborts the
+   * transaction at that time.
    */
   #runWithTimeout<Result>(scope: TransactionScope, work: () => Promise<Result> | Result): Promise<Result> {
     const { configuration, ports } = this.#parts;
@@ -307,7 +311,8 @@ export class Transactions {
   }
 
   /**
-   * Completes the abort if the previous transaction has timed out meanwhile. Its caller already got an unknown outcome.
+   * Handles a failed retry of the previous transaction's EndTxn. If that transaction has timed out meanwhile, this
+   * aborts it. Any other error is rethrown.
    */
   async #abortIfTimedOut(error: unknown): Promise<void> {
     if ((error as MoldauError).error !== 'TRANSACTION_ABORTABLE') throw error;

@@ -3,7 +3,7 @@ import type { AnyProducerRecord } from '../record.ts';
 import { describeRecord, RECORD_FIELDS } from './misspelled-fields.ts';
 import { lengthOf } from './pending-record.ts';
 
-/** The timestamp of a record that has none. A consumed record that is sent on may carry it. */
+/** The timestamp of a record that has none. It is valid, because an application may forward a consumed record. */
 const NO_TIMESTAMP = -1;
 const CONTENT = 'pass a string, a Buffer, a Uint8Array or null';
 const PAIRS = 'pass an array of [name, value] pairs';
@@ -47,11 +47,11 @@ function wrongField(record: AnyProducerRecord): WrongField {
   );
 }
 
-/** Names the field that another library's record has instead. */
+/** The hint for a record without `value`. It names any unknown field, such as `messages` in the style of KafkaJS. */
 function missingValueHint(record: AnyProducerRecord): string {
   const unknown = Object.keys(record).find((name) => !RECORD_FIELDS.includes(name));
   const instead = unknown === undefined ? '' : ` but "${unknown}"`;
-  return `it has no "value"${instead}; send({ topic: 'web', key: 'k', value: 'v' }) sends one record, null as value a tombstone`;
+  return `it has no "value"${instead}; send({ topic: 'web', key: 'k', value: 'v' }) sends one record, and value: null sends a tombstone`;
 }
 
 function wrongContent(field: string, content: AnyProducerRecord['key'], variable: string): WrongField | undefined {
@@ -78,7 +78,7 @@ function wrongHeaders(headers: AnyProducerRecord['headers']): WrongField | undef
   return undefined;
 }
 
-/** The type with its article. It omits the value, which may be long or secret. */
+/** Describes the type for an error message, such as "an object". It omits the value, which may be long or secret. */
 function typeName(given: unknown): string {
   if (given === null || given === undefined || (typeof given === 'number' && !Number.isFinite(given)))
     return String(given);

@@ -1,7 +1,9 @@
 import { defineApi } from '../api.ts';
 import { array, int16, string } from '../schema.ts';
 
-/** Selects the SASL mechanism. Tokens then follow in raw frames after version 0, and in SaslAuthenticate after 1. */
+/**
+ * Selects the SASL mechanism. With version 0 the tokens follow as raw frames, and with version 1 in SaslAuthenticate.
+ */
 export const saslHandshake = defineApi({
   key: 17,
   name: 'SaslHandshake',

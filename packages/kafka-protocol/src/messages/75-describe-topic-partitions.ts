@@ -2,8 +2,8 @@ import { defineApi } from '../api.ts';
 import { array, bool, int16, int32, string, struct, uuid } from '../schema.ts';
 
 /**
- * Describes topics and partitions with their eligible leader replicas (KIP-966). The response's cursor requests the
- * next page.
+ * Describes topics and partitions with their eligible leader replicas (KIP-966). To get the next page, send the
+ * response's `nextCursor` as `cursor`.
  */
 export const describeTopicPartitions = defineApi({
   key: 75,

@@ -7,7 +7,7 @@ import { type GroupPartition, partitionName } from './held-partition.ts';
 
 export interface CommittedQuery {
   readonly partitions: readonly GroupPartition[];
-  /** An empty id and a negative epoch query the offsets from outside the group. */
+  /** The member that sends the request. A client that is not a member passes an empty id and a negative epoch. */
   readonly member: { readonly id: string; readonly epoch: number };
 }
 
@@ -65,7 +65,10 @@ function isCommitted({ offset }: messages.client.CommittedOffset): boolean {
   return offset >= 0;
 }
 
-/** Just after an epoch change, the member and the coordinator may briefly disagree about the epoch. */
+/**
+ * Whether a retry may succeed. That includes membership errors, because the member and the coordinator may briefly
+ * disagree about the member epoch after it changes.
+ */
 function isTransient({ error, retriable }: MoldauError): boolean {
   return retriable || ['BROKER_NOT_AVAILABLE', 'STALE_MEMBER_EPOCH', 'UNKNOWN_MEMBER_ID'].includes(error);
 }

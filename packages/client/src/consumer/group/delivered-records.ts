@@ -7,21 +7,30 @@ export interface OffsetRange {
 }
 
 interface FailedRange extends OffsetRange {
-  /** The application named these records as the input of the transaction, so `commit()` does not skip them. */
+  /**
+   * True if the records were certainly the failed transaction's input. False if they were merely in the last poll, in
+   * which case `consumer.commit()` may still commit them.
+   */
   readonly isExplicit: boolean;
 }
 
-/** The records of one partition that a consumer delivered between two rewinds. */
+/**
+ * The records of one partition that a consumer delivered between two rewinds. A rewind moves the position back, so that
+ * unprocessed records are delivered again.
+ */
 export class Generation {
   readonly delivered: DeliveredRecords;
-  /** The rewind that ended this generation. */
+  /** The offset that the consumer rewound to, and the generation that began there. Undefined for the current one. */
   rewind: { readonly offset: number; readonly next: Generation } | undefined;
 
   constructor(delivered: DeliveredRecords) {
     this.delivered = delivered;
   }
 
-  /** Records of this generation from this offset on are delivered again, so committing them would duplicate their results. */
+  /**
+   * The lowest offset that the consumer has since rewound to, or infinity. This generation's records from there on are
+   * delivered again, so a transaction that committed them would duplicate their results.
+   */
   get staleFrom(): number {
     let offset = Number.POSITIVE_INFINITY;
     for (let { rewind } = this; rewind !== undefined; rewind = rewind.next.rewind)
@@ -37,7 +46,7 @@ export class Generation {
 export class DeliveredRecords {
   readonly assignment: TopicPartition & { readonly state: string };
   generation: Generation = new Generation(this);
-  /** The input of transactions that have not ended. */
+  /** The records that unfinished transactions may be processing. */
   readonly pending = new Set<OffsetRange>();
   readonly #failed = new Map<string, FailedRange>();
   #from = Number.POSITIVE_INFINITY;
@@ -91,7 +100,9 @@ export class DeliveredRecords {
     return this.#failed.values().some(({ to }) => to <= offset);
   }
 
-  /** `commit()` also covers the records that merely happened to be in the last poll when a transaction failed. */
+  /**
+   * Called by `consumer.commit()`. Cancels the redelivery of failed records, unless one of the ranges is `isExplicit`.
+   */
   clearImplicitFailures(): void {
     if (!this.#failed.values().some(({ isExplicit }) => isExplicit)) this.#failed.clear();
   }
@@ -102,7 +113,7 @@ export class DeliveredRecords {
     return Math.min(this.rewindOffset ?? Number.POSITIVE_INFINITY, pending ?? Number.POSITIVE_INFINITY);
   }
 
-  /** The records from this offset on are delivered again. */
+  /** Starts a new generation, because the records from this offset on will be delivered again. */
   rewind(offset: number): void {
     const next = new Generation(this);
     this.generation.rewind = { offset, next };

@@ -18,9 +18,9 @@ export interface MemberOptions {
   readonly held: () => Iterable<GroupPartition>;
   /** Called with each new assignment. */
   readonly assigned: (partitions: readonly GroupPartition[]) => void;
-  /** The member was fenced, so others may own its partitions. It rejoins automatically. */
+  /** Called when the member was fenced, so others may own its partitions. It rejoins automatically. */
   readonly lost: () => void;
-  /** A fatal error has occurred. The member stays out of the group until `join` is called again. */
+  /** Called after a fatal error. The member stays out of the group until `join` is called again. */
   readonly failed: (error: MoldauError) => void;
 }
 
@@ -37,7 +37,10 @@ const LEAVING_STATIC = -2;
 /** Without a response for this long, the member looks up the coordinator again. */
 const RESPONSE_TIMEOUT_MS = 10_000;
 const LEAVE_TIMEOUT_MS = 3000;
-/** The rebalance timeout exceeds the member's own limit for revoking partitions by this much. */
+/**
+ * Added to `max.poll.interval.ms` to give the rebalance timeout. The member gives up a revoked partition after
+ * `max.poll.interval.ms` at the latest, and needs time to report that before the coordinator fences it.
+ */
 const REBALANCE_RESERVE_MS = 10_000;
 /** After these errors the member has lost its partitions, and must rejoin. */
 const lostErrors: readonly number[] = [Errors.UNKNOWN_MEMBER_ID, Errors.FENCED_MEMBER_EPOCH, Errors.GROUP_ID_NOT_FOUND];
@@ -136,7 +139,10 @@ export class GroupMember {
     if (!this.#isActive) this.#disconnect();
   }
 
-  /** Closes the stream without a final heartbeat. The coordinator removes the member after its grace period. */
+  /**
+   * Closes the stream without a final heartbeat. The coordinator removes the member after
+   * `group.consumer.stream.grace.ms`.
+   */
   abandon(): void {
     this.#isActive = false;
     this.#endCommit(this.#notMember());

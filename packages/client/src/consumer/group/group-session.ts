@@ -21,7 +21,7 @@ export interface GroupOptions extends GroupHooks {
   readonly group: string;
   readonly topics: readonly string[];
   readonly pattern: string;
-  /** If there are any, the consumer does not join the group, and only commits offsets to it. */
+  /** Manually assigned partitions. If there are any, the consumer does not join the group, and only commits offsets. */
   readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint })[];
 }
 
@@ -34,7 +34,7 @@ export interface SessionConsumer {
   reportError(error: unknown): void;
   /** Makes a waiting poll check for records again. */
   wake(): void;
-  /** The member has left its group because the application took too long. */
+  /** Called when the member has left its group because the application exceeded `max.poll.interval.ms`. */
   timedOut(error: MoldauError): void;
 }
 
@@ -43,9 +43,7 @@ type CommittedOffsets = ReadonlyMap<string, messages.client.CommittedOffset>;
 const COMMIT_INTERVAL_MIN_MS = 10;
 const NO_ID = Buffer.alloc(0);
 
-/**
- * The group side of a consumer: which partitions it owns, which records are processed, and which offsets are committed.
- */
+/** The group side of a consumer: its partitions, its processed records and its committed offsets. */
 export class GroupSession {
   readonly input: TransactionInput;
   readonly #parts: ClientParts;
@@ -140,8 +138,8 @@ export class GroupSession {
   }
 
   /**
-   * Tracks the records of a poll until `#finishAll`. Like `track`, it must be called synchronously after they are
-   * taken.
+   * Registers the records of a poll as delivered but not yet processed. It must be called synchronously after they are
+   * taken from the buffer, or an automatic commit could cover them too early.
    */
   markDelivered(records: readonly ConsumerRecord[]): void {
     for (let next = 0; next < records.length; ) {
@@ -151,7 +149,7 @@ export class GroupSession {
         if (held !== undefined) RecordOrigin.set(records[next]!, held.delivered.generation);
       if (held === undefined) continue;
       held.deliver(first.offset, records[next - 1]!.offset);
-      held.records.add(first.offset); // They are finished together, so the first represents all.
+      held.records.add(first.offset); // A poll's records are marked as processed together, so one offset is enough.
       if (this.#lastPoll.has(held)) continue;
       this.#lastPoll.add(held);
       held.records.begin();
@@ -171,7 +169,7 @@ export class GroupSession {
     this.input.rewindFailed();
   }
 
-  /** A poll has thrown all errors, and is about to take records. */
+  /** Called just before a poll takes records, when no error is left for it to throw. */
   beforeTake(): void {
     this.#hooks.polled();
     this.input.rewindFailed();
@@ -215,8 +213,8 @@ export class GroupSession {
   }
 
   /**
-   * Returns the function that ends the record, or undefined if its partition was revoked or the application has called
-   * `seek`.
+   * Marks the record as being processed. Returns a callback for when its handler finishes, with true if it succeeded.
+   * Returns undefined if the partition was revoked or the application has called `seek`.
    */
   begin(tracked: TrackedRecord): ((isDone: boolean) => void) | undefined {
     const { record, unfinished } = tracked;
@@ -252,8 +250,8 @@ export class GroupSession {
   }
 
   /**
-   * Commits the start position if the group has no offset yet. Otherwise a restart would reset again, and could skip
-   * records.
+   * Called when a position has been looked up. Triggers an automatic commit if the group has no offset yet, because a
+   * restarted consumer would otherwise apply `auto.offset.reset` again and could skip records.
    */
   located(partition: TopicPartition): void {
     if (this.#held.get(partition)?.committed === -1) this.#autoCommit();
@@ -280,7 +278,10 @@ export class GroupSession {
     return this.#commitExplicitly(commits);
   }
 
-  /** Offsets and copies of records do not show their assignment. This detects those that could undo another member's progress. */
+  /**
+   * Whether the offset seems to date from before this member lost and regained the partition. Committing it could undo
+   * another member's progress. This is a heuristic for plain offsets and copied records, which have no `RecordOrigin`.
+   */
   #isFromLostAssignment(held: HeldPartition, offset: number): boolean {
     if (!held.isAnnounced) return this.#everHeld.has(partitionName(held));
     const isBehind = offset < held.regainedAt;
@@ -319,7 +320,7 @@ export class GroupSession {
     return { ...input, group, memberId, memberEpoch, after: this.#commits.settled, ended };
   }
 
-  /** Ignores a record of an earlier assignment: another member may have committed beyond it. */
+  /** Ignores a record from before its partition was lost, because another member may have committed beyond it. */
   commitLater(record: ConsumerRecord): void {
     const held = this.#held.get(record);
     const assignment = RecordOrigin.of(record)?.delivered.assignment;
@@ -436,10 +437,7 @@ export class GroupSession {
     );
   }
 
-  /**
-   * The offsets that have changed since the last commit. With `all`, processed records count even if auto-commit is
-   * off.
-   */
+  /** The offsets that changed since the last commit. With `all`, processed records count even without auto-commit. */
   #dirty(all: boolean): Commit[] {
     const isDone = all || this.#parts.configuration['enable.auto.commit'];
     return [...this.#held].flatMap((partition) => {

@@ -13,21 +13,24 @@ export class HeldPartition implements GroupPartition {
   readonly topic: string;
   readonly partition: number;
   readonly topicId: Buffer;
-  /** Records are delivered only in the state `held`. */
+  /** `taking`: being assigned. `held`: delivering records. `releasing`: being revoked. `gone`: revoked or lost. */
   state: 'taking' | 'held' | 'releasing' | 'gone' = 'taking';
-  /** The committed offset is known, and `onAssigned` has been or is being called. */
+  /** True once the committed offset has been fetched, just before `onAssigned` is called. */
   isAnnounced = false;
   records = new UnfinishedRecords();
   delivered: DeliveredRecords = new DeliveredRecords(this);
-  /** If this member had the partition before: the committed offset at which it got it back, until the application seeks. */
+  /**
+   * The committed offset at the time that this member got the partition back after losing it. A commit below it would
+   * undo another member's progress. It is -1 for a first assignment and after a seek.
+   */
   regainedAt = -1;
   /** `commitLater` has marked everything below this offset as processed, even if some of it is unfinished. */
   doneTo = -1;
   /** The group's committed offset as far as this member knows, or -1 if there is none. */
   committed = -1;
   /**
-   * The number of open transactions that commit an offset of this partition. A later plain commit would override
-   * theirs.
+   * The number of open transactions that commit an offset of this partition. Automatic commits skip the partition
+   * meanwhile, because they would override the transaction's offset.
    */
   transactions = 0;
 
@@ -37,7 +40,7 @@ export class HeldPartition implements GroupPartition {
     this.topicId = topicId;
   }
 
-  /** A poll has delivered the records from `first` to `last`. */
+  /** Called when a poll has delivered the records with offsets `first` to `last`. */
   deliver(first: number, last: number): void {
     this.delivered.add(first, last);
     this.regainedAt = Math.min(this.regainedAt, first); // An offset reset may have moved the position back.
@@ -50,7 +53,7 @@ export class HeldPartition implements GroupPartition {
     this.doneTo = this.regainedAt = -1;
   }
 
-  /** The records from this offset on are delivered again. */
+  /** Prepares for the redelivery of the records from this offset on. */
   rewind(offset: number): void {
     this.records = new UnfinishedRecords();
     this.delivered.rewind(offset);

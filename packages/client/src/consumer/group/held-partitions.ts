@@ -67,7 +67,7 @@ export class HeldPartitions {
       held.state = 'gone';
       this.#held.delete(held);
     }
-    this.#reconcile(); // One of them may have been assigned again.
+    this.#reconcile(); // A released partition may have been assigned to this member again meanwhile.
     this.#options.released();
   }
 }

@@ -7,7 +7,7 @@ import { type HeldPartition, partitionName } from './held-partition.ts';
 export interface Commit {
   readonly partition: HeldPartition;
   readonly offset: number;
-  /** Not lower than the leader epoch of the record before the offset; -1: unknown. */
+  /** The leader epoch of the record before the offset, or a later epoch. It is -1 if unknown. */
   readonly leaderEpoch: number;
 }
 
@@ -41,7 +41,7 @@ export class OffsetCommits {
     this.#committed = committed;
   }
 
-  /** Resolves when all of them are committed; rejects with the first MoldauError. */
+  /** Resolves when all these offsets are committed, and otherwise rejects with the first MoldauError. */
   commit(commits: readonly Commit[]): Promise<void> {
     if (commits.length === 0) return Promise.resolve();
     const outcome = new Promise<void>((resolve, reject) => {

@@ -2,9 +2,11 @@ import type { Instant, Timer } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
 
 export interface PollTimerOptions {
-  /** Whether the consumer is a member of its group. The limit applies only then. */
+  /** Whether the consumer is a member of its group. `max.poll.interval.ms` applies only then. */
   readonly isMember: () => boolean;
-  /** The limit was exceeded: by the handlers of `run` if `isRun` is true, and otherwise between two polls. */
+  /**
+   * Called when the limit is exceeded. `isRun` is true if handlers of `run` hung, and false if a poll came too late.
+   */
   readonly expired: (isRun: boolean) => void;
 }
 

@@ -17,7 +17,8 @@ export interface GroupHooks {
   readonly onAssigned?: Hook | undefined;
   /**
    * Called before the member gives up partitions in a rebalance or in `close`. Their records have been processed,
-   * unless `close` timed out. It may still commit. The next owner waits for it, for at most `max.poll.interval.ms`.
+   * unless `close` timed out. The callback may still commit offsets. The next owner waits until it returns, for at most
+   * `max.poll.interval.ms`.
    */
   readonly onRevoked?: Hook | undefined;
   /**
@@ -66,7 +67,7 @@ export class RebalanceHooks {
     }
   }
 
-  /** The application has seen all errors, and polls for records. */
+  /** Called when the application polls and has seen all errors. Lets `callUntilSuccess` retry a failed hook. */
   polled(): void {
     if (this.#retries.length > 0) for (const retry of this.#retries.splice(0)) retry();
   }

@@ -10,8 +10,9 @@ class ExistingObject {
 }
 
 /**
- * Links a record to the assignment and generation that delivered it. The link is a private field, so the record stays a plain
- * object for comparisons and JSON, and it costs far less than an entry in a WeakMap.
+ * Remembers under which assignment, and between which rewinds, a record was delivered, so that a commit of a stale
+ * record can be rejected. The link is a private field added to the record: it is invisible to comparisons and JSON, and
+ * costs far less than a WeakMap entry.
  */
 export class RecordOrigin extends ExistingObject {
   readonly #generation: Generation;

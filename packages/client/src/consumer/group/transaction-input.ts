@@ -21,7 +21,7 @@ export interface InputSession {
   leaderEpochBefore(partition: TopicPartition, offset: number): number;
   committed(commit: Commit): void;
   rewind(held: HeldPartition, offset: number): void;
-  /** A poll that waits for records should look for a rewind. */
+  /** Wakes a waiting poll, so that it performs any pending rewind. */
   wake(): void;
 }
 
@@ -33,29 +33,36 @@ interface Input {
 type Offsets = Pick<HandedOver, 'offsets' | 'verify' | 'ended'>;
 
 /**
- * Makes sure that each record of a group consumer is committed by at most one transaction, and that the input of a failed
- * transaction is delivered again. A failure only marks records. The rewind follows at the next poll, so that the application may
- * first retry the transaction with the same records.
+ * Makes sure that each record of a group consumer is committed by at most one transaction, and that the input of a
+ * failed transaction is delivered again. A transaction's input is the consumed records that it processes. A failure
+ * only marks them. The consumer rewinds (seeks back) at the next poll, so that the application may first retry the
+ * transaction with the same records.
  */
 export class TransactionInput {
   readonly #session: InputSession;
-  /** A transaction has named this consumer, in `tx.commit` or in its options. */
+  /** True once this consumer has been passed to `tx.commit`, or as the `consumer` option of a transaction. */
   #isTransactional = false;
   #isBound = false;
-  /** The application has polled past records that it did not commit. */
+  /** True once the application has polled again without committing the previous poll's records. */
   #advancesWithoutCommits = false;
   #mayNeedRewind = false;
-  /** A partition that left the assignment with uncommitted records, which a later transaction may still process. */
+  /**
+   * A partition that was revoked or lost while it had uncommitted records. The application may still hold those
+   * records, so `tx.commit(consumer)` without `records` fails if the consumer was passed as a transaction's `consumer`
+   * option.
+   */
   #lost: TopicPartition | undefined;
   #hasFailedSincePoll = false;
-  /** Rejections for records that are all being delivered again: they are no reason for another rewind. */
+  /**
+   * Errors about records that are already being redelivered. A transaction that fails with one needs no further rewind.
+   */
   readonly #staleRejections = new WeakSet<object>();
   /**
    * For each pending transaction: the records of the last poll before it was called, and those that its function
    * polled.
    */
   readonly #claimed = new WeakMap<Claim, Input[]>();
-  /** What the calls of `tx.commit` in each transaction have covered so far. */
+  /** For each transaction, the offset range per partition that its `tx.commit` calls have named so far. */
   readonly #covered = new WeakMap<TransactionScope, Map<DeliveredRecords, OffsetRange>>();
 
   constructor(session: InputSession) {
@@ -68,12 +75,12 @@ export class TransactionInput {
     this.#advancesWithoutCommits = this.#session.lastPoll.size > 0;
   }
 
-  /** These partitions are leaving the assignment. */
+  /** Called when these partitions are revoked or lost. */
   leaving(partitions: readonly HeldPartition[]): void {
     this.#lost ??= partitions.find(({ delivered }) => delivered.uncommitted !== undefined);
   }
 
-  /** Called before a poll takes records. */
+  /** Seeks back to the records of failed transactions. Called before a poll takes records. */
   rewindFailed(): void {
     if (this.#hasFailedSincePoll) this.#lost = undefined;
     this.#hasFailedSincePoll = false;
@@ -88,7 +95,10 @@ export class TransactionInput {
     }
   }
 
-  /** For a transaction that binds this consumer: a rejection rewinds every partition to its last commit. */
+  /**
+   * Starts tracking a transaction that names this consumer in its `consumer` option. If the transaction fails, every
+   * partition is rewound to its last commit.
+   */
   bind(): Claim {
     this.#isBound = this.#isTransactional = true;
     return this.#claim((_, error) => {
@@ -97,13 +107,13 @@ export class TransactionInput {
   }
 
   /**
-   * For any other transaction of the same client, which may or may not process the last poll's records. A consumer that
-   * advances without transactions, beside a producer that has committed without it, is unrelated: failures there must
-   * not stall it.
+   * Starts tracking a transaction of the same client that has no `consumer` option. It may be processing the last
+   * poll's records, so they are redelivered if it fails. Returns undefined if the consumer is evidently unrelated: the
+   * producer has committed before, and this consumer keeps polling without ever taking part in a transaction.
    */
   claim(producerHasCommitted: boolean): Claim | undefined {
     if (producerHasCommitted && this.#advancesWithoutCommits && !this.#isTransactional) return undefined;
-    // Without input, the function may have awaited a poll that began before the transaction.
+    // If no input was tracked, the transaction may have awaited a poll that began before it, so use the last poll.
     return this.#claim((inputs) => this.#fail(inputs.length > 0 ? inputs : this.#lastPollInputs(), false));
   }
 
@@ -138,13 +148,16 @@ export class TransactionInput {
     }
   }
 
-  /** The input of the transaction whose function is calling. */
+  /** The input of the transaction in whose callback the current code runs, if any. */
   get #callersInputs(): Input[] | undefined {
     const claim = TransactionScope.current?.claims.find((each) => this.#claimed.has(each));
     return claim && this.#claimed.get(claim);
   }
 
-  /** The offsets after these records, or after all records delivered so far. Throws if committing them is not safe. */
+  /**
+   * Returns the offsets for a transaction to commit: those after these records, or by default after all delivered ones.
+   * Throws if committing them could skip or duplicate records.
+   */
   handOver(records: readonly ConsumerRecord[] | undefined): Offsets {
     this.#isTransactional = true;
     const { ranges: selected, inputs, problem } = records === undefined ? this.#selectAll() : this.#select(records);
@@ -175,7 +188,10 @@ export class TransactionInput {
     };
   }
 
-  /** Several calls of `tx.commit` in one transaction add up, in whatever order they name the records. */
+  /**
+   * Merges the ranges with those of earlier `tx.commit` calls in the same transaction, so that call order is
+   * irrelevant.
+   */
   #withEarlierCalls(ranges: Selection['ranges']): Selection['ranges'] {
     const scope = TransactionScope.current;
     if (scope === undefined) return ranges;
@@ -211,7 +227,10 @@ export class TransactionInput {
     return { ranges, inputs: Array.from(generations, ([generation, range]) => ({ generation, range })), problem };
   }
 
-  /** Returns a function, because only the first of many errors is worth building. */
+  /**
+   * Returns undefined if the record may be committed. Otherwise it returns a function that builds the error, because
+   * many records may fail and only the first error is used.
+   */
   #checkRecord(record: ConsumerRecord, held: HeldPartition, origin?: Generation): (() => MoldauError) | undefined {
     const isLost =
       origin === undefined
@@ -280,7 +299,10 @@ function extend<Key>(ranges: Map<Key, MutableRange>, key: Key, offset: number): 
   }
 }
 
-/** A copy of a record has no origin. It is invalid if the records that its transaction claimed have been rewound or lost. */
+/**
+ * For a copied record, which has no `RecordOrigin`: returns the generation that its transaction started with if that
+ * has since been rewound or lost, so that the record is rejected. Otherwise returns undefined.
+ */
 function outdated(claimed: Generation | undefined, { offset }: ConsumerRecord): Generation | undefined {
   const isOutdated =
     claimed !== undefined && (offset >= claimed.staleFrom || claimed.delivered.assignment.state === 'gone');

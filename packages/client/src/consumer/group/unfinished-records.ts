@@ -17,13 +17,13 @@ export class UnfinishedRecords {
   #inProgress = 0;
   #doneBelow = -1;
 
-  /** The offset of the oldest unfinished record. Nothing beyond it may be committed. */
+  /** The offset of the oldest unfinished record. No higher offset may be committed. */
   get first(): number | undefined {
     const { first } = this.#delivered;
     return first === undefined ? undefined : Math.max(first, this.#doneBelow);
   }
 
-  /** Whether the application is processing any of them. */
+  /** Whether the application is processing any record of this partition. */
   get isInProgress(): boolean {
     return this.#inProgress > 0;
   }
