@@ -61,7 +61,7 @@ async function simulate(
     while (next < seeds && performance.now() < begin + minutes * 60_000) {
       const index = next++;
       const seed = start + index;
-      // Listeners work only for a single seed, which runs in this thread.
+      // Listeners cannot be passed to worker threads. Their options require `--seed`, which runs in this thread.
       const recorder = options.recording === undefined ? undefined : new RunRecorder();
       const listeners = { ...(options.trace && { onLine: print }), ...(recorder && { onBegin: recorder.begin }) };
       let result = await runSeed(seed, { ...run, ...listeners });

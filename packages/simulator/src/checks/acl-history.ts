@@ -5,7 +5,10 @@ import { ViolationError } from './violation.ts';
 
 const { ALL, READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = Operation;
 
-/** The users that are not super users. A resource that one of them creates contains its name, as in `a-alice-7`. */
+/**
+ * The users that are subject to ACLs. The name of a resource that one of them creates includes the user name, as in
+ * `a-alice-7`, so the checks can see who created it.
+ */
 export const ACL_USERS: Readonly<Record<string, Identity>> = {
   alice: { principal: 'User:alice', roles: [] },
   bob: { principal: 'User:bob', roles: ['Role:ops'] },
@@ -44,7 +47,10 @@ export class AclHistory {
     if (record.type === 'TopicRecord') this.#created(record.name, CREATE, AclResource.TOPIC);
   }
 
-  /** Checks an authorization decision. The broker's image ended at `since` when the request was sent. */
+  /**
+   * Throws unless the decision matches the ACLs of some metadata image since `since`, which is the end offset of the
+   * broker's image when the request was sent.
+   */
   responded(user: Identity, required: RequiredPermission, allowed: boolean, since: Offset, what: string): void {
     this.newest.compared++;
     if (!allowed) this.unchanged.compared++;

@@ -82,12 +82,12 @@ export class ClusterMonitor {
     return this.#image.image;
   }
 
-  /** Sets the one listener that receives each committed metadata record. */
+  /** Sets the listener for committed metadata records, replacing any previous one. */
   onMetadata(listener: ImageMonitor['listener']): void {
     this.#image.listener = listener;
   }
 
-  /** Sets the one listener that receives each committed metadata batch. */
+  /** Sets the listener for committed metadata batches, replacing any previous one. */
   followMetadataBatches(listener: (batch: Buffer) => void): void {
     this.#image.onBatch = listener;
   }
@@ -97,7 +97,7 @@ export class ClusterMonitor {
     return this.#partitions.get(`${topicId} ${partition}`)?.committedTo ?? 0;
   }
 
-  /** Runs the checks after an event of this incarnation. */
+  /** Runs the checks after an event of this incarnation, which is one run of a node's process. */
   inspect(incarnation: Incarnation): void {
     const monitored = this.#incarnations.get(incarnation);
     if (monitored === undefined || !incarnation.alive) return;

@@ -6,8 +6,8 @@ import { storedBatches } from './stored-batches.ts';
 import type { Violation } from './violation.ts';
 
 /**
- * P25, I3, R15: when the cluster is at rest, replicas are equal byte for byte on disk and have the same producer state,
- * and all metadata images are equal.
+ * P25, I3, R15: once writes have stopped and all nodes have caught up, replicas are equal byte for byte on disk and
+ * have the same producer state, and every node's metadata image equals the committed one, `agreed`.
  */
 export function unequalAtRest(
   members: readonly ClusterMember[],

@@ -8,8 +8,8 @@ import { isSwapping, storedBatches } from './stored-batches.ts';
 import type { Violation } from './violation.ts';
 
 /**
- * P25 for compacted topics: at rest, all replicas have the same latest value for each key, and they are equal byte for
- * byte in the range that none of them has compacted.
+ * P25 for compacted topics: once writes have stopped and all replicas have caught up, they have the same latest value
+ * for each key, and they are equal byte for byte in the range that none of them has compacted.
  */
 export function unequalByKey(members: readonly ClusterMember[], agreed: ClusterImage): Violation | undefined {
   for (const { id: topicId, name, partitions } of agreed.topics.values()) {

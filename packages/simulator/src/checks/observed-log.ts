@@ -17,8 +17,8 @@ export interface InspectedLog {
 }
 
 /**
- * The end of a batch. `digest` covers the whole log up to this point, so equal digests mean equal logs. It is undefined
- * if the earlier contents are unknown.
+ * A summary of one batch. `digest` is a hash of the whole log up to the end of that batch, so equal digests mean equal
+ * logs. It is undefined if the earlier contents are unknown.
  */
 export interface Mark {
   readonly baseOffset: Offset;
@@ -27,9 +27,7 @@ export interface Mark {
   readonly digest: number | undefined;
 }
 
-/**
- * The digests of all replicas of one partition, by epoch and offset. They remain known after a replica trims its log.
- */
+/** The digests seen on any replica of one partition, by epoch and end offset. They outlive the deletion of records. */
 export class Digests {
   readonly #known = new Map<string, number>();
   /** The batches as they were written, before any compaction. */
@@ -64,7 +62,7 @@ export class ObservedLog {
 
   #mismatch: Mark | undefined;
 
-  /** `stored` contains the batches that were on disk at startup, because they may not be in memory. */
+  /** `stored` contains the batches that were on disk at startup, which `log.read` may be unable to return. */
   constructor(log: InspectedLog, digests: Digests, stored: Buffer = Buffer.alloc(0)) {
     this.log = log;
     this.#digests = digests;
@@ -102,9 +100,10 @@ export class ObservedLog {
       const [epoch, endOffset] = [leaderEpochOf(batches, at), nextOffset(batches, at)];
       if (endOffset <= this.#end) continue;
       const known = this.#digests.find(epoch, endOffset);
-      // After a missing file, or if the log starts inside this batch, the digest comes from the other replicas.
+      // There can be a gap before this batch, because a segment is missing or the log starts inside the batch. The
+      // digest is then taken from the other replicas.
       const follows = baseOffset(batches, at) === this.#end;
-      // Replicas compact independently, so their bytes differ here. Only the latest value of each key must match.
+      // Replicas compact independently, so the bytes of compacted batches may differ and are not hashed.
       const isCompacted = baseOffset(batches, at) < this.log.gapsBelow;
       digest =
         digest === undefined || !follows || isCompacted

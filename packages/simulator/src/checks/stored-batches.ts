@@ -24,7 +24,7 @@ export function isSwapping(disk: SimulatedDisk, replica: string): boolean {
   return directory instanceof Directory && [...directory.entries.keys()].some((name) => name.endsWith('.log.swap'));
 }
 
-/** The complete batches of a segment, without injected bit flips that the node may not have noticed yet. */
+/** The complete batches of a segment, with any injected bit flips undone. */
 export interface StoredSegment {
   readonly baseOffset: number;
   readonly batches: Buffer;
@@ -41,7 +41,7 @@ export function storedBatches(disk: SimulatedDisk, replica: string): Buffer {
   return Buffer.concat(storedLog(disk, replica).map(({ batches }) => batches));
 }
 
-/** Only the last batch can be torn or truncated. */
+/** Drops an incomplete batch at the end of the segment, if there is one. */
 function wholeBatches(segment: Buffer): Buffer {
   let end = 0;
   while (end + HEADER_BYTES <= segment.length && end + batchBytes(segment, end) <= segment.length)

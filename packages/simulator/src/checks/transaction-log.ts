@@ -25,9 +25,9 @@ export interface LoggedTransactions {
 }
 
 /**
- * Parses the transactions of a log without using broker or client code. `hasOwnEpoch` returns whether the transaction
- * of the batch at a position has its own producer epoch, so that its marker has the next one (KIP-890). It returns
- * undefined if that is unknown.
+ * Parses the transactions of a log without using broker or client code. `hasOwnEpoch` returns whether the batch at a
+ * byte position belongs to a transaction of version 2 (KIP-890), whose marker bumps the producer epoch, or undefined if
+ * the version is unknown.
  */
 export function readTransactions(log: Buffer, hasOwnEpoch: (at: number) => boolean | undefined): LoggedTransactions {
   const open = new Map<number, Open>();

@@ -7,7 +7,7 @@ import { readTransactions } from './transaction-log.ts';
 
 const OFFSETS = '__consumer_offsets';
 const STATES = '__transaction_state';
-/** Empty, CompleteCommit and CompleteAbort. */
+/** The states in which no transaction is in progress: Empty, CompleteCommit and CompleteAbort. */
 const SETTLED: readonly number[] = [0, 4, 5];
 
 /** X8: after all producers have stopped, no transaction stays open in a partition or in its coordinator. */
@@ -15,7 +15,7 @@ export class TransactionsAtRest {
   readonly #members: readonly ClusterMember[];
   readonly #agreed: () => ClusterImage;
   readonly #isTransacted: (topic: string) => boolean;
-  /** Caches, for each partition, the open transaction that was found at a log end offset. */
+  /** The last result for each partition. It is reused while the leader's flushed offset is still `end`. */
   readonly #seen = new Map<string, { readonly end: number; readonly open: string | undefined }>();
 
   /** `isTransacted` selects the topics that clients write in transactions. */

@@ -14,14 +14,16 @@ const { TOPIC, GROUP } = AclResource;
 /** The mean pauses between requests and between ACL changes. */
 const REQUEST_MS = 400;
 const CHANGE_MS = 1500;
-/** With so few ACLs, each of them often decides a request. */
+/** Limits the number of ACLs, roughly. With only a few, each change is likely to affect the result of a request. */
 const ENTRIES_MAX = 6;
 
 interface Probe {
   readonly name: ApiName;
   readonly version?: number;
   readonly request: object;
-  /** Undefined if only the request's effect on the metadata is checked. */
+  /**
+   * The permission that the request needs. If undefined, only its effect on the metadata is checked, not the response.
+   */
   readonly required?: RequiredPermission;
 }
 
@@ -103,7 +105,8 @@ export class AclWorkload {
       if (response === undefined || required === undefined || member.running !== running || !this.#isFollowed) return;
       const codes = [...JSON.stringify(response).matchAll(/"errorCode":(-?\d+)/g)].map(([, code]) => Number(code));
       const isDenied = codes.some(isDenial);
-      // Any other error of a forwarded request may mean that it never reached a controller.
+      // IncrementalAlterConfigs is authorized by the controller. After any error but a denial, it may never have
+      // arrived.
       if (isDenied || name !== 'incrementalAlterConfigs' || codes[0] === 0)
         this.#history.responded(ACL_USERS[user]!, required, !isDenied, since, name);
     };

@@ -6,7 +6,7 @@ import { Operator } from './operator.ts';
 import type { WorkloadOptions } from './workload.ts';
 
 export interface BackgroundOptions {
-  /** The mean pauses between the operator's tasks and between Kafka API requests. */
+  /** The mean pauses between the operator's tasks (`choreMs`) and between Kafka API requests (`questionMs`). */
   readonly choreMs: number;
   readonly questionMs: number;
 }
@@ -20,7 +20,7 @@ export interface Reachable {
   readonly brokerIds: readonly number[];
 }
 
-/** The clients that run beside the checked workload: an operator, two consumer groups and a Kafka API client. */
+/** The clients that run beside the main producers and consumers: an operator, two groups and a Kafka API client. */
 export class BackgroundClients {
   readonly #options: BackgroundOptions;
   #operator: Operator | undefined;

@@ -1,2 +1,2 @@
-/** The topic whose records are tracked from the producer to the final read. Neither it nor its records are deleted. */
+/** The topic in which every record is checked from its send to the end of the run. Nothing in it is ever deleted. */
 export const CHECKED_TOPIC = 'web';

@@ -20,7 +20,7 @@ const BURST_MAX = 8;
 const PADDING_MAX = 200;
 /** One in this many updates is a tombstone. */
 const DELETES_EVERY = 4;
-/** A tombstone can be compacted away after a reader has seen the value before it. The reader then starts over. */
+/** The attempts at the final read. A reader can see a value and then miss its tombstone, which was compacted away. */
 const READS_MAX = 3;
 const AGAIN_MS = 1000;
 

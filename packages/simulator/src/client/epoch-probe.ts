@@ -6,8 +6,8 @@ const PAUSE_MS = 1000;
 const CALL_MS = 1000;
 
 /**
- * P16: fetches from leaders with a stale leader epoch. The probe first reads the current epoch from the same broker, so
- * a successful response is always a violation.
+ * P16: checks that a leader rejects a fetch with a stale leader epoch. The probe reads the current epoch from that same
+ * broker and fetches with the one before, so a successful fetch is always a violation.
  */
 export class EpochProbe {
   readonly name = 'P16 a fetch of an old epoch is refused';

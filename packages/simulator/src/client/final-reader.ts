@@ -4,7 +4,7 @@ import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
 import type { ListOffsetsChecker } from './list-offsets-checker.ts';
 import { PartitionReader } from './partition-reader.ts';
 
-/** Reads a whole partition at the end of a run for the final checks, then checks its offsets by timestamp. */
+/** Reads a whole partition into the history at the end of a run, then checks ListOffsets against those records. */
 export class FinalReader {
   isDone = false;
 

@@ -34,7 +34,7 @@ interface InFlightRequest {
 const SIZE_BYTES = 4;
 const PARTITIONS = 3;
 const DISCONNECTS_EVERY = 50;
-/** The APIs that real clients use most, which get extra weight. */
+/** The APIs that real clients use most. Each entry makes its API more likely to be picked. */
 const frequent: readonly ApiName[] = [
   'produce',
   'produce',
@@ -97,7 +97,7 @@ export class KafkaApiWorkload {
     });
   }
 
-  /** Sends ApiVersions instead until the supported versions are known. */
+  /** Sends a request of the `preferred` API, or ApiVersions as long as the supported versions are unknown. */
   #send(preferred: ApiName): void {
     const { random } = this.#ports;
     this.#stream ??= this.#connect();

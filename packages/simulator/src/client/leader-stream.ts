@@ -19,7 +19,9 @@ export class LeaderStream<Request, Response> {
     this.#partition = partition;
   }
 
-  /** If `done` gets no response, the request may have been processed or may still be. */
+  /**
+   * Calls `done` with the response, or with undefined after a timeout or disconnect, when the outcome is unknown.
+   */
   send(request: Sendable<Request>, timeoutMs: number, done: (response: Response | undefined) => void): void {
     if (this.#stream === undefined) {
       this.#client.findLeader(this.#topic, this.#partition, (address) => {

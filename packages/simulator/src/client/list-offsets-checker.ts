@@ -14,7 +14,7 @@ interface OffsetQuery {
   readonly timestamp: number;
 }
 
-/** Sends ListOffsets requests to the leader of a partition at rest, and compares the results with the known records. */
+/** Sends ListOffsets requests for a partition that no longer changes, and compares the results with its records. */
 export class ListOffsetsChecker {
   readonly name = 'K2 offsets by time are right';
   compared = 0;

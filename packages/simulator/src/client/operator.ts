@@ -19,7 +19,7 @@ const CHANGED = { set: { 'log.roll.ms': '5000', 'log.index.interval.bytes': '500
 const RATE = 'leader.replication.throttled.rate';
 const THROTTLED = 'leader.replication.throttled.replicas';
 const TASK_TIMEOUT_MS = 4000;
-/** The cluster may still be starting. */
+/** The timeout for creating all topics. That is the first task, so the cluster may still be starting. */
 const STARTUP_TIMEOUT_MS = 20_000;
 const PARTITIONS_MAX = 3;
 

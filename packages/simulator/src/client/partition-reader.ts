@@ -6,7 +6,7 @@ import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
 import { LeaderStream } from './leader-stream.ts';
 import { decodeValue } from './record-value.ts';
 
-/** The contents of one fetch response. `number` is the value that `encodeValue` put into the record. */
+/** The contents of one fetch response. A record's `number` is the id that the workload encoded in its value. */
 export interface PartitionPart {
   readonly records: readonly (TimedRecord & { readonly key: Buffer | null; readonly number: number })[];
   readonly highWatermark: number;

@@ -1,6 +1,6 @@
 const NUMBER_BYTES = 8;
 
-/** The value of a simulated record: its number in the history, then padding. */
+/** Builds a record value: a number that identifies the record to the checks, followed by padding. */
 export function encodeValue(number: number, paddingBytes: number): Buffer {
   const value = Buffer.allocUnsafe(NUMBER_BYTES + paddingBytes).fill(number & 0xff, NUMBER_BYTES);
   value.writeDoubleLE(number);

@@ -6,8 +6,8 @@ export function groupOf(transactionalId: string): string {
 }
 
 /**
- * Whether the committed offsets of a group may only rise. The other groups use the Kafka protocol, in which a commit that timed
- * out can arrive after a later one; G2 covers them.
+ * Whether the committed offsets of a group must never decrease. In the other groups, which use the Kafka protocol, a
+ * commit that timed out can arrive after a later one; GroupHistory checks those (G2).
  */
 export function onlyAdvances(group: string): boolean {
   return group === PROCESSOR_GROUP || group === AUDITOR_GROUP || group.startsWith(groupOf(''));

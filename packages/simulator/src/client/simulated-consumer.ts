@@ -8,7 +8,7 @@ export class SimulatedConsumer {
   /** The high watermark of the last response. */
   #highWatermark = Number.POSITIVE_INFINITY;
 
-  /** `consumer` identifies it in the history. */
+  /** `consumer` is the id under which the history records this consumer's reads. */
   constructor(
     client: ClusterClient,
     history: ClientHistory,

@@ -62,7 +62,7 @@ export class SimulatedProducer {
     const { random } = this.#ports;
     const { producer, topic, partition: home, partitions, acks, recordsMax } = this.#options;
     const other = random.integer(3) === 0 ? random.integer(partitions) : home;
-    // A batch of one record starts and ends at the same offset, which exposes off-by-one errors.
+    // Some bursts have one record. Its batch starts and ends at the same offset, which exposes off-by-one errors.
     const isLone = random.integer(4) === 0;
     for (let left = isLone ? 1 : 1 + random.integer(recordsMax); left > 0; left--) {
       const partition = left % 2 === 0 ? home : other;

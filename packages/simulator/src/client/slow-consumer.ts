@@ -42,7 +42,7 @@ export class SlowConsumer {
     return (this.#consumer.position({ topic: this.#options.topic, partition }) ?? 0) >= end;
   }
 
-  /** Any error ends the run, because no record of this topic is ever permanently unavailable. */
+  /** Catches no errors: every record of this topic must become readable, so a consumer error fails the run. */
   async #read(): Promise<void> {
     const { consumer } = this.#options;
     for await (const records of this.#consumer.batches()) {

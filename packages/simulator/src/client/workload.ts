@@ -23,7 +23,9 @@ export interface WorkloadOptions {
   readonly slowConsumer?: Omit<SlowConsumerOptions, 'consumer' | 'topic'>;
 }
 
-/** The producers and consumers of the checked topic. They keep running through all faults. */
+/**
+ * The producers and consumers of the main topic, whose every record is checked. They keep running through all faults.
+ */
 export class Workload {
   readonly #history: ClientHistory;
   readonly #options: WorkloadOptions;

@@ -32,11 +32,16 @@ import type { ClusterMember, RunningNode } from './cluster-member.ts';
 
 export const CLIENT_PORT = 9092;
 const PEER_PORT = 9093;
-/** Long enough for every vote and leadership that depends on this machine's earlier messages to expire. */
+/**
+ * The downtime for a disk replacement. It outlasts any election or leadership that relies on the node's old messages.
+ */
 const NEW_DISK_MS = 5000;
 /** How often a rolling restart checks whether the previous node is back. */
 const POLL_MS = 200;
-/** So low that a broker applies most metadata changes in several steps. */
+/**
+ * The partitions that a broker updates per event loop turn. It is low, so that most metadata changes take several
+ * turns.
+ */
 const PARTITIONS_PER_TURN = 2;
 const CLUSTER = 'moldau-simulation-0000' as Uuid;
 const LED_TOPICS = { partition: CHECKED_TOPIC, input: INPUT_TOPIC, transactions: '__transaction_state' };
@@ -53,9 +58,12 @@ export interface ClusterOptions {
   readonly metadataPartBytes?: number;
   /** The size of a node's batch cache. The default exceeds any simulated log. */
   readonly cacheBytesMax?: number;
-  /** The minimum read size that is sent to consumers as a region. Simulated reads rarely reach the default. */
+  /**
+   * The smallest read that is served as a region (a file range for `sendfile`). The default is too large for
+   * simulations.
+   */
   readonly regionBytesMin?: number;
-  /** The id of the node that copies regions instead of using `sendfile`. */
+  /** The id of the node that has no `sendfile`, and must copy file regions through memory. */
   readonly withoutSendfile?: number;
 }
 
@@ -69,9 +77,9 @@ export class ClusterWorld implements FaultContext {
   readonly others: readonly SimulatedMachine[];
   readonly clients: SimulatedMachine[] = [];
   readonly diskPolicy: DiskFaultPolicy;
-  /** How often faults had each effect. */
+  /** How often faults caused each of their intended states, such as a stale leader. */
   readonly effects = new Map<Effect, number>();
-  /** The region traffic of all nodes together. */
+  /** Counts the bytes that all nodes together sent from file regions. */
   readonly regions = new RegionTraffic();
   readonly monitor = new ClusterMonitor((topic, { topicId, partition, ...state }) =>
     this.scheduler.trace.note(this.scheduler.now, this.scheduler.world, `${topic}-${partition}`, state),
@@ -185,8 +193,8 @@ export class ClusterWorld implements FaultContext {
   }
 
   /**
-   * Replaces one disk at a time, only while all replicas are in sync, and keeps the node down for some seconds, as
-   * operators must.
+   * Powers the machine off and restarts it some seconds later, with an empty disk if other replicas have all its
+   * records. Returns false and does nothing unless all nodes are up and all replicas are in sync.
    */
   replaceDisk(machine: SimulatedMachine): boolean {
     const member = this.members.find((each) => each.machine === machine)!;
@@ -234,14 +242,15 @@ export class ClusterWorld implements FaultContext {
     for (const machine of this.machines) this.start(machine);
   }
 
-  /** Describes why the cluster is not healthy and at rest, or returns undefined. */
+  /** Describes a node or replica that is down, behind or corrupt. Undefined if the whole cluster has caught up. */
   get waitsFor(): string | undefined {
     return this.#notAtRest() ?? this.diskPolicy.unrepaired;
   }
 
   /**
    * The partitions that need an unclean election: the ISR is empty, the ELR is smaller than `min.insync.replicas`, and
-   * all its members are in doubt (P14). A partition is listed only once those brokers are back.
+   * all ELR members are in doubt after an unclean shutdown (P14). A partition is listed only once those brokers are
+   * back.
    */
   get undecided(): readonly { topic: string; partition: number }[] {
     const { image } = this.monitor;
@@ -267,7 +276,7 @@ export class ClusterWorld implements FaultContext {
     for (const { id, name, partitions } of image.topics.values())
       for (const partition of partitions) {
         const { leader, isr, elr } = partition;
-        // Its only replica was created on a disk that was then replaced. This cannot happen to the checked topic.
+        // Skip a partition whose only replica was lost with a replaced disk. That must never happen to CHECKED_TOPIC.
         if (name !== CHECKED_TOPIC && leader === NO_LEADER && isr.length + elr.length === 0) continue;
         const reason = this.#partitionNotAtRest(id, partition);
         if (reason !== undefined) return `${name} ${reason}: ${JSON.stringify(partition)}`;
@@ -339,7 +348,10 @@ function isActive(running: RunningNode | undefined): boolean {
   return broker === undefined || broker.state === 'active';
 }
 
-/** Serves both protocols on one port. Two of every three fetch streams accept regions, as a lane does. */
+/**
+ * Serves Moldau's RPCs and the Kafka protocol on one port. Two of every three fetch streams simulate a lane, the
+ * alternative to gRPC that can send file regions with `sendfile`.
+ */
 function clientServices(node: MoldauNode, localAddress: string, regions: RegionTraffic): Services {
   const acceptKafka =
     (identity?: Identity): StreamAcceptor =>

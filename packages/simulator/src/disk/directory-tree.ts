@@ -64,7 +64,7 @@ export class DirectoryTree {
     for (const [, file] of this.files()) if (!file.flushed) file.losePower(random);
   }
 
-  /** Removes an entry permanently, as corruption would. */
+  /** Removes a file or directory at once, without an undo record, to simulate corruption. */
   lose(path: string): void {
     const location = this.locate(path);
     if (location !== undefined) put(location.directory, location.name, undefined);

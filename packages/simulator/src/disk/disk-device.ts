@@ -6,8 +6,8 @@ import type { DirectoryTree } from './directory-tree.ts';
 export type DiskOperation = 'read' | 'write' | 'fdatasync' | 'metadata';
 
 /**
- * Performs a share of an operation, from 0 to 1, because a crash can interrupt it. Atomic operations take effect only
- * at 1.
+ * Applies a disk operation. `share` is the fraction that completed, from 0 to 1, because a crash can interrupt it;
+ * atomic operations take effect only at 1. `failed` means that an I/O error was injected.
  */
 export type Perform = (share: number, failed: boolean) => IoError | null;
 

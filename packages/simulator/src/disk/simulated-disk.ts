@@ -25,7 +25,9 @@ interface Failure {
   times: number;
 }
 
-/** Fires after an operation on a path that contains `path`, followed by `operations` more of any kind. */
+/**
+ * Calls `fire` once an operation on a path that contains `path`, and then `operations` more of any kind, have started.
+ */
 interface Trigger {
   readonly path: string;
   operations: number;
@@ -64,8 +66,8 @@ export class SimulatedDisk implements DiskDevice {
   }
 
   /**
-   * Fails the next operations of this kind on paths that contain `path`. A failed fdatasync loses the writes that it
-   * covered.
+   * Fails the next operations of this kind on paths that contain `path`. After a failed fdatasync, the writes that it
+   * covered are lost at the next power loss.
    */
   failNext(operation: DiskOperation, code: string, options: { path?: string; times?: number } = {}): void {
     this.#failures.push({ operation, code, path: options.path ?? '', times: options.times ?? 1 });
@@ -81,7 +83,7 @@ export class SimulatedDisk implements DiskDevice {
     this.#failures.length = 0;
   }
 
-  /** Stalls all operations for this long. Writes to the page cache usually continue. */
+  /** Stalls reads, flushes and directory operations for this long. In 30% of the calls, writes stall too. */
   hang(forMs: number): void {
     this.#hangsUntil = Math.max(this.#hangsUntil, this.#scheduler.now + forMs);
     this.#writesHang = this.#random.chance(0.3);

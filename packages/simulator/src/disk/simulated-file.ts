@@ -34,8 +34,8 @@ export class SimulatedFile {
   #unflushed: Change[] = [];
   #flips: Flip[] = [];
   /**
-   * Corrupt positions that have not been read since. Corruption happens on disk, to pages that have left the page
-   * cache.
+   * The positions that count as missing from the page cache: those that were corrupted and have not been read since.
+   * Bits flip on disk, so only a page that has left the cache can be affected.
    */
   #absent: number[] = [];
   #order = 0;
@@ -63,7 +63,7 @@ export class SimulatedFile {
     return first;
   }
 
-  /** The sizes at earlier flushes that are smaller than the current size. */
+  /** The sizes that the file had at earlier flushes, limited to those below its current size. */
   get previousSizes(): readonly number[] {
     return this.#flushedSizes.filter((size) => size < this.#size);
   }
@@ -115,7 +115,7 @@ export class SimulatedFile {
     return Buffer.from(this.#bytes.subarray(0, this.#size));
   }
 
-  /** Makes the changes up to `upTo` durable. */
+  /** Makes the changes with sequence numbers up to `upTo` durable, except those of a failed flush. */
   flush(upTo: number): void {
     this.#flushedTo = Math.max(this.#flushedTo, upTo);
     if (this.#size !== this.#flushedSizes.at(-1)) this.#flushedSizes.push(this.#size);
@@ -125,7 +125,7 @@ export class SimulatedFile {
       .flatMap((change) => (change.doomed ? (flushed.reduce(remainder, change) ?? []) : change));
   }
 
-  /** Records that the flush of these changes failed. A later flush does not make them durable. */
+  /** Records that the flush of the changes up to `upTo` failed. A later flush does not make them durable. */
   doom(upTo: number): void {
     for (const change of this.#unflushed) if (change.order <= upTo) change.doomed = true;
   }
@@ -193,7 +193,7 @@ export class SimulatedFile {
 
   #undo(change: Change): void {
     if (change.order < this.#flushedTo) {
-      // The change is doomed and a later one was flushed, which leaves a hole in the file.
+      // The flush of this change failed but a later change was flushed, which leaves a hole in the file.
       this.#bytes.fill(0, change.position, change.position + change.length);
     } else {
       if (this.#size > change.sizeBefore) this.#bytes.fill(0, change.sizeBefore, this.#size);

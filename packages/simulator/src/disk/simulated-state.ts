@@ -7,13 +7,13 @@ import { ioError } from './disk-device.ts';
 type Changes = readonly (readonly [key: string, value: unknown])[];
 
 /**
- * The state store of one machine. A crash undoes a random suffix of its unflushed transactions, independently of the
- * files.
+ * The key-value store of one machine. A crash undoes a random number of its newest unflushed writes, regardless of what
+ * happens to the machine's files.
  */
 export class SimulatedState {
   readonly #values = new Map<string, unknown>();
   #sorted: string[] | undefined;
-  /** The previous values for each unflushed transaction, oldest first. */
+  /** For each unflushed write, oldest first, the values that it replaced. */
   #unflushed: Changes[] = [];
   #written = 0;
   #flushed = 0;
@@ -36,7 +36,7 @@ export class SimulatedState {
     };
   }
 
-  /** Must be called after the process has ended. */
+  /** Undoes a random number of the newest unflushed writes. Call it after the process has ended. */
   crash(): void {
     const kept = this.#random.integer(this.#unflushed.length + 1);
     for (const previous of this.#unflushed.splice(kept).reverse()) this.#put(previous);

@@ -22,10 +22,10 @@ export interface ClusterState {
 }
 
 /**
- * Two replicas of each record stay intact. Otherwise no cluster could avoid data loss, and the run would prove nothing.
+ * The number of replicas that must stay intact. With fewer, even a correct cluster could lose data to the next fault.
  */
 const INTACT_MIN = 2;
-/** Kafka's formats for these files have no checksum. */
+/** These files are never corrupted, because Kafka's formats for them have no checksum to detect it. */
 const UNPROTECTED = /leader-epoch-checkpoint$|partition\.metadata$/;
 
 /**
@@ -47,8 +47,9 @@ export class DiskFaultPolicy {
     return [...image.partitionsOn(id)].every((partition) => {
       const { topicId, replicas, isr, elr, inDoubt } = partition;
       const { name } = image.topics.get(topicId)!;
-      // With two replicas, the other one may be in doubt after its next crash. With `min.insync.replicas=1`, crashes
-      // can remove all others from the ISR and ELR. In both cases only an operator could elect a leader (P14).
+      // With only two replicas, a crash can leave the other in doubt, that is, possibly missing records. With
+      // `min.insync.replicas=1`, crashes can remove all others from the ISR and ELR. In both cases only an operator
+      // could elect a leader (P14).
       const isSafe = replicas.length > 2 && effectiveMinInsyncReplicas(image, name, partition) >= INTACT_MIN;
       return isSafe && [...isr, ...elr].some((other) => other !== id && !inDoubt.includes(other));
     });
@@ -80,7 +81,7 @@ export class DiskFaultPolicy {
     return partition.isr.length > INTACT_MIN && effectiveMinInsyncReplicas(image, name, partition) >= INTACT_MIN;
   }
 
-  /** Describes a corrupted replica that is not repaired yet. Read it only while the cluster is at rest. */
+  /** Describes a corrupted replica that is not repaired yet. The result is valid only while `isAtRest()` is true. */
   get unrepaired(): string | undefined {
     this.#corrupted = this.#corrupted.filter((replica) => !this.#isRepaired(replica));
     const [corrupted] = this.#corrupted;

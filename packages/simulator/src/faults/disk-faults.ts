@@ -45,7 +45,9 @@ export const lostFile: Fault = (context, random, target) => {
   return () => context.start(target);
 };
 
-/** Restores a file from a backup: it is valid, but ends where it did at an earlier flush. */
+/**
+ * Crashes the node and simulates a file restored from an old backup: valid, but only as long as at an earlier flush.
+ */
 export const staleFile: Fault = (context, random, target) => {
   const spare = target.incarnation && context.diskPolicy.spareFile(target, random);
   const sizes = spare?.file.previousSizes ?? [];

@@ -6,7 +6,10 @@ import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import type { SimulatedNetwork } from '../network/simulated-network.ts';
 import type { DiskFaultPolicy } from './disk-fault-policy.ts';
 
-/** The metadata quorum, or a partition of the checked topic, of the pipeline's input, or of `__transaction_state`. */
+/**
+ * Selects a leader: that of the metadata quorum, or of a partition of the main test topic (`partition`), of the
+ * exactly-once pipeline's input topic (`input`), or of `__transaction_state` (`transactions`).
+ */
 export type Led = 'quorum' | 'partition' | 'input' | 'transactions';
 
 /** A state that a fault is meant to bring about, but does not always. */

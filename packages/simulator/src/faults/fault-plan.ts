@@ -4,7 +4,7 @@ import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { type FaultName, faults } from './fault.ts';
 import type { FaultContext, Led } from './fault-context.ts';
 
-/** Which machine a fault targets. */
+/** Which machine a fault targets: a current leader of the given kind, or a random node. */
 type Target = Led | 'anyone';
 
 /**
@@ -17,17 +17,17 @@ const REQUIRED: ReadonlyMap<FaultName, Target> = new Map([
   ['isolation', 'quorum'],
   ['one-way cut', 'quorum'],
 ]);
-/** Faults that take a long time to have an effect. A run that has such a kind has it once, for at least `lastsMs`. */
+/** Faults that take a long time to have an effect. Each is injected at most once per run, for at least `lastsMs`. */
 const LASTING: ReadonlyMap<FaultName, { readonly targetKind: Target; readonly lastsMs: number }> = new Map([
   ['peers lost', { targetKind: 'input', lastsMs: 10_000 }],
   ['metadata lag', { targetKind: 'transactions', lastsMs: 35_000 }],
   ['snapshot interrupted', { targetKind: 'anyone', lastsMs: 15_000 }],
 ]);
-/** By then the topics that these faults aim at usually exist. */
+/** The earliest start of a LASTING fault. By then the topics that it targets usually exist. */
 const LASTING_FROM_MS = 4000;
 const TARGETS: readonly Target[] = ['quorum', 'partition', 'anyone', 'anyone', 'anyone'];
 const RETRY_MS = 1000;
-/** Some planned faults may not be applicable when their time comes. */
+/** The minimum number of planned faults. It leaves a margin for those that are not applicable when their time comes. */
 const PLANNED_MIN = 15;
 
 export interface FaultOptions {
@@ -35,13 +35,16 @@ export interface FaultOptions {
   readonly kinds: readonly FaultName[];
   /** The mean time between faults. */
   readonly everyMs: number;
-  /** The maximum duration of a reversible fault, before the extra time for leaders and lasting faults. */
+  /** The maximum duration of a fault. LASTING faults and faults that target a leader get extra time. */
   readonly lastsMs: number;
   /** Restricts the run to the faults with these numbers in the plan. */
   readonly only?: readonly number[];
 }
 
-/** `snapshotsInParts`: the cluster writes metadata snapshots often and transfers them in parts, so one can be interrupted. */
+/**
+ * Picks the fault mix of a run. `snapshotsInParts` means that the cluster writes metadata snapshots often and transfers
+ * them in several parts, so that a transfer can be interrupted.
+ */
 export function drawFaultOptions(random: SeededRandom, snapshotsInParts: boolean): FaultOptions {
   const isDrawn = (kind: FaultName) => (kind === 'snapshot interrupted' ? snapshotsInParts : random.chance(0.6));
   return {
@@ -139,7 +142,7 @@ export class FaultPlan {
       random.shuffle([...this.#brief]).some((kind) => this.#apply(planned, kind, target, leader !== undefined));
       return;
     }
-    // A node that is down restarts soon, so the fault is retried.
+    // A REQUIRED or LASTING fault is retried later. Its target is probably down, and will restart soon.
     const time = this.#scheduler.now + RETRY_MS;
     if (time < this.#end) this.#schedule(time, planned);
   }

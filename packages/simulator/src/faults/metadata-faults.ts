@@ -3,7 +3,10 @@ import type { Fault } from './fault-context.ts';
 import { watchFor } from './watch-for.ts';
 
 const { Fetch, FetchSnapshot } = methods.Quorum;
-/** Added to a long poll, this mostly stays below `controller.quorum.fetch.timeout.ms`, so the node remains in the cluster. */
+/**
+ * The range of the delay. Even with a fetch's wait time added, it usually stays below
+ * `controller.quorum.fetch.timeout.ms`, so the node keeps following the quorum leader.
+ */
 const LAG_MS = [250, 800] as const;
 /** Long enough for the quorum to write a snapshot and delete the log that the node lacks. */
 const DOWNTIME_MS = [3500, 7000] as const;
@@ -31,7 +34,7 @@ export const metadataLag: Fault = (context, random, target) => {
   };
 };
 
-/** A node is down until it needs a snapshot of the metadata. It then loses its connection or crashes in the middle of the transfer. */
+/** Keeps a node down until it needs a metadata snapshot, then interrupts the transfer with a reset or a crash. */
 export const interruptedSnapshot: Fault = (context, random, target) => {
   const { network, scheduler } = context;
   if (target.incarnation === undefined) return undefined;

@@ -26,7 +26,9 @@ export const isolation: Fault = (context, random, target) => {
   return cut(context, between([target], others(context, target)));
 };
 
-/** The target loses its peers for so long that they replace it, while its clients still reach it and take it for the leader. */
+/**
+ * Cuts the target off from the other nodes until they elect new leaders, while its clients still treat it as leader.
+ */
 export const peersLost: Fault = (context, _random, target) => {
   const { network } = context;
   if (target.incarnation === undefined) return undefined;
@@ -64,7 +66,7 @@ export const bridge: Fault = (context, random, target) => {
   return cut(context, between(half, rest));
 };
 
-/** Each node reaches only its two neighbors in a ring, so every majority overlaps with another. */
+/** Arranges the nodes in a ring in which each reaches only its two neighbors. */
 export const ring: Fault = (context, random) => {
   const circle = random.shuffle(context.machines);
   const isFar = (from: number, to: number) => ![0, 1, circle.length - 1].includes(Math.abs(from - to));
@@ -116,7 +118,8 @@ export const slowLinks: Fault = (context, random, target) => {
 };
 
 /**
- * A process behind slow links crashes and restarts at once, so its last messages arrive after those of its successor.
+ * Slows the target's links. When the fault ends, the process crashes and restarts at once with fast links, so its last
+ * messages can arrive after the first ones of the new process.
  */
 export const crashBehindSlowLinks: Fault = (context, random, target) => {
   if (target.incarnation === undefined) return undefined;

@@ -2,7 +2,9 @@ import type { Effect, FaultContext } from './fault-context.ts';
 
 const SAMPLE_MS = 100;
 
-/** Counts `effect` once, as soon as a sample finds `holds` true. Returns a function that ends the sampling. */
+/**
+ * Polls `holds`, and counts `effect` the first time that it returns true. Returns a function that stops the polling.
+ */
 export function watchFor(context: FaultContext, effect: Effect, holds: () => boolean): () => void {
   const { scheduler } = context;
   const sampleLater = () =>

@@ -42,7 +42,7 @@ export class GroupHistory {
     }
   }
 
-  /** Generations keep increasing across coordinator changes. */
+  /** Records a member's generation, and throws if it has decreased. Even a change of coordinator must not lower it. */
   joined(member: string, generation: number): void {
     const previous = this.#joined.get(member) ?? -1;
     this.#rises.compared++;

@@ -2,13 +2,13 @@
 interface Update {
   readonly key: string;
   readonly isDeletion: boolean;
-  /** -1 until it is acknowledged. Until then the record may or may not be in the log. */
+  /** The record's offset, or -1 until it is acknowledged. Until then the record may or may not be in the log. */
   offset: number;
 }
 
 export interface KeyedRecord {
   readonly offset: number;
-  /** The number of the update, or -1 for a tombstone. */
+  /** The index that `send` returned for the update, or -1 for a tombstone. */
   readonly number: number;
 }
 
@@ -24,7 +24,7 @@ export class NewestOfEachKey {
   compared = 0;
   readonly #updates: Update[] = [];
 
-  /** Returns the number of the update. */
+  /** Records an update that is being sent. Returns its index, which the caller passes to `acknowledge`. */
   send(key: string, isDeletion: boolean): number {
     return this.#updates.push({ key, isDeletion, offset: -1 }) - 1;
   }
@@ -34,7 +34,8 @@ export class NewestOfEachKey {
   }
 
   /**
-   * Describes the first violation. `isSlow` means that tombstones may have been removed before the reader reached them.
+   * Describes the first violation among the keys that `isMine` selects. `isSlow` means that tombstones may have been
+   * removed before the reader reached them.
    */
   check(last: LastRead, isMine: (key: string) => boolean, isSlow: boolean): string | undefined {
     for (const [key, newest] of this.#newest()) {

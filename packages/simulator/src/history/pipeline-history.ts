@@ -39,7 +39,7 @@ export class PipelineHistory {
     return this.#sent[partition]!++;
   }
 
-  /** Takes the next committed record of the output topic. Throws if input was skipped, repeated or reordered. */
+  /** Checks the next committed record of the output topic. Throws if input was skipped, repeated or reordered. */
   readOutput(output: Output): void {
     const { partition, sequence } = output;
     const expected = this.#read[partition]!++;
@@ -58,7 +58,7 @@ export class PipelineHistory {
     return `the output has ${this.#read[partition]} of ${this.#sent[partition]} records of input partition ${partition}`;
   }
 
-  /** Throws unless `copies`, all committed records of the partition `name`, are those that the output topic announces. */
+  /** Throws unless `copies`, the committed records of the partition `name`, match the outputs with that `copiedTo`. */
   checkCopies(name: string, copies: readonly Output[]): void {
     // Transactions of different members may interleave differently in two partitions.
     const describe = (outputs: readonly Output[]) =>

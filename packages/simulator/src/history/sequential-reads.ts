@@ -1,6 +1,6 @@
 import type { FinalRead, HistoryCheck, Read } from './client-history.ts';
 
-/** Jepsen's poll-skip and nonmonotonic-poll: a consumer that does not seek sees every record once, in order. */
+/** A consumer that does not seek sees every record once, in order (Jepsen's poll-skip and nonmonotonic-poll checks). */
 export class SequentialReads implements HistoryCheck {
   readonly name = 'P18 a consumer neither skips nor repeats';
   compared = 0;

@@ -8,7 +8,7 @@ export interface Attempt {
   /** The inputs are [from, to). The transaction commits `to` as the group's offset. */
   readonly from: number;
   readonly to: number;
-  /** The numbers of its records. */
+  /** The identifying numbers that `write` gave to its records. */
   readonly records: number[];
   /** The result that the producer saw, or undefined while it has none. */
   outcome: Outcome | undefined;

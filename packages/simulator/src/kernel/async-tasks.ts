@@ -1,8 +1,8 @@
 import { promiseHooks } from 'node:v8';
 
 /**
- * Tracks whether a promise reaction may be waiting to run. V8 reports every promise that is created or settled, so
- * events that touch no promise cost nothing and no reaction is missed.
+ * Tracks whether a promise callback may be waiting to run. V8 reports every promise that is created or settled, so the
+ * scheduler can safely skip waiting for the real event loop after an event that touched no promise.
  */
 export class AsyncTasks {
   #touched = false;
@@ -32,7 +32,7 @@ export class AsyncTasks {
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
 
-  /** Must be called after awaiting `settle`, to ignore the promises of that call. */
+  /** Resets `runnable`. Call it after awaiting `settle`, whose own promises would otherwise count as pending work. */
   settled(): void {
     this.#touched = false;
   }

@@ -12,7 +12,7 @@ export class EventQueue {
     return this.#events.length;
   }
 
-  /** Infinity when empty. */
+  /** The time of the earliest event, or Infinity if the queue is empty. */
   get nextTime(): number {
     return this.#events.length === 0 ? Number.POSITIVE_INFINITY : (this.#times[0] as number);
   }

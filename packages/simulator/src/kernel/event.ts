@@ -1,7 +1,7 @@
 import type { Timer } from '@moldau/core';
 import type { Incarnation } from './incarnation.ts';
 
-/** A callback that is scheduled for one incarnation at one simulated time. */
+/** A callback that is scheduled at a simulated time for one incarnation, which is one run of a process. */
 export class Event implements Timer {
   /** Milliseconds of simulated time, a multiple of 2^-10. */
   time: number;

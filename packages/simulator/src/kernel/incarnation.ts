@@ -2,7 +2,7 @@ import type { FrameMemory } from '@moldau/core';
 
 /** One run of a process, from its start to its crash or shutdown. Its pending events are dropped when it ends. */
 export class Incarnation {
-  /** `node-1`, `client-3`, `world`. */
+  /** The name of the machine, such as `node-1` or `client-3`, or `world` for the simulator itself. */
   readonly name: string;
   /** Unique within a run. */
   readonly number: number;

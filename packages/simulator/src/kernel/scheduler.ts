@@ -20,7 +20,7 @@ export class EventLimitReached extends Error {
  */
 export class Scheduler {
   readonly trace = new Trace();
-  /** The incarnation of the simulator itself, for faults and checks. It never pauses or crashes. */
+  /** The pseudo-process that owns the simulator's own events, such as faults. It never pauses or crashes. */
   readonly world: Incarnation;
   /** Called for an uncaught error, which would have ended a real node. Rethrow it to end the run. */
   onUncaught: (incarnation: Incarnation, error: unknown) => void = (_, error) => {
@@ -98,7 +98,7 @@ export class Scheduler {
     }
   }
 
-  /** Releases the held events when the pause ends, which may be extended in the meantime. */
+  /** Queues the held events again when the pause ends. If the pause was extended meanwhile, it keeps waiting. */
   #releaseLater(incarnation: Incarnation): void {
     this.at(incarnation.heldUntil, this.world, `${incarnation.name} resumes`, () => {
       if (incarnation.heldUntil > this.#now) return this.#releaseLater(incarnation);

@@ -32,7 +32,7 @@ export class Trace {
     this.#keep({ time, incarnation, what, fields });
   }
 
-  /** A hash of the time, process and measure of every event. */
+  /** A hash of the time, process and `measure` (usually a byte count) of every event. */
   get hash(): string {
     return [this.#high, this.#low].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('');
   }

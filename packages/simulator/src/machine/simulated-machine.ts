@@ -28,7 +28,9 @@ export interface MachineOptions {
 }
 
 const SCRAPE_MS = 5000;
-/** Smaller than a request with one batch. */
+/**
+ * The smallest message that uses pooled memory. It is below the size of a request with one batch, so those are pooled.
+ */
 const FRAME_BYTES_MIN = 96;
 
 /** A machine: the state that outlives its processes, and the I/O ports that each process gets. */

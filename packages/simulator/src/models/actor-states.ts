@@ -2,16 +2,17 @@ import { invariant } from '@moldau/core';
 import type { Interner } from './interner.ts';
 
 /**
- * A production state machine with a minimal disk, timers and streams. It is deterministic for a given start and inputs.
+ * A production state machine, wrapped with a fake disk, timers and streams. The same start and inputs always lead to
+ * the same state.
  */
 export interface Actor<Input, Output, View> {
   start(): readonly Output[];
   handle(input: Input): readonly Output[];
-  /** Returns plain data that fully determines the actor's future behavior. */
+  /** Returns the actor's view: plain data that fully determines its future behavior. */
   view(): View;
 }
 
-/** One state of an actor. Equal views share one object. */
+/** One state of an actor. States with equal views are the same object. */
 export interface ActorState<Input, Output, View> {
   readonly id: number;
   readonly view: View;
@@ -36,9 +37,9 @@ const RUNNING_MAX = 500;
 const VERIFY_EVERY = 8;
 
 /**
- * Memoizes the transitions of an actor. A state machine cannot be copied, but replaying its inputs restores its state.
- * So the real code runs once for each pair of local state and input, and the states of the whole system are cheap
- * combinations of these. Throws if a view turns out to omit relevant state.
+ * Memoizes the transitions of an actor, so the real code runs only once for each pair of state and input. An actor
+ * cannot be copied, so an earlier state is restored by replaying its inputs. Throws if two actors with equal views
+ * behave differently, which means that the view omits relevant state.
  */
 export class ActorStates<Start, Input, Output extends object, View> {
   readonly #create: (start: Start) => Actor<Input, Output, View>;
@@ -55,7 +56,7 @@ export class ActorStates<Start, Input, Output extends object, View> {
     this.#outputs = outputs;
   }
 
-  /** `start` is plain data. */
+  /** Returns the first state and outputs of an actor. `start` must be plain data, because its JSON is the cache key. */
   begin(start: Start): Step<Input, Output, View> {
     const key = JSON.stringify(start);
     const known = this.#begun.get(key);

@@ -18,7 +18,9 @@ export interface Move<State> {
 }
 
 export interface Exploration {
-  /** The number of distinct states that need no fault, one fault, and so on. All but the last number are final. */
+  /**
+   * Element `n` is the number of distinct states that need `n` faults. The last is partial if the search ended early.
+   */
   readonly states: readonly number[];
   /** Whether every reachable state was visited. */
   readonly isComplete: boolean;
@@ -34,9 +36,10 @@ export interface Limits {
 }
 
 /**
- * Explores all paths without a fault, then all with one fault, and so on. Each fault is followed to its end before the
- * next is tried, and the states are sampled evenly, so a search that hits a limit has still seen varied, complete
- * scenarios. It ends at the first violation, at a limit, or when no new state is left.
+ * Explores all paths without a fault, then all with one fault, and so on. After each fault, all fault-free moves are
+ * explored before another fault is tried. Faults are applied to states spread over the whole layer, so a search that
+ * hits a limit has still seen varied scenarios. It ends at the first violation, at a limit, or when no new state is
+ * left.
  */
 export function explore<State>(model: Model<State>, limits: Limits): Exploration {
   const search = new Search(model, limits);
@@ -46,7 +49,7 @@ export function explore<State>(model: Model<State>, limits: Limits): Exploration
 }
 
 const POLL_EVERY = 10_000;
-/** Adjacent states of a layer are similar, so they are visited with this stride. */
+/** Faults are applied to every 97th state first, and so on, because states that were found in a row are similar. */
 const STRIDE = 97;
 
 interface Found<State> {

@@ -13,7 +13,7 @@ export class Interner<Value extends object> {
     return value;
   }
 
-  /** `value` must have been returned by `one`. */
+  /** Returns the unique number of a value that `one` has returned. */
   numberOf(value: Value): number {
     return this.#numbers.get(value)!;
   }

@@ -6,7 +6,10 @@ import { TransactionsModel } from './transactions/transactions-model.ts';
 
 const bounds = { appended: 3, losses: 1 };
 
-/** Producers of transaction version 1, of version 2, and one that switches between them; also an empty transaction. */
+/**
+ * The producers to model, each with two transactions: both of version 1, both of version 2, or one of each, with one
+ * committed and one aborted. The last producer starts with an empty transaction.
+ */
 const plans: readonly (readonly Plan[])[] = [
   ...(
     [

@@ -2,10 +2,10 @@ import type { Mutant } from '../mutants/mutant.ts';
 import { mutants } from '../mutants/mutants.ts';
 import type { ModelName } from './models.ts';
 
-/** A mutant that the search must find in this model. */
+/** A deliberate bug (a mutant) that the search of `model` must detect. */
 export type ModelMutant = Pick<Mutant, 'name' | 'edits'> & { readonly model: ModelName };
 
-/** The ids of the mutants that both seeds and a model find. */
+/** For each model, the ids of the mutants that it must detect in addition to the seeded simulation. */
 const alsoFoundBy: Record<ModelName, readonly number[]> = {
   raft: [],
   replication: [11, 13, 14, 57, 62],

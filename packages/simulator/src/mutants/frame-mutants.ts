@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const cache = 'storage/src/read/batch-cache.ts';
 
-/** Bugs that release frame memory to the pool while it is still being read. */
+/** Bugs that return a frame (the pooled buffer of a received message) to the pool while it is still being read. */
 export const frameMutants: readonly Mutant[] = [
   {
     id: 102,

@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const file = 'simulator/src/history/client-history.ts';
 
-/** These falsify the history of a correct cluster, which the checks must detect. */
+/** These bugs falsify the recorded client history of a correct cluster, to prove that the history checks notice. */
 export const historyMutants: readonly Mutant[] = [
   {
     id: 55,

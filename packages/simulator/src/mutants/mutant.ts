@@ -14,7 +14,10 @@ export interface Mutant {
   readonly id: number;
   readonly name: string;
   readonly edits: readonly Edit[];
-  /** The model that detects it, for a bug that needs a rare order of events. By default seeds detect it. */
+  /**
+   * The model that detects it, for a bug that needs a rare order of events. Without `model` or `test`, seeded
+   * simulation runs must detect it.
+   */
   readonly model?: ModelName;
   /** The path below `packages/` of the test that detects it, for a bug that seeds rarely reach. */
   readonly test?: string;

@@ -13,7 +13,7 @@ import { replicationMutants } from './replication-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
 
-/** Each mutant loses, forks or hides data in a way that has occurred in real systems. */
+/** All deliberate bugs (mutants) that the simulator, a model or a test must detect, sorted by id. */
 export const mutants: readonly Mutant[] = [
   ...raftMutants,
   ...replicationMutants,

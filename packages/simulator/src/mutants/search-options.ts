@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.ts';
 
 export interface SearchOptions {
   readonly chosen: readonly Mutant[];
-  /** The first seed of each range. */
+  /** Each mutant is searched for once from each of these seeds. */
   readonly starts: readonly number[];
   /** The number of mutants that run at the same time. */
   readonly parallel: number;

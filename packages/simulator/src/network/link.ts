@@ -1,6 +1,6 @@
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 
-/** A lost packet delays the rest of its stream until it is retransmitted. */
+/** The probability of packet loss. A lost packet delays the rest of its stream until it is retransmitted. */
 const LOSS_RATE = 0.003;
 const RETRANSMISSION_MS = [200, 500] as const;
 

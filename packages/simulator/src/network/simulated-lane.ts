@@ -3,7 +3,8 @@ import { RegionSender, type RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
 
 /**
- * The node's end of a stream that accepts regions, as a lane does. A message is sent once all its bytes are written.
+ * The node's end of a simulated lane: a message stream that can send regions, which are ranges of a segment file. A
+ * message is passed to the network once all its bytes have been gathered.
  */
 export class SimulatedLane implements MessageStream {
   readonly takesRegions = true;
@@ -16,7 +17,7 @@ export class SimulatedLane implements MessageStream {
 
   constructor(stream: MessageStream, traffic: RegionTraffic) {
     this.#stream = stream;
-    // A client gets no reason when its lane breaks.
+    // The reason is dropped, because a real client does not learn why its lane broke either.
     const outlet = new SimulatedOutlet({ send: (bytes) => this.#gather(bytes), cancel: () => stream.cancel() });
     this.#sender = new RegionSender(outlet, traffic, () => this.#handler?.drained?.());
   }

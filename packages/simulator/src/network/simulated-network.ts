@@ -11,7 +11,7 @@ export interface NetworkOptions {
   readonly creditBytes: number;
   /** How long a silent connection stays open. A shorter cut only delays messages. */
   readonly silenceMs: readonly [shortest: number, longest: number];
-  /** The probability that messages which survive a broken connection arrive late, and their maximum delay. */
+  /** The probability that messages still in flight on a broken connection get an extra delay, and its maximum. */
   readonly zombies: { readonly chance: number; readonly lateMs: number };
 }
 

@@ -2,12 +2,14 @@ import type { FilePages } from '@moldau/core';
 import type { Outlet } from '@moldau/server';
 
 interface Wire {
-  /** Takes ownership of the buffer. Returns false if the credit is exhausted. */
+  /** Takes ownership of the buffer. Returns false if the sender should wait, because too many bytes are unread. */
   send(bytes: Uint8Array): boolean;
   cancel(reason: string): void;
 }
 
-/** The output of a simulated node's RegionSender. The network accepts any amount, so pages are read immediately. */
+/**
+ * Stands in for a socket with `sendfile`. The simulated network accepts any amount, so file pages are read immediately.
+ */
 export class SimulatedOutlet implements Outlet {
   readonly isIdle = true;
   readonly #wire: Wire;
@@ -32,7 +34,7 @@ export class SimulatedOutlet implements Outlet {
     return length;
   }
 
-  /** Sending takes no time here. */
+  /** Resumes at once. Simulated sending takes no time, so there is no need to yield. */
   yieldThen(resume: () => void): void {
     resume();
   }

@@ -39,7 +39,10 @@ export class SimulatedStream implements MessageStream {
   readonly #what: string;
   #peer: SimulatedStream | undefined;
   #handler: StreamHandler | undefined;
-  /** The packets that this side sent and that have not arrived, in order. None leaves before the peer has accepted. */
+  /**
+   * The packets that this side sent and that have not arrived, in order. They are held until the peer accepts the
+   * stream.
+   */
   readonly #inFlight: Packet[] = [];
   #lastArrival = 0;
   /** The packets that have arrived while there is no handler or the stream is paused. */
@@ -107,7 +110,7 @@ export class SimulatedStream implements MessageStream {
     if (this.#inbox.length > 0) this.#scheduler.after(0, this.side.incarnation, 'resume', () => this.#takeInbox());
   }
 
-  /** Connects the two sides. `accept` attaches the peer's handler, and earlier messages arrive with the opening. */
+  /** Connects the two sides. `accept` attaches the peer's handler, and the messages sent so far are then delivered. */
   connect(peer: SimulatedStream, accept: () => void): void {
     this.#peer = peer;
     peer.#peer = this;
@@ -171,7 +174,7 @@ export class SimulatedStream implements MessageStream {
   }
 
   #deliver(packet: Packet): void {
-    // A paused process still finds in its socket what arrived before the cut.
+    // The cut is compared with the arrival time, not with now: a paused process still receives what arrived before it.
     if (this.side.link.cutAt <= packet.arrival || packet !== this.#inFlight[0]) {
       if (!this.#severed) this.side.link.waitForHealing(this);
       return;

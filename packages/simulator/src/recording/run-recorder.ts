@@ -32,11 +32,11 @@ const WITHOUT_END_EVENT: readonly FaultName[] = [
 ];
 
 /**
- * Records the checked topic for the console's Glass page. It only reads state between events: it schedules no event,
- * draws no random number and reads no log, so recording does not change the run.
+ * Records the replicas of the main test topic for Glass, the console page that animates replication. It schedules no
+ * event, draws no random number and reads no log, so recording does not change the run.
  */
 export class RunRecorder {
-  /** The frames of each partition. */
+  /** For each partition, snapshots of its state at intervals of FRAME_MS. */
   readonly #frames: GlassFrame[][] = [];
   readonly #decisions: Decision[] = [];
   readonly #faults: Mark[] = [];

@@ -18,7 +18,7 @@ with --seed:
   --record FILE  write a recording for the console's Glass page (alias: --film)`;
 
 export interface Options {
-  /** Undefined takes the first seed from the clock. */
+  /** The first seed. If undefined, it is taken from the clock. */
   readonly start: number | undefined;
   readonly seeds: number;
   readonly minutes: number;
@@ -29,7 +29,7 @@ export interface Options {
   readonly recording: string | undefined;
   /** A JSON file with the accepted hash of each seed. */
   readonly hashes: string | undefined;
-  /** Whether to write that file instead of comparing with it. */
+  /** Whether to write the `hashes` file instead of comparing with it. */
   readonly accept: boolean;
   /** The options of every seed. */
   readonly run: SeedOptions & { readonly profile: Profile };
@@ -43,7 +43,7 @@ const flags = {
   ...{ trace: flag, until: text, shrink: flag, faults: text, record: text, film: text },
 };
 
-/** Throws an Error that names the invalid argument. */
+/** Parses the command line. Throws an Error that names the invalid argument. */
 export function readOptions(args: readonly string[]): Options {
   const { values } = parseArgs({ args: [...args], options: flags });
   const { profile = profiles[0], json, trace, shrink, hashes, accept } = values;

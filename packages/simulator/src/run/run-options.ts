@@ -24,7 +24,7 @@ export interface RunOptions {
 export const profiles = ['swarm', 'calm'] as const;
 export type Profile = (typeof profiles)[number];
 
-/** Most clusters have three nodes. */
+/** The cluster layouts to pick from. The one with three nodes is repeated, so that it is the most common. */
 const SHAPES: readonly Pick<ClusterOptions, 'nodes' | 'voters' | 'separateRoles'>[] = [
   ...Array.from({ length: 6 }, () => ({ nodes: 3, voters: 3 })),
   { nodes: 4, voters: 3 },
@@ -36,11 +36,13 @@ const SHAPES: readonly Pick<ClusterOptions, 'nodes' | 'voters' | 'separateRoles'
 
 /** Fetch size limits. Most are small, so that transfers take several parts and can be interrupted. */
 const PARTS = [300, 2000, 10_000, 1 << 20];
-/** Cache sizes. The small ones evict batches while they are still being read, so that frames are reused. */
+/**
+ * Batch cache sizes. The small ones evict batches that are still being read, which exposes early reuse of their memory.
+ */
 const CACHES = [4000, 30_000, 32 << 20];
-/** Sizes of the cleaner's key table. The small ones hold only a few keys, so that a pass can end anywhere. */
+/** Values of `log.cleaner.dedupe.buffer.size`. The small ones hold few keys, so a compaction pass can end anywhere. */
 const KEY_TABLES = [24 * 6, 24 * 12, 1 << 20];
-/** The minimum of `fetch.max.bytes`. */
+/** The lowest valid value of `fetch.max.bytes`. */
 const SERVED_MIN = 1024;
 
 /** Enables the ACL workload. All other clients are anonymous super users. */
@@ -60,7 +62,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
       ...shape,
       metadataPartBytes,
       cacheBytesMax: random.fork('cache').pick(CACHES),
-      // A batch has a few hundred bytes, so these sizes stand for one batch, a few, or many.
+      // A simulated batch has a few hundred bytes, so these low thresholds let even small reads use `sendfile`.
       regionBytesMin: regions.pick([64, 200, 500]),
       withoutSendfile: regions.pick([0, 1, shape.nodes]),
       settings: {
@@ -86,7 +88,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
         'log.cleaner.min.cleanable.ratio': compaction.pick([0, 0.2, 0.5]),
         'log.cleaner.delete.retention.ms': compaction.pick([0, 2000, 86_400_000]),
         'connections.max.idle.ms': others.pick([1000, 600_000]),
-        // Clocks jump by days, and records that are rejected for their timestamps would test nothing.
+        // Faults move clocks by a day. Without this setting, brokers would reject records for their future timestamps.
         'log.message.timestamp.after.max.ms': Number.MAX_SAFE_INTEGER,
       },
     },
@@ -139,7 +141,10 @@ function drawKeyed(random: SeededRandom): KeyedOptions {
   };
 }
 
-/** In most runs some broker has no replica of a new partition, so it can coordinate a transaction there before it knows of it. */
+/**
+ * In most runs a new partition has fewer replicas than there are brokers. A broker without a replica may then
+ * coordinate a transaction on that partition before its own metadata has the partition.
+ */
 function drawPipeline(random: SeededRandom, brokers: number): PipelineOptions {
   return {
     partitions: random.pick([1, 2, 2, 3]),

@@ -21,7 +21,7 @@ import { type Counts, missing, REQUIRED_COUNTS, type SeedResult } from './seed-r
 const FAULTS_END = 60_000;
 /** How long the clients keep running after the faults have ended. */
 const QUIET_MS = 3000;
-/** The maximum extra time for the clients, if the faults left them too little to prove anything. */
+/** How much longer the clients may run if the faults left them with too few completed operations for the checks. */
 const LONGER_MS = 30_000;
 const RECOVERY_MS = 60_000;
 const READING_MS = 10_000;
@@ -146,7 +146,7 @@ class Run {
       background.checks.every(({ compared }) => compared > 0);
     await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
     for (const users of [workload, keyed, transactions, pipeline, background, this.acls]) users?.stop();
-    // `transactions` comes last, because it looks for open transactions in logs that must be at rest.
+    // `transactions` comes last, because its search for open transactions needs logs that have stopped changing.
     const parties = [workload, keyed, pipeline, background, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
     await this.#runWithOperator(FAULTS_END + RECOVERY_MS, () => waitsFor() === undefined);
@@ -161,7 +161,7 @@ class Run {
     return allRead() ? undefined : 'the final reads have not finished';
   }
 
-  /** Runs until `end` or `isDone`. Meanwhile the operator elects the leaders that the controller must not choose. */
+  /** Runs until `end` or `isDone`. Meanwhile the operator runs unclean elections for partitions that need them. */
   async #runWithOperator(end: number, isDone: () => boolean): Promise<void> {
     const { world, background } = this;
     const { scheduler } = world;

@@ -1,4 +1,7 @@
-/** The minimum activity of a seed, below which it is `unknown`: one fault every 5 s and 50 records per second. */
+/**
+ * The minimum activity of a run, such as a fault every 5 s and 50 records per second. With less, its outcome is
+ * `unknown`.
+ */
 export const REQUIRED_COUNTS = {
   nodes: 3,
   seconds: 60,
@@ -23,7 +26,7 @@ export interface SeedResult {
   readonly counts: Counts;
   /** How often each fault took effect, by name. */
   readonly faults: Readonly<Record<string, number>>;
-  /** How often faults brought about the states that they are meant to, by name. */
+  /** How often faults caused each of their intended states, such as `stale leader`. */
   readonly effects: Readonly<Record<string, number>>;
   /** The number of planned faults, whether or not they took effect. */
   readonly planned: number;
@@ -40,7 +43,7 @@ export interface SeedResult {
   readonly trace: readonly string[];
 }
 
-/** Describes what a run lacks to prove anything, such as a check that compared nothing. Empty if it lacks nothing. */
+/** Lists the counts that are below REQUIRED_COUNTS and the checks that compared nothing. Empty if there are none. */
 export function missing({ counts, compared }: Pick<SeedResult, 'counts' | 'compared'>): string {
   const few = Object.entries(REQUIRED_COUNTS)
     .filter(([name, required]) => counts[name as keyof Counts] < required)

@@ -1,6 +1,6 @@
 /**
- * Removes ever smaller groups of `count` items as long as the rest still `fails`, and resolves to the numbers of the
- * items that are needed. It calls `fails` about `2 * count` times if few are (Zeller and Hildebrandt: delta debugging).
+ * Finds which of the items 0 to `count - 1` a failure needs. It removes ever smaller groups of items as long as `fails`
+ * is true for the rest, and resolves to those that remain (delta debugging, by Zeller and Hildebrandt).
  */
 export async function shrink(count: number, fails: (kept: readonly number[]) => Promise<boolean>): Promise<number[]> {
   let kept = Array.from({ length: count }, (_, number) => number);

@@ -4,8 +4,9 @@ import type { ImageCheck } from './image-check.ts';
 import { isReassigning } from './is-reassigning.ts';
 
 /**
- * P14, P22: only a member of the ISR or ELR is elected, and a replica in doubt only if all members are in doubt. A new
- * leader gets a new leader epoch, and epochs never decrease.
+ * P14, P22: only a member of the ISR or ELR is elected. A replica in doubt (one that may have lost records in an
+ * unclean shutdown) is elected only if all members are in doubt. A new leader gets a new leader epoch, and epochs never
+ * decrease.
  */
 export class CleanElections implements ImageCheck {
   readonly name = 'P14 P22 elections are clean';
@@ -32,8 +33,8 @@ export class CleanElections implements ImageCheck {
 }
 
 /**
- * The batch that adds the last target replica to the ISR also completes the reassignment, with one change each. The
- * second change may remove the leader. Its successor joined the ISR in the first change, so it is not in doubt.
+ * Whether one metadata batch made two partition changes: adding the last target replica to the ISR, and completing the
+ * reassignment. The second change may elect that replica, although it was not in the ISR before the batch.
  */
 function completesReassignment(before: PartitionRegistration, after: PartitionRegistration): boolean {
   return isReassigning(before) && !isReassigning(after) && after.partitionEpoch === before.partitionEpoch + 2;

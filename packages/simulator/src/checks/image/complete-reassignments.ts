@@ -2,7 +2,10 @@ import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import type { ImageCheck } from './image-check.ts';
 import { isReassigning } from './is-reassigning.ts';
 
-/** P23: a reassignment completes only with an ISR as large as the old or the new replica set, whichever is smaller. */
+/**
+ * P23: a reassignment that removes a replica completes only when the ISR is at least as large as the smaller of the old
+ * and new replica sets.
+ */
 export class CompleteReassignments implements ImageCheck {
   readonly name = 'P23 moves end with whole replicas';
   compared = 0;

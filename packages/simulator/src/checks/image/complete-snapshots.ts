@@ -18,7 +18,7 @@ export class CompleteSnapshots {
     node.quorum.subscribe({ onSnapshot: ({ endOffset }) => void this.#unchecked.set(node, endOffset) });
   }
 
-  /** `agreed` was built from the log alone, without any snapshot. */
+  /** Compares the node's image with that of `agreed`, which replayed the whole log and loaded no snapshot. */
   inspect(node: MoldauNode, agreed: MetadataLoader): string | undefined {
     const since = this.#unchecked.get(node);
     const { loadedOffset, image } = node.loader;

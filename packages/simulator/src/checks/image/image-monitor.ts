@@ -67,7 +67,7 @@ export class ImageMonitor {
       const from = this.#loader.loadedOffset;
       const cached = from < log.startOffset ? undefined : log.read(from, 1 << 20);
       const batches = cached?.length ? cached : batchesFrom(stored(), from);
-      // The first node to load a batch has it in its log. Without it, every later check would use a stale image.
+      // The first node to load a batch must have it in its log. Skipping it would leave the checks with a stale image.
       if (batches.length === 0)
         throw new ViolationError({ check: 'the checks follow the metadata log', what: `no batch at offset ${from}` });
       for (let at = 0; at < batches.length && this.#loader.loadedOffset < loader.loadedOffset; ) {

@@ -8,15 +8,15 @@ export interface Commit {
   readonly maximalIsr: readonly NodeId[];
   readonly minInsyncReplicas: number;
   readonly leaderEpoch: LeaderEpoch;
-  /** The partition epoch of that ISR. */
+  /** The partition epoch to which `isr` belongs. */
   readonly partitionEpoch: PartitionEpoch;
-  /** Which position of a replica counts toward the high watermark. It depends on `log.durability`. */
+  /** Whether a replica's flushed or written offset counts toward the high watermark, as set by `log.durability`. */
   readonly commitPosition: Partition['commitPosition'];
 }
 
 /**
- * Collects the commits of a replica as they happen. Inspecting it after the event is not enough: a leader that was cut
- * off can learn of several ISRs in one event, and may commit under the first of them.
+ * Returns a list that grows by one entry whenever the replica, as leader, raises its high watermark. Reading its state
+ * after the event is not enough: a leader can learn of several ISRs in one event, and may commit under the first.
  */
 export function gatherCommits(partition: Partition): Commit[] {
   const commits: Commit[] = [];

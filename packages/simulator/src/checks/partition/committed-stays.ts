@@ -1,6 +1,6 @@
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** P7, P8: within one incarnation a replica's high watermark never decreases and never exceeds its log end offset. */
+/** P7, P8: between restarts, a replica's high watermark never decreases and never exceeds its log end offset. */
 export class CommittedStays implements PartitionCheck {
   readonly name = 'P7 P8 what is committed stays';
   readonly needsFlush = true;

@@ -1,8 +1,8 @@
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
 /**
- * P16: a replica never appends a record of a leader epoch that it has not seen, because only a leader that skips the
- * epoch check would send it. A leader never counts a position reported by a previous incarnation of a follower.
+ * P16: a replica never appends a record whose leader epoch is newer than its own; only a leader that skips the epoch
+ * check would send one. A leader never counts an offset that a follower reported under a stale broker epoch.
  */
 export class EpochsAgree implements PartitionCheck {
   readonly name = 'P16 epochs are checked';

@@ -1,6 +1,6 @@
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** P5: leader epochs never decrease along a log, and the epoch cache has their real end offsets. */
+/** P5: leader epochs never decrease along a log, and the epoch cache has the correct end offset for each epoch. */
 export class EpochsAscend implements PartitionCheck {
   readonly name = 'P5 epochs ascend along the log';
   compared = 0;
@@ -14,7 +14,7 @@ export class EpochsAscend implements PartitionCheck {
     const where = `partition ${partition.partition} of node ${node}`;
     if (kept[0]!.epoch > last.epoch) return `${where} has epoch ${last.epoch} after ${kept[0]!.epoch}`;
     for (const { epoch, endOffset } of kept) {
-      // A corrupt segment may end before the next one starts. Detecting that is the job of the log.
+      // Skip a batch that does not end its epoch, or that is followed by a gap, as after a corrupt segment.
       if (endOffset < last.endOffset && (epoch === last.epoch || endOffset < last.baseOffset)) continue;
       const remembered = log.endOffsetForEpoch(epoch);
       if (remembered.epoch !== epoch || remembered.endOffset !== endOffset)

@@ -12,7 +12,7 @@ export class InSyncMeansFlushed implements PartitionCheck {
   compared = 0;
   readonly #agreed: () => PartitionRegistration | undefined;
 
-  /** `agreed` returns the committed state of the partition. */
+  /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
   constructor(agreed: () => PartitionRegistration | undefined) {
     this.#agreed = agreed;
   }
@@ -37,8 +37,8 @@ export class InSyncMeansFlushed implements PartitionCheck {
   }
 
   /**
-   * A replica that reported correctly may have lost its copy since. The controller then removes it from the ISR and ELR
-   * before the leader learns of it.
+   * Whether the controller has since removed the replica from the ISR and ELR. That happens when a replica loses its
+   * data after reporting its offset, and the leader may not know of it yet.
    */
   #hasLeftSince({ partitionEpoch }: Commit, id: NodeId): boolean {
     const agreed = this.#agreed();

@@ -2,13 +2,13 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { Commit } from './commit.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
-/** P10: the leader waits for every replica that is in the committed ISR. */
+/** P10: before raising the high watermark, the leader waits for every replica in the ISR of the committed metadata. */
 export class IsrIsCounted implements PartitionCheck {
   readonly name = 'P10 leaders count all who are in sync';
   compared = 0;
   readonly #agreed: () => PartitionRegistration | undefined;
 
-  /** `agreed` returns the committed state of the partition. */
+  /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
   constructor(agreed: () => PartitionRegistration | undefined) {
     this.#agreed = agreed;
   }

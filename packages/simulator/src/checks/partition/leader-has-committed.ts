@@ -15,7 +15,7 @@ export class LeaderHasCommitted implements PartitionCheck {
   readonly #agreed: () => PartitionRegistration | undefined;
   #committed: (Mark & { readonly by: LeaderEpoch }) | undefined;
 
-  /** `agreed` returns the committed state of the partition. */
+  /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
   constructor(agreed: () => PartitionRegistration | undefined) {
     this.#agreed = agreed;
   }
@@ -30,7 +30,9 @@ export class LeaderHasCommitted implements PartitionCheck {
     return `node ${leader.node} leads epoch ${epoch} of partition ${leader.partition.partition} without offset ${committed.endOffset - 1} of epoch ${committed.epoch}, which was committed`;
   }
 
-  /** A member of the ISR, or of the ELR and not in doubt, may be elected at any moment. */
+  /**
+   * An ISR member may be elected at any moment, and so may an ELR member unless it is in doubt (shut down uncleanly).
+   */
   changed({ node, running, partition: { partition }, log }: Replica): string | undefined {
     const agreed = this.#agreed();
     if (agreed === undefined || this.#committed === undefined) return undefined;
@@ -46,7 +48,7 @@ export class LeaderHasCommitted implements PartitionCheck {
     return `node ${node} is electable in partition ${partition} but has flushed only up to ${flushedOffset} of ${endOffset} committed`;
   }
 
-  /** A follower that is added too early catches up within milliseconds, so the check runs when it is proposed. */
+  /** Checks followers when they are proposed for the ISR. One that is added too early would soon catch up unnoticed. */
   leading({ node, partition: { role, partition } }: Replica, replicas: Replicas): string | undefined {
     if (role.kind !== 'leader' || role.isr.kind !== 'pending-expand' || this.#committed === undefined) return undefined;
     // The controller rejects proposals from a deposed leader, and proposals that name a stale broker epoch.

@@ -12,9 +12,9 @@ export class NewestValuesStay implements PartitionCheck {
   compared = 0;
   readonly #newest = new LastValues();
   #committedTo = 0 as Offset;
-  /** The digest of the committed log. A replica with another digest has yet to truncate. */
+  /** The hash of the committed log. A replica with another hash has diverged and has yet to truncate. */
   #digest: number | undefined;
-  /** The log generation that was last checked, for each incarnation of a replica. */
+  /** For each replica, the log's `generation` at the last check. It increases whenever records are removed. */
   readonly #checked = new WeakMap<Replica, number>();
 
   committed({ log }: Replica, { highWatermark }: Commit): undefined {

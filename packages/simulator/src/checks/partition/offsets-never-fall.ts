@@ -5,14 +5,17 @@ import type { Commit } from './commit.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
 interface OffsetCommit {
-  /** Names the group and the partition. */
+  /** Identifies the consumer group and the topic partition. */
   readonly key: string;
   readonly offset: number;
-  /** The position of the commit in `__consumer_offsets`. */
+  /** The offset of the commit record in `__consumer_offsets`. */
   readonly at: number;
 }
 
-/** G10: follows the committed records of one partition of `__consumer_offsets`, so it sees every commit that takes effect. */
+/**
+ * G10: a group's committed offset never decreases. The check reads the committed records of one partition of
+ * `__consumer_offsets`, so it sees every offset commit that takes effect.
+ */
 export class OffsetsNeverFall implements PartitionCheck {
   readonly name = 'G10 a committed offset never falls';
   compared = 0;
@@ -39,7 +42,7 @@ export class OffsetsNeverFall implements PartitionCheck {
     return undefined;
   }
 
-  /** Takes the next committed batch, and describes the first offset that it lowers. */
+  /** Applies the next committed batch. Returns a description of the violation if the batch lowers a group's offset. */
   add(batch: Buffer): string | undefined {
     if (!isTransactional(batch)) return this.#apply(this.#commitsIn(batch));
     const producerId = producerIdOf(batch);
@@ -61,7 +64,7 @@ export class OffsetsNeverFall implements PartitionCheck {
   #apply(commits: readonly OffsetCommit[]): string | undefined {
     for (const commit of commits) {
       const current = this.#current.get(commit.key);
-      // A transaction does not replace an offset that was written after its own.
+      // A transactional offset commit does not replace one that comes later in the log.
       if (current !== undefined && current.at > commit.at) continue;
       this.compared++;
       this.#current.set(commit.key, commit);

@@ -7,7 +7,7 @@ import type { ObservedLog } from '../observed-log.ts';
 import type { StoredSegment } from '../stored-batches.ts';
 import type { Commit } from './commit.ts';
 
-/** One incarnation of a replica, as the checks see it. */
+/** A replica during one run of its broker's process, as the checks see it. */
 export interface Replica {
   readonly node: NodeId;
   readonly machine: SimulatedMachine;
@@ -19,16 +19,16 @@ export interface Replica {
     Log,
     'startOffset' | 'writtenOffset' | 'epochAt' | 'producers' | 'segments' | 'generation' | 'cleaned'
   >;
-  /** The commits that are not checked yet. */
+  /** The increases of the high watermark that have not been checked yet. */
   readonly commits: Commit[];
-  /** The value at the previous inspection. */
+  /** The high watermark and the flushed offset at the previous inspection. */
   highWatermark: Offset;
   flushedOffset: Offset;
   /** The leader epoch in which it leads, or undefined if it is not the leader. */
   leads: LeaderEpoch | undefined;
 }
 
-/** The latest incarnation of each replica of the partition. */
+/** The replicas of the partition by node id. A restart replaces the node's entry. */
 export type Replicas = ReadonlyMap<NodeId, Replica>;
 
 /** An invariant of partition replication. Each method returns a description of the violation, if there is one. */
@@ -38,11 +38,11 @@ export interface PartitionCheck {
   readonly compared: number;
   /** The invariant holds only for topics that flush records before committing them. */
   readonly needsFlush?: true;
-  /** Called when the replica has changed. `log` is up to date, and `highWatermark` still has its previous value. */
+  /** Called when the replica has changed. `replica.log` is up to date, but `replica.highWatermark` is the old value. */
   changed?(replica: Replica): string | undefined;
   /** Called after every event of the leader's process, so it must be cheap. */
   leading?(leader: Replica, replicas: Replicas): string | undefined;
-  /** `stored` is the log as it is on disk, which may be ahead of or behind the log in memory. */
+  /** Called when the replica becomes leader. `stored` is its log on disk, which may differ from the log in memory. */
   elected?(leader: Replica, epoch: LeaderEpoch, stored: readonly StoredSegment[]): string | undefined;
   /** Called when the high watermark has increased. The state of `leader` may be newer than `commit`. */
   committed?(leader: Replica, commit: Commit, replicas: Replicas): string | undefined;

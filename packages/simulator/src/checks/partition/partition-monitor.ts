@@ -25,12 +25,12 @@ export class PartitionMonitor {
   readonly #digests: Digests;
   readonly #replicas = new Map<NodeId, Replica>();
   /**
-   * Whether the topic ever had `log.durability=page-cache`. Committed records are then lost if all replicas lose power
-   * (P2).
+   * Whether the topic ever had `log.durability=page-cache`. Committed records may then be lost if all replicas lose
+   * power (P2), so checks with `needsFlush` are skipped.
    */
   #mayLose = false;
 
-  /** `agreed` returns the committed state of the partition. */
+  /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
   constructor(topic: string, agreed: () => PartitionRegistration | undefined) {
     this.#digests = new Digests({ keepsBatches: isCompacted(topic) });
     const ofGroups = topic === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances)] : [];
@@ -38,7 +38,7 @@ export class PartitionMonitor {
     this.#whileLeading = this.checks.filter(({ leading }) => leading !== undefined);
   }
 
-  /** Registers a new incarnation of a replica, with the batches that are on its disk. */
+  /** Starts tracking a replica that was just created or loaded, beginning with the batches on its disk. */
   join({ id, machine }: ClusterMember, running: RunningNode, partition: Partition): Replica {
     const { topicId, topicName, partition: index } = partition;
     const memory = running.node.logs.get(topicId, index)!;

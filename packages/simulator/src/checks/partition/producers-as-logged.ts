@@ -15,8 +15,8 @@ import type { StoredSegment } from '../stored-batches.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
 /**
- * I3: a new leader's producer state matches its log. The check parses the batch headers itself, because a field that
- * the log's own code dropped would otherwise be missing on both sides.
+ * I3: a new leader's producer state matches its log. The check parses the batch headers itself, because reusing the
+ * log's replay code would hide bugs in that code.
  */
 export class ProducersAsLogged implements PartitionCheck {
   readonly name = 'I3 leaders know the producers of their logs';
@@ -24,7 +24,7 @@ export class ProducersAsLogged implements PartitionCheck {
 
   elected({ node, partition, memory }: Replica, _epoch: LeaderEpoch, stored: readonly StoredSegment[]) {
     const { startOffset, writtenOffset, cleaned, segments } = memory;
-    // A segment that has lost its tail is detected only when it is read.
+    // Skip a log with a segment that was cut short on disk. The broker notices that only when it reads the segment.
     const sizes = new Map(stored.map(({ baseOffset, batches }) => [baseOffset, batches.length]));
     if (segments.some(({ baseOffset, bytes }) => (sizes.get(baseOffset) ?? 0) < bytes)) return undefined;
     // Compaction removes records from a batch, which can change its maximum timestamp.

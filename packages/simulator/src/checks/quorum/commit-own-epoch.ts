@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/core';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 
-/** R7: a leader advances the high watermark only by counting replicas of a record of its own epoch. */
+/** R7: a leader advances the high watermark only to a record of its own epoch. */
 export class CommitOwnEpoch implements QuorumCheck {
   readonly name = 'R7 a leader commits records of its own epoch';
   compared = 0;

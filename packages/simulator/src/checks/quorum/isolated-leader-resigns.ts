@@ -3,9 +3,9 @@ import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 
 /** `controller.quorum.fetch.timeout.ms` */
 const FETCH_TIMEOUT_MS = 1000;
-/** A new leader may wait for its first followers for one timeout. */
+/** How long a leader may lack a majority. A new leader waits one fetch timeout for followers; the rest is a margin. */
 const ALONE_MAX_MS = 1.5 * FETCH_TIMEOUT_MS;
-/** A longer gap between two events means that the process was paused and could not have resigned. */
+/** The most time counted between two samples. A longer gap means that the process was paused and could not resign. */
 const AWAKE_MS = 100;
 const EVENTS_SKIPPED = 10;
 

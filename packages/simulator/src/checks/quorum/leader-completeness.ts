@@ -25,7 +25,7 @@ export class LeaderCompleteness implements QuorumCheck {
 
   #lacks(leader: QuorumMember, epoch: LeaderEpoch, committed: Mark | undefined): string | undefined {
     if (committed === undefined || committed.endOffset <= leader.log.log.startOffset) return undefined;
-    // Its last vote arrived after a newer leader was elected. It has no followers and need not have their records.
+    // This leader won its election after a newer leader had taken over, so it need not have the newer records.
     if (committed.epoch > epoch) return undefined;
     this.compared++;
     const held = leader.log.markAt(committed.endOffset);

@@ -2,7 +2,7 @@ import type { LeaderEpoch, NodeId, Offset } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
 import type { ObservedLog } from '../observed-log.ts';
 
-/** One incarnation of a member of the metadata quorum, as the checks see it. */
+/** A member of the metadata quorum during one run of its process (an incarnation), as the checks see it. */
 export interface QuorumMember {
   readonly id: NodeId;
   readonly voter: boolean;

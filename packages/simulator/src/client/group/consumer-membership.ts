@@ -21,7 +21,7 @@ export class ConsumerMembership implements Membership {
     return `${this.#options.name}-${this.#incarnations}`;
   }
 
-  /** After a lost response the member keeps its id and epoch. */
+  /** Joins with an ordinary heartbeat, so a member that only missed a response keeps its id and epoch. */
   join(): Promise<Assignment | undefined> {
     return this.#heartbeat();
   }

@@ -19,7 +19,7 @@ export interface GroupMemberOptions {
   readonly history: GroupHistory;
   /** The time between two commits. */
   readonly stepMs?: number;
-  /** The member leaves the group in one of this many steps, either with a request or silently. */
+  /** The member leaves after one in this many commits on average, either with a request or by disconnecting. */
   readonly leavesEvery?: number;
   /**
    * Whether the member keeps its partitions while it looks for a new coordinator, as Kafka's consumers do. Otherwise it

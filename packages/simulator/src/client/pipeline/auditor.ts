@@ -3,7 +3,7 @@ import { MoldauError, type Ports } from '@moldau/core';
 import { sleep } from '../sleep.ts';
 import { AUDITOR_GROUP, INPUT_TOPIC } from './pipeline-names.ts';
 
-/** The mean time that the work on one batch takes. */
+/** The mean simulated processing time of one batch. */
 const WORK_MS = 1000;
 
 /** A group member that commits without transactions, in each way that the SDK offers. It never seeks. */

@@ -17,7 +17,10 @@ const RETRY_MS = 200;
 /** A retry gets these errors when the response to an earlier attempt was lost. */
 const ALREADY_CREATED: readonly string[] = ['TOPIC_ALREADY_EXISTS', 'INVALID_PARTITIONS'];
 
-/** Creates topics and partitions during the run, for transactions that write to them without waiting for the response. */
+/**
+ * Creates topics and partitions during the run. Transactions write copies of their output to them, starting before the
+ * creation is confirmed.
+ */
 export class CopyTargets {
   /** The partitions whose creation was confirmed. */
   readonly created: TopicPartition[] = [];
@@ -39,7 +42,9 @@ export class CopyTargets {
     return this.#pending;
   }
 
-  /** Starts to create a topic or a partition if one is due, and returns it at once. */
+  /**
+   * If a new topic or partition is due, starts creating it and returns the partition without waiting for the result.
+   */
   createIfDue(): TopicPartition | undefined {
     const { clock, random } = this.#ports;
     if (this.#pending !== undefined || this.created.length === TARGETS_MAX || clock.now() < this.#nextAt)

@@ -18,12 +18,17 @@ export interface HostOptions {
 const BOUND_STYLES: readonly LoopStyle[] = ['two clients', 'two polls before', 'second poll inside'];
 const CLOSE_MS = 2000;
 const DOWNTIME_MAX_MS = 2000;
-/** Mostly longer than `group.consumer.stream.grace.ms`, and than the `max.poll.interval.ms` of some members. */
+/**
+ * The range of a handler's stall. It usually exceeds `group.consumer.stream.grace.ms`, and sometimes
+ * `max.poll.interval.ms`, so the member can lose its partitions.
+ */
 const STALL_MS = [1000, 2500] as const;
 /** Time for a member that was disconnected to rejoin its group. */
 const REJOIN_MS = 2000;
 
-/** A machine whose process has one member of each group of the pipeline. The process crashes or shuts down, and restarts. */
+/**
+ * A client machine that runs one Processor and one Auditor. Its process repeatedly crashes or shuts down, and restarts.
+ */
 export class PipelineHost {
   readonly #world: ClusterWorld;
   readonly #machine: SimulatedMachine;
@@ -43,7 +48,7 @@ export class PipelineHost {
     return this.#processor?.lastError;
   }
 
-  /** From this call on the process keeps running, and its handler neither throws nor stalls. */
+  /** Stops the restarts, and stops the Processor's transaction handler from throwing or stalling. */
   settle(): void {
     this.#isSettling = true;
   }
@@ -87,7 +92,7 @@ export class PipelineHost {
     });
   }
 
-  /** The handler is slow. Mostly the machine also loses its connections meanwhile, and gets them back before the handler ends. */
+  /** Stalls the transaction handler. Usually the machine is also cut off, and reconnects before the handler resumes. */
   async #stall(ports: Ports): Promise<void> {
     const { network, machines, scheduler } = this.#world;
     const { name } = this.#machine;

@@ -14,7 +14,7 @@ import { INPUT_TOPIC, NO_ROLLING, OUTPUT_TOPIC } from './pipeline-names.ts';
 export interface PipelineOptions {
   /** Partitions of the input topic. */
   readonly partitions: number;
-  /** Processes that share the input. */
+  /** The number of processes that consume the input topic as one group. */
   readonly members: number;
   /** The mean time for which one of these processes runs. */
   readonly uptimeMs: number;
@@ -79,7 +79,7 @@ export class Pipeline {
     });
   }
 
-  /** Ends the input, and lets the group process what is left. */
+  /** Stops writing input, and lets the group process what is left. */
   stop(): void {
     this.#isStopped = true;
     for (const host of this.#hosts) host.settle();
@@ -94,7 +94,9 @@ export class Pipeline {
     return backlog && `${backlog}, last errors: ${this.#hosts.map(({ lastError }) => lastError).join(' / ')}`;
   }
 
-  /** Reads and checks the partitions that were created during the run. The cluster must be at rest. */
+  /**
+   * Reads and checks the partitions that were created during the run. All writes must have ended and been replicated.
+   */
   readAll(): void {
     const { ports, targets } = this.#running!;
     this.#unreadTargets = targets.created.length;
@@ -111,7 +113,10 @@ export class Pipeline {
     return new Promise((resolve) => createTopic(new ClusterClient(ports, this.#world.addresses), spec, resolve));
   }
 
-  /** Leaves out a transaction coordinator where it can. As a replica it would know of the partition before any write commits. */
+  /**
+   * Picks brokers for a new partition, avoiding a transaction coordinator if possible. A coordinator that is not a
+   * replica may handle a transaction on the partition before its own metadata has that partition.
+   */
   #chooseReplicas(): number[] {
     const { brokerIds, members } = this.#world;
     const coordinator = this.#world.leader('transactions');

@@ -16,8 +16,8 @@ import type { CopyTargets } from './copy-targets.ts';
 import { INPUT_TOPIC, OUTPUT_TOPIC, PROCESSOR_GROUP } from './pipeline-names.ts';
 
 /**
- * `as documented` is the loop of docs/concepts/delivery-semantics.md: one client, one poll for each transaction, and no options. The others bind the
- * consumer to the transaction.
+ * `as documented` is the loop of docs/concepts/delivery-semantics.md: one client, one poll for each transaction, and no
+ * options. The other styles pass the consumer to `producer.transaction` as an option.
  */
 export type LoopStyle = 'as documented' | 'two clients' | 'two polls before' | 'second poll inside';
 
@@ -27,9 +27,9 @@ export interface ProcessorOptions {
   readonly transactionalId: string;
   readonly transactionTimeoutMs: number;
   readonly targets: CopyTargets;
-  /** False once the run is coming to its end: the handler then neither throws nor stalls. */
+  /** Whether the transaction handler may throw or stall on purpose. It returns false near the end of the run. */
   misbehaves(): boolean;
-  /** Resolves after a time in which the member may have lost its partitions. */
+  /** Waits for so long that the member may lose its partitions. */
   stall(): Promise<void>;
 }
 
@@ -70,7 +70,7 @@ export class Processor {
     void this.#run();
   }
 
-  /** Closes the client wherever the loop is. */
+  /** Closes the clients at once, even in the middle of a poll or a transaction. */
   async close(timeoutMs: number): Promise<void> {
     this.#isClosed = true;
     for (const client of new Set([this.#consumerClient, this.#producerClient])) await client.close({ timeoutMs });

@@ -21,7 +21,7 @@ export class CommittedReader implements Reading {
   #leader: KafkaConnection | undefined;
   /** The next offset to read. */
   position = 0;
-  /** The numbers of the records read, in order. */
+  /** The identifying numbers in the values of the records read, in order. */
   readonly numbers: number[] = [];
 
   constructor(client: ClusterClient, topic: SimulatedTopic, partition: number) {

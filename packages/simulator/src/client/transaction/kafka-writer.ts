@@ -36,8 +36,9 @@ class RequestRejected extends Error {
 }
 
 /**
- * Writes transactions like clients before Kafka 4, which send AddPartitionsToTxn themselves. Their transactions share
- * one epoch, so this writer bumps the epoch whenever a request may still be in flight.
+ * Writes transactions like clients before Kafka 4, which send AddPartitionsToTxn themselves. Consecutive transactions
+ * share a producer epoch, so a late request could affect the next one. This writer therefore bumps the epoch before a
+ * transaction if an earlier request may still be in flight.
  */
 export class KafkaWriter implements TransactionalWriter {
   readonly #client: ClusterClient;
@@ -50,7 +51,7 @@ export class KafkaWriter implements TransactionalWriter {
   #producerEpoch = -1;
   /** The next sequence number of each partition. */
   #sequences: number[] = [];
-  /** What has been added to the open transaction. */
+  /** The partitions that were added to the open transaction, and `offsets` once AddOffsetsToTxn was sent. */
   readonly #added = new Set<number | 'offsets'>();
   #isInDoubt = true;
   isFenced = false;
@@ -165,7 +166,7 @@ export class KafkaWriter implements TransactionalWriter {
     await this.#sendUntilDone('txnOffsetCommit', request, this.#groupCoordinator);
   }
 
-  /** Sends EndTxn. It never switches between commit and abort once it has sent one of them. */
+  /** Sends EndTxn until it succeeds or is rejected. A failed commit is never followed by an abort. */
   async #end(committed: boolean): Promise<Outcome> {
     const { transactionalId } = this.#options;
     const request = { transactionalId, producerId: this.#producerId, producerEpoch: this.#producerEpoch, committed };

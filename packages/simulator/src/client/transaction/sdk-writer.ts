@@ -47,7 +47,7 @@ export class SdkWriter implements TransactionalWriter {
     }
   }
 
-  /** Aborts the transaction if the record is not available. */
+  /** Reads the input record at `offset`. If it is not available, throws, which aborts the transaction. */
   async #read(offset: number): Promise<ConsumerRecord> {
     this.#consumer.seek(INPUT, { offset });
     this.#consumer.resume();

@@ -4,9 +4,9 @@ import { ViolationError } from '../../checks/violation.ts';
 import type { TransactionHistory } from '../../history/transaction-history.ts';
 import { decodeValue } from '../record-value.ts';
 
-/** The contents of a partition at rest. */
+/** The contents of a partition after all producers have stopped. */
 interface Contents {
-  /** The numbers of the committed records, in order. */
+  /** The identifying numbers in the values of the committed records, in order. */
   readonly numbers: readonly number[];
   readonly end: number;
 }
@@ -24,7 +24,7 @@ export class TransactionChecker {
   readonly #hasOwnEpochs: (transactionalId: string) => boolean;
   #contents: readonly Contents[] = [];
 
-  /** `hasOwnEpochs` returns whether each transaction of the id has its own producer epoch. */
+  /** `hasOwnEpochs` returns whether a transactional id gets a new producer epoch for each transaction (KIP-890). */
   constructor(history: TransactionHistory, hasOwnEpochs: (transactionalId: string) => boolean) {
     this.#history = history;
     this.#hasOwnEpochs = hasOwnEpochs;
@@ -34,7 +34,7 @@ export class TransactionChecker {
     return [...this.#history.checks, this.#ownEnd, this.#asRead];
   }
 
-  /** Takes the log of each partition. All producers must have stopped. */
+  /** Parses the log of each partition for `haveRead` and `check`. All producers must have stopped. */
   take(logs: readonly Buffer[]): void {
     this.#contents = logs.map((log, partition) => this.#contentsOf(log, partition));
   }
@@ -44,7 +44,7 @@ export class TransactionChecker {
     return this.#contents.every(({ end }, partition) => readings[partition]!.position >= end);
   }
 
-  /** `offsets` has the committed offset of the group of each transactional id. */
+  /** Throws if the clients' results contradict the logs. `offsets` maps each transactional id to its group's offset. */
   check(readings: readonly Reading[], offsets: ReadonlyMap<string, number>): void {
     this.#history.check(
       this.#contents.map(({ numbers }) => numbers),

@@ -105,7 +105,7 @@ export class TransactionWorkload {
     return busy?.waitsFor ?? this.#atRest!.waitsFor;
   }
 
-  /** Reads the logs, which must be at rest, and fetches the committed offsets of the groups. */
+  /** Reads the leaders' logs and fetches the committed offsets of the groups. No transaction may still be open. */
   readAll(): void {
     const { members, monitor } = this.#cluster!;
     const { partitions } = monitor.image.topicNamed(TRANSACTIONAL_TOPIC)!;

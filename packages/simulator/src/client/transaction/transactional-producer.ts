@@ -31,7 +31,7 @@ export class TransactionalProducer {
   readonly #options: TransactionalProducerOptions;
   readonly #writer: TransactionalWriter;
   readonly #link: CoordinatorLink;
-  /** The next input, or undefined if it must be fetched from the group. */
+  /** The number of the next input to process, or undefined if it must be read from the group's committed offset. */
   #position: number | undefined;
   #isStopped = false;
   /** Whether a transaction is in progress. */
@@ -102,7 +102,7 @@ export class TransactionalProducer {
     if (aborts) throw new ApplicationAbort();
   }
 
-  /** Waits until no open transaction can change the committed offset. */
+  /** Fetches the group's committed offset, retrying while an open transaction could still change it. */
   async #fetchPosition(): Promise<number> {
     const { group, inputTopic, history, transactionalId } = this.#options;
     for (;;) {
@@ -122,7 +122,9 @@ export class TransactionalProducer {
   }
 }
 
-/** Resolves to undefined if the request must be retried. */
+/**
+ * Fetches the group's stable offset for partition 0 of topic `name`. Resolves to undefined if the caller must retry.
+ */
 export async function fetchStableOffset(
   link: CoordinatorLink,
   groupId: string,

@@ -1,4 +1,5 @@
-// Runs the high watermark scenarios against one mutant, in a worker thread.
+// A worker thread that applies one deliberate bug (a mutant) and reports when the high watermark rises in each
+// scenario.
 import { parentPort, workerData } from 'node:worker_threads';
 import { installEdits } from '../../mutants/io/install-edits.ts';
 

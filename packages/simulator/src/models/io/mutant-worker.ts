@@ -1,4 +1,4 @@
-// Searches a model against one mutant, in a worker thread. The edits apply as the product's modules are loaded.
+// A worker thread that searches a model with one deliberate bug (a mutant), which is applied as the modules are loaded.
 import { parentPort, workerData } from 'node:worker_threads';
 import { installEdits } from '../../mutants/io/install-edits.ts';
 import { modelMutants } from '../mutants.ts';

@@ -81,9 +81,9 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
   readonly #log: TinyRaftLog;
   #storedVote: QuorumVote | undefined;
   readonly #writing: EffectOf<'persistVote'>[] = [];
-  /** The received requests, indexed by call number. */
+  /** The received requests. The node's replies refer to them by index, in `call`. */
   readonly #calls: RaftMessage[] = [];
-  /** The sent requests as objects, because the node matches responses to them by identity. */
+  /** The sent request objects by their JSON. The node matches a response to its request by object identity. */
   readonly #sent = new Map<string, RaftRequest>();
   #now = 0 as Instant;
   #outputs: RaftMessage[] = [];

@@ -74,7 +74,9 @@ export class RaftModel implements Model<RaftState> {
     return broken;
   }
 
-  /** Client appends and timeouts. `isSpurious` selects timeouts on nodes that have a working leader or are one. */
+  /**
+   * Yields client appends and timeouts. `isSpurious` selects timeouts on nodes that have a working leader or are one.
+   */
   *#spontaneousMoves(state: RaftState, isSpurious = false): Iterable<Move<RaftState>> {
     for (const node of state.nodes) {
       const { id, leads, epoch } = node.view;
@@ -91,7 +93,7 @@ export class RaftModel implements Model<RaftState> {
     return this.#after(state, message.to, state.nodes[message.to]!.take(message));
   }
 
-  /** Discards unflushed data and the responses to this incarnation's requests. */
+  /** Crashes and restarts a node. It loses its unflushed data and the responses to its earlier requests. */
   #crash(state: RaftState, { id, storedRecords, committedOffset, storedVote }: RaftView): RaftState {
     const lives = (message: Due) =>
       typeof message === 'number' ? message !== id : message.response === undefined || message.to !== id;
@@ -124,7 +126,7 @@ function withLeader(leaders: RaftState['leaders'], { id, leads }: RaftView): Raf
   );
 }
 
-/** Whether the node's fetch waits at a leader, or it leads and the fetches of a majority wait at it. */
+/** Whether the node has a working leader or is one: its fetch is parked at a leader, or a majority fetches from it. */
 function isServed(nodes: readonly RaftNodeState[], { view: { id, leads, waiting } }: RaftNodeState): boolean {
   if (leads !== undefined) return waiting.length * 2 >= nodes.length - 1;
   return nodes.some(({ view }) => view.leads !== undefined && view.waiting.includes(id));

@@ -15,7 +15,7 @@ export class TinyRaftLog implements RaftLogView {
   flushedOffset: Offset;
   /** The records as of the last flush. A power loss also undoes an unflushed truncation. */
   stored: readonly RaftRecord[];
-  /** The offset that earlier incarnations had flushed and knew to be committed. */
+  /** The offset that the node had flushed and knew to be committed before its last restart. */
   readonly committedOffset: Offset;
 
   constructor(stored: readonly RaftRecord[], committedOffset: Offset) {

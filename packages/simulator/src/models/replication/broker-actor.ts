@@ -143,7 +143,10 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
     if (request !== undefined) this.#outputs.push({ type: 'fetch', request: withKey(request, 1) });
   }
 
-  /** Breaks the current stream, and returns the first request of the new one, which has the follower's full state. */
+  /**
+   * Forces the follower to reconnect, and returns its first fetch on the new stream, which is a full, not incremental
+   * one.
+   */
   #nextFetch(): Fetch | undefined {
     for (const stream of this.#streams.splice(0)) stream.break();
     this.#clock.pass(PAUSE_MS);
@@ -221,7 +224,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
     };
   }
 
-  /** Describes the role. Timestamps are reduced to whether each follower lags. */
+  /** Reduces the role to plain data for the view. Timestamps are replaced by whether each follower lags. */
   #describe(role: ReplicaRole): object {
     if (role.kind !== 'leader') return role;
     const { epochStart, isr, replicas } = role;
@@ -233,7 +236,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
   }
 }
 
-/** Normalizes session keys, which grow without bound, so that equivalent messages are equal. */
+/** Overwrites each partition's key in the fetch session. Keys keep growing, so equivalent messages would differ. */
 function withKey<Message extends { readonly partitions: readonly { readonly key: number }[] }>(
   message: Message,
   key: number,

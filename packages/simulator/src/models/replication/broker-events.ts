@@ -40,7 +40,7 @@ export type BrokerOutput =
   | { readonly type: 'proposal'; readonly request: Proposal }
   | { readonly type: 'heartbeat'; readonly id: NodeId; readonly applied: Offset; readonly end: LogEnd | undefined };
 
-/** The end of a replica's flushed log. It is unknown until the broker has applied its roles. */
+/** The end of a replica's flushed log. It is unknown until the broker has made the replica a leader or follower. */
 export interface LogEnd {
   readonly lastEpoch: number;
   readonly flushedOffset: number;
@@ -49,7 +49,7 @@ export interface LogEnd {
 export interface BrokerStart {
   readonly id: NodeId;
   readonly epoch: BrokerEpoch;
-  /** The metadata from before the registration. */
+  /** All metadata records up to, but not including, the broker's registration. */
   readonly metadata: Metadata;
   /** Undefined if the broker has no log yet or a corrupt one. */
   readonly records: readonly ReplicaRecord[] | undefined;
@@ -78,8 +78,9 @@ export interface BrokerView {
   readonly proposal: Proposal | undefined;
   /** The values sent with acks=all that have no response yet. */
   readonly waiting: readonly number[];
-  /** The leader and leader epoch at registration, and the newest broker epoch seen from each follower. */
+  /** The partition's leader and leader epoch when the broker first saw its own registration. */
   readonly initialRole: object | undefined;
+  /** The newest broker epoch seen from each follower. */
   readonly followerEpochs: readonly (readonly [number, number])[];
   readonly broken: string | undefined;
 }

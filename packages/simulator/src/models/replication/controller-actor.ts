@@ -39,8 +39,8 @@ export interface ControllerView {
   readonly partition: PartitionRegistration | undefined;
   readonly brokers: readonly { readonly id: NodeId; readonly epoch: BrokerEpoch; readonly fenced: boolean }[];
   /**
-   * Soft state: the connected brokers, the log ends that replicas in doubt reported, and whether the recovery timeout
-   * elapsed.
+   * The controller's in-memory state, in three fields: the connected brokers, the log ends that replicas reported after
+   * an unclean shutdown, and whether the recovery timeout has elapsed.
    */
   readonly connected: readonly NodeId[];
   readonly ends: readonly (readonly [NodeId, LogEnd])[];
@@ -184,8 +184,8 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
   }
 
   /**
-   * Metadata offsets matter only for broker registrations and leader changes. Other records do not advance the offset,
-   * which makes more states equal.
+   * Commits the records. Only broker registrations and leader changes advance the offset, because it matters for
+   * nothing else. That leaves fewer distinct states to search.
    */
   #commit(records: readonly MetadataRecord[]): void {
     const { image } = this.#controller;

@@ -12,7 +12,7 @@ export const SILENT: MessageStream = {
   resume() {},
 };
 
-/** Keeps the first fetch request, which contains the follower's full state. */
+/** A follower's stream that captures its first fetch request, which is a full rather than an incremental one. */
 export class FetchStream implements MessageStream {
   handler: StreamHandler | undefined;
   request: Fetch | undefined;

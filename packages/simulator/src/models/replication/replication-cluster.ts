@@ -78,7 +78,7 @@ export class ReplicationCluster {
     return this.command(this.with(state, { ...broker, actor, disk: undefined }), order);
   }
 
-  /** `disk` is what the broker finds when it restarts, or undefined if its replica is corrupt. */
+  /** Stops a broker. `disk` is what it finds when it restarts, or undefined if its replica is corrupt. */
   kill(state: ReplicationState, broker: Broker, disk: readonly ReplicaRecord[] | undefined): ReplicationState {
     const kept = disk && this.#records.one(disk);
     return this.with(state, { ...broker, actor: undefined, disk: kept, pending: [], impairments: [] });

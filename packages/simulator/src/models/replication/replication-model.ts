@@ -11,14 +11,14 @@ const NO_RESPONSE: BrokerEvent = { type: 'decided', response: undefined };
 export interface ReplicationBounds {
   readonly durability: 'fsync' | 'page-cache';
   readonly appended: number;
-  /** The maximum number of disks that lose data which they should have kept. */
+  /** The maximum number of data losses: corrupt disks and, with `page-cache`, power losses. */
   readonly losses: number;
 }
 
 /**
- * Replication of one partition with the production controller and three production ReplicaManagers. Without faults the
- * cluster settles in a fixed order, and clients, operators and timeouts act only after that. Every other order is a
- * fault.
+ * Replication of one partition with the production controller and three production ReplicaManagers. Without faults,
+ * brokers take their steps in a fixed order until none is left, and only then do appends, restarts and timeouts happen.
+ * Any other order counts as a fault.
  */
 export class ReplicationModel implements Model<ReplicationState> {
   readonly starts: readonly ReplicationState[];

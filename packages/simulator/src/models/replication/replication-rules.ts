@@ -62,7 +62,7 @@ export function brokenByController(before: ControllerState, { view }: Controller
       );
 }
 
-/** P14: a replica in doubt is not elected while an ELR member that is not in doubt remains. */
+/** P14: a replica in doubt (after an unclean shutdown) is not elected while the ELR has one that is not in doubt. */
 function doubtfulElection(
   previous: PartitionRegistration,
   { leader }: PartitionRegistration,

@@ -43,7 +43,7 @@ export interface ReplicationState {
   /** Every record that was visible to consumers or acknowledged. */
   readonly committed: readonly ReplicaRecord[];
   readonly appended: number;
-  /** The number of disks that have lost data which they should have kept. */
+  /** The number of data losses so far: corrupt disks and, with `log.durability=page-cache`, power losses. */
   readonly losses: number;
   readonly broken: string | undefined;
 }

@@ -14,7 +14,8 @@ type Task = (
 ) => ReplicationState | undefined;
 
 /**
- * The steps that brokers take by themselves, in priority order. Disk work comes last, so that a crash has much to undo.
+ * The steps that brokers take by themselves, in priority order. Disk work comes last, so that as much data as possible
+ * is unflushed when a crash happens.
  */
 const tasks: Readonly<Record<string, Task>> = {
   'applies metadata': (cluster, state, broker) => {
@@ -41,7 +42,7 @@ const tasks: Readonly<Record<string, Task>> = {
     if (proposal === undefined || impairments.includes('missing heartbeats')) return undefined;
     const response = state.controller.take(proposal).outputs.find(({ type }) => type === 'decided') as BrokerEvent;
     const after = cluster.deliver(cluster.command(state, proposal), id, response);
-    return cluster.key(after) === cluster.key(state) ? undefined : after; // rejected, and proposed again
+    return cluster.key(after) === cluster.key(state) ? undefined : after; // a rejected proposal may change nothing
   },
 
   'fetches from its leader': (cluster, state, { id, impairments }, actor) => {
@@ -62,7 +63,7 @@ const tasks: Readonly<Record<string, Task>> = {
 /** Returns the next fault-free step, or undefined if the cluster has settled. */
 export function nextTask(cluster: ReplicationCluster, state: ReplicationState): Move<ReplicationState> | undefined {
   for (const [what, task] of Object.entries(tasks)) {
-    // The initial leader comes last, because its own flush often decides what is committed.
+    // Broker 1, the initial leader, acts last, so that the paths in which its own flush is the slowest are covered.
     for (const broker of state.brokers.toReversed()) {
       const to = broker.actor && task(cluster, state, broker, broker.actor);
       if (to !== undefined) return { what: `${broker.id} ${what}`, to };

@@ -64,12 +64,12 @@ export class TinyLog implements ReplicaLog {
     return this.records.length * RECORD_BYTES;
   }
 
-  /** There are no transactions. */
+  /** Equals the high watermark, because this model has no transactions. */
   get lastStableOffset(): Offset {
     return this.highWatermark;
   }
 
-  /** Includes the epochs in which no record was written. */
+  /** The entries of the leader epoch cache, including epochs in which no record was written. */
   get epochs(): readonly EpochStart[] {
     return this.#epochs.entries;
   }

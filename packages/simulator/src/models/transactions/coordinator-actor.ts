@@ -43,8 +43,8 @@ export interface CoordinatorStart {
 }
 
 /**
- * `deposed`: another coordinator leads, but this one does not know yet. `over`: it has learned that. `silence`: markers
- * get no response, so the streams break. `timeout`: the open transaction times out.
+ * `deposed`: another coordinator has taken over, but this one does not know yet. `over`: it learns of the takeover.
+ * `silence`: its markers get no response, so its streams break. `timeout`: the open transaction times out.
  */
 export type CoordinatorEvent =
   | RequestMessage
@@ -62,7 +62,7 @@ export interface CoordinatorView {
   readonly known: Known;
   readonly leaderEpochs: readonly number[];
   readonly stream: number;
-  /** The markers that await a response, and those that must be sent again. */
+  /** The markers that await a response (`pendingMarkers`), and those that must be sent again (`again`). */
   readonly pendingMarkers: readonly string[];
   readonly again: readonly string[];
   readonly broken: string | undefined;
@@ -100,7 +100,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
       nodeId: HERE,
       brokerEpoch: () => 0,
       image: { topicNamed: () => ({ id: TOPIC, partitions: partitionsOf() }) } as never,
-      // Like a stream, this writer can also report that no response will come.
+      // This writer may also call `onResponse` without an error code, which simulates a broken stream.
       writer: { write: (marker, onResponse) => this.#write(marker, onResponse as (error?: ErrorCode) => void) },
       transport: undefined as never,
       clock: this.#timers,
@@ -187,7 +187,10 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     this.#perform(this.#shard.decide(input, moment(0 as Instant)), respond);
   }
 
-  /** A deposed coordinator can neither commit records nor confirm its leadership. */
+  /**
+   * Applies a decision. If the coordinator is deposed, responses that need a write or a leadership check become
+   * NOT_COORDINATOR.
+   */
   #perform(decision: ReturnType<TransactionShard['decide']>, respond: (reply: ResponseMessage) => void): void {
     const { records, whenCommitted } = decision;
     for (const record of records) this.#replay(record);

@@ -39,8 +39,8 @@ export type PartitionEvent =
 
 export interface PartitionView extends PartitionStart {
   /**
-   * The produce requests that await verification, and the coordinator requests in flight with whether a marker overtook
-   * each.
+   * The produce requests that await verification. `inFlight` lists the requests to the coordinator, each with whether a
+   * marker has arrived since it was sent.
    */
   readonly waiting: readonly Produced[];
   readonly inFlight: readonly (readonly [number: number, isOvertaken: boolean])[];
@@ -48,13 +48,13 @@ export interface PartitionView extends PartitionStart {
   readonly lastNumber: number;
   /** The last successful verification, with `!` appended if a marker has arrived since. */
   readonly joined: string;
-  /** The newest stream of each coordinator. */
+  /** For each coordinator, the number of the newest stream on which one of its markers has arrived. */
   readonly streams: readonly number[];
   readonly broken: string | undefined;
 }
 
 const HERE = 1 as NodeId;
-/** More than the number of requests that can be delayed at once. */
+/** Request numbers wrap around at this value, which exceeds the number of requests that can be delayed at once. */
 const NUMBERS = 64;
 const configuration = defaultConfiguration();
 
@@ -186,7 +186,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
     });
   }
 
-  /** Writes a marker, unless it arrives on a superseded stream of its coordinator. */
+  /** Writes a marker, unless its coordinator has since used a newer stream. */
   #end(message: Marker): void {
     const { from, stream, leaderEpoch, marker } = message;
     if (stream < (this.#streams[from] ?? 0)) return;

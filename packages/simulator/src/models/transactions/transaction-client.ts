@@ -27,7 +27,7 @@ export interface Client {
   readonly coordinator: number;
   /** Whether the producer awaits the response to request `number`. */
   readonly inFlight: boolean;
-  /** The last request failed or timed out, so other actors go first. */
+  /** The last request failed or timed out, so the producer lets all other participants act before it retries. */
   readonly isBackingOff: boolean;
   readonly number: number;
   /** The transaction can no longer be committed. */
@@ -39,7 +39,7 @@ export interface Client {
   readonly gaveUp: readonly number[];
 }
 
-/** More than the number of requests that can be delayed at once. */
+/** Request numbers wrap around at this value, which exceeds the number of requests that can be delayed at once. */
 const NUMBERS = 64;
 const fencing: readonly ErrorCode[] = [
   Errors.PRODUCER_FENCED,
@@ -105,7 +105,7 @@ export function handleResponse(
   };
 }
 
-/** Times out the current request. A produce request aborts its transaction, and any other request is retried. */
+/** Times out the current request. After a produce request the transaction is aborted; any other request is retried. */
 export function giveUp(client: Client): Client {
   const { stage, outcomes, gaveUp } = client;
   if (stage === 'first' || stage === 'second')
@@ -134,7 +134,7 @@ function succeed(
   const next = plans[extended.length];
   const ended = { ...client, outcomes: extended, hasFailed: false };
   if (next === undefined) return { ...ended, stage: 'over' };
-  // With one epoch per transaction, late requests are harmless.
+  // Version 2 bumps the epoch with each transaction, which fences late requests. No InitProducerId is needed.
   if (plan.version === 2) {
     const identity = { producerId, producerEpoch, sequences: [0, 0] } as const;
     return { ...ended, ...identity, isInDoubt: false, stage: beginningOf(next) };

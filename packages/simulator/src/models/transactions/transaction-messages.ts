@@ -45,7 +45,7 @@ export interface Produced extends Identity {
   readonly transaction: string;
 }
 
-/** A marker, sent on the current or an earlier stream of its coordinator. */
+/** A request to write a transaction marker. `stream` increases whenever the coordinator `from` reconnects. */
 export interface Marker {
   readonly kind: 'marker';
   readonly from: number;

@@ -18,7 +18,7 @@ import { brokenAtRest, brokenTransactionRule } from './transactions-rules.ts';
 import type { TransactionsState } from './transactions-state.ts';
 
 const ONGOING = 1;
-/** Either of these faults may fence a producer before it has finished. */
+/** The two faults that may fence a producer before it has finished. */
 const SUCCESSOR = 'a successor starts';
 const TIMEOUT = 'the transaction times out';
 /** Every correct execution settles within this many steps. */
@@ -254,7 +254,7 @@ export class TransactionsModel implements Model<TransactionsState> {
   }
 }
 
-/** Whether only the first producer itself has ended its transactions. */
+/** Whether neither a successor nor a transaction timeout can have aborted a transaction of the first producer. */
 function isUndisturbed({ pastFaults }: TransactionsState): boolean {
   return !pastFaults.includes(SUCCESSOR) && !pastFaults.includes(TIMEOUT);
 }

@@ -3,7 +3,7 @@ import type { Client, Outcome } from './transaction-client.ts';
 import type { Entry } from './transaction-log.ts';
 import type { TransactionsState } from './transactions-state.ts';
 
-/** Empty, CompleteCommit and CompleteAbort. */
+/** The states in which no transaction is in progress: Empty, CompleteCommit and CompleteAbort. */
 const SETTLED: readonly number[] = [0, 4, 5];
 
 /** Checks the invariants that hold in every state. */
@@ -18,8 +18,8 @@ export function brokenTransactionRule({ coordinators, partitions }: Transactions
 }
 
 /**
- * Checks the invariants of a settled state. `isUndisturbed` means that no successor started and no transaction timed
- * out.
+ * Checks the invariants of a state in which no step is left. `isUndisturbed` means that no second producer took over
+ * the transactional id and no transaction timed out.
  */
 export function brokenAtRest(state: TransactionsState, isUndisturbed: boolean): string | undefined {
   const { coordinators, partitions, clients } = state;

@@ -16,7 +16,7 @@ export interface SeedSearch {
 const MINUTES_MAX = 10;
 const STATES_MAX = 1_000_000;
 
-/** Runs what the mutant declares as its detector: seeds from `start` on, a model or a test. */
+/** Tries to detect a deliberate bug with the test or model that it names, or else with seeds from `start` on. */
 export async function findMutant({ name, edits, model, test }: Mutant, start: number): Promise<Detection> {
   if (test !== undefined) return await runTest(test, edits);
   if (model !== undefined) {

@@ -1,4 +1,4 @@
-// Runs seeds against one mutant, in a worker thread. The edits apply as modules are loaded, and no file changes.
+// A worker thread that runs seeds until one detects a deliberate bug. The bug is applied in memory as modules load.
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Detection } from '../detection.ts';
 import { mutants } from '../mutants.ts';
