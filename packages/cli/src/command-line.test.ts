@@ -26,6 +26,16 @@ test('a usage error names the mistake and suggests a correction', async () => {
   await running('topics create web --config a').rejects.toThrow('write it as name=value');
 });
 
+test.each([
+  ['--allow-principal User:alice', /--allow$/],
+  ['--deny-principal User:alice', /--deny$/],
+  ['--allow-host 127.0.0.1', /--host$/],
+  ['--deny-host 127.0.0.1', /--host$/],
+  ['--resource-pattern-type prefixed', /--prefixed$/],
+])('the option %s of kafka-acls is rejected with its replacement', async (option, replacement) => {
+  await running(`acls add ${option} --operation read --topic web --bootstrap nowhere`).rejects.toThrow(replacement);
+});
+
 test('an empty word is not the number 0', async () => {
   for (const option of [['--to-offset', ''], ['--to-offset', ' '], ['--to-offset=']]) {
     const reset = runCommandLine(['groups', 'reset-offsets', 'billing', ...option, '--bootstrap', 'nowhere']);

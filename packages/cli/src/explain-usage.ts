@@ -1,9 +1,14 @@
 import type { CommandEntry, Options } from './command.ts';
 
-/** Options of Kafka's older tools, with their replacements. */
+/** Options of Kafka's tools, with their replacements. */
 const replaced: Readonly<Record<string, string>> = {
   zookeeper: 'Moldau does not use ZooKeeper; give any running broker with --bootstrap HOST:PORT',
   'broker-list': 'give any running broker with --bootstrap HOST:PORT',
+  'allow-principal': 'moldau acls calls this option --allow',
+  'deny-principal': 'moldau acls calls this option --deny',
+  'allow-host': 'moldau acls calls this option --host',
+  'deny-host': 'moldau acls calls this option --host',
+  'resource-pattern-type': 'moldau acls takes names literally, or as prefixes with --prefixed',
 };
 
 /** Rewrites a yargs error as one line that names the unknown word and suggests the closest valid one. */
