@@ -256,7 +256,7 @@ describe('bad input', () => {
 
   test('one wrong line keeps all from being sent', async () => {
     const { status, json } = await api.send('POST topics/long/records', '{"value":"good"}\n\n{"val":"bad"}');
-    expect([status, json.error.what]).toEqual([400, expect.stringMatching(/^line 3: a record has no "val"/)]);
+    expect([status, json.error.what]).toEqual([400, expect.stringMatching(/^line 3: unknown field "val"/)]);
     expect(await cluster.records('long')).toHaveLength(1);
   });
 });

@@ -35,7 +35,7 @@ export async function parseCommandLine(words: readonly string[]): Promise<Invoca
     .usage('Usage: moldau <command>\n\nAdd --help to a command for its options and examples.')
     .parserConfiguration({
       'greedy-arrays': false,
-      'nargs-eats-options': true, // `--key-separator '->'` is a value
+      'nargs-eats-options': true, // in `--key-separator '->'`, `->` is a value, not an option
       'dot-notation': false,
       'parse-numbers': false,
       'parse-positional-numbers': false,
@@ -100,7 +100,7 @@ function addCommands(
   return parser.demandCommand(1, 'which command?');
 }
 
-/** yargs' own examples are a narrow column, whose wrapped commands cannot be pasted into a shell. */
+/** Formats the examples of `--help`. yargs would wrap them in a narrow column, so they could not be pasted. */
 function formatExamples({ examples }: Help): string {
   return `Examples:\n${examples.map(([purpose, command]) => `  # ${purpose}\n  ${command}`).join('\n')}`;
 }
@@ -114,7 +114,10 @@ function withOneValue(usage: string, options: Options): Record<string, number> {
   return Object.fromEntries([...words, ...texts].map((name) => [name, 1]));
 }
 
-/** yargs would convert `1.000` to 1 and an empty word to 0, and add a repeated 1 to the first value. */
+/**
+ * Keeps yargs from parsing numeric options. It would read `1.000` as 1, an empty argument as 0, and
+ * `--nodes 3 --nodes 1` as 4.
+ */
 function withNumbersAsText(options: Options): Options {
   const asText = (option: Options[string]) => (option.type === 'number' ? { ...option, string: true } : option);
   return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, asText(option)]));

@@ -6,7 +6,7 @@ export type Options = Readonly<Record<string, YargsOption & { readonly max?: num
 export const INT32_MAX = 2 ** 31 - 1;
 export const INT16_MAX = 2 ** 15 - 1;
 
-/** The argument of `run`: the declared options in camel case, and the positional arguments of the usage line. */
+/** The argument of a command's `run`: its options in camel case, and its positional arguments (`Words`). */
 export type Arguments<Declared extends Options, Words = unknown> = ArgumentsCamelCase<
   InferredOptionTypes<{ -readonly [Name in keyof Declared]: Declared[Name] }>
 > &

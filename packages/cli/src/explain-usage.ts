@@ -19,7 +19,7 @@ export async function explainUsage(
 ): Promise<string> {
   const commands = reached.commands.map(({ usage }) => usage.replace(/ .*/, ''));
   const unknowns = /^Unknown arguments?: (.+)/.exec(errorMessage)?.[1]?.split(', ') ?? [];
-  // If the command is unknown, so are its options. Report the command.
+  // yargs reports the options of an unknown command as unknown too, so prefer the word that was meant as the command.
   const unknown = (commands.length > 0 && words.find((word) => unknowns.includes(word))) || unknowns[0];
   if (unknown === undefined) {
     if (errorMessage.startsWith('which command')) return `a command is missing; expected one of ${commands.join(', ')}`;

@@ -1,5 +1,5 @@
-// yargs imports string-width, which is slow to load because it handles emoji, and node:assert. Replacing both makes
-// every command start a fifth sooner. The help is plain text, so its length is its width.
+// Loads yargs with stubs for two slow imports, string-width and node:assert, which cuts a command's startup time by a
+// fifth. The help has no wide characters, so a string's length is its display width.
 import { registerHooks } from 'node:module';
 
 const substitutes: Readonly<Record<string, string>> = {

@@ -33,7 +33,7 @@ function written(stream: NodeJS.WriteStream): Promise<void> {
   return new Promise((resolve) => stream.write('', (error) => (error ? cannotWrite(error) : resolve())));
 }
 
-/** EPIPE is a success, as in `moldau … | head`. Any other error means that output was lost. */
+/** Exits after a write error. EPIPE, as in `moldau … | head`, counts as success. Other errors mean lost output. */
 function cannotWrite(error: NodeJS.ErrnoException): never {
   if (error.code !== 'EPIPE') process.stderr.write(`moldau: the output cannot be written: ${error.message}\n`);
   process.exit(error.code === 'EPIPE' ? 0 : Exit.failed);
@@ -62,9 +62,9 @@ function exitCodeOf(error: unknown): number {
   return name !== undefined && rejections.test(name) ? Exit.rejected : Exit.failed;
 }
 
-/** An unexpected error is a bug, so it is printed with its stack trace. */
+/** Returns the lines to print for an error. An unexpected error is a bug, so it gets its stack trace. */
 function linesOf(error: unknown): readonly string[] {
-  if (error instanceof SuppressedError) return linesOf(error.suppressed); // the original error also made closing fail
+  if (error instanceof SuppressedError) return linesOf(error.suppressed); // report the first error, not that of closing
   if (error instanceof CommandFailure) return error.lines;
   if (!(error instanceof Error)) return [String(error)];
   const isExpected = error.name === 'MoldauError' || 'code' in error;

@@ -27,7 +27,7 @@ export interface HttpResponse {
 
 interface Matched {
   readonly route: Route;
-  /** Still percent-encoded. */
+  /** The path parameters, still percent-encoded. */
   readonly params: Readonly<Record<string, string>>;
 }
 
@@ -157,7 +157,14 @@ export class ConsoleApi {
         reason: (error as Error).stack,
       });
     const { status, failure } =
-      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the console failed to handle the request', '', "see the node's log for the cause");
+      known ??
+      new HttpError(
+        500,
+        'UNKNOWN_SERVER_ERROR',
+        'the console failed to handle the request',
+        '',
+        "see the node's log for the cause",
+      );
     if (status !== 401) return json(status, { error: failure }, status === 429 ? { 'retry-after': '1' } : {});
     const { access } = this.#sessions;
     // A browser would respond to a challenge with its own login dialog.
@@ -180,7 +187,7 @@ function routesOf(path: string): Matched[] {
   });
 }
 
-/** Decodes a path segment. A leading `~` escapes a name such as `..` or a word that a route uses. */
+/** Decodes a path segment and drops a leading `~`, which clients add to names such as `..` or `figures` (a route). */
 function nameIn(part: string): string {
   try {
     return decodeURIComponent(part).replace(/^~/, '');
@@ -192,7 +199,13 @@ function nameIn(part: string): string {
 function noRoute(methods: readonly string[]): HttpError {
   if (methods.length === 0)
     return new HttpError(404, 'NO_ROUTE', 'there is no such route', '', 'see docs/reference/http-api.md');
-  return new HttpError(405, 'NO_ROUTE', 'this route does not support the method', '', `use ${[...new Set(methods)].join(', ')}`);
+  return new HttpError(
+    405,
+    'NO_ROUTE',
+    'this route does not support the method',
+    '',
+    `use ${[...new Set(methods)].join(', ')}`,
+  );
 }
 
 function readLogin(body: Buffer): NewSession {

@@ -61,7 +61,7 @@ export interface ConsoleNode {
   readonly logins: Logins | undefined;
   readonly stats: StatsSource;
   readonly metadataLog: MetadataReader;
-  /** The services of this node's peer port. */
+  /** The gRPC services that this node offers to other nodes. The console calls them in memory. */
   readonly peerServices: Services;
   /** The value of `console.token`, or the token that the node generated. */
   token(): Promise<Secret>;

@@ -41,7 +41,7 @@ const WRITE_OPERATIONS: Readonly<Record<Kind, readonly Operation[]>> = {
 /** The user on whose behalf the console acts. The console has no permissions of its own. */
 export class ConsoleUser {
   readonly identity: Identity;
-  /** `host:port` */
+  /** The user's address, as `host:port`. */
   readonly remoteAddress: string;
   /** The host name by which the user reached this node. */
   readonly calledHost: string;

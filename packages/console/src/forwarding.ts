@@ -9,14 +9,16 @@ import type { ConsoleUser } from './console-user.ts';
 import { perNode } from './per-node.ts';
 import { slicerOf, whenAborted } from './time-slicer.ts';
 
-/** Shorter than the SDK's default, because a person is waiting for the page. */
+/**
+ * The timeout for requests to brokers. It is shorter than the SDK's default, because a person is waiting for the page.
+ */
 export const REQUEST_TIMEOUT_MS = 10_000;
 
 const HERE = 'here';
 
 /**
- * The transport to any node's peer port. Calls to this node stay in memory, and remote calls use the data connection,
- * apart from votes and heartbeats.
+ * The transport for calls to any node. Calls to this node stay in memory. Remote calls use the connection for bulk
+ * data, so that they cannot delay the quorum's votes and heartbeats, which use another one.
  */
 export const peersOf = perNode((node: ConsoleNode): Transport => {
   const memory = new MemoryTransport(new Map(), node);

@@ -9,7 +9,7 @@ import { pause, whenAborted } from './time-slicer.ts';
 /** A request and the connection on which it arrived. */
 export interface IncomingRequest extends RequestHead {
   readonly remoteHost: string;
-  /** `host:port` */
+  /** The client's address, as `host:port`. */
   readonly remoteAddress: string;
   readonly isEncrypted: boolean;
   /** The identity in the connection's client certificate. */
@@ -165,7 +165,7 @@ function noLogin(what: string, why = ''): HttpError {
   return new HttpError(401, 'NO_SESSION', what, why, 'log in');
 }
 
-/** Browsers share cookies among the ports of a host, and a local cluster has several. */
+/** The name includes the port, because browsers share cookies among a host's ports, and local nodes share a host. */
 function cookieName(request: IncomingRequest): string {
   return `moldau-${parseHost(request).port}`;
 }

@@ -6,7 +6,9 @@ export interface Time {
   readonly timers: Timers;
 }
 
-/** Half of the console's budget per event-loop iteration, because the last step can overrun the slice. */
+/**
+ * How long console work may run per event-loop iteration. It is half of the real limit, as the last step can overrun.
+ */
 const SLICE_MS = 2;
 const STEPS_MAX = 16;
 

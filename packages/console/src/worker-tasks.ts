@@ -20,7 +20,7 @@ export interface Tasks {
 
 export type TaskName = keyof Tasks;
 
-/** A task is aborted after this time. A `sift` task has about one megabyte of records. */
+/** The time after which each kind of task is aborted. A `sift` task scans about one megabyte of records. */
 export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, plan: 30_000 };
 
 export interface ConsoleWorker {

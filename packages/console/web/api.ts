@@ -52,7 +52,8 @@ const earlyRequests: Map<string, Promise<Response>> = Reflect.get(globalThis, 'e
 Reflect.set(globalThis, 'earlyRequests', earlyRequests);
 
 /**
- * Encodes a name as a path segment. Browsers would resolve `..`, and `figures` is a route, so both get a `~` prefix.
+ * Encodes a name as a path segment. Browsers would resolve `..`, and `topics/figures` is a route of its own, so such
+ * names get a `~` prefix, which the node removes.
  */
 export function named(name: string): string {
   return encodeURIComponent((/^(?:\.\.?$|figures$|~)/.test(name) ? `~${name}` : name).toWellFormed());

@@ -1,6 +1,6 @@
 // A separate script, so that the node handles the first requests while the browser is still loading the page's code.
 
-/** As in session.ts. */
+/** The same timeout as that of the session request in session.ts. */
 const TIMEOUT_MS = 4000;
 
 const paths = ['session', ...(/^#\/topics(?:\?|$)/.test(location.hash) ? ['topics?limit=100'] : [])];

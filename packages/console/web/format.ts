@@ -9,7 +9,7 @@ const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 /** Characters that are invisible or change how adjacent text is shown, and unpaired surrogates. */
 const hidden = /[\p{Cc}\p{Cs}\p{Bidi_Control}\u200b\u2028\u2029\ufeff]/gu;
 
-/** Avoids `Intl`, whose first use takes a browser as long as rendering the first table. */
+/** Formats a whole number, as in `1,204`. It avoids `Intl`, whose first use is as slow as rendering the first table. */
 export function count(value: Known): string {
   if (value == null) return UNKNOWN;
   return (Math.sign(value) * Math.round(Math.abs(value))).toString().replace(/\B(?=(?:\d{3})+$)/g, ',');

@@ -5,7 +5,7 @@ import { recall, remember } from './memory.ts';
 /** Returning `false` leaves the key to the browser. */
 type Action = (event: KeyboardEvent) => unknown;
 
-/** How long `g` waits for its second key. */
+/** How long to wait for the second key of a shortcut such as `g t`. */
 const SECOND_KEY_MS = 1500;
 
 /** Single-character shortcuts can be turned off, for users of speech input or with motor impairments. */

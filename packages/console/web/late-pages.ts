@@ -1,4 +1,5 @@
-// One bundle for all lazy pages. With several, each chunk that they shared with the first page would cost a request.
+// All lazily loaded pages form one bundle. Separate bundles would split shared code into more files, and the first page
+// would need a request for each.
 export { Glass } from './pages/glass/glass.tsx';
 export { Reassignments } from './pages/reassignments/reassignments.tsx';
 export { Security } from './pages/security/security.tsx';

@@ -16,7 +16,8 @@ const SILENCE_MS = 3000;
 const HOLD_MS_MAX = 1000;
 
 /**
- * Replaces the stream's path after an event had no listener, so that the stream is reopened even for the same views.
+ * Stored in `streamPath` after an event was dropped for lack of a listener. It equals no real path, so the next `open`
+ * restarts the stream, which then resends all rows.
  */
 const OUTDATED = '?';
 

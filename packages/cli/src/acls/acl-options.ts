@@ -60,7 +60,9 @@ export function resourcesOf(args: Arguments<typeof resourceOptions>): { resource
   return [...named, ...(args.cluster ? [{ resourceType: 'cluster', resourceName: CLUSTER_NAME }] : [])];
 }
 
-/** Accepts any principal that contains a colon. Kafka's API stores those, so they must be removable. */
+/**
+ * Like `parsePrincipal`, but accepts anything with a colon: Kafka's API stores such ACLs, so they must be removable.
+ */
 export function storedPrincipal(option: string, text: string): string {
   return text.includes(':') ? text : parsePrincipal(option, text);
 }

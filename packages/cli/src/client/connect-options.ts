@@ -85,8 +85,8 @@ export async function connectCluster(args: ConnectArguments, options: ClientOpti
 }
 
 /**
- * Like `connectCluster`, and throws a CommandFailure if no advertised listener is reachable, since records go to
- * leaders.
+ * Like `connectCluster`, but also throws a CommandFailure if no broker is reachable at its advertised address.
+ * Producers and consumers need those addresses to reach the partition leaders.
  */
 export async function connectToLeaders(args: ConnectArguments, options: ClientOptions): Promise<Cluster> {
   const cluster = await connectCluster(args, options);

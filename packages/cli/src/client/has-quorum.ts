@@ -4,7 +4,7 @@ import type { Cluster, MoldauError } from '@moldau/client';
 export function hasQuorum(cluster: Cluster, timeoutMs: number): Promise<boolean> {
   return cluster.admin.describeQuorum({ timeoutMs }).then(
     () => true,
-    // Only an active controller can have denied the request.
+    // The active controller authorizes this request, so a denial also shows that there is one.
     (error: MoldauError) => error.error === 'CLUSTER_AUTHORIZATION_FAILED',
   );
 }

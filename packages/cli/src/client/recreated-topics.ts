@@ -3,7 +3,10 @@ import type { Cluster, TopicDescription } from '@moldau/client';
 
 /** A topic that received a record within this time may still have a producer. */
 const RECENT_MS = 60_000;
-/** Within this time a producer refreshes its metadata, which recreates its topic under `auto.create.topics.enable`. */
+/**
+ * How long to watch for a deleted topic to reappear. A running producer soon refreshes its metadata, which recreates
+ * the topic if `auto.create.topics.enable` is true.
+ */
 const RECREATE_MS = 2000;
 const POLL_MS = 200;
 

@@ -41,9 +41,7 @@ const FILE = 'cluster.json';
 /** An update takes less than a millisecond, so a lock this old was left by a process that died. */
 const STALE_MS = 1000;
 
-/**
- * Returns undefined if no cluster was ever started in the directory. Throws a CommandFailure if the file is corrupt.
- */
+/** Reads `cluster.json`. Returns undefined if there is none, and throws a CommandFailure if it is corrupt. */
 export function findCluster(directory: string): Cluster | undefined {
   const file = join(directory, FILE);
   if (!existsSync(file)) return undefined;
@@ -66,8 +64,7 @@ export function readCluster(directory: string): Cluster {
 }
 
 /**
- * Updates the file atomically. Commands can run concurrently, so the exclusively created temporary file is also the
- * lock.
+ * Updates `cluster.json` atomically. The temporary file is created exclusively, so it also locks out other commands.
  */
 export function changeCluster(directory: string, change: (cluster: Cluster | undefined) => Cluster): Cluster {
   mkdirSync(directory, { recursive: true });

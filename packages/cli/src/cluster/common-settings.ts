@@ -74,7 +74,10 @@ export async function writeCommonSettings(
   };
 }
 
-/** Settings may contain passwords. An existing file is removed first, because it would keep its mode. */
+/**
+ * Writes a file that only its owner can read, because settings may contain passwords. An existing file is removed
+ * first, because overwriting it would keep its permissions.
+ */
 function writeForOwner(path: string, text: string): void {
   rmSync(path, { force: true });
   writeFileSync(path, text, { mode: 0o600 });
@@ -96,7 +99,7 @@ export async function readCommonSettings(directory: string, { nodes, voters }: C
   return { file: join(directory, FILE), sets: stored.sets, environment, plan };
 }
 
-/** A directory from an earlier release has no file of environment variables. */
+/** Reads what `writeCommonSettings` stored. Earlier releases did not write the file of environment variables. */
 function storedSettings(directory: string): UserSettings {
   const read = (name: string) => readFileSync(join(directory, name), 'utf8');
   return {
@@ -137,7 +140,9 @@ function isPlain({ properties, sets, environment }: UserSettings): boolean {
   return sets.length === 0 && !hasVariables && properties.split('\n').every(isOwn);
 }
 
-/** Without user settings, skips loading the setting definitions, which would delay the nodes' start. */
+/**
+ * Returns undefined if the user gave no settings. That avoids loading the setting definitions, which delays startup.
+ */
 async function planUnlessPlain(
   directory: string,
   user: UserSettings,

@@ -9,7 +9,7 @@ import { securitySettings } from './security-files.ts';
 import { serverProgram } from './server-program.ts';
 import { v8Flags } from './v8-flags.ts';
 
-/** The settings that all nodes of a local cluster share. They are stored for `moldau node start`. */
+/** The settings that all nodes of a local cluster share. They are stored so that `moldau node start` can reuse them. */
 export interface CommonSettings {
   /** The `.properties` file of the cluster. */
   readonly file: string;
@@ -53,7 +53,7 @@ export function logFileOf(node: ClusterNode): string {
   return `${node.dir}.log`;
 }
 
-/** This file exists while the Glass has the node cut off from its peers. */
+/** This file exists while the node is cut off from its peers by the Glass, the console's replication page. */
 export function cutFileOf(node: ClusterNode): string {
   return `${node.dir}.cuts`;
 }

@@ -40,7 +40,7 @@ export class NodeRestarter {
   }
 }
 
-/** Returns undefined during the back-off. The back-off is reset once a node has run for a long time. */
+/** Returns the restart attempt to make now, or undefined during the back-off, which resets after a long run. */
 export function nextAttempt(last: Attempt | undefined, now: number): Attempt | undefined {
   if (last === undefined || now - last.at > 2 * PAUSE_MAX_MS) return { at: now, pauseMs: PAUSE_MIN_MS };
   return now - last.at < last.pauseMs ? undefined : { at: now, pauseMs: Math.min(2 * last.pauseMs, PAUSE_MAX_MS) };

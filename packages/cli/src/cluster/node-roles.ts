@@ -5,7 +5,7 @@ import { idOfVoter } from './voters.ts';
 export interface NodeOptions {
   /** The number of brokers. Those that are voters are also controllers. */
   readonly nodes?: number | undefined;
-  /** Defaults to all of `nodes`. */
+  /** By default, every node is a voter. */
   readonly voters?: Voters | undefined;
   readonly firstId?: number | undefined;
   readonly brokers?: number | undefined;

@@ -73,7 +73,7 @@ export async function planSettings(directory: string, user: UserSettings, layout
   const brokers = layout.nodes.filter(({ roles }) => roles.includes('broker')).length;
   const advertised = await advertisedAddress(listener, layout.host.replace(/^\[|\]$/g, ''), brokers);
   const shared = sharedSets(given, listener, layout, requiresAuthentication(directory));
-  // Overriding a default of the installation needs no warning.
+  // Leave out the `MOLDAU_DEFAULTS` file, because only overriding the user's own settings deserves a warning.
   const own = givenSettings(user);
   const unverified = `${settingLabel(given, 'advertised.listeners')} is not an address that the broker listens on; clients can connect only if it is forwarded to the broker`;
   return {
@@ -109,7 +109,7 @@ export function omittedSettings(directory: string, previous: UserSettings, curre
   )
     throw new CommandFailure(
       'rejected',
-      `the previous start of this directory served ${secured}, and this one would serve the same data in PLAINTEXT; give the same file, --set and variables as before, or add --set listeners=PLAINTEXT://:9092 to open the cluster`,
+      `the previous start of this directory served ${secured}, and this one would serve the same data in PLAINTEXT; give the same file, --set and variables as before, or add --set listeners=PLAINTEXT://:9092 to turn security off`,
     );
   const omitted = [...before.keys()].filter((name) => !after.has(name));
   if (omitted.length === 0) return [];
@@ -129,7 +129,7 @@ function sharedSets(
   layout: Layout,
   isSecuredByCommand: boolean,
 ): string[] {
-  // A node with a secured client listener fails to start unless its peer port is secured too.
+  // A node with a secured client listener fails to start unless its peer port, which other nodes call, is secured too.
   const isPeerPortSet = given.has('security.inter.broker.protocol') || given.has('inter.broker.listener.name');
   const securesPeers = listener.protocol !== 'PLAINTEXT' && !isPeerPortSet && !isPeerPortSecured(given);
   const mayForwardPeerPort = layout.nodes.length === 1 && typeof layout.voters === 'object';

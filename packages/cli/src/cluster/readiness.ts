@@ -19,8 +19,8 @@ export async function waitUntilReady(http: string, signal: AbortSignal, hasTls =
 }
 
 /**
- * Returns the status of `/readyz`. The request is written by hand, because loading `node:http` would take CPU time from
- * the starting nodes. It contains no secret, so the certificate is not verified.
+ * Returns the status of `/readyz`. It uses a raw socket, because loading `node:http` would take CPU time from the
+ * starting nodes. The request contains no secret, so the certificate need not be verified.
  */
 function probeReadiness(http: string, withTls: boolean): Promise<string | undefined> {
   return new Promise((resolve) => {

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import type { Cluster, ClusterNode } from './cluster-file.ts';
 
 /**
- * The stage determines the settings of a node's next start. In `migrating` a node authenticates to its peers, but still
- * accepts unauthenticated ones. In `closing` it starts fully secured, while other nodes may not be yet.
+ * How far `moldau secure` has progressed, which determines the settings of a node's next start. In `migrating` a node
+ * authenticates to its peers, but still accepts unauthenticated ones. In `closing` it starts fully secured, while other
+ * nodes may still be migrating.
  */
 export type SecurityStage = 'open' | 'migrating' | 'closing' | 'secured';
 
@@ -26,7 +27,7 @@ export function securityFiles(directory: string) {
   };
 }
 
-/** A secured cluster whose stage file is lost stays secured (W12). */
+/** Reads the stage. A secured cluster whose stage file is lost stays secured, and never falls back to open (W12). */
 export function securityStage(directory: string): SecurityStage {
   const { stage, password } = securityFiles(directory);
   if (!existsSync(stage)) return existsSync(password(ADMIN)) ? 'secured' : 'open';
@@ -45,7 +46,8 @@ export function httpAuthority(directory: string): Buffer | undefined {
 }
 
 /**
- * These settings are passed last, so they take precedence. They appear in the process list, so none may be a secret.
+ * Returns a node's security settings as `name=value`. They come last on its command line, so they override the user's.
+ * They are visible in the process list, so none may be a secret.
  */
 export function securitySettings(directory: string, { nodes }: Cluster, node: ClusterNode): string[] {
   const stage = securityStage(directory);

@@ -65,7 +65,8 @@ async function waitUntilAllReady(nodes: readonly ClusterNode[], signal: AbortSig
 }
 
 /**
- * Rejects if the node exits during startup, and never resolves. After `started` aborts, it only reports a fatal signal.
+ * Rejects if the node exits during startup, and never resolves. `started` aborts when startup is over; from then on,
+ * this only prints a notice if a signal kills the node.
  */
 export function rejectOnExit(
   node: ClusterNode,

@@ -2,7 +2,7 @@ import { pushAll } from '@moldau/core';
 import { type ClusterNode, changePid } from './cluster-file.ts';
 import { signalNode, waitUntilGone } from './node-process.ts';
 
-/** A node stops waiting for leadership to move after a few seconds, and the whole shutdown must end within 15 s. */
+/** How long all nodes together get to stop before they are killed, so that a shutdown always ends within 15 s. */
 const TIMEOUT_MS = 14_000;
 const ORDER = ['broker', 'broker,controller', 'controller'];
 

@@ -28,7 +28,7 @@ export async function superviseCluster(
     for (const node of cluster?.nodes ?? []) {
       showWarnings(node, outputs.get(node.id));
       const willRestart = restarter !== undefined && node.dismissed === undefined;
-      // After a whole tick, `cluster.json` shows whether the node was stopped on purpose.
+      // Restart only on the second tick without the process. By then `cluster.json` shows a deliberate stop.
       const wasGone = known.get(node.id) === false;
       trackProcess(directory, node, known, willRestart);
       if (willRestart && wasGone && !known.get(node.id) && isSupervisor(directory)) restarter.restart(cluster!, node);
@@ -54,7 +54,7 @@ function isSupervisor(directory: string): boolean {
 }
 
 /**
- * Prints a node's new warnings, except those in `shown`. All nodes share their settings, so they log the same warnings.
+ * Prints a node's new warnings. Those in `shown` are skipped, because nodes with the same settings log the same ones.
  */
 export function showWarnings({ id }: ClusterNode, output: NodeOutput | undefined, shown?: Set<string>): void {
   for (const line of output?.take() ?? []) {

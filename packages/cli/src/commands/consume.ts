@@ -57,9 +57,12 @@ type Consume = Arguments<typeof options, { readonly topic: string }>;
 
 /** Large polls mean few writes to stdout. `max.poll.records` overrides this. */
 const POLL_RECORDS = 5000;
-/** If the coordinator does not respond within this time, the command exits anyway and the member's session expires. */
+/** The timeout for leaving the group. After it the command exits anyway, and the member's session expires. */
 const LEAVE_MS = 5000;
-/** The consumer has already waited much longer for the coordinator when this check begins. */
+/**
+ * The timeout for checking that the group has a coordinator. It is short, because the check runs only after the
+ * consumer has long waited in vain for partitions.
+ */
 const COORDINATOR_MS = 2000;
 
 /** Prints records as lines. Fails if fewer than `--max-messages` arrive before the timeout. */
@@ -88,7 +91,7 @@ export async function run(args: Consume): Promise<number> {
   return 0; // closing the cluster closes the consumer
 }
 
-/** Consumes in a group until the first signal. Only the offsets of printed records are committed. */
+/** Consumes in a group, and stops cleanly on SIGINT, SIGTERM or SIGHUP. Only printed records are committed. */
 async function printAsMember(
   cluster: Cluster,
   options: ConsumerOptions,
@@ -103,12 +106,14 @@ async function printAsMember(
   const last = await printRecords(consumer, { ...print, isMember: true, checkCoordinator, signal: stop.signal });
   if (options.enableAutoCommit !== false) for (const record of last) consumer.commitLater(record);
   await leave();
-  // The reader of stdout is stalled; the pending lines are not committed.
+  // If stdout's reader has stalled, exit without flushing. The unwritten records were not committed.
   if (process.stdout.writableLength > 0) process.exit(0);
   return 0;
 }
 
-/** A member waits for a deleted topic to be created again. Without a notice, that looks like an idle topic. */
+/**
+ * Prints a notice if the topic was deleted. The consumer waits for it to be recreated, which would look like idling.
+ */
 async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
   await findTopic(cluster, topic).catch((error) => {
     if (!(error instanceof CommandFailure)) return; // a failed request does not prove a deletion
@@ -126,7 +131,7 @@ function leaveOnBrokenPipe(leave: () => Promise<void>): void {
   });
 }
 
-/** Returns undefined to consume without a group. `--partition` and `--offset` override a `group.id` in the settings. */
+/** Returns the group to join, if any. A `group.id` in the settings is ignored with `--partition` or `--offset`. */
 function groupOf({ group, partition, offset, topic }: Consume, configured: string | undefined): string | undefined {
   const isPlaced = partition !== undefined || offset !== undefined;
   if (group === undefined) return isPlaced ? undefined : configured;

@@ -26,7 +26,7 @@ export const help: Help = {
   examples: [['Check the cluster', 'moldau doctor']],
 };
 
-/** About ten times as long as an election takes. */
+/** The timeout of each check. It is long enough for a controller election to finish. */
 const TIMEOUT_MS = 5000;
 
 /**
@@ -47,7 +47,7 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const survey = await surveyTopics(cluster, brokers, topics);
   const hasController = controllerId >= 0 && hasActiveController;
   const names = topics.map(({ name }) => name);
-  // Other findings report the cause.
+  // A failure is ignored here, because its cause, such as an unreachable broker, is reported separately.
   const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
   const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));

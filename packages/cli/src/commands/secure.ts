@@ -32,7 +32,7 @@ export const help: Help = {
   examples: [['Secure the cluster in ./data', 'moldau secure --dir data']],
 };
 
-/** A node that misses SIGHUP still finds the new certificate, because it checks its files every 10 s. */
+/** How long to wait for a node to present its new certificate. Even without SIGHUP, it reloads its files every 10 s. */
 const RENEW_MS = 15_000;
 const POLL_MS = 50;
 const ownSecurity =

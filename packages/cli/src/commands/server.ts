@@ -23,7 +23,7 @@ export const help: Help = {
   examples: [['Run a node, overriding one setting of its file', 'moldau server node-4.properties --set broker.rack=b']],
 };
 
-/** Runs the node's program in this process. That program parses the rewritten `process.argv`. */
+/** Runs the server in this process. The server reads `process.argv`, so its arguments are put there first. */
 export async function run(args: Arguments<typeof options, { readonly file?: string }>): Promise<never> {
   const program = serverProgram();
   const sets = [

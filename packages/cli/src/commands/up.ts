@@ -71,7 +71,7 @@ export const help: Help = {
 };
 
 const ATTEMPTS = 5;
-/** Longer than nodes normally take to start and elect a leader. */
+/** Startup is reported as slow after this time, which is longer than nodes normally need to elect a leader. */
 const SLOW_START_MS = 5000;
 
 type Up = Arguments<typeof options, { readonly file?: string }>;
@@ -132,7 +132,10 @@ function settingsFile({ config, file }: Pick<Up, 'config' | 'file'>): string | u
   return config ?? file ?? (usual && existsSync(usual) ? usual : undefined);
 }
 
-/** Aborts on the first signal. Later ones are ignored, because on Ctrl-C both the terminal and npm send one. */
+/**
+ * Returns an AbortSignal for the first SIGINT, SIGTERM or SIGHUP. Later ones are ignored, because on Ctrl-C both the
+ * terminal and npm send one.
+ */
 function stopSignals(): AbortSignal {
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());

@@ -4,8 +4,8 @@ import { shownCertificate } from '../secure/shown-certificate.ts';
 import { type ExaminedBroker, listenersIn } from './security-findings.ts';
 
 /**
- * Fetches a broker's settings and the expiry of its client certificates. Undefined if DescribeConfigs fails or is
- * denied.
+ * Fetches a broker's settings, and the expiry dates of the certificates that its client listeners present. Returns
+ * undefined if DescribeConfigs fails or is denied.
  */
 export async function examineBroker(
   cluster: Cluster,

@@ -1,7 +1,7 @@
 import { formatSetting, idleListenerRow, idleSettings, nodeSettings } from '@moldau/core';
 import type { ExaminedBroker } from './security-findings.ts';
 
-/** UpdateFeatures accepts Kafka's levels of these, because a cluster may have finalized them. */
+/** Kafka features that UpdateFeatures accepts for compatibility, each with the kind of group that Moldau lacks. */
 const unservedFeatures = { 'share.version': 'share groups', 'streams.version': 'streams groups' };
 
 /** Changes that the cluster accepted for compatibility with Kafka and that have no effect, one line for each. */

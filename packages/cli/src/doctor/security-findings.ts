@@ -62,7 +62,7 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
   ].filter((finding) => finding !== false);
 }
 
-/** A node with TLS or SASL on any port accepts only authenticated peers (W13). */
+/** Whether any port uses TLS or SASL. If so, the node also requires other nodes to authenticate (W13). */
 function isSecured(settings: BrokerSettings): boolean {
   const map = { 'listener.security.protocol.map': words(settings.get('listener.security.protocol.map')) };
   const names = [

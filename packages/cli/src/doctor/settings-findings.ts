@@ -2,7 +2,7 @@ import type { ExaminedBroker } from './security-findings.ts';
 
 type Broker = Pick<ExaminedBroker, 'id' | 'settings'>;
 
-/** Brokers create each of these on its first use. */
+/** The internal topics, which brokers create on first use, and the settings of their replication factors. */
 const internalTopics = [
   { name: '__consumer_offsets', usedBy: 'consumer groups', setting: 'offsets.topic.replication.factor' },
   { name: '__transaction_state', usedBy: 'transactions', setting: 'transaction.state.log.replication.factor' },
@@ -30,7 +30,7 @@ function mixedDurability(brokers: readonly Broker[]): string[] {
   ];
 }
 
-/** The session timeout of the active controller applies, and any node may become that controller. */
+/** Finds heartbeat intervals that reach a controller's session timeout. Any controller may become the active one. */
 function slowHeartbeats(brokers: readonly Broker[]): string[] {
   const [interval, timeout] = ['broker.heartbeat.interval.ms', 'broker.session.timeout.ms'];
   const controllers = brokers.filter(({ settings }) => settings.get('process.roles')?.includes('controller'));
@@ -42,7 +42,7 @@ function slowHeartbeats(brokers: readonly Broker[]): string[] {
   });
 }
 
-/** For example `fsync on broker 1, 3 and page-cache on broker 2`. */
+/** Formats a setting's values by broker, such as `fsync on broker 1, 3 and page-cache on broker 2`. */
 function valuesOf(brokers: readonly Broker[], setting: string): string {
   const sorted = brokers.toSorted((one, other) => one.id - other.id);
   const byValue = Map.groupBy(sorted, ({ settings }) => settings.get(setting));

@@ -4,7 +4,7 @@ import { aclAsOptions, aclProblem, aclWarning, quotaProblem, quotaWarning, shell
 import type { Acl, QuotaEntity } from '@moldau/security';
 import type { ExaminedBroker } from './security-findings.ts';
 
-/** `moldau acls` has no option for the other types. */
+/** The resource types for which `moldau acls remove` has an option. */
 const TYPES_WITH_OPTIONS = ['topic', 'group', 'transactional-id', 'cluster'];
 
 /** Returns a warning for each ACL, quota, super user and role member that certainly or probably matches no client. */
@@ -48,8 +48,8 @@ function quotaFinding(entity: QuotaEntity): string[] {
 }
 
 /**
- * Reports only a missing permission. Other findings cover an unreachable broker, and a cluster without an authorizer
- * has no ACLs.
+ * Returns a `catch` handler that warns only if the listing was denied. Other errors are ignored: an unreachable broker
+ * is reported elsewhere, and a cluster without an authorizer has no ACLs to check.
  */
 function unchecked(what: string): (error: unknown) => string[] {
   return (error) => {

@@ -53,7 +53,10 @@ function describeBatch(position: number, batch: Buffer): string {
   ].join(', ');
 }
 
-/** Detects credentials by content, because a metadata segment may have been copied to any path (W14). */
+/**
+ * Whether a batch has SCRAM credentials, which must never be printed (W14). It checks the content, because a metadata
+ * segment may have been copied to any path.
+ */
 function holdsCredential(batch: Buffer): boolean {
   try {
     return decodeMetadataBatch(batch).some(({ record }) => record.type === 'UserScramCredentialRecord');

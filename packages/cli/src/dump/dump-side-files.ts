@@ -18,7 +18,7 @@ export function* dumpAborted(bytes: Buffer): Generator<string> {
   const reader = new ByteReader(bytes);
   while (reader.remaining > 0) {
     const version = reader.int16();
-    if (version !== 0) reader.fail(`aborted transaction of version ${version}`);
+    if (version !== 0) reader.fail(`unknown transaction index version ${version}`);
     const transaction = `producer ${reader.int64()}, aborted from offset ${reader.int64()} to ${reader.int64()}`;
     yield `${transaction}, last stable offset then ${reader.int64()}`;
   }
@@ -28,8 +28,9 @@ export function* dumpAborted(bytes: Buffer): Generator<string> {
 export function* dumpProducerSnapshot(bytes: Buffer): Generator<string> {
   const reader = new ByteReader(bytes);
   const version = reader.int16();
-  if (version !== 1) reader.fail(`producer snapshot of version ${version}`);
-  if (reader.int32() !== (crc32c(bytes.subarray(reader.position)) | 0)) reader.fail('producer snapshot');
+  if (version !== 1) reader.fail(`unknown producer snapshot version ${version}`);
+  if (reader.int32() !== (crc32c(bytes.subarray(reader.position)) | 0))
+    reader.fail('the producer snapshot fails its CRC check');
   for (let left = reader.int32(); left > 0; left--) {
     const producer = `producer ${reader.int64()} epoch ${reader.int16()}`;
     const sequence = `last sequence ${reader.int32()} at offset ${reader.int64()}`;

@@ -16,7 +16,7 @@ const CUT_WORDS = {
   in: 'cannot be reached by its peers',
 } as const;
 
-/** Injects the faults that the Glass offers into the nodes of one local cluster. */
+/** Kills, pauses and disconnects the nodes of a local cluster for the Glass, the console's replication page. */
 export class ClusterFaults {
   readonly #directory: string;
   readonly #writer: GlassWriter;
@@ -71,7 +71,7 @@ export class ClusterFaults {
     }
   }
 
-  /** Ends all cuts and pauses, because the Glass cannot end them once `moldau up` has exited. */
+  /** Reconnects and resumes all nodes, because the Glass can no longer do so once `moldau up` has exited. */
   close(): void {
     this.#writer.stop();
     this.#heal();
@@ -106,7 +106,7 @@ export class ClusterFaults {
     this.#pauses.delete(id);
   }
 
-  /** Does not wait for the node to rejoin. That may depend on other nodes, and the Glass shows it. */
+  /** Starts a node without waiting for it to rejoin, which may depend on other nodes that are down. */
   async #start({ id }: ClusterNode): Promise<void> {
     const common = await readCommonSettings(this.#directory, readCluster(this.#directory));
     const cluster = readCluster(this.#directory); // another request may have started the node meanwhile

@@ -3,12 +3,12 @@ import type { Cluster } from '../cluster/cluster-file.ts';
 import { hostAndPort } from '../cluster/host-and-port.ts';
 import type { ConsoleServer } from './console-server.ts';
 
-/** The console's port follows the three ports of the first node. */
+/** The console's port is the first node's client port plus 3, just after that node's peer and HTTP ports. */
 const PORT_STEP = 3;
 
 export interface ConsolePort {
   readonly url: string;
-  /** Also ends all cuts and pauses that were made through this console. */
+  /** Closes the port, and reconnects and resumes the nodes that were cut off or paused through this console. */
   close(): Promise<void>;
 }
 

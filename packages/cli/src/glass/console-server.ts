@@ -21,15 +21,15 @@ const SESSION_MS = 5000;
 const HOP_BY_HOP = /^(?:connection|keep-alive|expect|upgrade|te|proxy-connection)$/;
 
 /**
- * Proxies each request to a node with its Host and Origin unchanged, so that the node's CSRF check and authentication
- * apply. Only `api/v1/faults` is handled here.
+ * The console server of `moldau up`. It proxies each request to a node with Host and Origin unchanged, so that the
+ * node's CSRF check and authentication apply. Only `api/v1/faults` is handled here.
  */
 export class ConsoleServer {
   readonly #directory: string;
   readonly #faults: ClusterFaults;
   readonly #node: ServingNode;
   readonly #logins = new SharedLogins();
-  /** One cache per security stage, so that a permission from before `moldau secure` is not valid after it. */
+  /** Each authorizer caches permissions. One per stage keeps those from before `moldau secure` from being reused. */
   readonly #authorizers = new Map<SecurityStage, FaultAuthorizer>();
   readonly #http = createServer((request, response) => {
     this.#handle(request, response).catch((error) => sendError(request, response, error));
@@ -70,9 +70,7 @@ export class ConsoleServer {
     relay(upstream, response);
   }
 
-  /**
-   * Forwards a login to the other nodes only after the serving node has accepted it, so a wrong password is tried once.
-   */
+  /** Logs in at one node, and only on success at the others, so that a wrong password counts as a single attempt. */
   async #logIn(request: IncomingMessage, response: ServerResponse, proxied: ProxyRequest): Promise<void> {
     const body = await bodyOf(request, LOGIN_BYTES_MAX);
     const upstream = await this.#node.forward({ ...proxied, body });

@@ -5,7 +5,8 @@ import { hostAndPort } from '../cluster/host-and-port.ts';
 import { cutFileOf, signalNode } from '../cluster/node-process.ts';
 
 /**
- * Notifies each node of the peer ports that it must not connect to. `server/src/io/net/follow-cuts.ts` reads the file.
+ * Simulates network cuts: writes a file for each node with the peer ports that it must not connect to, and signals the
+ * node to read it (see `server/src/io/net/follow-cuts.ts`).
  */
 export function publishCuts(nodes: readonly ClusterNode[], cuts: readonly Cut[]): void {
   for (const node of nodes) {

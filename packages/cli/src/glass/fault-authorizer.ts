@@ -4,7 +4,7 @@ import { type ErrorResponse, HttpError, type Session } from '@moldau/operations'
 
 const REMEMBERED_MS = 3_600_000;
 const REMEMBERED_MAX = 100;
-/** How long a permission is cached for read-only requests. The Glass polls four times in this period. */
+/** How long a permission is cached for read-only requests, which the page sends four times a second. */
 const READ_CACHE_MS = 1000;
 /** Headers that vary between requests and play no part in authentication. */
 const PER_REQUEST_HEADERS = /^(?:accept.*|content-.*|transfer-encoding|origin|cache-control|pragma|priority)$/;
@@ -19,8 +19,8 @@ export function mayCauseFaults({ readOnly, allowed = [] }: Partial<Session>): bo
 }
 
 /**
- * Authorizes fault injection, which requires a session with Alter on the cluster. While no node responds, the last
- * grant for the same credentials stays valid for an hour. Otherwise no user could start a node again.
+ * Authorizes fault injection, which requires a session with Alter on the cluster. While no node responds, credentials
+ * that were accepted within the last hour stay valid. Otherwise a user who killed all nodes could not restart one.
  */
 export class FaultAuthorizer {
   readonly #fetchSession: FetchSession;

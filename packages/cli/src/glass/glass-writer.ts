@@ -5,7 +5,9 @@ import { HttpError } from '@moldau/operations';
 import { type Numbered, tally } from './tally.ts';
 
 const PARTITION = { topic: GLASS_TOPIC, partition: 0 };
-/** The key of every record. It identifies a topic as the Glass's own. */
+/**
+ * The key of every record. If the topic's last record has another key, the topic is someone else's and is left alone.
+ */
 const KEY = 'moldau-glass';
 const EVERY_MS = 100;
 /** Writing stops after this time, because the page may have been closed. */
@@ -15,8 +17,8 @@ const GAP_MS = 300;
 const READING_MS = 15_000;
 
 /**
- * Implements the Glass's Write and Check: produces with `acks=all`, and verifies that acknowledged records can be read
- * back.
+ * Implements the Write and Check buttons of the Glass, the console's replication page. It produces with `acks=all`, and
+ * verifies that the acknowledged records can be read back.
  */
 export class GlassWriter {
   readonly #connect: () => Promise<Cluster>;
@@ -57,7 +59,7 @@ export class GlassWriter {
     this.#writing = { timer, client };
   }
 
-  /** Records in flight are still awaited. */
+  /** Stops writing. Records in flight can still be acknowledged. */
   stop(): void {
     clearInterval(this.#writing?.timer);
     void this.#writing?.client.close();
@@ -73,7 +75,7 @@ export class GlassWriter {
         'NOTHING_WRITTEN',
         'there is nothing to check',
         'no record was acknowledged',
-        'Write first',
+        'press Write first',
       );
     await using client = await this.#connect();
     const from = Math.max(0, acknowledged[0]!.offset);

@@ -6,9 +6,8 @@ import { hostAndPort } from '../cluster/host-and-port.ts';
 import { httpAuthority } from '../cluster/security-files.ts';
 
 /**
- * Creates a request to a node's HTTP port. Like the user's own request it comes from loopback, and it adds no
- * credentials. `moldau secure` can secure the cluster at any time; from then on the node's certificate is verified
- * against the cluster's CA.
+ * Creates a request to a node's HTTP port. It comes from loopback, as the proxied request did, and adds no credentials,
+ * so it gains no permissions. Once the cluster is secured, it uses TLS and trusts only the cluster's CA.
  */
 export function requestOf(directory: string, node: ClusterNode, options: RequestOptions): ClientRequest {
   const { host: listening, port } = hostAndPort(node.http);

@@ -34,7 +34,7 @@ export function readFault(body: string): Fault {
     throw invalidFault(`${fault} needs the id of a node`, `send { "fault": "${fault}", "node": 1 }`);
   if (fault === 'cut') {
     if (ways !== 'both' && ways !== 'out' && ways !== 'in')
-      throw invalidFault('ways is invalid', 'give both, out or in');
+      throw invalidFault('the field ways is invalid', 'give both, out or in');
     return { fault, node, ways };
   }
   if (fault !== 'pause') return { fault, node };

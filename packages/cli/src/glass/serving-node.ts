@@ -20,9 +20,9 @@ export interface ProxyRequest {
 }
 
 /**
- * Chooses the node that serves the console of `moldau up`. The choice is sticky, because sessions and lists are local
- * to a node. If the node is paused, or has more cuts than another, its open reads are aborted and another node is
- * chosen.
+ * Chooses the node to which `moldau up` proxies console requests. The choice is sticky, because each node has its own
+ * sessions and caches. If the node is paused, or has more simulated network cuts than another, its open GET requests
+ * are aborted and another node is chosen.
  */
 export class ServingNode {
   readonly #directory: string;
@@ -65,9 +65,7 @@ export class ServingNode {
     );
   }
 
-  /**
-   * Aborts reads from nodes that are no longer suitable. Runs after each fault, and periodically while reads are open.
-   */
+  /** Aborts GET requests to nodes that are stopped, paused or cut off. Runs after each fault, and periodically. */
   readonly checkReads = (): void => {
     const fit = this.#candidates(new Set());
     for (const [request, id] of this.#reads) if (!fit.some((node) => node.id === id)) request.destroy();
@@ -106,8 +104,8 @@ export class ServingNode {
   }
 
   /**
-   * Resolves to undefined if the request can be retried on another node. The body is not read until the socket
-   * connects.
+   * Sends the request to one node. Resolves to undefined if it failed and can be retried on another node. To allow that
+   * retry, the body stream is not consumed until the socket has connected.
    */
   #send(node: ClusterNode, { body, ...options }: ProxyRequest): Promise<IncomingMessage | undefined> {
     return new Promise((resolve, reject) => {

@@ -13,8 +13,8 @@ export class SharedLogins {
   readonly #cookies = new Map<string, ReadonlyMap<number, string>>();
 
   /**
-   * `lines` has the Set-Cookie header of each node that accepted the login, at least one. Returns the one for the
-   * browser.
+   * Starts a shared session from the Set-Cookie headers of the nodes that accepted the login, by node id. There must be
+   * at least one. Returns the Set-Cookie header for the browser.
    */
   open(lines: ReadonlyMap<number, string>): string {
     const [first] = lines.values();

@@ -1,6 +1,6 @@
 import type { Check } from '@moldau/console';
 
-/** The number of a record from the Glass's writer, and the offset at which it was read or acknowledged. */
+/** The sequence number in a test record's value, and the offset at which the record was read or acknowledged. */
 export interface Numbered {
   readonly number: number;
   readonly offset: number;

@@ -3,9 +3,9 @@ import type { NewGroupOffset } from '@moldau/client';
 
 /** One partition in an offsets file. */
 export interface OffsetRow extends NewGroupOffset {
-  /** Undefined if the file names no group for it. */
+  /** The group that the row belongs to, or undefined if the file does not say. */
   readonly group: string | undefined;
-  /** In the formats of Kafka's tools, a row applies only to the group that it names. */
+  /** Whether the row is in a format of Kafka's tools. Such a row is not copied to another group unless requested. */
   readonly isKafkaFormat?: boolean;
 }
 
@@ -18,7 +18,7 @@ export interface OffsetsFile {
   warn(text: string): void;
 }
 
-/** Columns are compared by their letters: `Group ID`, `group_id` and `groupId` are the same. */
+/** Reduces a column name to lowercase letters, so that `Group ID`, `group_id` and `groupId` are the same. */
 export function lettersOf(name: string): string {
   return name.toLowerCase().replace(/\P{L}/gu, '');
 }
@@ -27,7 +27,7 @@ export const Column = {
   group: /^(?:consumer)?group(?:id|name)?$/,
   topic: /^topic(?:name)?$/,
   partition: /^partition(?:id|index|number|no|nr)?$/,
-  /** A plan also has the previous offset, so this one takes precedence. */
+  /** The target offset. A reset plan also lists the current offset, so this column takes precedence. */
   newOffset: /^(?:(?:new|target|desired|wanted|reset(?:to)?|to)offset|offset(?:new|target|after)|after|new|resetto)$/,
   currentOffset: /^(?:current|committed|consumer)offset$/,
   offset: /^offset$/,

@@ -26,7 +26,7 @@ function rowOf(entry: unknown, outerGroup: unknown, position: number, file: Offs
   const topic = fieldOf(entry, Column.topic);
   const [partition, offset] = [fieldOf(entry, Column.partition), given].map(numberOf);
   if (typeof topic !== 'string' || partition === undefined || offset === undefined)
-    throw file.fail(`entry ${position} is not { "topic": "web", "partition": 0, "offset": 42 }`);
+    throw file.fail(`entry ${position} does not have the form { "topic": "web", "partition": 0, "offset": 42 }`);
   const group = fieldOf(entry, Column.group) ?? outerGroup;
   return { group: String(group ?? '') || undefined, topic, partition, offset };
 }
@@ -35,7 +35,7 @@ function fieldOf(object: unknown, column: RegExp): unknown {
   return Object.entries(object ?? {}).find(([name]) => column.test(lettersOf(name)))?.[1];
 }
 
-/** Clients whose numbers have fewer than 64 bits write offsets as strings. */
+/** Also accepts a string, which is how tools without 64-bit integers write offsets. */
 function numberOf(value: unknown): number | undefined {
   const number = typeof value === 'string' ? wholeNumberIn(value) : value;
   return Number.isSafeInteger(number) && Number(number) >= 0 ? Number(number) : undefined;

@@ -3,10 +3,10 @@ import { lettersOf, type OffsetRow, type OffsetsFile, wholeNumberIn } from './of
 import { type Line, type Row, rowOf, rowsOf, SEPARATORS, type Separator, widthOf } from './table-cells.ts';
 import { type Heading, headingOf } from './table-heading.ts';
 
-/** The lines from one heading or title to the next. The output of several commands has several of these. */
+/** The lines from one header row or title to the next. A file with the output of several commands has several. */
 interface Section {
   readonly heading: Heading | undefined;
-  /** From the title that `groups describe` prints above its tables. */
+  /** The group named in the title that `groups describe` prints above its tables. */
   readonly group: string | undefined;
   readonly lines: Line[];
 }
@@ -17,14 +17,17 @@ type Layout = Pick<Heading, 'group' | 'topic' | 'partition' | 'offsets'> & {
   readonly isKafkaFormat: boolean;
 };
 
-/** Without a heading, as Kafka's `--export` writes one group, and several. */
+/** The layouts of Kafka's `--export` for one group and for several. Neither has a header row. */
 const ONE_GROUP: Layout = { group: -1, topic: 0, partition: 1, offsets: [2], width: 3, isKafkaFormat: true };
 const SEVERAL_GROUPS: Layout = { group: 0, topic: 1, partition: 2, offsets: [3], width: 4, isKafkaFormat: true };
 
 const TITLE = /^(.*\S) {2}[A-Z]\w+, [^,]*, coordinator -?\d+, \d+ members, lag \S+$/;
 /** What `reset-offsets` prints below its table, and Excel's note of the separator. */
 const REMARK = /^(?:nothing was changed;|\d+ offsets set$|"?sep=)/;
-/** A name with two numbers, or one that was cut off after its first. A date with a time of day is a title. */
+/**
+ * Matches a line that was probably meant as a row: a name followed by two numbers, or a truncated one such as `web:0`.
+ * A line with a date never matches, because it is probably a title.
+ */
 const RESEMBLES_ROW = /^(?!.*\d{4}-\d\d-\d\d)["']?[a-z_](?:.*\d[^\w.-]+\d|[\w.-]*[: ]\d+:?$)/i;
 /** The separator of a file without a heading is the one that fits most of its first lines. */
 const SAMPLED_LINES = 20;
@@ -58,7 +61,9 @@ function sectionsOf(text: string, group: string): Section[] {
   return sections;
 }
 
-/** A group id may begin with `#`, and so may a column that is not read. */
+/**
+ * Whether a line is a `#` comment. It is a row instead if the `#` begins the group id or a cell of an unused column.
+ */
 function isComment(text: string, group: string, heading: Heading | undefined): boolean {
   if (!text.startsWith('#') || (group.startsWith('#') && text.startsWith(group))) return false;
   return (
@@ -95,13 +100,13 @@ function withHeading(section: Section, file: OffsetsFile): OffsetRow[] {
   return rows.flatMap((row) => (isProse(row, layout, file.group) ? [] : offsetIn(row, layout, section.group, file)));
 }
 
-/** Rows that are separated by tabs may be indented by tabs too. */
+/** Removes the empty leading cells of a tab-separated row that is also indented with tabs. */
 function withoutIndent(row: Row, heading: Heading): Row {
   if (row.separator !== '\t' || heading.cells[0] === '' || widthOf(row) <= widthOf(heading)) return row;
   return { ...row, cells: row.cells.slice(row.cells.findIndex((cell) => cell !== '')) };
 }
 
-/** In an aligned table that begins with the group, an id with spaces has been split into several cells. */
+/** Rejoins a group id with spaces, which a space-aligned table splits into several cells at the start of the row. */
 function withWholeGroup(row: Row, { group, partition, offsets, width }: Layout): Row {
   const { cells } = row;
   if (row.separator !== ' ' || group !== 0 || isNumber(cells[partition])) return row;
@@ -111,18 +116,21 @@ function withWholeGroup(row: Row, { group, partition, offsets, width }: Layout):
   return row;
 }
 
-/** A column of groups under an unknown name would give this group the offsets of the others. */
+/**
+ * Throws if a column with an unrecognized name seems to hold group ids. Ignoring that column would apply the offsets of
+ * all groups to this one.
+ */
 function checkGroupColumn(rows: readonly Row[], heading: Heading, { group, fail }: OffsetsFile): void {
   if (heading.group >= 0 || heading.cells.includes('reader')) return;
   for (const [column, name] of heading.cells.entries()) {
     if ([heading.topic, heading.partition].includes(column) || /^\d+$/.test(group)) continue;
     if (/client|member|^consumerid$/.test(lettersOf(name))) continue; // a client is often named after its group
     const values = new Set(rows.map(({ cells }) => cells[column] ?? '').filter((cell) => cell !== ''));
-    if (values.has(group) && values.size > 1) throw fail(`column '${name}' seems to name groups; call it group`);
+    if (values.has(group) && values.size > 1) throw fail(`column '${name}' seems to name groups; rename it to 'group'`);
   }
 }
 
-/** A title, a total or a message between the rows, such as Kafka's note that a group has no members. */
+/** Whether a row is a title, a total or a message, such as Kafka's note that a group has no members. */
 function isProse(row: Row, layout: Layout, group: string): boolean {
   const isTotal = layout.group >= 0 && row.cells[layout.topic] === '' && row.cells[layout.group] !== group;
   if (isTotal) return true;
@@ -154,7 +162,10 @@ function withoutHeading({ lines, group }: Section, file: OffsetsFile): OffsetRow
   return rows.flatMap((row) => offsetIn(row, hasGroups ? SEVERAL_GROUPS : ONE_GROUP, group, file));
 }
 
-/** The line as a row of a file without a heading, by the first separator that fits. `isStrict` also requires a valid offset. */
+/**
+ * Parses a line as `[group,]topic,partition,offset`, with the first separator that fits. Returns undefined if none
+ * does. `isStrict` also requires a valid offset.
+ */
 function bareRowOf(line: Line, separators: readonly Separator[], isStrict = false): Row | undefined {
   if (!/\d/.test(line.text)) return undefined;
   const rows = separators.map((separator) => rowOf(line, separator));
@@ -177,9 +188,11 @@ function isNumber(cell = ''): boolean {
 function offsetIn(row: Row, layout: Layout, titleGroup: string | undefined, file: OffsetsFile): OffsetRow[] {
   const { number, cells } = row;
   const malformed = (cause?: string) =>
-    file.fail(`line ${number} is not web,0,42 for topic, partition and offset${cause ? `: ${cause}` : ''}`);
+    file.fail(
+      `line ${number} is not a row of topic, partition and offset, such as web,0,42${cause ? `: ${cause}` : ''}`,
+    );
   if (hasSplitNumber(row, layout))
-    throw file.fail(`line ${number} has a number behind its offset; write 1000, not 1,000`);
+    throw file.fail(`line ${number} has an extra number after its offset; write 1000, not 1,000`);
   const [topic, partitionCell, offsetCell] = [layout.topic, layout.partition, layout.offsets[0]!].map((at) =>
     cells[at]?.trim(),
   );
@@ -204,7 +217,10 @@ function offsetIn(row: Row, layout: Layout, titleGroup: string | undefined, file
   return [{ group, topic, partition, offset }];
 }
 
-/** An unquoted `1,500` adds a cell. A note or a client id with spaces adds cells too, but it is not only a number. */
+/**
+ * Whether a number such as an unquoted `1,500` was split into two cells. Extra cells of text, such as a note or a
+ * client id with spaces, do not count.
+ */
 function hasSplitNumber(row: Row, { width, offsets }: Layout): boolean {
   if (widthOf(row) <= width) return false;
   const isDigits = (cell: string) => /^\d+$/.test(cell);

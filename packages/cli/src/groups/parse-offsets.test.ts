@@ -43,15 +43,15 @@ nothing was changed; --execute does it
 ])('offsets are read %s', (_, text) => expect(parse(text)).toEqual([web, logs]));
 
 test.each([
-  ['web,0,42\nweb,0', 'saved: line 2 is not web,0,42 for topic, partition and offset'],
-  ['web,0,42\nweb,1,1,000', 'saved: line 2 has a number behind its offset'],
-  ['topic,partition,offset\nweb,1,1,000', 'saved: line 2 has a number behind its offset'],
-  ['web,0,4.2E+10', 'saved: line 1 is not web,0,42'],
+  ['web,0,42\nweb,0', 'saved: line 2 is not a row of topic, partition and offset, such as web,0,42'],
+  ['web,0,42\nweb,1,1,000', 'saved: line 2 has an extra number after'],
+  ['topic,partition,offset\nweb,1,1,000', 'saved: line 2 has an extra number after'],
+  ['web,0,4.2E+10', 'saved: line 1 is not a row of'],
   ['web,0,42\nweb,0,43', 'saved: web-0 is listed twice'],
   ['topic,partition,lag\nweb,0,1', 'saved: no column is called offset, only topic, partition, lag'],
   ['mail,web,0,1', "saved: it has no offsets of group 'billing'"],
   ['', "saved: it has no offsets of group 'billing'"],
-  ['{"partitions":[{"topic":"web"}]}', 'saved: entry 1 is not { "topic": "web", "partition": 0, "offset": 42 }'],
+  ['{"partitions":[{"topic":"web"}]}', 'saved: entry 1 does not have the form { "topic": "web", "partition": 0,'],
   ['{', 'saved: invalid JSON: '],
 ])('%j is rejected with its reason', (text, reason) => expect(() => parse(text)).toThrow(reason));
 
@@ -129,18 +129,18 @@ test('groups and topics may look like comments, numbers and headings', () => {
 
 // biome-ignore format: a file on each line
 test.each([
-  ['topic,partition,offset,lag\norders,0,1,500,500', 'line 2 has a number behind its offset'],
-  ['topic partition offset lag\norders 0 1 500 500', 'line 2 has a number behind its offset'],
-  ['topic,partition,offset,group\norders,1,7,billing\norders,0,1,500,billing', 'line 3 has a number behind its offset'],
-  ['orders,0,1,500', 'line 1 has a number behind its offset'],
+  ['topic,partition,offset,lag\norders,0,1,500,500', 'line 2 has an extra number after'],
+  ['topic partition offset lag\norders 0 1 500 500', 'line 2 has an extra number after'],
+  ['topic,partition,offset,group\norders,1,7,billing\norders,0,1,500,billing', 'line 3 has an extra number after'],
+  ['orders,0,1,500', 'line 1 has an extra number after'],
   ['orders,0,1.5E+03', "'1.5E+03' is in scientific notation, so digits may be lost"],
   ['orders,0,1.000', "'1.000' may have a thousands separator or decimals"],
   ['orders;0;5,000', "'5,000' may have a thousands separator or decimals"],
   ['orders,0,9007199254740993', "'9007199254740993' is too large"],
-  ['orders,0,1500\norders/1/7', 'line 2 is not web,0,42'],
-  ['orders:0:1500\norders:1', 'line 2 is not web,0,42'],
-  ['topic,partition,offset\norders,0,1500\norders:1:7', 'line 3 is not web,0,42'],
-  ['group,topic,partition,offset\nbilling,orders,0,1500\norders,1,7', 'line 3 is not web,0,42'],
+  ['orders,0,1500\norders/1/7', 'line 2 is not a row of'],
+  ['orders:0:1500\norders:1', 'line 2 is not a row of'],
+  ['topic,partition,offset\norders,0,1500\norders:1:7', 'line 3 is not a row of'],
+  ['group,topic,partition,offset\nbilling,orders,0,1500\norders,1,7', 'line 3 is not a row of'],
   ['billing,orders,0,1500\norders,1,7', 'line 2 names no group, unlike line 1'],
   ['group,topic,partition,offset\nbilling,orders,0,1500\n,orders,1,7', 'line 3 names no group'],
   ['orders,1,7\ntopic,partition,offset\norders,0,1500', 'line 1 has an offset, but is above the heading'],

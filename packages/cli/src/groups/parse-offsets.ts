@@ -50,7 +50,10 @@ export function parseOffsets(
   return offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
 }
 
-/** The only group of a file. Scripts save the offsets of one group to copy them to another. */
+/**
+ * Returns the file's only group, whose offsets may then be applied to another group. Returns undefined if the file has
+ * several groups or is in a format of Kafka's tools.
+ */
 function groupToCopy(rows: readonly OffsetRow[]): string | undefined {
   const only = rows[0]?.group;
   return rows.every(({ group, isKafkaFormat }) => group === only && !isKafkaFormat) ? only : undefined;

@@ -1,6 +1,6 @@
 import { CsvError, type Info, parse } from 'csv-parse/sync';
 
-/** In the order in which they are tried. A space stands for any run of white space, as in an aligned table. */
+/** The cell separators, in the order in which they are tried. A space stands for any run of white space. */
 export const SEPARATORS = ['\t', ';', ',', '|', ':', ' '] as const;
 
 export type Separator = (typeof SEPARATORS)[number];
@@ -65,7 +65,7 @@ function csvOptions(delimiter: Separator) {
   };
 }
 
-/** Single quotes, and quotes after white space, are not CSV, but people type them. */
+/** Removes quotes that the CSV parser leaves: single quotes, and quotes after white space. People type both. */
 function unquoted(cell: string): string {
   return cell.replace(/^(["'])(.*)\1$/, '$2');
 }

@@ -1,4 +1,5 @@
-// The actions of `kafka-acls.sh`. They bypass `moldau acls`, which can express only a cross product of its options.
+// The actions of `kafka-acls.sh`. They are not translated to `moldau acls`, which applies every operation and host to
+// every resource and principal, and so cannot express `--producer` or `--allow-host`.
 import { operationProblem } from '@moldau/operations';
 import { type AclFilterWords, aclFromWords, aclInWords, CLUSTER_NAME, type NewAcl } from '@moldau/security';
 import { parseOperation, parsePrincipal, storedPrincipal } from '../acls/acl-options.ts';
@@ -22,7 +23,7 @@ const ROLES: Readonly<Record<string, Readonly<Record<string, readonly string[]>>
 export async function add(connection: Connection, given: KafkaOptions): Promise<void> {
   const pattern = patternOf(given);
   if (pattern !== 'literal' && pattern !== 'prefixed')
-    throw usage(`--resource-pattern-type ${pattern} only finds ACLs; add them as literal or prefixed`);
+    throw usage(`--resource-pattern-type ${pattern} cannot be used with --add; use literal or prefixed`);
   const principals = principalsOf(given, parsePrincipal);
   if (principals.length === 0) throw usage('--allow-principal or --deny-principal is missing');
   const acls = combined(operationsOf(given), principals).map((acl) => aclInWords(aclFromWords(acl as NewAcl)));
@@ -34,7 +35,7 @@ export async function add(connection: Connection, given: KafkaOptions): Promise<
   printAcls(acls, { json: false });
 }
 
-/** Without a principal it removes all ACLs of the resources. */
+/** Removes the matching ACLs. Without a principal, it removes all ACLs of the given resources. */
 export async function remove(connection: Connection, given: KafkaOptions): Promise<void> {
   const principals = principalsOf(given, storedPrincipal);
   const narrowing = ['operation', 'producer', 'consumer', 'idempotent'].find((name) => given.has(name));
@@ -111,7 +112,7 @@ function resourcesOf(given: KafkaOptions): AclFilterWords[] {
   });
   if (!given.has('cluster')) return named;
   if (pattern !== 'prefixed') return [...named, { ...CLUSTER, pattern }];
-  if (named.length === 0) throw usage('--cluster has no prefix; leave out --resource-pattern-type');
+  if (named.length === 0) throw usage('an ACL on --cluster cannot be prefixed; leave out --resource-pattern-type');
   printNotice('warning: --cluster has no effect with --resource-pattern-type prefixed');
   return named;
 }

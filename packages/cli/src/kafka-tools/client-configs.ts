@@ -44,7 +44,7 @@ export async function alterClientConfigs(
   for (const name of removed) printLine(`removed ${name} of ${entityText(entity)}`);
 }
 
-/** Prints the quotas of exactly these entity types, and for users alone also their SCRAM mechanisms. */
+/** Prints the quotas whose entity has exactly these types. If the only type is user, also prints SCRAM mechanisms. */
 export async function describeClientConfigs(connection: Connection, entities: readonly ConfigEntity[]): Promise<void> {
   const matches = (entity: QuotaEntity) =>
     entityParts(entity).length === entities.length &&

@@ -3,7 +3,7 @@ import type { ConfigEntity } from './config-change.ts';
 import { type KafkaOptions, usage } from './kafka-options.ts';
 import type { Tool } from './tool.ts';
 
-/** Each is also an option that stands for `--entity-type` with `--entity-name`. */
+/** The entity types. Each is also an option: `--topic web` means `--entity-type topics --entity-name web`. */
 const TYPES = ['topic', 'group', 'broker', 'user', 'client', 'ip'];
 const CLIENT_TYPES = ['user', 'client', 'ip'];
 const DEFAULTS = ['broker', ...CLIENT_TYPES].map((type) => `${type}-defaults`);
@@ -41,7 +41,9 @@ export const configsTool: Tool = {
   },
 };
 
-/** Kafka pairs the nth type with the nth name or default. */
+/**
+ * Parses the entities. As in Kafka, the nth `--entity-type` goes with the nth `--entity-name` or `--entity-default`.
+ */
 function entitiesOf(given: KafkaOptions): ConfigEntity[] {
   const empty = given.inOrder(ENTITY_OPTIONS).find(({ value }) => value === '');
   if (empty !== undefined) throw usage(`--${empty.name} is empty`);
@@ -65,7 +67,7 @@ function entitiesOf(given: KafkaOptions): ConfigEntity[] {
   return entities;
 }
 
-/** `a=1,b=[2,3],SCRAM-SHA-256=[iterations=8192,password=…]`: a comma within brackets separates nothing. */
+/** Splits an `--add-config` value such as `a=1,b=[2,3]` into settings. Commas within brackets do not split it. */
 function settingsIn(text: string): string[] {
   const next = String.raw`(?=\s*,\s*[\w.-]+\s*=|[\s,]*$)`;
   const setting = new RegExp(String.raw`[\s,]*(?:([^=]*)=\s*\[(.*?)\]${next}|(.+?)${next})`, 'gsy');

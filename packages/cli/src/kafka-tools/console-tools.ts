@@ -43,7 +43,10 @@ export const consumerTool: Tool = {
   },
 };
 
-/** Kafka's console consumer rejects all of these. Those that released versions accept get a warning. */
+/**
+ * Checks for conflicting options, which Kafka's console consumer rejects. Combinations that earlier releases of Moldau
+ * accepted only get a warning.
+ */
 function checkConsumerOptions(given: KafkaOptions): void {
   given.drop('from-beginning', 'offset');
   given.rejectTogether('consumer.config', 'command-config');

@@ -5,7 +5,7 @@ import { printNotice } from '../terminal/print.ts';
 export interface KnownOptions {
   readonly flags: readonly string[];
   readonly values: readonly string[];
-  /** A word that scripts write after a flag, and that Kafka's tool ignores. */
+  /** By flag, a word that may follow it and is ignored, as in `--cluster kafka-cluster`. */
   readonly ignoredAfter?: Readonly<Record<string, string>>;
 }
 
@@ -47,7 +47,7 @@ export class KafkaOptions {
     return this.#given.some((option) => option.name === name);
   }
 
-  /** These options in the order of the command line. */
+  /** Returns the given options that have one of these names, in command-line order. */
   inOrder(names: readonly string[]): GivenOption[] {
     return this.#given.filter(({ name }) => names.includes(name));
   }
@@ -71,8 +71,9 @@ export class KafkaOptions {
   }
 
   /**
-   * The one action that was given. `actions` lists the options of each, and `harmless` those that it drops with a warning. Any
-   * other option is rejected, because the action would do something other than what was meant.
+   * Returns the one action that was given, such as `create`. `actions` lists the options that apply to each action, and
+   * `harmless` those that are ignored with a warning. Any other option is rejected, because ignoring it would change
+   * what the command does.
    */
   action<Action extends string>(
     actions: Readonly<Record<Action, readonly string[]>>,
@@ -114,7 +115,9 @@ export class KafkaOptions {
   }
 }
 
-/** An option with its value. As a word of its own, a value that begins with a dash could be read as another option. */
+/**
+ * Returns the arguments for an option. A value with a leading dash is joined by `=`, or it would look like an option.
+ */
 export function optionWords(name: string, value: string): string[] {
   return value.startsWith('-') ? [`--${name}=${value}`] : [`--${name}`, value];
 }

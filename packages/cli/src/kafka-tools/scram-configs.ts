@@ -28,14 +28,14 @@ export async function alterCredentials(connection: Connection, user: string, cha
   const named = [...added.map(({ mechanism }) => mechanism), ...removed];
   const repeated = named.find((mechanism, index) => named.indexOf(mechanism) < index);
   if (repeated !== undefined) throw usage(`${repeated} is named twice`);
-  const problem = user.startsWith('User:') ? 'a user is named without its type' : userNameFault(user);
+  const problem = user.startsWith('User:') ? 'leave out the User: prefix' : userNameFault(user);
   if (added.length > 0 && problem !== undefined) throw usage(`--entity-name: ${problem}`);
   await using cluster = await connectCluster(connection);
   const { admin } = cluster;
   const stored = removed.length === 0 ? undefined : (await admin.listUsers()).find(({ name }) => name === user);
   const missing = removed.find((wanted) => !stored?.credentials.some(({ mechanism }) => mechanism === wanted));
   if (missing !== undefined) throw new CommandFailure('rejected', `user '${user}' has no ${missing} credential`);
-  // One request for both mechanisms where possible: a user that changes its own password is disconnected by the first.
+  // Set both mechanisms in one request if possible, because changing one's own password closes the connection.
   for (const alike of Map.groupBy(added, ({ iterations, password }) => `${iterations} ${password}`).values()) {
     const mechanisms = alike.map(({ mechanism }) => mechanism);
     await admin.setUser(user, alike[0]!.password, { iterations: alike[0]!.iterations, mechanisms });
@@ -46,7 +46,7 @@ export async function alterCredentials(connection: Connection, user: string, cha
   printLine(`removed ${removed.join(' and ')} of ${user}`);
 }
 
-/** `SCRAM-SHA-256=iterations=8192,password=…`, without the brackets that it was typed with. */
+/** Parses a setting such as `SCRAM-SHA-256=iterations=8192,password=…`, whose brackets have already been removed. */
 function parseCredential(setting: string): NewCredential {
   const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(setting) ?? [];
   const mechanism = parseMechanism(name.trim());

@@ -3,7 +3,7 @@ import { entityFault, entityParts, type QuotaEntity } from '@moldau/security';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
-/** These options have a prefix, because `--user` is the user that the command authenticates as. */
+/** The options that select a quota's entity. They start with `--for-`, because `--user` is used to authenticate. */
 export const entityOptions = {
   'for-user': { type: 'string', describe: 'The quota of this user, named without User:' },
   'for-client': { type: 'string', describe: 'The quota of this client id; can be combined with a user' },
@@ -21,10 +21,7 @@ export function givenEntity(args: Arguments<typeof entityOptions>): QuotaEntity 
 
 export function rejectTypedUser({ forUser }: Arguments<typeof entityOptions>): void {
   if (forUser?.startsWith('User:'))
-    throw new CommandFailure(
-      'usage',
-      `a quota names its user without the type: --for-user ${shellWord(forUser.slice(5))}`,
-    );
+    throw new CommandFailure('usage', `leave out the User: prefix; write --for-user ${shellWord(forUser.slice(5))}`);
 }
 
 function entityIn(args: Arguments<typeof entityOptions>): QuotaEntity {
@@ -36,7 +33,7 @@ function entityIn(args: Arguments<typeof entityOptions>): QuotaEntity {
   const parts = fields.flatMap(([word, field]) => {
     const [name, isDefault] = [args[`for-${word}`], args[`default-${word}`]];
     if (name !== undefined && isDefault)
-      throw new CommandFailure('usage', `--for-${word} or --default-${word}, not both`);
+      throw new CommandFailure('usage', `give either --for-${word} or --default-${word}, not both`);
     return name === undefined && !isDefault ? [] : [[field, name ?? null]];
   });
   return Object.fromEntries(parts);

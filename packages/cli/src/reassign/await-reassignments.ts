@@ -6,8 +6,8 @@ import { formatByteSize } from '../terminal/byte-size.ts';
 
 const POLL_MS = 500;
 /**
- * A broker's metadata can lag behind the controller. After this many polls, an unlisted reassignment counts as
- * canceled.
+ * An unfinished reassignment counts as canceled once it has been missing from ListPartitionReassignments for this many
+ * polls. One poll is not enough, because a broker's metadata may not show its completion yet.
  */
 const UNLISTED_POLLS_MAX = 20;
 const REPORT_MS = 5000;

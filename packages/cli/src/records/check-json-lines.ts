@@ -20,7 +20,7 @@ export async function* checkJsonLines(
   if (!isSure) yield waiting;
 }
 
-/** Returns false if another line is needed to decide. */
+/** Returns true if the input has one record per line, and false if more lines are needed. Throws otherwise. */
 function holdRecords(lines: readonly Buffer[]): boolean {
   const at = lines.findIndex((line) => !isBlank(line));
   const first = lines[at]?.toString().trim();

@@ -10,7 +10,7 @@ export interface PrintOptions {
   readonly timeoutMs: number | undefined;
   /** Whether the consumer is in a group, where other members may own all partitions. */
   readonly isMember: boolean;
-  /** Rejects with the cause if the group has no coordinator, which is the other reason for a member to have no partitions. */
+  /** Called when the consumer gets no partitions. Rejects if that is because the group has no coordinator. */
   readonly checkCoordinator?: () => Promise<unknown>;
   /** Stops the printing. */
   readonly signal: AbortSignal;
@@ -50,7 +50,8 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     let wanted = records.length > left ? records.slice(0, left) : records;
     left -= wanted.length;
     if (readerMayExit && consumer.lag() === 0) {
-      // Only a write detects that `| head -5` has exited, and no more records may come. So delay the last record.
+      // Only a failed write reveals that `| head -5` has exited, and no more records may arrive. So hold back the last
+      // record until such a reader has had time to exit.
       await write(format(wanted.slice(0, -1)), signal);
       await sleep(READER_MS);
       wanted = wanted.slice(-1);

@@ -52,7 +52,7 @@ function byteOrderMarkLength(head: Buffer): number {
   throw new CommandFailure('rejected', `the records are in UTF-16; convert them with iconv -f ${name} -t UTF-8`);
 }
 
-/** Binary records, such as small integers, can look like UTF-16 without a byte order mark. */
+/** Whether decoded bytes look like real text. Binary records, such as small integers, can be mistaken for UTF-16. */
 function isPlainText(text: string, endsLine: boolean): boolean {
   return /^[\t\r\x20-\uffff]{2,}\n?$/.test(text) && text.endsWith('\n') === endsLine;
 }

@@ -1,11 +1,11 @@
 import type { Cluster, Consumer, ConsumerRecord, TopicDescription, TopicPartition } from '@moldau/client';
 import { CommandFailure } from '../command-failure.ts';
 
-/** The poll timeout. It is short, because a partition may have no record just before its end offset. */
+/** The poll timeout. It is short, because a read ends only after a poll that returns no wanted record. */
 const POLL_MS = 200;
 /** After this many polls without a record the cluster is checked. */
 const POLLS_PER_CHECK = 15;
-/** After this many the read fails, even if the cluster responds. */
+/** After this many polls without a record the read fails, even if the cluster responds. */
 const EMPTY_POLLS_MAX = 40 * POLLS_PER_CHECK;
 
 /**
@@ -17,7 +17,7 @@ export interface PendingRange {
   readonly to: readonly number[];
 }
 
-/** Throws a MoldauError where a partition has no leader. */
+/** Returns the range that the group has not redriven yet. Throws a MoldauError if a partition has no leader. */
 export async function findPending(
   cluster: Cluster,
   { name: topic, partitions }: TopicDescription,
@@ -73,7 +73,7 @@ export async function* readUpTo(
     else if (emptyPolls > 0 && emptyPolls % POLLS_PER_CHECK === 0) {
       const unread = consumer.assignment.filter(isUnread);
       await checkReachable(cluster, unread, options);
-      // A member without partitions waits for as long as another redrive works on them.
+      // Without assigned partitions, wait indefinitely, because another redrive in the group may be working on them.
       if (group !== undefined && unread.length === 0) emptyPolls = 0;
       if (emptyPolls >= EMPTY_POLLS_MAX) throw stalled(unread);
     }

@@ -23,7 +23,10 @@ const RECORD_BYTES_MAX = 64 * 1024 * 1024;
 /** The timeout for leaving the group after a failure, when the cluster may be unreachable. */
 const LEAVE_MS = 5000;
 const YEAR_MS = 365 * 86_400_000;
-/** Dead letters can outlive `offsets.retention.minutes`, so the progress gets its own retention. */
+/**
+ * The retention of the group's offsets. Dead letters can outlive `offsets.retention.minutes`, and would be sent again
+ * if the offsets expired.
+ */
 const PROGRESS_KEPT_MS = 100 * YEAR_MS;
 
 /**
@@ -82,7 +85,10 @@ export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outco
   return outcome;
 }
 
-/** A record that is too large is sent again with compression, because its original may have fitted only that way. */
+/**
+ * Returns a send function. It retries a record that is too large with compression, because the original may have fit
+ * only when compressed.
+ */
 function sender(cluster: Cluster): (record: ProducerRecord) => Promise<unknown> {
   const [plain, compressing] = [{}, { compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX } as const].map(
     (options) =>
@@ -124,7 +130,9 @@ function stopped(records: readonly ConsumerRecord[], failures: Failures): Comman
   return new CommandFailure('failed', `${positionOf(first)}: ${failures.get(first)!.message}${again}`);
 }
 
-/** Extends the retention of the group's offsets. If another redrive is still a member, it does this when it ends. */
+/**
+ * Extends the retention of the group's offsets. While another redrive is in the group this fails, and is left to it.
+ */
 async function keepProgress(cluster: Cluster, { topic, group }: RedriveJob): Promise<void> {
   const offsets = (await cluster.admin.groupOffsets(group)).filter((entry) => entry.topic === topic);
   await cluster.admin.alterGroupOffsets(group, offsets, { retentionMs: PROGRESS_KEPT_MS }).catch((error) => {

@@ -1,4 +1,5 @@
-// Creates X.509 certificates (RFC 5280) with P-256 keys, which every Kafka client supports.
+// Creates X.509 certificates (RFC 5280) with P-256 keys, which every Kafka client supports. `@peculiar/x509` is not
+// used, because it would add 18 packages and about 370 kB to the bundle, and its API is asynchronous.
 import {
   createPrivateKey,
   createPublicKey,
@@ -12,7 +13,7 @@ import {
 import { isIP } from 'node:net';
 import { subjectIn, Tag, writeDer, writeIdentifier } from '@moldau/security/tls';
 
-/** Both are in PEM format. */
+/** A private key and its certificate, both in PEM format. */
 export interface KeyAndCertificate {
   readonly key: string;
   readonly certificate: string;
@@ -119,7 +120,7 @@ function timeIn(days: number): Buffer {
 function alternativeName(host: string): Buffer {
   if (isIP(host) === 0) return writeDer(Tag.FIELD + 2, Buffer.from(host));
   if (isIP(host) === 4) return writeDer(Tag.FIELD + 7, Buffer.from(host.split('.').map(Number)));
-  // URL converts an embedded IPv4 address to hex.
+  // The URL parser normalizes the IPv6 address, so that an embedded IPv4 part becomes hex groups too.
   const groups = new URL(`http://[${host.replace(/%.*/, '')}]`).hostname.slice(1, -1);
   const [front = '', back = ''] = groups.split('::').map((side) =>
     side

@@ -2,7 +2,8 @@ import { shellWord } from '@moldau/operations/terminal';
 import { ADMIN, PROMETHEUS, securityFiles } from '../cluster/security-files.ts';
 
 /**
- * Returns a snippet for each client that connects as the admin user. Snippets refer to files and contain no password.
+ * Returns, for each client tool or library, a snippet that connects to the secured cluster. Snippets refer to files and
+ * contain no password.
  */
 export function clientLines(directory: string, brokers: readonly string[]): Record<string, readonly string[]> {
   const files = securityFiles(directory);

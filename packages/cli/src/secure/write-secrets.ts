@@ -83,7 +83,7 @@ function hostsOf({ client, peer, http }: ClusterNode): string[] {
   return [...named, 'localhost', '127.0.0.1', ...(isEverywhere ? [hostname(), ...machine] : [])];
 }
 
-/** A running node rejects a new certificate that lacks a host name of the old one. */
+/** Returns the host names of the old certificate. A running node rejects a new one that lacks any of them. */
 function previousHosts(keystore: string): string[] {
   if (!existsSync(keystore)) return [];
   const names = new X509Certificate(readFileSync(keystore)).subjectAltName?.split(', ') ?? [];

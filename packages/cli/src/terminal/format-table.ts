@@ -10,7 +10,7 @@ export function formatTable(rows: readonly (readonly (string | number)[])[]): st
   return cells.map((row) => `${lineOf(row).trimEnd()}\n`).join('');
 }
 
-/** A space at either end is escaped too, because it would look like padding. */
+/** Escapes unprintable characters, and a space at either end, which would look like padding. */
 export function formatCell(cell: string | number): string {
   return printable(String(cell)).replace(/^ | $/g, '\\x20');
 }

@@ -1,9 +1,12 @@
 import { CommandFailure } from '../command-failure.ts';
 
-/** `1.000` is a thousand in much of the world, and one to JavaScript. Throws a CommandFailure that begins with `given`. */
+/**
+ * Rejects a number such as `1.000`, which is a thousand in much of the world but 1 to JavaScript. The message of the
+ * CommandFailure begins with `given`.
+ */
 export function rejectThousandsSeparator(given: string, text: string): void {
   if (/^\+?[1-9]\d{0,2}\.\d{3}$/.test(text.trim()))
-    throw new CommandFailure('usage', `${given}: the point may be a thousands separator; write digits only`);
+    throw new CommandFailure('usage', `${given}: the dot may be a thousands separator; write digits only`);
 }
 
 /** The value of an integer option. Throws a CommandFailure. */

@@ -25,7 +25,7 @@ test('days that do not exist are rejected', () => {
   for (const text of ['2026-02-30', '2026-02-29T12:00Z'])
     expect(() => timeOf(text, Date.now())).toThrow('2026-02 has 28 days');
   expect(() => timeOf('2026-04-31', Date.now())).toThrow('2026-04 has 30 days');
-  expect(() => timeOf('1969-07-20', Date.now())).toThrow('times count from 1970 on');
+  expect(() => timeOf('1969-07-20', Date.now())).toThrow('the time must not be before 1970');
 });
 
 test('seconds are not taken for milliseconds', () => {

@@ -11,7 +11,7 @@ export function printTable(rows: Parameters<typeof formatTable>[0]): void {
   process.stdout.write(formatTable(rows));
 }
 
-/** One line of a command's result. Users' text in it cannot start another line or control the terminal. */
+/** Prints a line to stdout. Control characters are escaped, so that no text can add lines or control the terminal. */
 export function printLine(text: string): void {
   process.stdout.write(`${printable(text)}\n`);
 }

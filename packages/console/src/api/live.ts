@@ -11,7 +11,7 @@ import type { RequestContext, Route } from './route.ts';
 import { StreamedBody } from './streamed-body.ts';
 
 const VIEWS_MAX = 16;
-/** A client with this many unread events is disconnected. Its next stream starts with all rows. */
+/** A client with this many unsent events is disconnected. When it reconnects, it gets the full state again. */
 const WAITING_MAX = 200;
 /** The keep-alive interval, which lets the client detect a dead node. */
 const ALIVE_MS = 2000;

@@ -26,7 +26,7 @@ import type { RequestContext, Route } from './route.ts';
 
 type DeadLetter = Pick<ConsumerRecord, 'key' | 'value' | 'headers'>;
 
-/** Deliberately high, so that the broker enforces each topic's own size limit. */
+/** The producer's request size limit. It is high, so that the topic's own limit is the one that applies. */
 const REQUEST_BYTES_MAX = 128 * 1024 * 1024;
 const REDRIVE_LENGTH_MAX = 32 * 1024 * 1024;
 
@@ -50,7 +50,8 @@ async function produce(context: RequestContext): Promise<unknown> {
       throw new HttpError(400, 'INVALID_RECORD', `line ${number}: ${(error as Error).message}`, 'nothing was sent');
     }
   });
-  if (records.length === 0) throw invalidRequest('the body has no records', 'send a line for each: {"key":"k","value":"v"}');
+  if (records.length === 0)
+    throw invalidRequest('the body has no records', 'send a line for each: {"key":"k","value":"v"}');
   const results = await send(context, records);
   const failed = results.filter((result) => 'error' in result).length;
   return longJson(node, { records: records.length - failed, failed, results } satisfies Produced);

@@ -46,9 +46,7 @@ import type { RequestContext, Route, UserContext } from './route.ts';
 
 const BATCH_SIZE = 100;
 const POLL_MS = 500;
-/**
- * How long to wait for a reassignment to appear in this node's image, which can lag behind the controller's response.
- */
+/** How long to wait for a reassignment to appear in this node's metadata image, which can lag behind the controller. */
 const IMAGE_LAG_MS = 10_000;
 
 const ids = list(whole(0));
@@ -197,7 +195,7 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
     const results = await cluster.admin.alterPartitionReassignments(targets);
     return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })) };
   } finally {
-    void finishLater(node, user, moves, applied); // also after a failure: the throttle is set, and a reassignment may have started
+    void finishLater(node, user, moves, applied); // even on failure, a throttle may be left to remove
   }
 }
 
@@ -218,8 +216,8 @@ function authorizeThrottle(user: ConsoleUser, topics: Iterable<string>): void {
 }
 
 /**
- * Does what `moldau reassign wait` does, as long as this node runs: waits, elects the planned leaders and removes the
- * throttle.
+ * Waits in the background for the reassignments, then elects the preferred leaders and removes the throttle, like
+ * `moldau reassign wait`. It gives up if this node shuts down.
  */
 async function finishLater(
   node: ConsoleNode,
@@ -262,7 +260,7 @@ async function removeThrottle(node: ConsoleNode, cluster: Cluster, applied?: App
     node.logger.info(`removed ${names.join(' and ')} from ${topic === undefined ? 'all brokers' : `topic ${topic}`}`);
 }
 
-/** The node's image has the throttled topics, so the others need not be described. */
+/** Finds the throttled topics in this node's metadata image, which saves a DescribeConfigs request for every topic. */
 async function throttleScope(node: ConsoleNode): Promise<{ readonly topics: readonly string[] }> {
   const topics: string[] = [];
   await slicerOf(node).each(node.image.topics.values(), ({ name }) => {
@@ -295,7 +293,8 @@ async function setThrottle({ node, user, cluster, body }: RequestContext): Promi
     await removeThrottle(node, cluster);
     return given;
   }
-  if (moves.length === 0) throw invalidRequest('no reassignment is running', 'set the throttle when you start a reassignment');
+  if (moves.length === 0)
+    throw invalidRequest('no reassignment is running', 'set the throttle when you start a reassignment');
   authorizeThrottle(user, new Set(moves.map(({ topic }) => topic)));
   let applied: AppliedThrottle | undefined;
   try {

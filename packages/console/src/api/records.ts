@@ -186,7 +186,13 @@ async function oneRecord(context: RequestContext, given: Given, extent: ScanTask
         : `what is committed ends at ${read.end}`;
     throw new HttpError(404, 'NO_RECORD', `${params.topic}-${wanted} has no record at offset ${from}`, why);
   }
-  throw new HttpError(429, 'THROTTLED', 'the leader returned no records', 'a quota may be throttling the fetch', 'try again');
+  throw new HttpError(
+    429,
+    'THROTTLED',
+    'the leader returned no records',
+    'a quota may be throttling the fetch',
+    'try again',
+  );
 }
 
 async function line(context: RequestContext, given: Given): Promise<StreamedBody> {
@@ -209,7 +215,9 @@ async function download(context: RequestContext, part: 'key' | 'value'): Promise
   return new StreamedBody({ ...headers, 'content-disposition': `attachment; filename="${name}"` }, pieces(bytes));
 }
 
-/** The DeleteRecords response has no message. A broker returns POLICY_VIOLATION for one cause only. */
+/**
+ * Converts a DeleteRecords error code, which comes without a message. POLICY_VIOLATION always means a compacted topic.
+ */
 function deletionError(errorCode: number, partition: string): MoldauError | HttpError | undefined {
   if (errorCode === Errors.NONE) return undefined;
   if (errorCode !== Errors.POLICY_VIOLATION) return new MoldauError(errorInfo(errorCode).name, partition);

@@ -10,9 +10,9 @@ import { dictionary, flag, optional, readBody, readQuery, text, whole } from './
 import type { RequestContext, Route } from './route.ts';
 
 const NAMES_MAX = 100;
-/** Up to this limit, selecting the first rows is faster than building the whole list. */
+/** For a `limit` up to this, selecting only the first topics is faster than building the rows of all topics. */
 const FEW_ROWS = 250;
-/** A short timeout, because a leader may have just failed. */
+/** The timeout for requests to partition leaders. It is short, because a leader may have just failed. */
 const LEADER_MS = 3000;
 
 const needs = ['describe', 'topic'] as const;

@@ -32,7 +32,10 @@ export class CachedValue<Value> {
     return await this.#loading;
   }
 
-  /** Like `get`, but does not wait for an unresponsive node: it returns the previous value or undefined instead. */
+  /**
+   * Like `get`, but never waits long. It returns a recent value at once, even if that is due for a reload. Without one,
+   * it waits up to GLANCE_MS for the load, and then returns undefined.
+   */
   async glance(): Promise<Value | undefined> {
     const loading = this.get();
     return this.#younger(OUTDATED_MS) ?? ((await Promise.race([loading, pause(this.#time, GLANCE_MS)])) || undefined);

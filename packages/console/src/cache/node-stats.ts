@@ -4,7 +4,7 @@ import { perNode } from '../per-node.ts';
 import { CachedValue } from './cached-value.ts';
 import { Rates } from './rates.ts';
 
-/** Readings arrive irregularly, every one or two seconds. */
+/** Computes rates over at least 1.5 s where possible, because the counters are read only every one or two seconds. */
 export const ratesOf = perNode((node: ConsoleNode) => new Rates(node.clock, 1500));
 
 export const nodeStatsOf = perNode((node: ConsoleNode) => new CachedValue(node, 900, () => node.stats.nodes()));

@@ -19,7 +19,7 @@ import { sortByName } from './sort-by-name.ts';
 
 /** This node's metadata image, limited to the topics that a user may describe. */
 export interface VisibleCluster {
-  /** The offset of the image. ACL changes advance it too. */
+  /** The metadata log offset that this was computed at. ACL changes advance it too, so they invalidate the cache. */
   readonly offset: number;
   /** Sorted by name. An unchanged row keeps its object identity. */
   readonly topics: readonly TopicRow[];
@@ -43,7 +43,10 @@ const IMAGE_WAIT = { everyMs: 5, msMax: 1000 };
 const seenOf = perNode((_: ConsoleNode) => new Map<string, { offset: number; seen: Promise<VisibleCluster> }>());
 const rowsOf = perNode((_: ConsoleNode) => new WeakMap<TopicImage, TopicRow>());
 
-/** Computed in time slices, and cached until the image changes. */
+/**
+ * Returns the user's view of the cluster. It is computed without blocking the event loop, and cached until the metadata
+ * changes.
+ */
 export function visibleCluster({ node, user }: Viewer): Promise<VisibleCluster> {
   const all = seenOf(node);
   const offset = node.image.unchangedSince;
@@ -68,7 +71,10 @@ export async function firstTopicRows({ node, user }: Viewer, after: string, coun
   return rows;
 }
 
-/** Lists the brokers with the address of their first client listener. `calledHost` replaces an empty host. */
+/**
+ * Lists the brokers with the address of their first client listener. If a listener has no host, `calledHost` is used:
+ * the name by which the user reached this node.
+ */
 export function brokersOf({ image }: ConsoleNode, calledHost = ''): ClusterDescription['brokers'] {
   const brokers = Array.from(image.brokers.values(), ({ id, endpoints, rack = '', fenced, shuttingDown, epoch }) => {
     const { host = '', port = 0 } = endpoints.find(({ name }) => name !== 'PEER') ?? {};

@@ -13,7 +13,7 @@ export interface MetadataReader {
   readBatches(from: number): Promise<Buffer | undefined>;
 }
 
-/** An idle controller writes this many no-op records in 17 minutes. */
+/** The number of offsets per chunk. An idle controller, which writes only no-op records, fills one in 17 minutes. */
 const CHUNK_OFFSETS = 2048;
 const CACHED_CHUNKS_MAX = 512;
 const CACHED_DECISIONS_MAX = 20_000;
@@ -27,9 +27,11 @@ interface Chunk {
   reading: Promise<void>;
 }
 
-/** Reads the metadata log backward in chunks, and caches the most recently used chunks. */
+/**
+ * Reads decisions, the metadata records that are shown as events, backward in chunks. Recently used chunks are cached.
+ */
 export class DecisionLog {
-  /** Callers also use it to process the decisions. */
+  /** Runs loops without blocking the event loop. It is public so that callers can process the decisions with it. */
   readonly slicer: Pick<TimeSlicer, 'each'>;
   readonly #log: MetadataReader;
   /** Keyed by first offset, least recently used first. */
@@ -41,8 +43,8 @@ export class DecisionLog {
   }
 
   /**
-   * Yields the decisions below the committed offset `before`, newest first. `from` is the lowest offset that a part
-   * covers.
+   * Yields the decisions below the committed offset `before`, newest first, one chunk at a time. `from` is the first
+   * offset of that chunk.
    */
   async *backwards(before: number): AsyncGenerator<{ readonly decisions: Decision[]; readonly from: number }> {
     for (let to = before; to > this.#log.startOffset; ) {

@@ -42,7 +42,7 @@ export function* stepThrough(batches: Buffer): Generator<Decision | undefined> {
       yield { what: 'controller', node: record.leaderId, epoch, offset: baseOffset(batches, at), time };
       continue;
     }
-    yield undefined; // decoding a batch is a step of its own
+    yield undefined; // lets the caller pause before the batch is decoded
     const records = decodeBatch(batches, at);
     yield undefined;
     for (const { offset, value } of records) {

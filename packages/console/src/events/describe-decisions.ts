@@ -6,14 +6,14 @@ import { type Decision, withoutAborted } from './decision.ts';
 
 /** A run of more partition changes than this is summarized by counts. */
 const NAMED_MAX = 3;
-/** Records that are further apart in time do not belong to the same decision. */
+/** Metadata records that are further apart in time than this are never merged into one event. */
 const TOGETHER_MS = 1000;
 
 type Change = Extract<Decision, { what: 'change' }>;
 
 /**
- * Turns decisions into groups of related events. Input and output are newest first. Topics that the user may not
- * describe are neither named nor counted.
+ * Turns decisions (metadata records) into groups of related events. Input and output are newest first. Topics that the
+ * user may not describe are neither named nor counted.
  */
 export async function describeDecisions(
   slicer: Pick<TimeSlicer, 'each'>,

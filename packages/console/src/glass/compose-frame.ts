@@ -9,12 +9,12 @@ export function agreedOn(image: ClusterImage, topic: string, partition: number):
   return { leader, leaderEpoch, replicas, isr, minInSync: effectiveMinInsyncReplicas(image, topic, registration) };
 }
 
-/** Returns the ids of the nodes that a frame shows: the replicas and the voters. */
+/** Returns the ids of the nodes to show for a partition: its replicas and the quorum's voters. */
 export function nodesInFrame(agreed: Agreed | null, voters: readonly number[]): number[] {
   return [...new Set([...(agreed?.replicas ?? []), ...voters])].sort((a, b) => a - b);
 }
 
-/** `report` is the node's latest `Broker.Watch` response for the partition. */
+/** Builds one node's part of a frame from its latest `Broker.Watch` response for the partition. */
 export function nodeFrame(
   node: Pick<NodeFrame, 'id' | 'state' | 'votes'>,
   report: messages.peer.WatchResponse | undefined,

@@ -8,15 +8,15 @@ import { type GlassSubscriber, PartitionGlass } from './partition-glass.ts';
 
 /** An unchanged frame is resent at this interval, so that the page's timeline advances. */
 const STILL_MS = 500;
-/** Limited because each watched partition has its own streams to other nodes. */
+/** The number of partitions that can be watched at once. Each one opens its own streams to other nodes. */
 const GLASSES_MAX = 64;
 
 /** The watched partitions of each node, keyed by `TOPIC-N`. */
 const glassesOf = perNode((_: ConsoleNode) => new Map<string, PartitionGlass>());
 
 /**
- * The `glass:TOPIC-N` view. It needs Describe on the topic. The quorum and node events also need Describe on the
- * cluster.
+ * The `glass:TOPIC-N` view, which streams a partition's replication state. It needs Describe on the topic. The quorum's
+ * state and events about nodes are included only with Describe on the cluster.
  */
 export const glassView: View = {
   name: 'glass',
@@ -24,7 +24,13 @@ export const glassView: View = {
   follow({ node, user, signal }, argument, notify) {
     const [, topic, index] = /^([\w.-]{1,249})-(0|[1-9]\d{0,8})$/.exec(argument) ?? [];
     if (topic === undefined)
-      throw new HttpError(400, 'INVALID_REQUEST', 'the view glass names no partition', '', 'request a view such as glass:web-0');
+      throw new HttpError(
+        400,
+        'INVALID_REQUEST',
+        'the view glass names no partition',
+        '',
+        'request a view such as glass:web-0',
+      );
     user.authorize('describe', 'topic', topic);
     if (signal.aborted) return;
     const glasses = glassesOf(node);

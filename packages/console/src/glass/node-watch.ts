@@ -3,7 +3,7 @@ import { type messages, methods, openStream, type TypedStream } from '@moldau/rp
 import type { NodeFrame } from '../shapes/glass.ts';
 
 export const FRAME_MS = 100;
-/** Four keep-alive intervals of `Broker.Watch`. */
+/** A node counts as silent after this long without a message, which is four missed heartbeats of `Broker.Watch`. */
 const SILENT_MS = 1000;
 const RETRY_MS = { gone: 250, older: 5000 } as const;
 

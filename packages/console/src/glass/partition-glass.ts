@@ -9,11 +9,14 @@ import { agreedOn, nodeFrame, nodesInFrame } from './compose-frame.ts';
 import { FRAME_MS, NodeWatch } from './node-watch.ts';
 import { concerns, partitionStory } from './partition-story.ts';
 
-/** How far back a new Glass reads the metadata log: about half an hour in an idle cluster. */
+/** How far back the metadata log is read for a newly watched partition: about half an hour in an idle cluster. */
 const PAST_OFFSETS = 4000;
 const DECISIONS_MAX = 200;
 
-/** `story` is newest first, and stays the same array until there is a new event. */
+/**
+ * Receives each sample (`frame`) and the recent events (`story`), newest first. `story` is the same array until there
+ * is a new event.
+ */
 export type GlassSubscriber = (frame: GlassFrame, story: readonly ClusterEvent[]) => void;
 
 /** Watches the nodes of one partition for all subscribers on this node. It stops when the last one leaves. */
@@ -51,7 +54,7 @@ export class PartitionGlass {
 
   #sample(): void {
     const { clock, timers, image, logger } = this.#node;
-    // The nodes sample at every full tenth of a second, and their responses arrive slightly later.
+    // The nodes report at every full 100 ms of wall time. Aim for 25 ms after that, when their reports have arrived.
     const late = (clock.wall() + FRAME_MS / 4) % FRAME_MS;
     this.#timer = timers.at((clock.now() + 1.5 * FRAME_MS - late) as Instant, () => this.#sample());
     const frame = this.#frame();

@@ -5,9 +5,9 @@ import { describeChange, describeNodeDecision, kindOf } from '../events/describe
 import type { ClusterEvent } from '../shapes/events.ts';
 
 /**
- * Returns the events of one partition and of the nodes. Input and output are newest first. A change record contains
- * neither the leader epoch nor the previous leader, so both are derived backward from `present`, the partition's state
- * after the newest decision.
+ * Returns the events of one partition and of the nodes. Input and output are newest first. A PartitionChangeRecord has
+ * no leader epoch, so epochs are counted backward from `present`, the partition's current state. The previous leader
+ * comes from the preceding record.
  */
 export function partitionStory(
   newestFirst: readonly Decision[],

@@ -9,8 +9,8 @@ const ROUND_MS = 200;
 const PROGRESS_MS = 1000;
 
 /**
- * Yields new records as NDJSON until the client disconnects. Without a filter it skips to the log end when it falls
- * behind. With one (`isSieved`) it must read every record.
+ * Yields new records as NDJSON until the client disconnects. With a filter (`isSieved`) it reads every record. Without
+ * one, it skips to the log end when it falls behind.
  */
 export async function* followRecords(
   { node, signal }: RequestContext,

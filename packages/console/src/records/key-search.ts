@@ -10,8 +10,8 @@ const INTEGER = /^[+-]?\d{1,30}$/;
 type IntegerFormat = keyof typeof INTEGER_BYTES;
 
 /**
- * The bytes of the key that a user typed. Undefined for Avro, where they depend on the writer's schema id. Throws an HttpError for a
- * key that does not have the format.
+ * Encodes the key that a user typed. Returns undefined for Avro, whose bytes depend on the writer's schema id. Throws
+ * an HttpError if the key is not valid in the format.
  */
 export function keyBytes(key: string, format: KeyFormat): Buffer | undefined {
   if (format === 'avro') return undefined;
@@ -51,7 +51,7 @@ export function keyMatcher(
   try {
     wanted.push(canonicalJson(typed));
   } catch {
-    // It can still be a string.
+    // The typed key is not JSON, so it can match only an Avro string.
   }
   return (key) => wanted.includes(canonicalJson(decodedJson(decode(key))));
 }

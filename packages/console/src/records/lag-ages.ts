@@ -6,8 +6,8 @@ import { type ReadRange, TopicReader } from './topic-reader.ts';
 const TIMEOUT_MS = 5000;
 
 /**
- * Adds `lagMs` as the SDK would, but decompresses batches in the worker instead of on the event loop. Unreadable
- * partitions get no age.
+ * Adds `lagMs`, the age of each partition's first unconsumed record. The SDK could do this too, but would decompress
+ * batches on the node's event loop instead of in the worker. Unreadable partitions get no age.
  */
 export async function withAges(context: RequestContext, lags: readonly PartitionLag[]): Promise<PartitionLag[]> {
   const { clock } = context.node;

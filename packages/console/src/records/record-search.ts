@@ -133,7 +133,7 @@ export class RecordSearch {
     }
   }
 
-  /** Emits the matches that no partition can precede anymore. */
+  /** Returns, in timestamp order, the matches up to the timestamp that the slowest partition's scan has reached. */
   #merge(isLast: boolean): Match[] {
     const timeOf = ({ found }: Cursor) => (this.#isBackwards ? -1 : 1) * found.at(-1)!.timestamp;
     const holding = this.#cursors.filter(({ found }) => found.length > 0);
@@ -157,8 +157,8 @@ export class RecordSearch {
 }
 
 /**
- * Adds a read to a backward window. The matches are released once the window is fully read. The next window is four
- * times larger, unless this one had too many matches.
+ * Adds a fetch result to the current window of a backward search. Its matches move to `cursor.found` once the window is
+ * fully read. The next window is four times larger, unless this one had too many matches.
  */
 function goBack(cursor: Cursor, { matches, dropped, next, firstTime }: Read, take: number): void {
   const window = cursor.window!;

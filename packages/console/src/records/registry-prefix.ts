@@ -8,8 +8,8 @@ export function isFramed(value: Buffer): boolean {
 }
 
 /**
- * The JSON text behind a schema registry's prefix, or undefined. `mayBeScalar` is for values that are known to be JSON: many
- * binary values begin with a zero and end in a digit.
+ * Returns the JSON text after a schema registry prefix, or undefined. A scalar is accepted only with `mayBeScalar`,
+ * because binary values, such as small integers, can look like a prefix followed by a digit.
  */
 export function framedJson(value: Buffer, mayBeScalar: boolean): string | undefined {
   if (!isFramed(value) || !isUtf8(value.subarray(FRAME_BYTES))) return undefined;

@@ -3,7 +3,7 @@ import type { ConsumerRecord } from '@moldau/client';
 import type { RecordLine } from '@moldau/operations';
 import { recordLine } from '@moldau/operations';
 
-/** The size limit for showing a record: in a list, on its own page, or in an export. */
+/** Where a record is shown, which determines its size limit: in a `list`, as `one` record, or `whole` in an export. */
 export type Extent = 'list' | 'one' | 'whole';
 
 /** A key or value as JSON text, or the reason why it cannot be decoded. Empty where its bytes are shown. */
@@ -21,7 +21,7 @@ const extents: Readonly<Record<Extent, { readonly max: number; readonly shown: n
   whole: { max: 8192 * KiB, shown: 64 * KiB },
 };
 
-/** The size charged for an empty header. */
+/** The overhead that each header adds toward the size limit, so that empty headers count too. */
 const HEADER_BYTES = 8;
 
 /** Formats a record as `consume --format json` does, with extra fields only if something was truncated or decoded. */

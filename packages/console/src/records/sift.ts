@@ -47,7 +47,7 @@ export interface ScanTask {
   /** The number of matches to keep per range. With `keep: 'first'` the scan stops after them. */
   readonly take: number;
   readonly keep: 'first' | 'last';
-  /** With `key` or `value`, a match carries those raw bytes instead of a line. */
+  /** How much of a record each match's `line` shows. With `key` or `value`, a match has those raw bytes instead. */
   readonly extent: Extent | 'key' | 'value';
 }
 
@@ -147,7 +147,13 @@ class RangeScanner {
       });
     } catch (error) {
       const what = `the records of ${topic}-${partition} at offset ${baseOffset(bytes, at)} cannot be read`;
-      throw new HttpError(422, 'CORRUPT_MESSAGE', what, (error as Error).message, `continue at offset ${nextOffset(bytes, at)}`);
+      throw new HttpError(
+        422,
+        'CORRUPT_MESSAGE',
+        what,
+        (error as Error).message,
+        `continue at offset ${nextOffset(bytes, at)}`,
+      );
     }
   }
 

@@ -23,7 +23,7 @@ export interface FaultState {
   /** The number of records that were sent and have neither been acknowledged nor failed. */
   readonly waiting: number;
   readonly check: Check | null;
-  /** The most recent marks, oldest first. */
+  /** The most recent timeline entries, oldest first. */
   readonly marks: readonly Mark[];
 }
 
@@ -40,6 +40,6 @@ export interface Check {
   readonly disordered: number;
 }
 
-/** The topic to which the Glass's Write button produces. */
+/** The topic to which the Write button of the Glass, the replication page, produces. */
 export const GLASS_TOPIC = 'glass';
 export const PAUSE_MS = 15_000;

@@ -27,7 +27,7 @@ export interface NodeFrame {
    * `older`: its version lacks `Broker.Watch`. A silent or gone node keeps its last reported state.
    */
   readonly state: 'heard' | 'awaited' | 'silent' | 'gone' | 'older';
-  /** Always false for a user who may not describe the cluster. */
+  /** Whether the node is a quorum voter. Always false for a user who may not describe the cluster. */
   readonly votes: boolean;
   readonly replica: ReplicaFrame | null;
   readonly member: MemberFrame | null;
@@ -38,7 +38,7 @@ export interface ReplicaFrame {
   /** `leader`, `follower` or `offline`. */
   readonly role: string;
   readonly leaderEpoch: number;
-  /** Oldest first. */
+  /** The latest entries of the leader epoch cache, oldest first. */
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
   readonly logStartOffset: number;
   readonly flushedOffset: number;

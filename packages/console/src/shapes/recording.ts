@@ -1,7 +1,7 @@
 import type { GlassFrame, Mark } from './glass.ts';
 
 export const RECORDING_FORMAT = 'moldau-film-1';
-/** The recording of a seed with 20 partitions is about a third of this size. */
+/** The size limit of a recording. A simulator run with 20 partitions records about a third of this. */
 export const RECORDING_BYTES_MAX = 128_000_000;
 
 /** The JSON that `npm run sim -- --seed S --record FILE` writes. */

@@ -21,7 +21,7 @@ export interface Phase {
   readonly epoch?: number;
 }
 
-/** The frames and events that the Glass has recorded for one partition. */
+/** The timeline of one partition on the replication page: its sampled states (frames) and its events (marks). */
 export class History {
   /** Moments, marks and each node's phases are sorted by time. */
   readonly moments: Moment[] = [];
@@ -38,7 +38,7 @@ export class History {
 
   add(frame: GlassFrame, cuts: readonly Cut[] = []): void {
     const last = this.moments.at(-1);
-    const time = Math.max(frame.time, last?.time ?? 0); // another serving node has another clock
+    const time = Math.max(frame.time, last?.time ?? 0); // frames may come from nodes whose clocks differ
     const truncations = (last?.truncations ?? []).filter((each) => time - each.time < TRUNCATION_MS);
     if (frame.agreed === null) this.#replicas.clear();
     const nodes = frame.nodes.map((reported) => {
@@ -120,8 +120,8 @@ export class History {
 }
 
 /**
- * Keeps a node's previous state after the page fails over, because the new serving node knows nothing about unreachable
- * nodes.
+ * Keeps an unresponsive node's last known state. When another node takes over serving the page, it has no state for the
+ * nodes that it cannot reach.
  */
 function carriedOver(previous: NodeFrame | undefined, node: NodeFrame): NodeFrame {
   if (previous === undefined || node.state === 'heard' || node.state === 'older') return node;

@@ -9,7 +9,7 @@ export interface Range {
   readonly to: number;
 }
 
-/** A part of a log with a single leader epoch and a single durability stage. */
+/** A part of a log whose records have the same leader epoch, and are all flushed, all written or all in memory. */
 export interface Piece extends Range {
   /** -1 if it is older than the epochs that the replica reports. */
   readonly epoch: number;

@@ -7,7 +7,7 @@ export type ViewUpdate = Omit<LiveEvent, 'view'>;
 export interface View {
   /** Requested as `name` or `name:argument`. */
   readonly name: string;
-  /** The permission needed on the cluster. The stream ends when the user loses it. */
+  /** With `describe`, the stream needs Describe on the cluster for as long as it lasts. With `own`, the view checks. */
   readonly needs: 'describe' | 'own';
   /**
    * Calls `notify` with all rows and `first`, then with each change, until `context.signal` aborts. Throws an HttpError

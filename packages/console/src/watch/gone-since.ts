@@ -7,7 +7,7 @@ import { perNode } from '../per-node.ts';
 
 const EVENTS = 50;
 
-/** A registration object is immutable, so each is looked up once. */
+/** Caches the time per broker registration. A change of state creates a new registration object. */
 const timesOf = perNode((_: ConsoleNode) => new WeakMap<BrokerRegistration, CachedValue<{ time?: number }>>());
 
 /** Returns when each inactive broker was fenced or began to shut down, if the metadata log still has that record. */
@@ -24,6 +24,6 @@ export async function goneSince(node: ConsoleNode): Promise<Map<number, number |
 
 async function lookUp(node: ConsoleNode, id: number): Promise<{ time?: number }> {
   const wanted = { limit: EVENTS, mayDescribe: () => false };
-  const listed = await listEvents(decisionLogOf(node), node.image, wanted).catch(() => undefined); // the finding is valid without the time
+  const listed = await listEvents(decisionLogOf(node), node.image, wanted).catch(() => undefined); // the time is optional
   return listed?.events.find(({ kind, broker }) => kind === 'broker' && broker === id) ?? {};
 }

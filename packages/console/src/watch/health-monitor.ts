@@ -9,13 +9,13 @@ type NodeStats = Pick<
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
-/** Longer than a normal controller election. */
+/** A missing controller is reported only after this time, which is longer than a normal election. */
 const NO_CONTROLLER_MS = 2000;
 const FLUSH_MS_MAX = 5000;
 const LOOP_DELAY_MS_MAX = 250;
 /**
- * Retention frees space in steps, so a short observation is meaningless. A mostly empty disk may fill quickly without
- * harm.
+ * A filling disk is reported if less than `usableShare` is free and it will be full within `fullInMs`. The trend is
+ * measured over `fromMs` to `toMs`, because retention frees space in steps, which makes a short period misleading.
  */
 const DISK = { fromMs: 10 * MINUTE, toMs: 6 * HOUR, usableShare: 0.4, fullInMs: 24 * HOUR };
 
@@ -36,7 +36,10 @@ export class HealthMonitor {
     return now - this.#controllerSeenAt < NO_CONTROLLER_MS;
   }
 
-  /** `userKey` separates users, who may see different topics and therefore different ratios. */
+  /**
+   * Whether too many partitions have had a non-preferred leader for five minutes. This is tracked per `userKey`,
+   * because users may see different topics.
+   */
   areLeadersElsewhere(userKey: string, elsewhere: number, partitions: number): boolean {
     return this.#lasts(`leaders ${userKey}`, hasLeaderImbalance({ elsewhere, partitions }), 5 * MINUTE);
   }

@@ -92,7 +92,7 @@ function useChange({ run, isMade, onDone }: ChangeProps) {
     notify(outcome);
     if (isShown.current) onDone?.();
     refreshAll();
-    setTimeout(refreshAll, LOOK_EVERY_MS); // this node's image can lag behind the controller's response
+    setTimeout(refreshAll, LOOK_EVERY_MS); // the node's metadata may not show the change yet
   };
   const fail = (error: ErrorText) => (isShown.current ? setState({ isBusy: false, error }) : notify(error.what));
   const look = async (what: string, isMade: () => Promise<boolean>) => {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Browsers offer the clipboard only over HTTPS and on localhost. */
+/** A copy button. It is hidden without clipboard access, which browsers offer only over HTTPS and on localhost. */
 export function Copy({ text, label = 'Copy' }: { text: string; label?: string }) {
   const [outcome, setOutcome] = useState<string>();
   useEffect(() => setOutcome(undefined), [text]);

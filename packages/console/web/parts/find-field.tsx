@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { route, setQuery } from '../route.ts';
 import { Field } from './field.tsx';
 
-/** Browsers limit how often a page may change its URL. */
+/** The delay before typed text is put in the URL, because browsers limit how often a page may change it. */
 const SETTLE_MS = 150;
 
 let timer: ReturnType<typeof setTimeout> | undefined;

@@ -6,7 +6,7 @@ import { session } from '../session.ts';
 import type { QueryResult } from '../use-query.ts';
 import { State } from './state.tsx';
 
-/** A faster response needs no loading message. */
+/** The loading message appears only after this delay, so that it does not flash for fast responses. */
 const DELAY_MS = 400;
 
 /** Shows what failed, why, and what to do. Retry is offered only if it can help. */
@@ -46,7 +46,10 @@ interface LoadedProps<T> {
   readonly children: (value: T) => ComponentChildren;
 }
 
-/** Renders a query's result, with any error above it. An unresponsive node is left to the banner. */
+/**
+ * Renders a query's result, with any error above it. If the node stops responding, the last result stays without an
+ * error, because the page's banner reports that.
+ */
 export function Loaded<T>({ result: { value, error, retry }, what, children }: LoadedProps<T>) {
   const isInBanner = value !== undefined && error?.code === 'NO_RESPONSE';
   return (

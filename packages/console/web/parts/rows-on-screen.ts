@@ -2,12 +2,12 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { afterPaint } from '../after-paint.ts';
 
-/** As in style.css. */
+/** In pixels. It must match the row height in style.css. */
 export const ROW_HEIGHT = 32;
 
 /** A table with at most this many rows is rendered in full, and its rows may have any height. */
 const WHOLE_ROWS_MAX = 60;
-/** Rendered above and below the viewport, for keyboard navigation and fast scrolling. The first frame omits them. */
+/** Extra rows above and below the viewport, for keyboard navigation and fast scrolling. The first paint omits them. */
 const SPARE_ROWS = 8;
 
 /** Returns the range of rows to render. `to` is exclusive. */

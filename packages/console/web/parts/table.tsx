@@ -32,7 +32,7 @@ interface Props<Row> {
   readonly onScreen?: (rows: readonly Row[]) => void;
 }
 
-/** More characters never fit in a cell. */
+/** Text is truncated to this length, because no cell is wide enough to show more. */
 export const CELL_CHARACTERS_MAX = 300;
 
 const calm = matchMedia('(prefers-reduced-motion: reduce)');

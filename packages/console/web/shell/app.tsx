@@ -58,7 +58,7 @@ function Content() {
   const isFirst = useRef(true);
   useLayoutEffect(() => {
     paused.value = false;
-    if (!isFirst.current) scrollTo(0, 0); // it forces a synchronous layout
+    if (!isFirst.current) scrollTo(0, 0); // skipped at first, because it forces a layout
     const keepsFocus = isFirst.current || element.current!.contains(document.activeElement);
     if (!keepsFocus) element.current!.focus({ preventScroll: true });
     if (!isFirst.current) void refreshSession(); // permissions may have changed

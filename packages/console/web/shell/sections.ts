@@ -4,7 +4,7 @@ import { may, mayListGroups } from '../session.ts';
 export interface Section {
   readonly path: string;
   readonly name: string;
-  /** Pressed after `g`. */
+  /** The second key of the section's shortcut: `t` means `g t`. */
   readonly key: string;
   /** By default, a section needs Describe on the cluster. */
   readonly isOpen?: () => boolean;

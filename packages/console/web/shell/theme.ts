@@ -7,7 +7,7 @@ const chosen = signal(recall('theme'));
 
 export const theme = computed(() => chosen.value ?? ofSystem.value);
 
-/** Switching to the system's current theme makes the page follow the system again. */
+/** Toggles between light and dark. If the result is the system's theme, the page follows the system again. */
 export function switchTheme(): void {
   const other = theme.value === 'dark' ? 'light' : 'dark';
   chosen.value = other === ofSystem.value ? undefined : other;

@@ -50,8 +50,8 @@ export async function explainAccess(
 /** Returns the command that would reverse the decision, or null if ACLs do not affect it. */
 function commandToChange({ allowed, rule, entry }: AccessExplanation, requested: Acl): string | null {
   if (rule === 'SuperUser' || rule === 'NoAuthorizer') return null;
-  // Add a deny ACL instead of removing the allow ACL, which other principals may rely on. A deny ACL always wins, so it
-  // must be removed.
+  // To deny, add a deny ACL, because other principals may rely on the allow ACL. To allow, remove the matching deny ACL
+  // if there is one, because it overrides every allow ACL.
   if (allowed) return `moldau acls add ${aclAsOptions({ ...requested, permission: 'deny' })}`;
   return entry === null ? `moldau acls add ${aclAsOptions(requested)}` : `moldau acls remove ${aclAsOptions(entry)}`;
 }

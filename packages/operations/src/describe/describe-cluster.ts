@@ -10,7 +10,7 @@ export async function describeQuorum(cluster: Cluster): Promise<Quorum> {
   return { clusterId, leaderId, leaderEpoch, highWatermark, voters: voters.map(row), observers: observers.map(row) };
 }
 
-/** Returns the settings that differ in source from the default, or all of them. Throws a MoldauError. */
+/** Returns the settings that are explicitly set, or with `all` every setting. Throws a MoldauError. */
 export async function describeSettings(cluster: Cluster, resource: ConfigResource, all: boolean): Promise<Settings> {
   const [description] = await cluster.admin.describeConfigs([resource]);
   if (description?.error !== undefined) throw description.error;

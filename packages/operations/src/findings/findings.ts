@@ -35,12 +35,15 @@ export interface ClusterHealth {
   readonly disks: readonly Disk[];
   /** Topics that have a reassignment throttle. */
   readonly throttled?: readonly string[];
-  /** The `--dir` of `moldau up`. */
+  /** The directory of a local cluster, for the `--dir` of suggested commands. */
   readonly clusterDirectory?: string | undefined;
   readonly watched?: Observations;
 }
 
-/** A broker reserves the last of its disk for metadata, so it rejects records before the disk is completely full. */
+/**
+ * A disk counts as full when its free space is below both limits. A broker reserves some space for metadata, so it
+ * rejects records before the disk is completely full.
+ */
 const LOW_SPACE_BYTES = 1e9;
 const LOW_SPACE_SHARE = 0.1;
 
@@ -145,10 +148,7 @@ function* partitionFindings({
     });
 }
 
-/**
- * The process that starts a reassignment also removes its throttle, but it may have exited before the reassignment
- * ended.
- */
+/** Reports a leftover throttle. The process that starts a reassignment removes its throttle, unless it exits first. */
 function* throttleFindings({ throttled = [], survey }: ClusterHealth): Generator<Finding> {
   if (throttled.length === 0 || survey.moving > 0) return;
   yield createFinding('warn', 'throttle-left', {

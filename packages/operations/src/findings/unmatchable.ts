@@ -1,4 +1,5 @@
-// ACLs and quotas that no request can match. Kafka's APIs store them, so the CLI and the console check before they add one.
+// Detects ACLs and quotas that no request can match. Kafka's APIs accept them, so the CLI and the console check before
+// adding one.
 import { hasWildcard, isPrincipalList, principalProblem, strayCharacters, userNameDoubt } from '@moldau/core';
 import { topicNameError } from '@moldau/metadata';
 import { type Acl, aclFromWords, canMatchHost, OPERATIONS_OF, Operation, type QuotaEntity } from '@moldau/security';
@@ -16,11 +17,11 @@ export function aclWarning(acl: Acl): string | undefined {
   if (ofOperation !== undefined) return `${ofOperation}, so this ACL denies nothing`;
   const ofPrincipal = userNameDoubt(principal.slice(principal.indexOf(':') + 1));
   if (ofPrincipal !== undefined) return printable(`principal '${principal}' may match no client: ${ofPrincipal}`);
-  // Groups and transactional ids can have any name.
+  // Groups and transactional ids can have any name, so an odd name is only a warning.
   const ofName =
     strayCharacters(resourceName) ??
     (resourceName.includes(',') ? 'it is one name, not a list' : undefined) ??
-    (/.\*|\*./.test(resourceName) ? 'a * is no wildcard in a name; use a prefixed ACL' : undefined);
+    (/.\*|\*./.test(resourceName) ? 'a * within a name is not a wildcard; use a prefixed ACL' : undefined);
   return ofName && printable(`${resourceType} '${resourceName}' may match nothing: ${ofName}`);
 }
 

@@ -23,12 +23,13 @@ export function parseAssignments(file: string, text: string): Assignment[] {
   const wrong = (what: string) => invalidRequest(`${file}: ${what}`);
   const read = planIn(text, wrong) as Partial<Record<'partitions' | 'reassignments' | 'topics', unknown>> | null;
   const entries = read?.partitions ?? read?.reassignments;
-  if (read?.topics !== undefined) throw wrong('it lists topics but no assignments; use moldau reassign topic NAME to plan them');
+  if (read?.topics !== undefined)
+    throw wrong('it lists topics but no assignments; use moldau reassign topic NAME to plan them');
   if (!Array.isArray(entries)) throw wrong('it has no list of partitions');
   const seen = new Set<string>();
   return entries.map((entry: unknown, index) => {
     if (!isEntry(entry))
-      throw wrong(`entry ${index + 1} is not { "topic": "web", "partition": 0, "replicas": [1,2,3] }`);
+      throw wrong(`entry ${index + 1} does not have the form { "topic": "web", "partition": 0, "replicas": [1,2,3] }`);
     const { topic, partition, replicas, removing = [] } = entry;
     const name = `${topic}-${partition}`;
     if (seen.has(name)) throw wrong(`${name} is listed twice`);

@@ -83,7 +83,7 @@ function wantedOffset(
         'NO_OFFSET',
         `${topicPartitionName(place)} has no offset to shift`,
         '',
-        '--to-earliest or --to-latest sets one, --topic leaves it out',
+        'set one with --to-earliest or --to-latest, or select other partitions with --topic',
       );
   }
 }

@@ -20,17 +20,17 @@ export interface RemovedSettings {
 /** What `throttle` changed, so that `clearThrottle` can undo it. */
 export interface AppliedThrottle {
   readonly rate: number;
-  /** The names of the rates that belong to the reassignment. */
+  /** The rate settings that no operator relies on, and that can be removed after the reassignment. */
   readonly ownRates: readonly string[];
   /** The operator's rates that were replaced and are to be restored, with their values. */
   readonly replaced: ReadonlyMap<string, string>;
-  /** One for each rate that an operator may have set and that was replaced. */
+  /** A warning for each replaced rate that an operator may have set. */
   readonly warnings: readonly string[];
 }
 
 export interface ClearedThrottle {
   readonly removed: readonly RemovedSettings[];
-  /** As `name=value`. */
+  /** The operator's rate settings that were restored, as `name=value`. */
   readonly restored: readonly string[];
   /** The rates that stay, because no reassignment is known to have set them. */
   readonly keptRates: readonly string[];
@@ -80,7 +80,7 @@ export async function throttle(
   return {
     rate,
     ownRates: THROTTLE_RATE_SETTINGS.filter((name) => !ofOperator.includes(name)),
-    // With lists in place, the previous rate may be that of an earlier command for the same reassignment.
+    // If throttled replicas were already listed, the old rate may be an earlier reassignment's, so it is not restored.
     replaced: new Map(hasLists(before) ? [] : replaced),
     warnings: replaced.map(
       ([name, value]) =>
@@ -91,7 +91,8 @@ export async function throttle(
 }
 
 /**
- * Whether a topic's settings list `partition:broker` pairs, as `throttle` writes them. A `*` was set by an operator.
+ * Whether a topic's throttled replicas include `partition:broker` pairs, as `throttle` writes them. The value `*` does
+ * not count, because only operators set it.
  */
 export function listsThrottledReplicas(setting: (name: string) => string | null | undefined): boolean {
   return THROTTLE_REPLICA_SETTINGS.some((name) => setting(name)?.includes(':'));
@@ -131,7 +132,7 @@ export async function clearThrottle(
   const ofOperator = applied ? notApplied(throttles, applied) : operatorRates(throttles);
   const replaced = applied?.replaced ?? new Map<string, string>();
   if (replaced.size > 0) await cluster.admin.alterConfigs(everyBroker, { set: Object.fromEntries(replaced) });
-  // Remove the rates first. If this process exits in between, the remaining lists can still be recognized.
+  // Remove the rates before the replica lists. Rates without lists would look like an operator's after a crash.
   const removed: RemovedSettings[] = [
     {
       topic: undefined,
@@ -153,8 +154,8 @@ export async function clearThrottle(
 }
 
 /**
- * Returns the rates that `throttle` did not set. Once the lists are gone, a different value means that another command
- * restored the rate.
+ * Returns the rate settings that `throttle` did not set. If the replica lists are gone and a rate has another value,
+ * another command has already restored the operator's rate, so that one is included too.
  */
 function notApplied(throttles: Throttles, { rate, ownRates }: AppliedThrottle): string[] {
   const isOwn = (name: string) =>
@@ -167,8 +168,9 @@ function hasLists({ byTopic }: Throttles): boolean {
 }
 
 /**
- * A reassignment sets rates only together with lists of `partition:broker`, and never sets `*`. So a rate is an operator's
- * if no topic has such a list, or if a topic's `*` depends on it.
+ * Returns the rate settings that an operator set. A reassignment always lists its throttled replicas as
+ * `partition:broker`, never as `*`. So a rate is an operator's if no topic has such a list, or if a topic has `*` for
+ * the same side, leader or follower.
  */
 function operatorRates(throttles: Throttles): string[] {
   const topics = [...throttles.byTopic.values()];

@@ -45,9 +45,9 @@ test('explains why a line is invalid', () => {
   reason('{"value":"","headers":{"a":"b"}}').toThrow('headers: write them as');
   reason('{"value":"","headers":[{"a":"b"}]}').toThrow('headers: write them as');
   reason('{"value":"","timestamp":"now"}').toThrow('timestamp: not a whole number');
-  reason('{"user":7}').toThrow('a record has no "user"; a record is');
+  reason('{"user":7}').toThrow('unknown field "user"; a record is');
   reason('{"value":"\\ud83d"}').toThrow('value: contains an unpaired surrogate');
-  reason('{"key":"k"}').toThrow('no "value", which may be null');
+  reason('{"key":"k"}').toThrow('the field "value" is missing (it may be null)');
 });
 
 test('what kcat -J prints is read back', () => {
@@ -64,7 +64,7 @@ test('what kcat -J prints is read back', () => {
   expect(read({ headers: { a: ['1', '2'], b: [null] } })).toEqual({ ...record, headers });
   expect(read({ tstype: 'unknown', ts: 0 })).not.toHaveProperty('timestamp');
   expect(read({ payload: null })).toMatchObject({ value: null });
-  expect(() => parseJsonRecord('{"payload":"v"}')).toThrow('a record has no "payload"');
+  expect(() => parseJsonRecord('{"payload":"v"}')).toThrow('unknown field "payload"');
 });
 
 test('a time may be a date, and is never in seconds', () => {

@@ -42,8 +42,8 @@ export function parseJsonRecord(line: string, now: number): Omit<ProducerRecord,
   const { key, value, headers = [], timestamp, partition } = fields as Record<string, unknown>;
   const unknown = Object.keys(fields).find((name) => !FIELDS.has(name));
   const hint = 'a record is {"key":"k","value":"v"}; to send the lines themselves leave out --format json';
-  if (unknown !== undefined) throw new Error(`a record has no "${unknown}"; ${hint}`);
-  if (value === undefined) throw new Error(`no "value", which may be null; ${hint}`);
+  if (unknown !== undefined) throw new Error(`unknown field "${unknown}"; ${hint}`);
+  if (value === undefined) throw new Error(`the field "value" is missing (it may be null); ${hint}`);
   if (!Array.isArray(headers)) throw new Error('headers: write them as [["name","value"]]');
   return {
     key: fromJson('key', key ?? null),
@@ -77,14 +77,11 @@ export function fromJson(field: string, json: unknown): string | Buffer | null {
   throw new Error(`${field}: neither text, {"base64":"…"} nor null`);
 }
 
-/**
- * Accepts milliseconds or a date. The error omits the number, so that lines with the same mistake are reported
- * together.
- */
+/** Parses milliseconds or a date. The error omits the number, so that the CLI can group lines with the same message. */
 function timestampOf(json: unknown, now: number): number {
   if (typeof json === 'string' && /^\d/.test(json)) return timeOfText(json, now);
   const time = integer('timestamp', json);
-  if (mistakenTime(time, now) !== undefined) throw new Error('timestamp: not in ms but in another unit');
+  if (mistakenTime(time, now) !== undefined) throw new Error('timestamp: not in ms; it seems to be in another unit');
   return time;
 }
 

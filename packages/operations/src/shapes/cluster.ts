@@ -19,7 +19,7 @@ export interface Finding {
   readonly severity: 'bad' | 'warn';
   readonly finding: FindingKind;
   readonly what: string;
-  /** May be empty. */
+  /** The cause of the problem. May be empty. */
   readonly why: string;
   readonly do: string;
   /** A shell command that helps to solve the problem. */
@@ -56,7 +56,7 @@ export interface BrokerRow {
   readonly replicas: number;
 }
 
-/** `GET brokers` */
+/** The response to `GET brokers`. */
 export interface BrokerList {
   readonly brokers: readonly BrokerRow[];
 }
@@ -82,7 +82,7 @@ export interface BrokerStats {
   readonly connections: number | null;
 }
 
-/** `GET brokers/figures`, and the rows of the view `figures`. */
+/** The response to `GET brokers/figures`. The `figures` view has the same rows. */
 export interface BrokerStatsList {
   readonly brokers: readonly BrokerStats[];
 }
@@ -106,7 +106,7 @@ export interface QuorumRow {
   readonly lastCaughtUpMs: number;
 }
 
-/** `GET quorum` */
+/** The response to `GET quorum`. */
 export interface Quorum {
   readonly clusterId: string;
   readonly leaderId: number;
@@ -116,7 +116,7 @@ export interface Quorum {
   readonly observers: readonly QuorumRow[];
 }
 
-/** `POST elections`. Without `partitions`, it applies to all. Needs Alter on the cluster. */
+/** The body of `POST elections`, which elects preferred leaders, by default everywhere. Needs Alter on the cluster. */
 export interface NewElections {
   readonly partitions?: readonly TopicPartition[];
 }
@@ -142,7 +142,7 @@ export interface ClientRow {
   readonly requestRate: number | null;
 }
 
-/** `GET clients[?broker=ID]` */
+/** The response to `GET clients[?broker=ID]`. */
 export interface ClientList {
   readonly clients: readonly ClientRow[];
   /** Brokers that did not respond. */

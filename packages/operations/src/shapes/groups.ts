@@ -46,7 +46,7 @@ export interface LagRow extends TopicPartition {
   readonly clientId: string | null;
 }
 
-/** `GET groups/NAME` */
+/** The response to `GET groups/NAME`. */
 export interface DescribedGroup {
   readonly group: string;
   readonly type: 'classic' | 'consumer';
@@ -73,7 +73,7 @@ export interface GroupTrend {
   readonly allowed: readonly Operation[];
 }
 
-/** `POST groups/NAME/offsets`. While the group has members, the response is 409 and names them. */
+/** The body of `POST groups/NAME/offsets`. While the group has members, the response is 409 and names them. */
 export interface Reset {
   /** `earliest`, `latest`, `offset:N`, `shift:-N`, `time:2026-03-01T09:00Z`, `duration:2h` or `group:OTHER`. */
   readonly to: string;

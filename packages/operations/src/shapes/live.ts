@@ -4,25 +4,25 @@ import type { GroupRow } from './groups.ts';
 import type { ReassignmentRow } from './reassignments.ts';
 import type { TopicRow } from './topics.ts';
 
-/** The row type of each view of `GET live?views=cluster,topics`. Each comment gives the key that identifies a row. */
+/** The row type of each view of `GET live?views=cluster,topics`. `LiveEvent.gone` lists the keys of removed rows. */
 export interface Views {
-  /** `cluster` */
+  /** The only row has the key `cluster`. */
   readonly cluster: ClusterSummary;
-  /** The id. */
+  /** Rows are keyed by broker id. */
   readonly brokers: BrokerRow;
-  /** The id. */
+  /** The brokers' stats. Rows are keyed by broker id. */
   readonly figures: BrokerStats;
-  /** The name. */
+  /** Rows are keyed by topic name. */
   readonly topics: TopicRow;
-  /** The name. */
+  /** Rows are keyed by group id. */
   readonly groups: GroupRow;
-  /** `web-0` */
+  /** Rows are keyed by topic and partition, such as `web-0`. */
   readonly reassignments: ReassignmentRow;
 }
 
 /**
- * The `data` of a server-sent event. The first event of each view has `first` and all rows, which replace those of an
- * earlier stream.
+ * The `data` of a server-sent event: `set` has the new and changed rows, and `gone` the keys of the removed ones. A
+ * view's first event has `first` and all rows, which replace those of an earlier stream.
  */
 export interface LiveEvent<Row = unknown> {
   readonly view: string;

@@ -23,13 +23,15 @@ export interface Search {
    * with `key`.
    */
   readonly partition?: number | 'all';
-  /** In the format of `keyAs`. An Avro key is JSON, and is searched for in all partitions. */
+  /** The key to search for, in the format of `keyAs`. An Avro key is JSON, and is searched for in all partitions. */
   readonly key?: string;
-  /** `text` by default. */
+  /** The format of the keys. The default is `text`. */
   readonly keyAs?: KeyFormat;
   /** The Avro schema of the keys, in JSON. */
   readonly keySchema?: string;
-  /** CEL over `key`, `value`, `headers`, `timestamp`, `partition` and `offset`. */
+  /**
+   * A filter in CEL (Common Expression Language) over `key`, `value`, `headers`, `timestamp`, `partition` and `offset`.
+   */
   readonly where?: string;
   readonly as?: Format;
   /** Shows and filters Avro's decimals, dates and times as such, and not as their underlying bytes and numbers. */
@@ -38,14 +40,14 @@ export interface Search {
   readonly schema?: string;
   /** The Protobuf message type. The default is the first one in the schema. */
   readonly message?: string;
-  /** The default is 50, and the maximum is 10,000. */
+  /** The maximum number of records to return: 50 by default, and at most 10,000. */
   readonly limit?: number;
   /**
    * Streams new records until the client disconnects. At most 50 records per second are sent; the others are only
    * counted.
    */
   readonly follow?: boolean;
-  /** Truncates nothing smaller than 8 MiB. Meant for exports. */
+  /** Returns keys and values of up to 8 MiB in full, instead of truncating them. Meant for exports. */
   readonly whole?: boolean;
 }
 
@@ -136,8 +138,8 @@ export interface Redrive
 
 export interface Redriven {
   /**
-   * Record counts by destination. Records under a null topic name no other topic and are skipped. If any destination
-   * has an error, nothing is sent.
+   * Record counts by destination. `topic` is null for records whose headers name no other topic; those are skipped. If
+   * any destination has an error, nothing is sent.
    */
   readonly topics: readonly { readonly topic: string | null; readonly records: number; readonly error?: Failure }[];
   /** The number of records that the destination rejected. `failure` is the first error. */

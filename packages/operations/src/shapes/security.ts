@@ -19,7 +19,10 @@ export interface AclList {
   readonly acls: readonly AclRow[];
 }
 
-/** `GET acls/explain?principal=&operation=&topic=`, or `group=`, `transactionalId=`, `cluster=true`; and `host=`. */
+/**
+ * The response to `GET acls/explain?principal=&operation=&topic=`. Instead of `topic=`, the resource can be `group=`,
+ * `transactionalId=` or `cluster=true`. `host=` is optional.
+ */
 export interface Explanation {
   readonly allowed: boolean;
   /** `SuperUser`, `DefaultAllow`, `DefaultDeny`, `MatchingAcl` or `NoAuthorizer`. */
@@ -75,12 +78,12 @@ export interface QuotaRow {
   readonly use?: Readonly<Record<string, number>>;
 }
 
-/** `GET quotas` */
+/** The response to `GET quotas`. */
 export interface QuotaList {
   readonly quotas: readonly QuotaRow[];
 }
 
-/** `PATCH quotas` */
+/** The body of `PATCH quotas`. */
 export interface QuotaChange {
   readonly entity: QuotaEntity;
   readonly set?: Readonly<Record<string, number>>;

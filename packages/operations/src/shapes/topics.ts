@@ -23,8 +23,8 @@ export interface TopicList extends Paged {
 }
 
 /**
- * `GET topics/figures?names=a,b` returns a list of these, for at most 100 names. Rates need an earlier request within
- * 30 s.
+ * `GET topics/figures?names=a,b` returns a list of these, for at most 100 names. Rates are computed between two
+ * requests, so they are null unless the topic was also requested within the last 30 s.
  */
 export interface TopicStats {
   readonly name: string;
@@ -73,7 +73,7 @@ export interface DescribedTopic {
   readonly partitions: readonly PartitionRow[];
 }
 
-/** `GET topics/NAME`, with one topic. The caller's permissions on it are in its `TopicStats`. */
+/** The response to `GET topics/NAME`, which has one topic. The caller's permissions are in `TopicStats.allowed`. */
 export interface DescribedTopics {
   readonly topics: readonly DescribedTopic[];
 }
@@ -112,7 +112,7 @@ export interface TopicOffsets {
   readonly offsets: readonly (TopicPartition & { readonly offset: number })[];
 }
 
-/** `POST topics` */
+/** The body of `POST topics`. */
 export interface NewTopic {
   readonly name: string;
   readonly partitions?: number;
@@ -156,7 +156,7 @@ export interface Settings {
   readonly entries: readonly SettingRow[];
 }
 
-/** `PATCH` on the same paths. The change is atomic, and the response is `{}`. */
+/** The body of `PATCH` on the `configs/…` paths. The change is atomic, and the response is `{}`. */
 export interface SettingsChange {
   readonly set?: Readonly<Record<string, string>>;
   readonly remove?: readonly string[];

@@ -16,7 +16,7 @@ export function timeOf(text: string, now: number): number {
   const time = isNumber ? Number(text) : timeOfDate(text);
   const mistake = isNumber ? (mistakenDate(text) ?? mistakenTime(time, now)) : undefined;
   if (mistake !== undefined) throw new Error(mistake);
-  if (time < 0) throw new Error('times count from 1970 on');
+  if (time < 0) throw new Error('the time must not be before 1970');
   return time;
 }
 

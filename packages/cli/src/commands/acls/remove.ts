@@ -26,7 +26,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   );
   await using cluster = await connectCluster(args);
   const removed = await cluster.admin.removeAcls(filters);
-  if (removed.length === 0) aclCombinations(args); // throws for a mistyped principal
+  if (removed.length === 0) aclCombinations(args); // stricter parsing reports a mistyped principal
   if (removed.length === 0 && !args.json) process.stderr.write('moldau: no ACL matches; see moldau acls list\n');
   printAcls(removed, args);
 }

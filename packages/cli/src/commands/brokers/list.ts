@@ -13,7 +13,7 @@ export const help: Help = {
   examples: [['List the brokers', 'moldau brokers list']],
 };
 
-/** About ten times as long as an election takes. */
+/** How long to wait for an active controller. It is long enough for an election to finish. */
 const QUORUM_MS = 2000;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {

@@ -123,7 +123,7 @@ async function execute(cluster: Cluster, plans: readonly GroupPlan[], args: Rese
       done.push({ group, planned: planned.filter((entry) => !failed.has(topicPartitionName(entry))) });
     }
   } finally {
-    // Also if a member joined a later group after the check: the user must know which groups were reset.
+    // Report the groups that were reset even if a later one failed, for example because a consumer has just joined it.
     if (done.length > 0) show(done, args, `${countOf(done)} offsets set`);
   }
   return countOf(done) === countOf(plans) ? 0 : Exit.failed;
@@ -166,7 +166,7 @@ async function inFile(
   return known.filter((entry) => wanted?.has(topicPartitionName(entry)) ?? true);
 }
 
-/** Parses the reset option. Exactly one of Kafka's eight must be given. */
+/** Parses the option that says where to reset to, such as `--to-earliest`. Exactly one must be given. */
 function parseTarget(args: Reset): (group: string) => ResetTarget {
   const { toOffset, shiftBy, toDatetime, byDuration, fromFile, fromGroup } = args;
   if (fromGroup !== undefined && fromFile === undefined)

@@ -11,7 +11,7 @@ export const help: Help = {
   examples: [['Cancel all reassignments', 'moldau reassign cancel']],
 };
 
-/** The partitions return to their original replicas, and the partial copies are deleted. */
+/** Cancels reassignments. The partitions keep their original replicas, and the partial copies are deleted. */
 export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<number> {
   const { names = [] } = args;
   await using cluster = await connectCluster(args);

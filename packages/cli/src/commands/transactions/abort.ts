@@ -10,7 +10,7 @@ export const help: Help = {
   examples: [["Abort a producer's open transaction", 'moldau transactions abort checkout']],
 };
 
-/** The producer with this transactional id receives PRODUCER_FENCED and must be restarted. */
+/** Aborts the open transaction. Its producer then receives PRODUCER_FENCED and must be restarted. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   await using cluster = await connectCluster(args);
   const explain = throwExplained(args.id);

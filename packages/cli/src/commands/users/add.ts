@@ -54,7 +54,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   if (roles.length > 0) printNotice(`${name} is a member of ${roles.join(', ')}`);
 }
 
-/** Resolves to undefined if the caller may not list users. The change itself then reports any missing permission. */
+/** Whether the user already has a password. Undefined if the caller lacks the permission to list users. */
 async function hasPassword({ admin }: Cluster, name: string): Promise<boolean | undefined> {
   try {
     return (await admin.listUsers()).some((user) => user.name === name);
@@ -68,7 +68,7 @@ function faultIn(args: Arguments<typeof options, { readonly name: string }>): st
   const { name, role: roles } = args;
   const mistyped = userNameFault(name);
   if (mistyped !== undefined) return mistyped;
-  if (name.startsWith('User:')) return `a user is named without its type: moldau users add ${shellWord(name.slice(5))}`;
+  if (name.startsWith('User:')) return `leave out the User: prefix; run moldau users add ${shellWord(name.slice(5))}`;
   const odd = roles.find((role) => !/^(?:Role:)?[^\s:,]+$/.test(role));
   if (odd !== undefined) return `--role '${odd}': a role name is one word, such as ops`;
   if (roles.length > 0 && name.includes(',')) return 'a user whose name contains a comma cannot have a role';

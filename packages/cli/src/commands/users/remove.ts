@@ -18,7 +18,7 @@ export const help: Help = {
   examples: [['Remove a user', 'moldau users remove alice']],
 };
 
-/** Also removes the user's roles, so that a later user with the same name does not inherit them. */
+/** Removes a user and its role memberships, so that a later user with the same name does not inherit them. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const { name } = args;
   await using cluster = await connectCluster(args);

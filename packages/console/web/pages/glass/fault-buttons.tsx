@@ -15,7 +15,9 @@ export function waysCut(id: number, cuts: readonly Cut[]): Ways | undefined {
   return isOut ? (isIn ? 'both' : 'out') : isIn ? 'in' : undefined;
 }
 
-/** Each button turns into its opposite, so that the keyboard focus stays in place. */
+/**
+ * A node's fault buttons. Each turns into its opposite, such as Kill into Start, so that it keeps the keyboard focus.
+ */
 export function NodeButtons({ id: node, faults, ways }: { id: number; faults: Faults; ways: Ways }) {
   const { state, cause } = faults;
   const process = state?.nodes.find(({ id }) => id === node)?.process;

@@ -19,7 +19,7 @@ import { useFaults } from './use-faults.ts';
 import { useRedraw } from './use-redraw.ts';
 
 const KEPT_MS = 5 * 60_000;
-/** Further topics and partitions can be opened from their own page. */
+/** The maximum length of the topic and partition menus. Others can be opened from their topic's page. */
 const CHOICES_MAX = 500;
 const WAYS = [
   ['both', 'both directions'],
@@ -115,7 +115,8 @@ function useHistory(name: string | undefined) {
 }
 
 /**
- * Applies the process states from `moldau up`, which sees an exit first and alone can report the last node as paused.
+ * Overrides node states with the process states from `moldau up`. It notices an exit sooner than other nodes do, and it
+ * is the only source once no node is running.
  */
 function withProcesses(frame: GlassFrame, faults: FaultState | undefined): GlassFrame {
   const noneRuns = faults?.nodes.every(({ process }) => process !== 'running');

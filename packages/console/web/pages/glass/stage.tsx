@@ -72,7 +72,7 @@ function agreedFacts({ agreed }: Moment): Fact[] {
   ];
 }
 
-/** Wrapped in a fragment, because the table would highlight changed plain text ten times per second. */
+/** A number that is not highlighted when it changes, as these do ten times per second. */
 const numberCell = (value: number | undefined) => <>{count(value !== undefined && value < 0 ? null : value)}</>;
 
 const quorumColumns: readonly Column<NodeFrame>[] = [

@@ -8,7 +8,7 @@ import { percent, stretch } from './replica-rows.tsx';
 
 const SPAN_MIN_MS = 30_000;
 const LISTED_MAX = 12;
-/** The frames show the effect of a fault or decision after this delay. */
+/** Clicking a fault or metadata event seeks to this long after it, when its effect has become visible. */
 const EFFECT_MS = 150;
 const SOURCES = { fault: 'fault', decision: 'metadata', seen: 'observed' } as const;
 

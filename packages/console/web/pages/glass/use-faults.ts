@@ -6,7 +6,7 @@ import { isHidden } from '../../live.ts';
 const EVERY_MS = 250;
 
 export interface Faults {
-  /** Undefined if this console has no faults, and until the first response. */
+  /** Undefined if this console cannot inject faults, and until the first response. */
   readonly state: FaultState | undefined;
   /** Why the last fault was rejected. */
   readonly error: HttpError | undefined;
@@ -35,7 +35,7 @@ export function useFaults(areThere: boolean, onNews: (state: FaultState) => void
       const { caused } = held;
       const state = await callApi<FaultState>('GET', 'faults', undefined, ended.signal).catch(() => undefined);
       if (ended.signal.aborted) return;
-      if (state !== undefined && caused === held.caused) hear(state); // else it may predate a fault's response
+      if (state !== undefined && caused === held.caused) hear(state); // a poll that overlapped a fault may be stale
       timer = setTimeout(look, EVERY_MS);
     };
     let timer = setTimeout(look);

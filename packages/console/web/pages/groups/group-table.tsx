@@ -20,7 +20,7 @@ interface GroupStatusProps {
   readonly members: number;
 }
 
-/** The status is based on commits, so it is still `ok` for a group that has only just lost its members. */
+/** Shows a group's lag status. `ok` is based on recent commits, so a group with lag but no members shows as unread. */
 export function LagStatusLabel({ verdict, lag, members }: GroupStatusProps) {
   if (verdict === 'ok' && members === 0 && lag) return <State is="warn">unread</State>;
   return verdict ? <State is={tones[verdict]}>{verdict}</State> : UNKNOWN;

@@ -62,7 +62,7 @@ const columns: Column<ResetRow>[] = [
   { name: 'records', cell: (row) => visible([effect(row), row.note].filter(Boolean).join('; ')), is: 'wraps' },
 ];
 
-/** Apply is enabled once the table shows the result of a dry run. */
+/** The dialog that resets a group's offsets. Its Apply button is enabled once a dry run has shown the new offsets. */
 export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () => void }) {
   const [name, setName] = useState('time');
   const [text, setText] = useState('');

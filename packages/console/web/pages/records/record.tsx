@@ -15,7 +15,7 @@ import { useQuery } from '../../use-query.ts';
 import { Produce } from './produce.tsx';
 import { bytesOf, hexOf, hexRows, indented, isJson } from './record-text.ts';
 
-/** A hex dump takes five characters per byte. */
+/** A hex dump shows at most this many bytes, because it takes five characters for each. */
 const HEX_BYTES_MAX = 64 * 1024;
 
 interface Props {
@@ -76,7 +76,7 @@ interface PartProps {
   readonly value: JsonBytes;
   readonly path: string;
   readonly asHex: boolean;
-  /** Only a value can be truncated. Both key and value can be decoded. */
+  /** The decoded text or the decoding error. `bytes`, the full size, is set only for a truncated value. */
   readonly record: Pick<RecordLine, 'bytes' | 'decoded' | 'undecoded'>;
 }
 

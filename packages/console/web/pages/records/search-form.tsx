@@ -137,7 +137,7 @@ function formOf(topic: string) {
   };
 }
 
-/** A fallback for browsers with storage disabled. */
+/** Keeps the typed schemas in memory too, for browsers that have localStorage disabled. */
 const schemas = new Map<string, string>();
 
 function keepSchema(name: string, schema: string): void {

@@ -9,7 +9,7 @@ import { POLL_MS, useApi } from '../../use-query.ts';
 
 type Line = AuditTrail['lines'][number];
 
-/** These rows wrap, and a longer table needs rows of equal height. */
+/** The table virtualizes longer lists, which needs rows of equal height, but audit lines wrap. */
 const SHOWN_MAX = 60;
 
 const columns: Column<Line>[] = [

@@ -27,7 +27,7 @@ const keys = [
   'connection_creation_rate',
 ];
 const parts = { user: 'user', clientId: 'client', ip: 'ip' } as const;
-/** As Kafka's tools write it. */
+/** The name of the default entity, as Kafka's tools write it. */
 const DEFAULT = '<default>';
 
 type Part = keyof typeof parts;

@@ -13,7 +13,7 @@ import { useApi, useQuery } from '../../use-query.ts';
 import { reasonWords } from './access-check.tsx';
 import { RuleTable } from './rule-table.tsx';
 
-/** Each principal costs two requests. */
+/** The number of principals whose permissions are shown. Each takes two requests. */
 const PRINCIPALS_MAX = 50;
 /** In a query, the wildcard represents every principal that no ACL names. */
 const WILDCARD = 'User:*';

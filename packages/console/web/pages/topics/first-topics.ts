@@ -4,7 +4,7 @@ import { afterPaint } from '../../after-paint.ts';
 import { callApi } from '../../api.ts';
 import { holdStream } from '../../live.ts';
 
-/** More than fit on a screen. early.ts requests the same number. */
+/** The number of topics to load first, which is more than fit on a screen. early.ts must request the same number. */
 const ROWS = 100;
 
 /** The first topics, shown until the stream delivers the whole list, which is 2 MB for 10,000 topics. */

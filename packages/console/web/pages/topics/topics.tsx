@@ -21,7 +21,7 @@ import { ChangeSettings, DeleteTopics } from './topic-changes.tsx';
 
 /** The number of topics per stats request, which also limits the length of its URL. */
 const NAMES_MAX = 40;
-/** Rows that only scroll past cause no request. */
+/** The delay before stats are requested, so that rows that only scroll past cause no request. */
 const SETTLE_MS = 100;
 
 type Ticked = ReadonlyMap<string, readonly Operation[]>;
