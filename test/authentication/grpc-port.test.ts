@@ -230,7 +230,7 @@ describe('the SDK', () => {
     [{ username: 'bob', password: CANARY }, 'the user is unknown or the password is wrong', 'CLIENTS'],
     [{ token: CANARY }, 'the token is not accepted', 'CLIENTS'],
     [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'requires authentication with SCRAM-SHA-512, not PLAIN', 'SECURE'],
-    [{ username: 'bob' }, 'SCRAM-SHA-512 without credentials', 'CLIENTS'],
+    [{ username: 'bob' }, 'sasl.mechanism is SCRAM-SHA-512, but no credentials are set', 'CLIENTS'],
     [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'PLAINTEXT does not use SASL', 'CLIENTS'],
     [
       { saslJaasConfig: `a.B required password=a ${CANARY};` },

@@ -274,7 +274,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   #forTransaction(): GroupSession {
     const hint = 'use for await (const records of consumer.batches()), with a transaction for each batch';
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'a transaction cannot commit the offsets of a consumer during run', hint);
+      throw usageError('INVALID_REQUEST', 'a transaction cannot commit the offsets of a consumer during run()', hint);
     return this.#requireGroup('commit in a transaction');
   }
 
@@ -289,8 +289,8 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     if (this.#running !== undefined)
       throw usageError(
         'INVALID_REQUEST',
-        'commitLater is not allowed during run',
-        'run commits processed records automatically',
+        'commitLater() is not allowed during run()',
+        'run() commits processed records automatically',
       );
     this.#requireGroup('commitLater').commitLater(record);
   }
@@ -373,7 +373,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const group = this.#group;
     if (group === undefined || this.#closing.signal.aborted) return this.#poll(maxRecords, options);
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'poll is not allowed', 'run is already reading from this consumer');
+      throw usageError('INVALID_REQUEST', 'poll() is not allowed', 'run() is already reading from this consumer');
     // The callback of a timed-out transaction may still be running. It must not take records, as it cannot commit them.
     const interrupted = TransactionScope.current?.interrupted;
     interrupted?.throwIfAborted();
@@ -415,7 +415,8 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   #requireGroup(what: string): GroupSession {
     const name = "name a group: client.consumer({ group: 'billing', … })";
-    const end = 'uncommitted records are delivered again; to finish a loop first, abort its signal and then call close';
+    const end =
+      'uncommitted records are delivered again; to finish a loop first, abort its signal and then call close()';
     if (this.#group === undefined) throw usageError('INVALID_GROUP_ID', `cannot use ${what} without a group`, name);
     if (this.#closing.signal.aborted) throw usageError('INVALID_REQUEST', `${what}: the consumer is closed`, end);
     return this.#group;

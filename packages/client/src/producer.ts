@@ -190,7 +190,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   ): Promise<Result> {
     const hint = "client.producer({ transactionalId: 'billing-1' })";
     if (this.#transactions === undefined)
-      throw usageError('INVALID_TXN_STATE', 'transaction: the producer has no transactionalId', hint);
+      throw usageError('INVALID_TXN_STATE', 'cannot begin a transaction: the producer has no transactionalId', hint);
     if (typeof work !== 'function')
       throw usageError(
         'INVALID_REQUEST',
@@ -209,7 +209,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     const consumers = bound === undefined ? [...(this.#consumers?.() ?? [])] : [bound].flat();
     const hint = 'pass what client.consumer() returned';
     if (consumers.some((consumer) => typeof consumer?.[claimRecords] !== 'function'))
-      throw usageError('INVALID_CONFIG', 'the option consumer of a transaction is not a consumer', hint);
+      throw usageError('INVALID_CONFIG', 'the `consumer` option of a transaction is not a consumer', hint);
     const how = { isBound: bound !== undefined, producerHasCommitted };
     return consumers.flatMap((consumer) => consumer[claimRecords](how) ?? []);
   }

@@ -36,7 +36,8 @@ export const ZERO_UUID = 'AAAAAAAAAAAAAAAAAAAAAA' as Uuid;
 
 /** Validates a number from outside as an Offset. Throws unless it is a non-negative safe integer. */
 export function offset(value: number): Offset {
-  if (!Number.isSafeInteger(value) || value < 0) throw new RangeError(`offset ${value} is not within 0 … 2^53-1`);
+  if (!Number.isSafeInteger(value) || value < 0)
+    throw new RangeError(`offset ${value} is invalid: an offset must be an integer from 0 to 2^53-1`);
   return value as Offset;
 }
 

@@ -27,7 +27,7 @@ export class MessageReader extends ByteReader {
   }
 
   override fail(what: string): never {
-    throw new MoldauError('INVALID_REQUEST', `malformed message: ${what}`);
+    throw new MoldauError('INVALID_REQUEST', `malformed Kafka protocol message: ${what}`);
   }
 
   bool(): boolean {

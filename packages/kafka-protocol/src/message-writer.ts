@@ -24,7 +24,11 @@ export class MessageWriter extends ByteWriter {
 
   string(value: string | null): void {
     const length = value === null ? -1 : Buffer.byteLength(value);
-    if (length > 0x7fff) throw new MoldauError('INVALID_REQUEST', `a string of ${length} bytes is too long to send`);
+    if (length > 0x7fff)
+      throw new MoldauError(
+        'INVALID_REQUEST',
+        `a string of ${length} bytes is too long to send: the Kafka protocol allows 32,767 bytes`,
+      );
     this.int16(length);
     if (value !== null) this.text(value, length);
   }
@@ -71,7 +75,10 @@ export class MessageWriter extends ByteWriter {
 
   /** Throws because this version of the message cannot represent the value of a field that is not ignorable. */
   cannotCarry(field: string, version: number): never {
-    throw new MoldauError('UNSUPPORTED_VERSION', `message version ${version} does not support this value of ${field}`);
+    throw new MoldauError(
+      'UNSUPPORTED_VERSION',
+      `cannot encode a Kafka protocol message: message version ${version} does not support this value of ${field}`,
+    );
   }
 }
 

@@ -67,7 +67,7 @@ export function decodeMetadataRecord(value: Buffer): MetadataRecord {
   if (frame !== FRAME_VERSION || kind === undefined || version > kind.version) {
     throw new MoldauError(
       'UNSUPPORTED_VERSION',
-      `unsupported metadata record: type ${id}, version ${version}, frame version ${frame}`,
+      `cannot read an unsupported metadata record: type ${id}, version ${version}, frame version ${frame}`,
     );
   }
   return { type: kind.type, ...kind.codec.read(reader, version) } as MetadataRecord;

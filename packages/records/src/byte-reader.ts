@@ -17,7 +17,7 @@ export class ByteReader {
   }
 
   fail(what: string): never {
-    throw new MoldauError('CORRUPT_MESSAGE', what);
+    throw new MoldauError('CORRUPT_MESSAGE', `cannot decode the records: ${what}`);
   }
 
   get remaining(): number {

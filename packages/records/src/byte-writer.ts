@@ -158,7 +158,10 @@ export class ByteWriter {
 /** Throws for a value that is out of range, because truncating it would silently send a different number. */
 function expectWithin(value: number, min: number, max: number): void {
   if (value < min || value > max)
-    throw new MoldauError('INVALID_REQUEST', `${value} is outside the field's range of ${min} to ${max}`);
+    throw new MoldauError(
+      'INVALID_REQUEST',
+      `cannot encode an integer field: ${value} is outside the field's range of ${min} to ${max}`,
+    );
 }
 
 export function varlongBytes(value: number): number {

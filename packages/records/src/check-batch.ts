@@ -58,7 +58,7 @@ export function checkProducedBatch(batch: Buffer, at: number, end: number): Batc
   const codec = compressionOf(batch, at);
   if (count === 0 || count !== offsets) return invalid(`the batch has ${count} records for ${offsets} offsets`);
   if (isControl(batch, at)) return invalid('clients may not write control records');
-  if (codec === undefined) return invalid('unknown compression codec');
+  if (codec === undefined) return invalid('the batch has an unknown compression codec');
   if (codec === 'none' && count > (batchBytes(batch, at) - HEADER_BYTES) / RECORD_BYTES_MIN) {
     return invalid(`${count} records do not fit into ${batchBytes(batch, at)} bytes`);
   }

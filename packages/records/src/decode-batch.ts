@@ -94,7 +94,8 @@ export function decodeRecords<Made>(
  */
 export function decompressRecords(batch: Buffer, at: number, options: DecodeOptions = {}): ByteReader {
   const compression = compressionOf(batch, at);
-  if (compression === undefined) throw new MoldauError('CORRUPT_MESSAGE', 'unknown compression codec');
+  if (compression === undefined)
+    throw new MoldauError('CORRUPT_MESSAGE', 'cannot decode a batch with an unknown compression codec');
   const compressed = batch.subarray(at + HEADER_BYTES, at + batchBytes(batch, at));
   const reader = new ByteReader(
     compression === 'none' ? compressed : decompressMetered(compression, compressed, options),

@@ -25,7 +25,8 @@ const Flag = { dictionaryId: 0x01, contentChecksum: 0x04, contentSize: 0x08, blo
 
 /** Computes the decompressed size of an LZ4 frame from its sequences. Stops soon after exceeding `maxBytes`. */
 export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
-  if (frame.readUInt32LE(0) !== MAGIC) throw new MoldauError('CORRUPT_MESSAGE', 'invalid LZ4 magic number');
+  if (frame.readUInt32LE(0) !== MAGIC)
+    throw new MoldauError('CORRUPT_MESSAGE', 'cannot decompress the batch: invalid LZ4 magic number');
   const flags = frame.readUInt8(4);
   let at = 7 + (flags & Flag.contentSize ? 8 : 0) + (flags & Flag.dictionaryId ? 4 : 0);
   let size = 0;

@@ -60,7 +60,10 @@ function decompressBlock(block: Buffer, maxBytes: number): Buffer {
     throw new MoldauError('MESSAGE_TOO_LARGE', `decompressed Snappy batch exceeds ${maxBytes} bytes`);
   }
   if (declared > block.length * RATIO_MAX) {
-    throw new MoldauError('CORRUPT_MESSAGE', `a ${block.length}-byte Snappy block declares ${declared} bytes`);
+    throw new MoldauError(
+      'CORRUPT_MESSAGE',
+      `a ${block.length}-byte Snappy block declares ${declared} bytes, which is more than it can decompress to`,
+    );
   }
   return raw().uncompressSync(block);
 }

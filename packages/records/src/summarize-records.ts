@@ -68,7 +68,7 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
     next = bytes[next] === 0 ? next + 1 : skipHeaders(bytes, next, recordEnd);
     if (next !== recordEnd) fail(index, 'does not match its declared length');
   }
-  if (next !== end) throw new MoldauError('INVALID_RECORD', `${end - next} bytes follow the last record`);
+  if (next !== end) throw new MoldauError('INVALID_RECORD', `${end - next} bytes follow the last record of the batch`);
   return { newest: newest as Timestamp, oldest: oldest as Timestamp, withoutKey };
 }
 

@@ -30,7 +30,8 @@ export function decompressZstd(bytes: Buffer, maxBytes: number): Buffer {
   const parts: Buffer[] = [];
   let remaining = maxBytes;
   for (let at = 0; at < bytes.length || parts.length === 0; ) {
-    if (parts.length === FRAMES_MAX) throw new MoldauError('CORRUPT_MESSAGE', `more than ${FRAMES_MAX} zstd frames`);
+    if (parts.length === FRAMES_MAX)
+      throw new MoldauError('CORRUPT_MESSAGE', `cannot decompress a batch of more than ${FRAMES_MAX} zstd frames`);
     const rest = bytes.subarray(at);
     const { buffer, engine } = inFittingChunks(outputOptions(rest, remaining, parts.length), (options) => {
       const decoded = zlib.zstdDecompressSync(rest, { ...options, info: true }) as unknown as Decoded;

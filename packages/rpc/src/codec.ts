@@ -108,7 +108,7 @@ class TableCodec implements Codec<Value> {
       return this.read(reader, end);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      throw new MalformedMessage(`${this.name} is malformed: ${error.message}`);
+      throw new MalformedMessage(`cannot decode ${this.name}: ${error.message}`);
     }
   }
 
@@ -189,7 +189,8 @@ class TableCodec implements Codec<Value> {
       else if (shape === 'repeated') value[name].push(readItem(type, reader, end));
       else value[name] = readContent(type, reader, end);
     }
-    if (reader.at > end) throw new RangeError('a field runs over its end');
+    if (reader.at > end)
+      throw new RangeError('malformed protobuf message: a field extends past the end of the message');
     return value;
   }
 }
@@ -262,7 +263,7 @@ function packedBytes(type: 'int32' | 'int64' | 'bool', items: readonly (number |
 function integer(type: 'int32' | 'int64' | 'bool', value: number | boolean): number {
   const number = Number(value);
   if (type === 'int32' ? number !== (number | 0) : !Number.isSafeInteger(number))
-    throw new TypeError(`${value} is not a valid ${type}`);
+    throw new TypeError(`cannot encode a protobuf field: ${value} is not a valid ${type}`);
   return number;
 }
 

@@ -15,13 +15,13 @@ export class RequestReader extends WireReader {
   #longStringBytes = 0;
 
   override tag(): number {
-    if (--this.#fieldsLeft < 0) throw new RangeError(`more than ${FIELDS_MAX} fields`);
+    if (--this.#fieldsLeft < 0) throw new RangeError(`the request has more than ${FIELDS_MAX} fields`);
     return super.tag();
   }
 
   override countItem(isNumber: boolean): void {
     this.#numbersLeft -= isNumber ? 1 : NUMBERS_PER_ITEM;
-    if (this.#numbersLeft < 0) throw new RangeError(`more than ${ITEMS_MAX} items`);
+    if (this.#numbersLeft < 0) throw new RangeError(`the lists of the request have more than ${ITEMS_MAX} items`);
   }
 
   protected override countString(bytes: number): void {

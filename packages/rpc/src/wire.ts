@@ -146,7 +146,8 @@ export class WireReader {
       return first;
     }
     const value = this.int64();
-    if (value < 0 || value >= 2 ** 32) throw new RangeError(`the tag or length ${value} is out of range`);
+    if (value < 0 || value >= 2 ** 32)
+      throw new RangeError(`malformed protobuf message: the tag or length ${value} is out of range`);
     return value;
   }
 
@@ -154,7 +155,8 @@ export class WireReader {
   int32(): number {
     const value = this.int64();
     const cut = value | 0;
-    if (cut !== value && (value < 0 || value >= 2 ** 32)) throw new RangeError(`${value} does not fit in an int32`);
+    if (cut !== value && (value < 0 || value >= 2 ** 32))
+      throw new RangeError(`malformed protobuf message: ${value} does not fit in an int32`);
     return cut;
   }
 
@@ -164,7 +166,7 @@ export class WireReader {
     const middle = this.#group(4);
     if (middle >= 0) return checked(middle * TWO_28 + (low + TWO_28));
     const high = this.#group(2);
-    if (high < 0) throw new RangeError('a varint is longer than 10 bytes');
+    if (high < 0) throw new RangeError('malformed protobuf message: a varint is longer than 10 bytes');
     // `high` holds bits 56 to 63; all set means negative.
     const sign = high >= 128 ? high - 256 : high;
     return checked((sign * TWO_28 + middle + TWO_28) * TWO_28 + (low + TWO_28));
@@ -175,7 +177,7 @@ export class WireReader {
     let value = 0;
     for (let i = 0; i < bytes; i++) {
       const byte = this.#buffer[this.#at++];
-      if (byte === undefined) throw new RangeError('it ends within a number');
+      if (byte === undefined) throw new RangeError('malformed protobuf message: it ends within a number');
       value |= (byte & 127) << (7 * i);
       if (byte < 128) return value;
     }
@@ -186,7 +188,9 @@ export class WireReader {
   end(limit: number): number {
     const length = this.uint32();
     if (length > limit - this.#at)
-      throw new RangeError(`a field has ${length} bytes, but only ${limit - this.#at} are left`);
+      throw new RangeError(
+        `malformed protobuf message: a field declares ${length} bytes, but only ${limit - this.#at} remain`,
+      );
     return this.#at + length;
   }
 
@@ -212,12 +216,15 @@ export class WireReader {
     else if (wireType === 1) this.#at += 8;
     else if (wireType === 2) this.#at = this.end(limit);
     else if (wireType === 5) this.#at += 4;
-    else throw new RangeError(`wire type ${wireType} is not supported`);
-    if (this.#at > limit) throw new RangeError('it ends within a field');
+    else throw new RangeError(`malformed protobuf message: wire type ${wireType} is not supported`);
+    if (this.#at > limit) throw new RangeError('malformed protobuf message: it ends within a field');
   }
 }
 
 function checked(value: number): number {
-  if (!Number.isSafeInteger(value)) throw new RangeError('an int64 beyond 2^53');
+  if (!Number.isSafeInteger(value))
+    throw new RangeError(
+      'the protobuf message has an int64 beyond 2^53, which a JavaScript number cannot hold exactly',
+    );
   return value;
 }

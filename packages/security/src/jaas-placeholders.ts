@@ -14,7 +14,8 @@ export class PlaceholderError extends Error {
  */
 export function expandModule({ className, options }: JaasModule, properties: ReadonlyMap<string, string>): JaasModule {
   const expanded = [...options].map(([name, secret]): [string, Secret] => {
-    if (placeholderIn(name) !== undefined) throw new PlaceholderError('the name of an option contains a placeholder');
+    if (placeholderIn(name) !== undefined)
+      throw new PlaceholderError('the name of a JAAS option contains a placeholder, which is not expanded');
     const option = /^(?:username|password|user_.+)$/.test(name) ? name : 'an option';
     const written = secret.reveal();
     const value = expandProperties(written, properties);

@@ -26,7 +26,7 @@ export class TestNode {
       logger: this.#logger,
       inProcess: this.#inProcess,
       halt: (reason) => {
-        throw new Error(`node ${this.id} halted: ${reason}`);
+        throw new Error(`the test cluster's node ${this.id} halted: ${reason}`);
       },
     });
   }
@@ -35,7 +35,8 @@ export class TestNode {
   async ready(): Promise<void> {
     const timeout = AbortSignal.timeout(READY_TIMEOUT_MS);
     while (this.#server?.isReady === false) {
-      if (timeout.aborted) throw new Error(`node ${this.id} is not ready after ${READY_TIMEOUT_MS} ms`);
+      if (timeout.aborted)
+        throw new Error(`the test cluster's node ${this.id} is not ready after ${READY_TIMEOUT_MS} ms`);
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
   }

@@ -52,7 +52,10 @@ export function topicResult(result: messages.client.TopicResult, alreadyDone: Er
 /** Returns the result of a request for one topic, or throws its error. */
 export function singleResult([result]: readonly TopicResult[]): TopicResult {
   if (result === undefined)
-    throw new MoldauError('UNKNOWN_SERVER_ERROR', 'the response of the broker contains no topic');
+    throw new MoldauError(
+      'UNKNOWN_SERVER_ERROR',
+      'the admin request for a topic failed, because the response of the broker contains no topic',
+    );
   if (result.error !== undefined) throw result.error;
   return result;
 }

@@ -64,7 +64,10 @@ export class CoordinatorCalls {
   ): Promise<CoordinatorReply<Reply>[]> {
     const replies = new Map<string, CoordinatorReply<Reply>>();
     const interrupted = new Set<string>();
-    let lastFailure = new MoldauError('COORDINATOR_NOT_AVAILABLE', groups.join(', '));
+    let lastFailure = new MoldauError(
+      'COORDINATOR_NOT_AVAILABLE',
+      `looking up the coordinator of ${groups.join(', ')}`,
+    );
     const sendTo = async ({ broker, address }: Coordinator, batch: readonly string[], remainingMs: number) => {
       const options = { address, timeoutMs: remainingMs, signal };
       try {
@@ -124,7 +127,7 @@ export class CoordinatorCalls {
         ['DESCRIBE', 'transactional id', group],
         this.#brokers,
       );
-      throw new MoldauError(errorInfo(error).name, group, needed);
+      throw new MoldauError(errorInfo(error).name, `looking up the coordinator of ${group}`, needed);
     }
     // An invalid id, such as one that is too long, never gets a coordinator, so a retry is useless.
     const invalid = response.coordinators.find(
@@ -141,7 +144,11 @@ export class CoordinatorCalls {
       );
     }
     const failed = response.coordinators.find(({ message }) => message !== '');
-    const failure = failed && new MoldauError(errorInfo(failed.error).name, failed.group, { detail: failed.message });
+    const failure =
+      failed &&
+      new MoldauError(errorInfo(failed.error).name, `looking up the coordinator of ${failed.group}`, {
+        detail: failed.message,
+      });
     return { coordinators: found, failure };
   }
 

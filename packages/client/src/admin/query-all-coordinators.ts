@@ -27,7 +27,10 @@ export async function queryAllCoordinators<Item>(
   const queryOne = async (address: string | undefined, timeoutMs: number) => {
     try {
       if (address === undefined)
-        throw new MoldauError('COORDINATOR_NOT_AVAILABLE', `a partition of ${topic} has no leader`);
+        throw new MoldauError(
+          'COORDINATOR_NOT_AVAILABLE',
+          `cannot query all coordinators, because a partition of ${topic} has no leader`,
+        );
       const { error, items } = await query({ ...options, address, timeoutMs });
       failure ??= errorOf(error, `the coordinator for ${topic} at ${address}`);
       return items;

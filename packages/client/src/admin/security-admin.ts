@@ -279,7 +279,12 @@ function salted(salting: Salting, offload: Offload | undefined): Buffer | Promis
   return new Promise((resolve, reject) =>
     offload.run<Salting, Buffer>(SALT_PASSWORD, salting, (error, key) => {
       if (key !== undefined) resolve(key);
-      else reject(new MoldauError('THROTTLING_QUOTA_EXCEEDED', 'salting the password', { detail: error?.message }));
+      else
+        reject(
+          new MoldauError('THROTTLING_QUOTA_EXCEEDED', 'salting the password for a SCRAM credential', {
+            detail: error?.message,
+          }),
+        );
     }),
   );
 }

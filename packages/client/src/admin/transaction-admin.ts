@@ -146,7 +146,7 @@ export class TransactionAdmin {
     if (error === undefined) return;
     if (error.error !== 'TRANSACTION_COORDINATOR_FENCED' && error.error !== 'INVALID_PRODUCER_EPOCH') throw error;
     const hint = 'the state of this producer has changed in the partition; look again for hanging transactions';
-    throw new MoldauError(error.error, `${topic}-${partition}`, { hint });
+    throw new MoldauError(error.error, `aborting the transaction in ${topic}-${partition}`, { hint });
   }
 
   #limits({ timeoutMs = this.#parts.timeoutMs, signal }: CallOptions): CoordinatorCallOptions {

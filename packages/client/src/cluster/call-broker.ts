@@ -46,6 +46,6 @@ function checkEncodable<Request>({ path, request: codec }: Method<Request, unkno
   try {
     codec.encode(request);
   } catch (cause) {
-    throw invalidCall(`${path.replace(/.*\//, '')} (${(cause as Error).message})`, { cause });
+    throw invalidCall(`cannot send the request ${path.replace(/.*\//, '')} (${(cause as Error).message})`, { cause });
   }
 }

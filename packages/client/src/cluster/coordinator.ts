@@ -88,7 +88,7 @@ export class Coordinator {
     const { error, host, port, message, tooFewBrokers } =
       response.coordinators[0] ?? messages.client.Coordinator.create({ error: Errors.UNSUPPORTED_VERSION });
     if (error === Errors.INVALID_GROUP_ID || error === Errors.INVALID_REQUEST)
-      throw new MoldauError(errorInfo(error).name, message || `the ${this.kind}`);
+      throw new MoldauError(errorInfo(error).name, message || `looking up the coordinator of the ${this.kind}`);
     if (error !== Errors.NONE) {
       this.#hasTooFewBrokers = tooFewBrokers;
       throw new MoldauError(errorInfo(error).name, `the coordinator of ${this.kind} ${this.name}`, {
@@ -113,7 +113,11 @@ export class Coordinator {
       const { response } = await callBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, options);
       const [found] = response.coordinators;
       const named = found?.error === Errors.NONE ? addressOf(found.host, found.port) : failed;
-      if (named === failed) throw new MoldauError('COORDINATOR_NOT_AVAILABLE', `${address} knows no successor`);
+      if (named === failed)
+        throw new MoldauError(
+          'COORDINATOR_NOT_AVAILABLE',
+          `broker ${address} knows no coordinator for ${this.kind} '${this.name}' other than ${failed}`,
+        );
       return named;
     });
     return Promise.any(successors).catch(() => failed);

@@ -22,7 +22,7 @@ export async function checkDeadLetterTopic(
   await checkExists(parts, topic, signal);
   if (includes(parts.subscription, topic))
     parts.ports.warn?.(
-      `deadLetterTopic '${topic}' is one of the consumer's own topics: run handles each dead letter again, and ends if it fails again`,
+      `deadLetterTopic '${topic}' is one of the consumer's own topics: run() handles each dead letter again, and ends if it fails again`,
     );
   // This check is not awaited, because it can only lead to a warning.
   void isCompacted(parts, topic, signal).then((compacted) => {

@@ -334,14 +334,17 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     const policy = this.#configuration['auto.offset.reset'];
     if (policy !== 'none') return reader.seek(this.assignment.resetTo);
     const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition}`;
-    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek, or set auto.offset.reset' }));
+    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek(), or set auto.offset.reset' }));
   }
 
   #failWithoutStart(reader: PartitionReader): void {
-    const what = `${reader.topic}-${reader.partition}: group ${this.#configuration['group.id']} has no committed offset`;
+    const what = `${reader.topic}-${reader.partition}: group ${this.#configuration['group.id']} has no committed offset, so the consumer does not know where to start`;
     this.#fail(
       reader,
-      new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek, or set from or auto.offset.reset' }),
+      new MoldauError('OFFSET_OUT_OF_RANGE', what, {
+        hint: 'call seek(), pass the `from` option, or set auto.offset.reset to earliest or latest',
+        isLocal: true,
+      }),
     );
   }
 
@@ -355,7 +358,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     reader.truncated(divergingEndOffset as Offset, divergingEpoch);
     if (!lost) return;
     const what = `${reader.topic}-${reader.partition} was truncated to offset ${divergingEndOffset}, below the position ${position}`;
-    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek, or set auto.offset.reset' }));
+    this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek(), or set auto.offset.reset' }));
   }
 
   #fail(reader: PartitionReader, error: MoldauError): void {

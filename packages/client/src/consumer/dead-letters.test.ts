@@ -34,7 +34,7 @@ describe('a handler that fails because a signal has aborted', () => {
 
 test.each([
   ['tx.commit', 'cannot commit the offsets of a consumer during run'],
-  ['commitLater', 'run commits processed records automatically'],
+  ['commitLater', 'run() commits processed records automatically'],
   ['a closed producer', 'the producer is closed'],
 ])('the misuse of %s in a handler ends run, without a retry or a dead letter', async (misuse, message) => {
   const { world, brokers, cluster, join } = await startGroup(1, 3);

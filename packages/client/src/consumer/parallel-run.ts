@@ -62,12 +62,13 @@ export interface WorkSource {
 /** Throws INVALID_CONFIG if an option has an invalid value. */
 export function checkRunOptions({ handle, concurrency = 1, by = 'partition', retries = 0 }: RunOptions): void {
   const invalidConfig = (what: string, hint: string) => new MoldauError('INVALID_CONFIG', what, { hint });
-  if (typeof handle !== 'function') throw invalidConfig('handle', 'pass a function that takes a record');
+  if (typeof handle !== 'function')
+    throw invalidConfig('the `handle` option of run()', 'pass a function that takes a record');
   if (!Number.isInteger(concurrency) || concurrency < 1)
-    throw invalidConfig(`concurrency=${concurrency}`, 'use an integer of at least 1');
+    throw invalidConfig(`run() with concurrency=${concurrency}`, 'use an integer of at least 1');
   if (!Number.isInteger(retries) || retries < 0)
-    throw invalidConfig(`retries=${retries}`, 'use an integer of at least 0');
-  if (by !== 'partition' && by !== 'key') throw invalidConfig(`by=${by}`, "use 'partition' or 'key'");
+    throw invalidConfig(`run() with retries=${retries}`, 'use an integer of at least 0');
+  if (by !== 'partition' && by !== 'key') throw invalidConfig(`run() with by=${by}`, "use 'partition' or 'key'");
 }
 
 /** Identifies a queue: a partition's backlog, a record without a key, or the name of a partition and key. */

@@ -114,7 +114,10 @@ export class RecordBuffer {
     try {
       return decodeRecords(chunk, at, (declared, timestamp, key, value, headers) => {
         const offset = hasGaps ? declared : lowest;
-        if (offset < lowest || offset >= end) throw new Error(`a record has the invalid offset ${offset}`);
+        if (offset < lowest || offset >= end)
+          throw new Error(
+            `a fetched record has the invalid offset ${offset}, which is out of order or outside its batch`,
+          );
         lowest = (offset + 1) as Offset;
         return { topic, partition, offset, timestamp, leaderEpoch, key, value, headers };
       });

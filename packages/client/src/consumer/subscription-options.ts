@@ -62,7 +62,7 @@ export function checkStart(start: StartingPoint): void {
   const { offset, timestamp } = Object(start) as { readonly offset?: unknown; readonly timestamp?: unknown };
   if (Number.isFinite(offset ?? timestamp)) return;
   throw invalidConfig(
-    `from ${JSON.stringify(start)}`,
+    `the position ${JSON.stringify(start)} in seek() or the \`from\` option`,
     "write 'beginning', 'end', { offset: 5 } or { timestamp: Date.now() }",
   );
 }

@@ -410,10 +410,12 @@ function writeDenied(topic: string, view: ClusterView): MoldauError {
 
 function throttled({ topic, partition }: PartitionQueue): MoldauError {
   const hint = 'send less, or raise the quota: see moldau quotas list';
-  return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `${topic}-${partition}`, { hint });
+  return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `producing to ${topic}-${partition}`, { hint });
 }
 
 function unreachable({ topic, partition }: PartitionQueue, { node, address }: ProduceLink): MoldauError {
   const hint = 'start the broker, or set its advertised.listeners to an address that clients can reach';
-  return new MoldauError('BROKER_NOT_AVAILABLE', `${topic}-${partition} (broker ${node} at ${address})`, { hint });
+  return new MoldauError('BROKER_NOT_AVAILABLE', `producing to ${topic}-${partition} (broker ${node} at ${address})`, {
+    hint,
+  });
 }

@@ -266,7 +266,9 @@ describe('a producer', () => {
     const sent = producer.send({ topic: 'web', value: 'first' });
     await world.sleep(10_000);
     expect(reported).toEqual([
-      expect.stringMatching(new RegExp(`^web-0 \\(broker 2 at ${brokers.bootstrap[1]}\\): .*advertised.listeners`)),
+      expect.stringMatching(
+        new RegExp(`^producing to web-0 \\(broker 2 at ${brokers.bootstrap[1]}\\): .*advertised.listeners`),
+      ),
     ]);
     brokers.start(2);
     await world.settle(sent);

@@ -213,7 +213,7 @@ function blockedTooLong({ name, partitions }: TopicQueue, maxBlockMs: number): M
     ? `no buffer space became available for a record for ${name}`
     : `no metadata arrived for topic ${name}`;
   const hint = known
-    ? 'wait for room() when enqueue returns false, or raise buffer.memory'
+    ? 'wait for room() when enqueue() returns false, or raise buffer.memory'
     : 'check that the cluster is running and that bootstrap.servers is correct';
   return new MoldauError('REQUEST_TIMED_OUT', `${what} within ${maxBlockMs} ms`, { hint });
 }

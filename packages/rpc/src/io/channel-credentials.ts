@@ -35,7 +35,7 @@ class SecuredChannelCredentials extends ChannelCredentials {
     let isDestroyed = false;
     return {
       connect: async (dialed) => {
-        if (isDestroyed) throw new Error('the channel is closed');
+        if (isDestroyed) throw new Error('cannot open a gRPC connection: the channel is closed');
         dialed.on('error', () => {}); // The close event reports the failure.
         handshaking.add(dialed);
         const socket = await this.#secure(dialed, this.#address).finally(() => handshaking.delete(dialed));

@@ -64,7 +64,10 @@ describe('a unary call', () => {
       kind: 'unavailable',
       message: `no response from ${silent} within 20 ms`,
     });
-    expect((await callVote(garbled, 1000))[0]).toMatchObject({ kind: 'failed', message: /VoteResponse is malformed/ });
+    expect((await callVote(garbled, 1000))[0]).toMatchObject({
+      kind: 'failed',
+      message: /VoteResponse: malformed protobuf message/,
+    });
   });
 
   test('works for any gRPC client', async () => {

@@ -48,7 +48,9 @@ export class LaneServer {
   accept(bytes: ByteStream, onTicket?: () => void): void {
     const { logger, metrics, idleMs = -1 } = this.#options;
     const reject = (why: string) => {
-      logger.warn(`client ${bytes.remoteAddress} began a lane ${why}; connection closed`);
+      logger.warn(
+        `rejected a direct connection for records: client ${bytes.remoteAddress} began a lane ${why}; connection closed`,
+      );
       metrics.count('lanes_refused', 1);
       bytes.destroy();
       return undefined;

@@ -38,7 +38,10 @@ export class LaneTransport implements Transport {
   #warnOfFallback(address: string, reason: string): void {
     if (this.#warnedAddresses.has(address)) return;
     this.#warnedAddresses.add(address);
-    this.#options.logger?.warn('cannot open a lane, so records travel over gRPC, which is slower', { address, reason });
+    this.#options.logger?.warn(
+      'cannot open a lane (a direct connection for records), so records travel over gRPC, which is slower',
+      { address, reason },
+    );
   }
 
   #isBackingOff(address: string): boolean {

@@ -28,18 +28,20 @@ export interface DerValue {
 /** Reads the first value in `bytes` and checks its length. It does not parse the content. */
 export function readDer(bytes: Buffer): DerValue {
   const [tag, first] = bytes;
-  if (tag === undefined || first === undefined) throw new MalformedDer('it ends too early');
+  if (tag === undefined || first === undefined)
+    throw new MalformedDer('the DER data of the certificate or key ends too early');
   const lengthBytes = first < 0x80 ? 0 : first - 0x80;
   if (first === 0x80 || lengthBytes > 4 || 2 + lengthBytes > bytes.length)
-    throw new MalformedDer('a value does not say its length');
+    throw new MalformedDer('a DER value of the certificate or key has no valid length');
   const end = 2 + lengthBytes + (lengthBytes === 0 ? first : bytes.readUIntBE(2, lengthBytes));
-  if (end > bytes.length) throw new MalformedDer('it ends too early');
+  if (end > bytes.length) throw new MalformedDer('the DER data of the certificate or key ends too early');
   return { tag, content: bytes.subarray(2 + lengthBytes, end), whole: bytes.subarray(0, end) };
 }
 
 /** Returns the content of a value. Throws if the value is missing or has another tag. */
 export function contentOf(value: DerValue | undefined, tag: number): Buffer {
-  if (value?.tag !== tag) throw new MalformedDer('a value is missing or of another kind');
+  if (value?.tag !== tag)
+    throw new MalformedDer('a DER value of the certificate or key is missing or has the wrong type');
   return value.content;
 }
 
@@ -53,7 +55,8 @@ export function partsOf(value: DerValue | undefined, tag: number = Tag.SEQUENCE)
 /** Decodes an object identifier, such as `2.5.4.3`. */
 export function identifierOf(value: DerValue | undefined): string {
   const bytes = contentOf(value, Tag.OBJECT_IDENTIFIER);
-  if (bytes.length > 128) throw new MalformedDer('an identifier is too long');
+  if (bytes.length > 128)
+    throw new MalformedDer('an object identifier in the certificate or key is longer than 128 bytes');
   const numbers: bigint[] = [];
   let number = 0n;
   for (const byte of bytes) {
@@ -69,7 +72,8 @@ export function identifierOf(value: DerValue | undefined): string {
 
 export function integerOf(value: DerValue | undefined): number {
   const bytes = contentOf(value, Tag.INTEGER);
-  if (bytes.length === 0 || bytes.length > 6) throw new MalformedDer('a number is out of bounds');
+  if (bytes.length === 0 || bytes.length > 6)
+    throw new MalformedDer('an integer in the certificate or key is empty or longer than 6 bytes');
   return bytes.readUIntBE(0, bytes.length);
 }
 

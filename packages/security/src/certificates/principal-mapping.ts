@@ -31,7 +31,10 @@ function rule(pattern: string, replacement: string, letters: string | undefined)
   const source = ignoresCase ? pattern.slice(4) : pattern;
   // JavaScript would read this Java syntax as literal characters, and match different subjects.
   const javaOnly = /\\[AEGHQRVXZhpPz]|&&/.exec(source.replaceAll('\\\\', ''));
-  if (javaOnly !== null) throw new Error(`${javaOnly[0]} in '${pattern}' is supported only by Java`);
+  if (javaOnly !== null)
+    throw new Error(
+      `${javaOnly[0]} in '${pattern}' is supported only by Java; write the principal mapping rule without it`,
+    );
   const whole = new RegExp(`^(?:${new RegExp(source).source})$`, ignoresCase ? 'i' : '');
   return (subject) => {
     const match = whole.exec(subject);

@@ -89,7 +89,8 @@ function checkMac(mac: DerValue, checked: Buffer, password: string): void {
 function open(safe: DerValue, password: string): Buffer {
   const kind = identifierOf(partsOf(safe)[0]);
   if (kind === Id.data) return contentOf(inside(safe), Tag.OCTET_STRING);
-  if (kind !== Id.encryptedData) throw new MalformedDer('it is not encrypted with a password');
+  if (kind !== Id.encryptedData)
+    throw new MalformedDer('the keystore is encrypted by a method other than a password, which is not supported');
   const [, algorithm, encrypted] = partsOf(partsOf(inside(safe))[1]);
   const [cipher, key, iv] = secretsOf(algorithm, password);
   const bytes = contentOf(encrypted, Tag.FIELD);
@@ -114,7 +115,7 @@ function secretsOf(algorithm: DerValue | undefined, password: string): [cipher: 
     return ['des-ede3-cbc', derive(kdf, Purpose.key, 24), derive(kdf, Purpose.iv, 8)];
   }
   if (identifierOf(kind) !== Id.pbes2 || identifierOf(partsOf(first)[0]) !== Id.pbkdf2)
-    throw new MalformedDer('it is encrypted with RC2 or another old cipher');
+    throw new MalformedDer('the keystore is encrypted with RC2 or another old cipher');
   const [salt, count, ...more] = partsOf(partsOf(first)[1]);
   const hmac = more.find(({ tag }) => tag === Tag.SEQUENCE);
   const [cipher, keyBytes] = known(ciphers, second);
@@ -126,13 +127,17 @@ function secretsOf(algorithm: DerValue | undefined, password: string): [cipher: 
 function known<Entry>(table: Readonly<Record<string, Entry>>, algorithm: DerValue | undefined): Entry {
   const identifier = identifierOf(partsOf(algorithm)[0]);
   const entry = table[identifier];
-  if (entry === undefined) throw new MalformedDer(`it uses the algorithm ${identifier}`);
+  if (entry === undefined)
+    throw new MalformedDer(`the keystore uses the algorithm ${identifier}, which is not supported`);
   return entry;
 }
 
 function iterations(value: DerValue | undefined): number {
   const count = integerOf(value);
-  if (count < 1 || count > ITERATIONS_MAX) throw new MalformedDer(`it requires ${count} iterations`);
+  if (count < 1 || count > ITERATIONS_MAX)
+    throw new MalformedDer(
+      `the keystore requires ${count} iterations to derive its key, but 1 to ${ITERATIONS_MAX} are supported`,
+    );
   return count;
 }
 

@@ -52,7 +52,7 @@ export function startTls(
             : error),
       );
     });
-    secure.once('close', () => reject(new Error(`${address} closed the connection`)));
+    secure.once('close', () => reject(new Error(`${address} closed the connection during the TLS handshake`)));
   });
 }
 

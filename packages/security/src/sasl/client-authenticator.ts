@@ -96,7 +96,10 @@ function exchangeFactoryOf(
     password: undefined,
   };
   if (!user || !password)
-    throw invalid(`${mechanism} without credentials`, 'set username and password, or sasl.jaas.config');
+    throw invalid(
+      `sasl.mechanism is ${mechanism}, but no credentials are set`,
+      'set username and password, or sasl.jaas.config',
+    );
   const origin = username === null ? ' in sasl.jaas.config' : '';
   rejectPlaceholder(`username${origin}`, user);
   rejectPlaceholder(`password${origin}`, password);
@@ -109,13 +112,14 @@ function exchangeFactoryOf(
 function tokenExchangeFactory(source: TokenSource | undefined): ExchangeFactory {
   if (typeof source !== 'function' && (typeof source !== 'string' || source === ''))
     throw invalid(
-      'OAUTHBEARER without a token',
-      'give token, as a text or a function, or set sasl.oauthbearer.token.file',
+      'sasl.mechanism is OAUTHBEARER, but no token is set',
+      'pass the `token` option, as a string or a function, or set sasl.oauthbearer.token.file',
     );
   if (typeof source === 'string') rejectPlaceholder('token', source);
   return async () => {
     const text: unknown = typeof source === 'string' ? source : await source();
-    if (typeof text !== 'string' || text.trim() === '') throw new Error('the token source returned no token');
+    if (typeof text !== 'string' || text.trim() === '')
+      throw new Error('the OAUTHBEARER token function or file returned no token');
     const secret = new Secret(text.trim());
     return { exchange: bearerClient(secret), secret };
   };

@@ -84,5 +84,5 @@ function saltOnce(salting: Salting): Buffer {
 }
 
 function untrustedServer(what: string): MoldauError {
-  return new MoldauError('SASL_AUTHENTICATION_FAILED', `the server ${what}`);
+  return new MoldauError('SASL_AUTHENTICATION_FAILED', `during SCRAM authentication, the server ${what}`);
 }

@@ -107,7 +107,7 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
   ]);
   expect(warn.mock.calls).toEqual([
     [
-      'cannot open a lane, so records travel over gRPC, which is slower',
+      'cannot open a lane (a direct connection for records), so records travel over gRPC, which is slower',
       { address: `127.0.0.1:${ports.clients[0]}`, reason: 'the connection was closed during the handshake' },
     ],
   ]);

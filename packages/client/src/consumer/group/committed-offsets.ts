@@ -48,14 +48,14 @@ async function fetchOnce(
   if (error !== Errors.NONE)
     throw new MoldauError(
       errorInfo(error).name,
-      `the offsets of group ${coordinator.name}`,
+      `fetching the offsets of group ${coordinator.name}`,
       permissionHint(error, ['READ', 'group', coordinator.name], coordinator),
     );
   const failed = offsets.find((offset) => offset.error !== Errors.NONE);
   if (failed !== undefined)
     throw new MoldauError(
       errorInfo(failed.error).name,
-      `the committed offset of ${partitionName(failed)}`,
+      `fetching the committed offset of ${partitionName(failed)}`,
       permissionHint(failed.error, ['READ', 'topic', failed.topic], coordinator),
     );
   return new Map(offsets.filter(isCommitted).map((committed) => [partitionName(committed), committed]));

@@ -297,7 +297,7 @@ describe('members of a group', () => {
     const { world, join, groups } = await startGroup(1, 10);
     const consumer = join();
     const web = { topic: 'web', partition: 0 };
-    expect(() => consumer.seek(web, { offset: 1 })).toThrow('seek in onAssigned');
+    expect(() => consumer.seek(web, { offset: 1 })).toThrow('seek() in onAssigned');
     await world.settle(consumer.poll());
     expect(() => consumer.seek(web, 5 as never)).toThrow("write 'beginning', 'end'");
     for (const offset of [-1, Number.NaN])
@@ -314,7 +314,7 @@ describe('members of a group', () => {
       break;
     }
     void consumer.run({ handle() {} });
-    await expect(world.settle(consumer.poll())).rejects.toThrow('run is already reading');
+    await expect(world.settle(consumer.poll())).rejects.toThrow('run() is already reading');
   });
 });
 

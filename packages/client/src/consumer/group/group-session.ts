@@ -244,7 +244,7 @@ export class GroupSession {
     }
     const name = partitionName(partition);
     if (held === undefined && !this.#options.partitions.some((own) => partitionName(own) === name))
-      throw notHeld(partition, 'seek in onAssigned, or after a poll has returned records');
+      throw notHeld(partition, 'call seek() in onAssigned, or after a poll has returned records');
     this.#pendingSeeks.set(name, to);
     return false;
   }

@@ -132,7 +132,7 @@ const hints: Readonly<Record<number, string>> = {
 
 function commitError({ error, ...partition }: OffsetError, client: Authenticated): MoldauError {
   const hint = hints[error];
-  const what = `the offset of ${partitionName(partition)}`;
+  const what = `committing the offset of ${partitionName(partition)}`;
   return new MoldauError(
     errorInfo(error).name,
     what,
