@@ -192,7 +192,7 @@ describe('topics', () => {
       /^400 partitions is not a whole number from 1 to/,
     );
     expect(await errorOf('POST topics', { name: '<script>' })).toBe(
-      "400 topic <script>: a topic name has only letters, digits, '.', '_' and '-'",
+      "400 topic <script>: a topic name may contain only letters, digits, '.', '_' and '-'",
     );
     expect(await errorOf('GET topics/%ff')).toMatch(/^400 a name in the path/);
     expect(await errorOf('PUT topics')).toBe('405 this route does not support the method; use GET, POST');

@@ -246,7 +246,7 @@ export class ClusterImage {
         this.#quotas.set(entityOf(record.entity), record.key, record.remove ? undefined : record.value);
         break;
       default:
-        invariant(false, `metadata record ${record.type} is not understood by this version`);
+        invariant(false, `metadata record ${record.type} is not understood by this version of Moldau`);
     }
     delta?.noteCluster();
   }
@@ -267,13 +267,16 @@ export class ClusterImage {
     const previous = this.#brokers.get(id as NodeId);
     invariant(
       previous?.epoch === (epoch as BrokerEpoch),
-      `a record changes broker ${id} at epoch ${epoch}, but its registered epoch is ${previous?.epoch}`,
+      `a metadata record changes broker ${id} at epoch ${epoch}, but its registered epoch is ${previous?.epoch}`,
     );
     this.#setBroker(previous.id, { ...previous, ...change }, delta);
   }
 
   #createTopic(id: TopicId, name: string, delta: ImageDelta | undefined): void {
-    invariant(!this.#topics.has(id) && !this.#topicsByName.has(name), `topic ${name} (${id}) exists already`);
+    invariant(
+      !this.#topics.has(id) && !this.#topicsByName.has(name),
+      `a metadata record creates topic ${name} (${id}), which exists already`,
+    );
     const topic: Topic = { id, name, partitions: [] };
     this.#addTopic(topic);
     delta?.noteTopic(id, undefined, topic);
@@ -288,7 +291,7 @@ export class ClusterImage {
   /** Also removes the topic's configs, so that a new topic with the same name starts without them. */
   #removeTopic(id: TopicId, delta: ImageDelta | undefined): void {
     const topic = this.#topics.get(id);
-    invariant(topic !== undefined, `a record removes the unknown topic ${id}`);
+    invariant(topic !== undefined, `a metadata record removes the unknown topic ${id}`);
     for (const partition of topic.partitions) {
       this.#replicas.update(partition, undefined);
       delta?.notePartition(partition, undefined);
@@ -303,8 +306,14 @@ export class ClusterImage {
 
   #setPartition(after: PartitionRegistration, delta: ImageDelta | undefined): void {
     const partitions = this.#topics.get(after.topicId)?.partitions;
-    invariant(partitions !== undefined, `a record adds partition ${after.partition} to unknown topic ${after.topicId}`);
-    invariant(after.partition <= partitions.length, `partition ${after.partition} of ${after.topicId} leaves a gap`);
+    invariant(
+      partitions !== undefined,
+      `a metadata record adds partition ${after.partition} to unknown topic ${after.topicId}`,
+    );
+    invariant(
+      after.partition <= partitions.length,
+      `a metadata record adds partition ${after.partition} to topic ${after.topicId}, which leaves a gap in its partition numbers`,
+    );
     const before = partitions[after.partition];
     partitions[after.partition] = after;
     this.#replicas.update(before, after);
@@ -313,7 +322,10 @@ export class ClusterImage {
 
   #changePartition(record: MetadataRecordOf<'PartitionChangeRecord'>, delta: ImageDelta | undefined): void {
     const previous = this.partition(record.topicId, record.partitionId);
-    invariant(previous !== undefined, `a record changes the unknown partition ${record.topicId}-${record.partitionId}`);
+    invariant(
+      previous !== undefined,
+      `a metadata record changes the unknown partition ${record.topicId}-${record.partitionId}`,
+    );
     this.#setPartition(changePartition(previous, changeFromRecord(record)), delta);
   }
 

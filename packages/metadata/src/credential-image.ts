@@ -63,7 +63,10 @@ export class CredentialImage {
 
 export function mechanismOfRecord({ mechanism: code }: { readonly mechanism: number }): ScramMechanism {
   const mechanism = scramMechanismOf(code);
-  invariant(mechanism !== undefined, `SCRAM mechanism ${code} is not understood by this version`);
+  invariant(
+    mechanism !== undefined,
+    `SCRAM mechanism ${code} in the metadata log is not understood by this version of Moldau`,
+  );
   return mechanism;
 }
 

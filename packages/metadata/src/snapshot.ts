@@ -82,7 +82,8 @@ export function decodeSnapshot(bytes: Buffer, id: SnapshotId): ClusterImage {
   let complete = false;
   for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) {
     const fault = checkBatch(bytes, at, bytes.length);
-    if (fault !== undefined) throw new MoldauError('CORRUPT_MESSAGE', `metadata snapshot, byte ${at}: ${fault.reason}`);
+    if (fault !== undefined)
+      throw new MoldauError('CORRUPT_MESSAGE', `cannot read the metadata snapshot at byte ${at}: ${fault.reason}`);
     if (isControl(bytes, at)) {
       complete = decodeControlRecords(bytes, at).some(({ type }) => type === 'snapshot-footer');
       continue;
@@ -90,7 +91,8 @@ export function decodeSnapshot(bytes: Buffer, id: SnapshotId): ClusterImage {
     const epoch = leaderEpochOf(bytes, at);
     for (const { offset, record } of decodeMetadataBatch(bytes, at)) image.replay(record, { offset, epoch });
   }
-  if (!complete) throw new MoldauError('CORRUPT_MESSAGE', 'metadata snapshot ends before its footer');
+  if (!complete)
+    throw new MoldauError('CORRUPT_MESSAGE', 'the metadata snapshot is incomplete: it ends before its footer');
   image.advance({ offset: (id.endOffset - 1) as Offset, epoch: id.epoch });
   return image;
 }

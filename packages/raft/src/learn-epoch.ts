@@ -16,6 +16,6 @@ export function learnEpoch(quorum: QuorumState, epoch: LeaderEpoch, leader: Node
     else becomeFollower(quorum, known, now, undefined, vote);
   } else if (epoch === quorum.epoch && known !== NO_LEADER && known !== quorum.leader) {
     if (quorum.leader === NO_LEADER) becomeFollower(quorum, known, now);
-    else quorum.halt(`epoch ${epoch} has two leaders, ${quorum.leader} and ${known}`);
+    else quorum.halt(`metadata quorum epoch ${epoch} has two leaders, ${quorum.leader} and ${known}`);
   }
 }

@@ -133,7 +133,7 @@ export class QuorumReplica {
     const { highWatermark } = this.#node.state;
     invariant(
       id.endOffset <= highWatermark,
-      `a snapshot at ${id.endOffset} is above the high watermark ${highWatermark}`,
+      `a metadata snapshot at offset ${id.endOffset} is above the high watermark ${highWatermark}`,
     );
     const previous = log.latestSnapshot;
     writeChunks(log, id, chunks, (error) => {
@@ -214,7 +214,7 @@ export class QuorumReplica {
   #persistVote({ vote, thenSend }: EffectOf<'persistVote'>): void {
     const { votes, halt } = this.#ports;
     votes.write(vote, (error) => {
-      if (error !== null) halt(`the vote of epoch ${vote.epoch} cannot be stored: ${error.message}`);
+      if (error !== null) halt(`the metadata quorum vote of epoch ${vote.epoch} cannot be stored: ${error.message}`);
       if (this.#closed) return;
       for (const outgoing of thenSend) this.#release(outgoing);
       this.#host.handle({ type: 'voteFlushed', vote });

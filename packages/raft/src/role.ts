@@ -127,8 +127,11 @@ const transitions: Readonly<Record<RoleName, readonly RoleName[]>> = {
 export function checkTransition(from: Role, to: Role, sameEpoch: boolean, epoch: LeaderEpoch): void {
   invariant(
     transitions[from.name].includes(to.name),
-    `invalid role transition from ${from.name} to ${to.name} (epoch ${epoch})`,
+    `metadata quorum: invalid role transition from ${from.name} to ${to.name} (epoch ${epoch})`,
   );
   const deposed = from.name === 'leader' && to.name !== 'resigned';
-  invariant(!(deposed && sameEpoch), `the leader of epoch ${epoch} cannot become ${to.name} in it`);
+  invariant(
+    !(deposed && sameEpoch),
+    `metadata quorum: the leader of epoch ${epoch} cannot become ${to.name} in the same epoch`,
+  );
 }

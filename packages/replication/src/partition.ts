@@ -466,7 +466,10 @@ export class Partition {
 
   #raiseHighWatermark(offset: Offset): void {
     if (offset <= this.highWatermark) return;
-    invariant(offset <= this.log.endOffset, `high watermark ${offset} beyond the log of ${this.topicName}`);
+    invariant(
+      offset <= this.log.endOffset,
+      `high watermark ${offset} is beyond the log end of ${this.topicName}-${this.partition}`,
+    );
     this.log.setHighWatermark(offset);
     this.#notifyWatchers('high-watermark');
   }

@@ -62,7 +62,7 @@ export const recordDamaged: Scenario = {
     // Until the controller is notified, the replica is still in the ISR although its files are gone.
     await until('the node quarantines its corrupt log and creates a new one', () => {
       const found = logLines().findIndex((line) => /log is corrupt/.test(line));
-      const registered = logLines().findLastIndex((line) => /"registered"/.test(line));
+      const registered = logLines().findLastIndex((line) => /registered with the controller/.test(line));
       return found >= 0 && registered > found && existsSync(directory);
     });
     const { topics } = await client.admin.metadata({ topics: ['web'] });

@@ -1,4 +1,4 @@
-import { type Configuration, Errors } from '@moldau/core';
+import { type Configuration, Errors, errorInfo } from '@moldau/core';
 import type { RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 import { forwardToController } from './forward-to-controller.ts';
@@ -50,7 +50,7 @@ export function createInternalTopic(
     const { errorCode = Errors.NONE, errorMessage } = topics[0] ?? {};
     if (errorCode === Errors.NONE || errorCode === Errors.TOPIC_ALREADY_EXISTS) return done();
     const hint = errorCode === Errors.INVALID_REPLICATION_FACTOR ? `; set ${replicasSetting} lower` : '';
-    const cause = `${usedBy} need the topic ${name}, which cannot be created: ${errorMessage ?? errorCode}${hint}`;
+    const cause = `${usedBy} need the topic ${name}, which cannot be created: ${errorMessage ?? errorInfo(errorCode).name}${hint}`;
     broker.logger.warn(cause);
     done(cause);
   });

@@ -39,8 +39,8 @@ export function forwardToController<Name extends ApiName>(
     requestedTimeoutMs !== undefined && requestedTimeoutMs > 0
       ? Math.min(requestedTimeoutMs, DEFAULT_TIMEOUT_MS)
       : DEFAULT_TIMEOUT_MS;
-  const fail = (errorCode: ErrorCode) =>
-    reply(failed(request, { errorCode, errorMessage: errorInfo(errorCode).meaning }));
+  const fail = (errorCode: ErrorCode, errorMessage = errorInfo(errorCode).meaning) =>
+    reply(failed(request, { errorCode, errorMessage }));
   const forwarded = {
     apiKey: api.key,
     apiVersion,
@@ -58,6 +58,8 @@ export function forwardToController<Name extends ApiName>(
   callController(broker.controller, forwarded, (error, response) => {
     if (error?.kind === 'rejected') return fail(Errors.NOT_CONTROLLER);
     if (error !== undefined) return fail(Errors.REQUEST_TIMED_OUT);
+    if (response!.error === Errors.UNKNOWN_SERVER_ERROR)
+      return fail(Errors.UNKNOWN_SERVER_ERROR, `the active controller failed to handle ${api.name}; see its log`);
     if (response!.error !== Errors.NONE) return fail(response!.error as ErrorCode);
     let decoded: ResponseInputOf<Name>;
     try {
@@ -67,7 +69,7 @@ export function forwardToController<Name extends ApiName>(
       broker.logger.error(`cannot decode the controller's response to ${api.name} v${apiVersion}`, {
         error: String(error),
       });
-      return fail(Errors.UNKNOWN_SERVER_ERROR);
+      return fail(Errors.UNKNOWN_SERVER_ERROR, `the broker cannot decode the controller's response to ${api.name}`);
     }
     reply(decoded);
   });

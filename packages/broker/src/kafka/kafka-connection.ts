@@ -139,7 +139,11 @@ export class KafkaConnection {
     const error = this.#frames.arrived(bytes, this.#enqueueFrame);
     if (isMidFrame) return;
     if (error !== undefined)
-      this.#queue.add(() => this.#reject(`sent ${describeInvalidFrame(error.start)} (read as ${error.size} bytes)`));
+      this.#queue.add(() =>
+        this.#reject(
+          `sent ${describeInvalidFrame(error.start)} (read as ${error.size} bytes) instead of a Kafka request`,
+        ),
+      );
     this.#queue.work();
   }
 

@@ -206,7 +206,7 @@ export class BrokerLifecycle {
           this.#state = 'fenced';
           this.#lost = this.#lost.filter((replica) => !lost.includes(replica));
           replicas.registered(this.#epoch, lost);
-          logger.info('registered', { brokerEpoch: this.#epoch });
+          logger.info('this broker registered with the controller', { brokerEpoch: this.#epoch });
           if (this.#lost.length > 0) this.#register();
           else this.sendHeartbeat();
         },
@@ -260,7 +260,7 @@ export class BrokerLifecycle {
     if (this.#closed) return;
     if (response.error === Errors.NOT_CONTROLLER) return this.#dropStream();
     if (response.error === Errors.STALE_BROKER_EPOCH || response.error === Errors.BROKER_ID_NOT_REGISTERED) {
-      this.#options.logger.warn('the controller no longer knows this incarnation; registering again');
+      this.#options.logger.warn('the controller no longer knows this broker process; registering again');
       this.#dropStream();
       return this.#state === 'leaving' ? this.#finishLeaving() : this.#register();
     }
@@ -273,8 +273,11 @@ export class BrokerLifecycle {
     if (fenced !== (this.#state === 'fenced')) {
       this.#state = fenced ? 'fenced' : 'active';
       this.#wasActive ||= !fenced;
-      if (fenced) this.#options.logger.info('fenced by the controller');
-      else this.#options.logger.info('unfenced: taking part', { kafka: KAFKA_READY_MESSAGE });
+      if (fenced) this.#options.logger.info('this broker was fenced by the controller');
+      else
+        this.#options.logger.info('this broker is unfenced: taking part in the cluster', {
+          kafka: KAFKA_READY_MESSAGE,
+        });
     }
     if (response.positionsWanted.length > 0) {
       this.#positionsWanted = response.positionsWanted.flatMap((topic) =>

@@ -108,7 +108,7 @@ export class RequestPipeline {
     }
     const { stack = String(thrown) } = thrown as Error;
     logger.error(`client ${remoteAddress}: internal error while ${during}`, { stack });
-    return new MoldauError('UNKNOWN_SERVER_ERROR', during, { cause: thrown });
+    return new MoldauError('UNKNOWN_SERVER_ERROR', `internal broker error while ${during}`, { cause: thrown });
   }
 }
 

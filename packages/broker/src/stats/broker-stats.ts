@@ -124,7 +124,7 @@ export class BrokerStats implements LocalBroker {
     const { requestScheduler, logger } = this.#broker;
     if (this.#isClosed) return sink.end(false);
     runInSteps(requestScheduler, steps, done, (error) => {
-      logger.error('internal error while collecting stats', { stack: (error as Error).stack });
+      logger.error('internal error while collecting stats of this broker', { stack: (error as Error).stack });
       sink.end(false);
     });
   }

@@ -47,7 +47,7 @@ export class BrokerRegistrationControl {
     if (request.clusterId !== this.#clusterId)
       return reject(
         Errors.INCONSISTENT_CLUSTER_ID,
-        `the cluster id is ${this.#clusterId}, but the broker has ${request.clusterId}`,
+        `the cluster id is ${this.#clusterId}, but the broker has cluster id ${request.clusterId}`,
       );
     if (request.incarnationId.length !== 16 || request.directoryId.length !== 16 || request.brokerId < 0)
       return reject(Errors.INVALID_REQUEST, 'the broker id, incarnation id or directory id is missing or invalid');

@@ -150,7 +150,7 @@ export class ConfigurationControl {
       if (name === 'max.connections.per.ip' && parsed.value === 0)
         return apiError(
           Errors.INVALID_CONFIG,
-          `${name}=0: no client could connect to undo this; set it in a node's configuration file instead`,
+          `${name}=0: cannot be set at run time, because no client could connect to undo this; set it in a node's configuration file instead`,
         );
     }
     return undefined;
@@ -172,7 +172,10 @@ export class ConfigurationControl {
     if (value === null) return apiError(Errors.INVALID_REQUEST, `${name}: no value given`);
     if (operation === Operation.SET) return value;
     if (operation !== Operation.APPEND && operation !== Operation.SUBTRACT)
-      return apiError(Errors.INVALID_REQUEST, `${name}: unknown operation ${operation}`);
+      return apiError(
+        Errors.INVALID_REQUEST,
+        `${name}: unknown operation ${operation}; use set, delete, append or subtract`,
+      );
     if (setting.type !== 'list')
       return apiError(Errors.INVALID_CONFIG, `${name}: append and subtract apply only to list settings`);
     const current = listItems(

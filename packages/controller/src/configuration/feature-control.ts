@@ -78,7 +78,7 @@ function validateUpdate({ feature, maxVersionLevel: level, allowDowngrade, upgra
   if (!Object.values<number>(UpgradeType).includes(upgradeType))
     return 'the upgrade type must be an upgrade, a safe downgrade or an unsafe downgrade';
   if (level >= current) return undefined;
-  if (staysUp) return `is at level ${current}, and cannot be downgraded`;
+  if (staysUp) return `the feature is at level ${current}, and cannot be downgraded`;
   const mayDowngrade = allowDowngrade || upgradeType !== UpgradeType.UPGRADE;
-  return mayDowngrade ? undefined : `is at level ${current}, and the request does not allow a downgrade`;
+  return mayDowngrade ? undefined : `the feature is at level ${current}, and the request does not allow a downgrade`;
 }

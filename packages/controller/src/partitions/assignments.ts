@@ -46,7 +46,7 @@ export function validateReplicationFactor(
       `replication factor ${replicationFactor} exceeds the number of registered brokers (${image.brokers.size})`,
     );
   if ([...image.brokers.keys()].some(available)) return undefined;
-  return apiError(Errors.INVALID_REPLICATION_FACTOR, 'no broker is running');
+  return apiError(Errors.INVALID_REPLICATION_FACTOR, 'cannot place the replicas: no broker is running');
 }
 
 /**
@@ -76,7 +76,7 @@ export function validateAssignment(
 /** Returns why these brokers are not a valid replica list, or undefined if they are. */
 export function validateReplicas(replicas: readonly number[], image: ClusterImage): string | undefined {
   if (replicas.length === 0) return 'the replica list is empty';
-  if (new Set(replicas).size !== replicas.length) return 'a broker is named twice';
+  if (new Set(replicas).size !== replicas.length) return 'a broker is named twice in the replica list';
   const unknown = replicas.find((id) => !image.brokers.has(id as NodeId));
   return unknown === undefined ? undefined : `broker ${unknown} is not registered`;
 }

@@ -78,7 +78,8 @@ function assignmentFor(
   mayChangeFactor: boolean,
   image: ClusterImage,
 ): Assignment | ApiError {
-  if (partition === undefined) return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such partition');
+  if (partition === undefined)
+    return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such partition to reassign');
   if (target === null && !isReassigning(partition))
     return apiError(Errors.NO_REASSIGNMENT_IN_PROGRESS, 'the partition has no reassignment in progress');
   const failure = target === null ? undefined : validateReplicas(target, image);

@@ -178,11 +178,14 @@ export class TopicControl {
     if (numPartitions !== -1 || replicationFactor !== -1)
       return apiError(
         Errors.INVALID_REQUEST,
-        'a manual assignment requires -1 as the partition count and the replication factor',
+        'a manual replica assignment requires -1 as the partition count and the replication factor',
       );
     const sorted = [...assignments].sort((a, b) => a.partitionIndex - b.partitionIndex);
     if (sorted.some(({ partitionIndex }, i) => partitionIndex !== i))
-      return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, 'partitions must be numbered from 0 without gaps');
+      return apiError(
+        Errors.INVALID_REPLICA_ASSIGNMENT,
+        'in a manual assignment, partitions must be numbered from 0 without gaps',
+      );
     const replicas = sorted.map(({ brokerIds }) => [...brokerIds]);
     const failure = validateAssignment(replicas, replicas[0]!.length, this.#image, this.#available);
     return failure ?? (replicas as NodeId[][]);
@@ -196,10 +199,10 @@ export class TopicControl {
     if ((name === null) === (topicId === ZERO_UUID))
       return apiError(Errors.INVALID_REQUEST, 'specify either the name or the id of a topic');
     if (!this.#configuration['delete.topic.enable'])
-      return apiError(Errors.TOPIC_DELETION_DISABLED, 'delete.topic.enable is false');
+      return apiError(Errors.TOPIC_DELETION_DISABLED, 'topics cannot be deleted, because delete.topic.enable is false');
     if (topic !== undefined) return undefined;
     return name === null
-      ? apiError(Errors.UNKNOWN_TOPIC_ID, 'no topic has this id')
+      ? apiError(Errors.UNKNOWN_TOPIC_ID, 'cannot delete the topic: no topic has this id')
       : apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic '${name}'`);
   }
 
@@ -209,7 +212,8 @@ export class TopicControl {
     assignments: readonly (readonly number[])[] | undefined,
     placement: ReplicaPlacement,
   ): readonly MetadataRecord[] | ApiError {
-    if (topic === undefined) return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such topic');
+    if (topic === undefined)
+      return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'cannot add partitions: there is no such topic');
     const existing = topic.partitions.map(({ replicas }) => replicas);
     const added = count - existing.length;
     if (added < 1)
@@ -221,7 +225,7 @@ export class TopicControl {
     if (assignments !== undefined && assignments.length !== added)
       return apiError(
         Errors.INVALID_REPLICA_ASSIGNMENT,
-        `the request adds ${added} partitions, but assigns ${assignments.length}`,
+        `the request adds ${added} partitions, but assigns replicas to ${assignments.length}`,
       );
     const placed = assignments
       ? (validateAssignment(assignments, replicationFactor, this.#image, this.#available) ??

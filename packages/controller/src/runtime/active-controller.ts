@@ -22,6 +22,7 @@ export type NoResponseReason =
   | 'deposed'
   /** This node is no longer the controller, but the request may still take effect. */
   | 'uncertain'
+  /** The handler threw an internal error, which the controller has logged. */
   | 'faulty';
 
 export type Reply<Response> = (response: Response | undefined, why?: NoResponseReason) => void;
@@ -119,7 +120,7 @@ export class ActiveController {
       const { stack } = error as Error;
       const { identity, remoteAddress } = input.requester;
       const fields = { principal: identity.principal, remoteAddress, stack };
-      this.#ports.logger.error(`internal error while handling ${input.type}`, fields);
+      this.#ports.logger.error(`the controller hit an internal error while handling ${input.type}`, fields);
       reply(undefined, 'faulty');
       return { records: [], whenCommitted: [] };
     }

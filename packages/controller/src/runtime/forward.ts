@@ -47,6 +47,7 @@ export function forward(host: ControllerHost, request: Request, reply: (response
   const id = uuidFromBytes(request.requestId);
   const requestId = id === ZERO_UUID ? undefined : id;
   const respond = (response: object | undefined, why?: NoResponseReason) => {
+    // The handler threw, and the controller has logged the error. The broker adds a message to this code.
     if (why === 'faulty') return reject(Errors.UNKNOWN_SERVER_ERROR);
     // On NOT_CONTROLLER the broker retries with the next controller. If the request may have taken effect and has no id
     // to deduplicate it, that is unsafe: the retry could find the topic already created, or delete a newer topic of the

@@ -34,7 +34,11 @@ function isUpsertion(change: Change): change is Upsertion {
 }
 
 function validateChange(change: Change, image: ClusterImage): Result | undefined {
-  if (change.name === '') return errorResult(Errors.UNACCEPTABLE_CREDENTIAL, 'the name of the user is empty');
+  if (change.name === '')
+    return errorResult(
+      Errors.UNACCEPTABLE_CREDENTIAL,
+      'cannot change SCRAM credentials: the name of the user is empty',
+    );
   const mechanism = scramMechanismOf(change.mechanism);
   if (mechanism === undefined)
     return errorResult(Errors.UNSUPPORTED_SASL_MECHANISM, `there is no SCRAM mechanism ${change.mechanism}`);

@@ -32,7 +32,7 @@ function validateEntry({ entity: parts, ops }: Entry): string | undefined {
   const entityError = entityFault(parts);
   if (entityError !== undefined) return entityError;
   const entity = entityOf(parts);
-  if (Object.keys(entity).length < parts.length) return 'an entity lists the same entity type twice';
+  if (Object.keys(entity).length < parts.length) return 'a quota entity lists the same entity type twice';
   if (new Set(ops.map(({ key }) => key)).size < ops.length) return 'a quota is named twice for one entity';
   return ops.map(({ key, value, remove }) => (remove ? undefined : limitFault(entity, key, value))).find(Boolean);
 }

@@ -1,4 +1,4 @@
-import { type Clock, type IoError, NO_PRODUCER, type Offset, type Timers } from '@moldau/core';
+import { type Clock, errorInfo, type IoError, NO_PRODUCER, type Offset, type Timers } from '@moldau/core';
 import {
   baseOffset,
   batchBytes,
@@ -74,7 +74,9 @@ export class ShardLoader<Entry> {
       const read = log.read(this.#next, bytesPerRead);
       if (read.kind === 'cold') return log.load(this.#next, bytesPerRead, this.#loaded);
       if (read.kind === 'error')
-        throw new Error(`reading from offset ${this.#next} failed with error code ${read.error}`);
+        throw new Error(
+          `reading the coordinator's log from offset ${this.#next} failed with ${errorInfo(read.error).name}`,
+        );
       this.#batches = read.batches;
       this.#next = read.next;
     }

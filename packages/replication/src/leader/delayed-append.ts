@@ -33,7 +33,7 @@ export interface AppendTarget {
   confirmLeadership(partition: Partition, done: (leads: boolean) => void): void;
 }
 
-const ALREADY_REJECTED = 'another attempt of this batch has failed validation';
+const ALREADY_REJECTED = 'this batch was rejected, because another attempt to produce it has failed validation';
 
 /** A Produce request that waits until each of its appends has satisfied `acks` or failed, or until it times out. */
 export class DelayedAppend implements AppendWaiter, Expiring {

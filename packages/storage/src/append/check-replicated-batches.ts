@@ -22,7 +22,10 @@ export function checkReplicatedBatches(batches: Buffer, end: ReplicaEnd): Reject
     const overlaps = at === 0 && end.empty && base < next && nextOffset(batches, at) > next;
     const isGap = base > next && base < end.gapsBelow;
     if (base !== next && !overlaps && !isGap) {
-      return { error: Errors.OFFSET_OUT_OF_RANGE, message: `expected a batch at offset ${next}, but got ${base}` };
+      return {
+        error: Errors.OFFSET_OUT_OF_RANGE,
+        message: `expected a replicated batch at offset ${next}, but got ${base}`,
+      };
     }
     if (leaderEpochOf(batches, at) < epoch) {
       const message = `the batch's leader epoch ${leaderEpochOf(batches, at)} is older than the log's epoch ${epoch}`;

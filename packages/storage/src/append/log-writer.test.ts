@@ -91,7 +91,10 @@ test('a stalled disk queues at most 256 MiB for all partitions, and the metadata
     log.appendAsLeader(batchOf(1, { bytes }), inEpoch(1), machine.clock.wall());
   for (let i = 0; i < 4; i++) for (const log of logs) append(log, 2 ** 24 * 1.5);
   expect(logs.map((log) => log.endOffset)).toEqual([4, 4, 3]);
-  expect([append(logs[0]!, 10).message, append(metadata!, 10).error]).toEqual(['the disk cannot keep up', Errors.NONE]);
+  expect([append(logs[0]!, 10).message, append(metadata!, 10).error]).toEqual([
+    'the disk cannot keep up with the writes to the log',
+    Errors.NONE,
+  ]);
   manager.delete(logs[0]!);
   machine.held.clear();
   machine.release('open');

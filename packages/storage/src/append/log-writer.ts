@@ -43,7 +43,7 @@ const WRITE_BUFFERS_MAX = 1024;
 const DISK_FULL_RETRY_MS = 1000;
 /** Appends are rejected while the logs of a directory together have this many bytes queued for the disk. */
 const QUEUED_BYTES_MAX = 256 * 1024 * 1024;
-const OVERLOAD: IoError = { code: 'EBUSY', message: 'the disk cannot keep up' };
+const OVERLOAD: IoError = { code: 'EBUSY', message: 'the disk cannot keep up with the writes to the log' };
 const STOPPED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
 
 /**

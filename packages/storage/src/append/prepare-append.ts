@@ -77,7 +77,8 @@ export function inspectProducedBatch(
 ): BatchInspection {
   const fault = checkProducedBatch(batch, 0, batch.length);
   if (fault !== undefined) return reject(fault.error, fault.reason);
-  if (batchBytes(batch) !== batch.length) return reject(Errors.INVALID_RECORD, 'expected a single record batch');
+  if (batchBytes(batch) !== batch.length)
+    return reject(Errors.INVALID_RECORD, 'expected a single record batch for the partition');
   const rejection = checkSize(batch, settings);
   if (rejection !== undefined) return rejection;
   try {
@@ -169,7 +170,10 @@ function checkTimes(
 ): Rejection | undefined {
   if (settings['message.timestamp.type'] === 'LogAppendTime') return undefined;
   if (hasLogAppendTime(batch))
-    return reject(Errors.INVALID_TIMESTAMP, 'this topic uses CreateTime, but the batch has LogAppendTime');
+    return reject(
+      Errors.INVALID_TIMESTAMP,
+      "the batch's timestamp type is LogAppendTime, but this topic uses CreateTime",
+    );
   const isAhead = newest > wall + settings['message.timestamp.after.max.ms'] || !Number.isSafeInteger(newest);
   const isBehind = oldest < wall - settings['message.timestamp.before.max.ms'];
   if (!isAhead && !isBehind) return undefined;

@@ -155,7 +155,14 @@ export class LogCleaner {
       this.#lastAt = clock.now();
       const savedBytes = log.cleanup.history.savedBytes + saved;
       log.cleanup.history = { lastAt: clock.wall(), savedBytes, error: '' };
-      logger.info('log cleaned', { topic, partition, upTo: log.cleaned.cleanedTo, bytesBefore, bytesAfter, ms });
+      logger.info('log cleaned by compaction', {
+        topic,
+        partition,
+        upTo: log.cleaned.cleanedTo,
+        bytesBefore,
+        bytesAfter,
+        ms,
+      });
     } catch (error) {
       this.#failed(log, error as IoError);
     }

@@ -258,7 +258,7 @@ export class LogManager {
     await inParallel([...this.#logs], async (log) => {
       await log.close().catch((error: IoError) => {
         clean = false;
-        this.#directory.logger.warn('log was not closed cleanly', {
+        this.#directory.logger.warn('log was not closed cleanly at shutdown', {
           topic: log.topicName,
           partition: log.partition,
           ...errorFields(error),
@@ -305,7 +305,11 @@ export class LogManager {
     if ('corruption' in recovered) {
       const { topicId, topicName: topic, partition } = checkpoint;
       const reason = recovered.corruption;
-      logger.error('replica lost; it will be copied from the others', { topic, partition, reason });
+      logger.error('replica lost on this broker; it will be copied from the other replicas', {
+        topic,
+        partition,
+        reason,
+      });
       this.lost.push({ topicId, partition, reason });
       const present = isOccupied ? undefined : await files.list(replicas.pathOf(checkpoint));
       if (present !== undefined)
@@ -332,7 +336,9 @@ export class LogManager {
     for (const name of this.#directory.replicas.recognize(checkpoints, names)) {
       if (name.endsWith('-delete')) await files.remove(`${path}/${name}`);
       if (!/^.+-\d+$/.test(name)) continue;
-      logger.warn('renaming the directory of an unknown replica to -stray', { path: `${path}/${name}` });
+      logger.warn("found the directory of an unknown replica; adding '-stray' to its name", {
+        path: `${path}/${name}`,
+      });
       await files.rename(`${path}/${name}`, this.#directory.retiredPath(`${path}/${name}`, 'stray'));
     }
     await files.syncDirectory(path);

@@ -158,7 +158,7 @@ export class ReplicaFiles {
     const path = this.#file(offset, kind);
     const bytes = await files.readFile(path);
     const producers = bytes && ProducerState.decode(bytes, offset);
-    if (bytes && !producers) logger.warn('producer snapshot is corrupt; rebuilt from the log', { path });
+    if (bytes && !producers) logger.warn('producer snapshot is corrupt; it will be rebuilt from the log', { path });
     return producers;
   }
 
@@ -246,7 +246,7 @@ export class ReplicaFiles {
     segment.adoptIndexes((await segment.scanIndexes(undefined, range, intervalBytes, pause)).segment);
     segment.indexedBytesSaved = -1;
     if (previous.equals(indexes())) return;
-    logger.warn('index is missing, truncated or corrupt; rebuilt from the log', {
+    logger.warn('segment index is missing, truncated or corrupt; rebuilt from the log', {
       path: this.#file(segment.baseOffset, 'index'),
     });
   }
@@ -287,7 +287,7 @@ export class ReplicaFiles {
     times?.truncate(upTo - segment.baseOffset);
     const indexes = offsets && times && { offsets, times, isTruncated: times.count !== entries };
     const found = await segment.scanIndexes(indexes, { upTo, fileBytes }, intervalBytes, pause);
-    if (!found.isValid) logger.warn('index is missing, truncated or corrupt; rebuilt from the log', { path });
+    if (!found.isValid) logger.warn('segment index is missing, truncated or corrupt; rebuilt from the log', { path });
     segment.indexedBytesSaved = found.isValid ? segment.bytes : -1;
     return found.segment;
   }

@@ -98,7 +98,9 @@ export class LogTransactions {
   async #rebuildIndexes(): Promise<void> {
     const { pause, logger } = this.#directory;
     const files = this.#files;
-    logger.warn('transaction index is missing, truncated or corrupt; rebuilt from the log', { path: files.path });
+    logger.warn('transaction index is missing, truncated or corrupt; it will be rebuilt from the log', {
+      path: files.path,
+    });
     const { generation } = this.#log;
     const builder = new TransactionIndexBuilder();
     const left = () => files.segments.filter((each) => files.hasTransactions(each) && !builder.found.has(each));

@@ -222,7 +222,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     inspection?: BatchInspection,
   ): LeaderAppend {
     if (epoch < this.lastEpoch)
-      return rejectAppend({ error: Errors.FENCED_LEADER_EPOCH, message: `leader epoch ${epoch} is stale` });
+      return rejectAppend({
+        error: Errors.FENCED_LEADER_EPOCH,
+        message: `cannot append: leader epoch ${epoch} is stale`,
+      });
     const prepared = prepareLeaderAppend(batches, origin, wall, this, transactionVersion, inspection);
     if (!Buffer.isBuffer(prepared)) return prepared;
     // Check the disk only now: a duplicate needs no space, and must not be reported as unwritten.

@@ -139,7 +139,9 @@ class Recovery {
     this.#endOffset = firstOffset;
     if (snapshot === undefined) return 0;
     if (epochs === undefined) {
-      this.#directory.logger.warn('leader epoch checkpoint is missing or corrupt; rebuilt from the log', { path });
+      this.#directory.logger.warn('leader epoch checkpoint is missing or corrupt; it will be rebuilt from the log', {
+        path,
+      });
       return 0;
     }
     this.#snapshotOffset = snapshot.offset;
@@ -220,7 +222,7 @@ class Recovery {
     if (!isTornWrite(bytes, end) && (next !== undefined || validBatchFollows(bytes, this.#endOffset))) {
       return `${batchName} is corrupt, and later data follows it`;
     }
-    this.#directory.logger.info('truncated an incomplete write that was never flushed', {
+    this.#directory.logger.info('log recovery truncated an incomplete write that was never flushed', {
       path: this.#files.path,
       offset: this.#endOffset,
       bytes: to - end,

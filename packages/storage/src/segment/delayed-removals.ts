@@ -51,6 +51,8 @@ export class DelayedRemovals {
     const { files, logger } = this.#ports;
     this.#removed = this.#removed
       .then(() => files.remove(path))
-      .catch((error: IoError) => logger.warn('cannot remove a deleted file', { path, ...errorFields(error) }));
+      .catch((error: IoError) =>
+        logger.warn('cannot remove a deleted log file from the disk', { path, ...errorFields(error) }),
+      );
   }
 }

@@ -64,7 +64,8 @@ export class OpenFile {
 
   /** Opens or creates the file. Unless this rejects, the caller must call `release`. */
   async open(): Promise<FileHandle> {
-    if (this.#retired) throw { code: 'ENOENT', message: `${this.path} is closed or deleted` } satisfies IoError;
+    if (this.#retired)
+      throw { code: 'ENOENT', message: `segment file ${this.path} is closed or deleted` } satisfies IoError;
     this.#users++;
     this.#pool.used(this);
     try {

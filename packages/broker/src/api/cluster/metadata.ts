@@ -75,7 +75,7 @@ function createTopics(broker: ApiBroker, names: string[], { requester }: Request
   forwardToController(broker, 'createTopics', request, { requester }, failed, ({ topics }) => {
     for (const { name, errorCode, errorMessage } of topics) {
       if (errorCode !== Errors.NONE && errorCode !== Errors.TOPIC_ALREADY_EXISTS) {
-        broker.logger.warn(`could not auto-create topic '${name}': ${errorMessage ?? errorCode}`);
+        broker.logger.warn(`could not auto-create topic '${name}': ${errorMessage ?? errorInfo(errorCode).name}`);
       }
     }
     done();

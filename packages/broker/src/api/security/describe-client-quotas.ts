@@ -32,19 +32,22 @@ function validate(components: readonly Component[]): RequestError | undefined {
   const invalid = (errorMessage: string) => ({ errorCode: Errors.INVALID_REQUEST, errorMessage });
   const types = new Set<string>();
   for (const { entityType, matchType, match } of components) {
-    if (entityType === '') return invalid('the entity type must not be empty');
-    if (types.has(entityType)) return invalid(`the filter names ${entityType} twice`);
+    if (entityType === '') return invalid('in a quota filter, the entity type must not be empty');
+    if (types.has(entityType)) return invalid(`the quota filter names ${entityType} twice`);
     if (!ENTITY_TYPES.includes(entityType))
       return {
         errorCode: Errors.UNSUPPORTED_VERSION,
-        errorMessage: `the entity type must be one of ${ENTITY_TYPES.join(', ')}`,
+        errorMessage: `in a quota filter, the entity type must be one of ${ENTITY_TYPES.join(', ')}`,
       };
-    if (!Object.values<number>(Match).includes(matchType)) return invalid(`unknown match type ${matchType}`);
+    if (!Object.values<number>(Match).includes(matchType))
+      return invalid(`the quota filter has the unknown match type ${matchType}`);
     if ((matchType === Match.THIS) !== (match !== null))
-      return invalid('match type 0 (exact) requires a name, and the other match types must not have one');
+      return invalid(
+        'in a quota filter, match type 0 (exact) requires a name, and the other match types must not have one',
+      );
     types.add(entityType);
   }
   return types.has('ip') && types.size > 1
-    ? invalid('an ip filter cannot be combined with a user or client-id filter')
+    ? invalid('an ip quota filter cannot be combined with a user or client-id filter')
     : undefined;
 }

@@ -19,7 +19,7 @@ export function describeUserScramCredentials({ image }: ApiBroker): ApiHandler<'
       const credentialInfos = image.credentials
         .of(user)
         .map(({ mechanism, iterations }) => ({ mechanism: scramMechanisms[mechanism].code, iterations }));
-      if (credentialInfos.length === 0) return userError(Errors.RESOURCE_NOT_FOUND, 'the user has no credential');
+      if (credentialInfos.length === 0) return userError(Errors.RESOURCE_NOT_FOUND, 'the user has no SCRAM credential');
       return { user, errorCode: Errors.NONE, errorMessage: '', credentialInfos };
     });
     reply({ throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: '', results });

@@ -90,7 +90,10 @@ function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMet
 function explanationOf(access: Access, query: messages.client.AccessEntry | undefined) {
   const acl = aclFromWords(nonEmptyFields(query) as NewAcl);
   const { principal, host, operation, resourceType, resourceName } = acl;
-  const problem = operation === Operation.ALL ? 'check one operation at a time, not ALL' : entryFault(acl);
+  const problem =
+    operation === Operation.ALL
+      ? 'cannot check access for the operation ALL; check one operation at a time'
+      : entryFault(acl);
   if (problem !== undefined) throw new MoldauError('INVALID_REQUEST', problem);
   const permissions = access.permissionsOf({ identity: { principal, roles: [] }, remoteAddress: host });
   const { allowed, rule, entry, covering, principals } = permissions.explain(operation, resourceType, resourceName);

@@ -7,7 +7,8 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
  */
 export function unexpectedSaslRequests(): [ApiHandler<'saslHandshake'>, ApiHandler<'saslAuthenticate'>] {
   const errorCode = Errors.ILLEGAL_SASL_STATE;
-  const errorMessage = 'this connection is already authenticated, or its listener does not use SASL';
+  const errorMessage =
+    'unexpected SASL request: this connection is already authenticated, or its listener does not use SASL';
   return [
     apiHandler('saslHandshake', (_request, _context, reply) => reply({ errorCode, mechanisms: [] })),
     apiHandler('saslAuthenticate', (_request, _context, reply) =>

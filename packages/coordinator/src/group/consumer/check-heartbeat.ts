@@ -35,8 +35,8 @@ export function checkRequest(
     ['member id', joins && version < OWN_IDS_SINCE ? null : memberId],
   ] as const;
   const invalid = (message: string) => heartbeatError(Errors.INVALID_REQUEST, message);
-  for (const [what, value] of named) if (value?.trim() === '') return invalid(`The ${what} is empty.`);
-  if (memberEpoch < STATIC_LEAVE_EPOCH) return invalid(`The member epoch ${memberEpoch} is invalid.`);
+  for (const [what, value] of named) if (value?.trim() === '') return invalid(`The ${what} in the heartbeat is empty.`);
+  if (memberEpoch < STATIC_LEAVE_EPOCH) return invalid(`The member epoch ${memberEpoch} in the heartbeat is invalid.`);
   if (memberEpoch === STATIC_LEAVE_EPOCH && instanceId === null)
     return invalid('Only a static member can leave temporarily, with member epoch -2.');
   if (joins) {

@@ -20,7 +20,7 @@ export type BrokerEvent =
   | Metadata
   /** A follower fetches from this broker. */
   | { readonly type: 'fetch'; readonly request: Fetch }
-  /** The leader's response to the fetch that this broker would send now. */
+  /** The leader's fetch response. The model treats it as the response to a fetch from this broker's current state. */
   | { readonly type: 'fetched'; readonly result: PartitionFetchResult }
   /** The response to the pending AlterPartition request, or undefined if the request failed. */
   | { readonly type: 'decided'; readonly response: ProposalResponse | undefined }
