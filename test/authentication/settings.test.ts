@@ -93,8 +93,8 @@ test("a node reads users from its listener's JAAS section and keys from a file, 
 });
 
 test.each([
-  ['it responds with status 302', { status: 302, body: '' }],
-  ['it is larger than 1 MiB', { status: 200, body: ' '.repeat(2 << 20) }],
+  ['the JWKS endpoint responds with status 302', { status: 302, body: '' }],
+  ['the JWKS is larger than 1 MiB', { status: 200, body: ' '.repeat(2 << 20) }],
 ])(
   'a node starts without a JWKS and accepts no token, and keeps its keys when the endpoint fails later: %s',
   async (expected, broken) => {

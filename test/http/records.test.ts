@@ -183,7 +183,7 @@ describe('formats', () => {
   });
 
   test('the registry gives the schemas that records name', async () => {
-    const missing = 'schema 9 cannot be fetched from schema.registry.url: it responds with status 404';
+    const missing = 'schema 9 cannot be fetched from schema.registry.url: the schema registry responds with status 404';
     expect(await decoded(3, {})).toEqual([`{"id":${LONG_MAX},"note":"hi"}`, order, missing]);
   });
 

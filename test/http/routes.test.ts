@@ -360,7 +360,9 @@ describe('reassignments', () => {
     expect(await errorOf('POST reassignments', { reassignments })).toBe(
       '409 web-0: there is no broker 9; the cluster has 1, 2, 3; nothing was moved',
     );
-    expect(await errorOf('POST reassignments/plan', { drain: [1] })).toMatch(/^409 .* needs 3 replicas and only 2 /);
+    expect(await errorOf('POST reassignments/plan', { drain: [1] })).toMatch(
+      /^409 .* needs 3 replicas and only these brokers \(2, 3\) /,
+    );
     expect([await api.json('GET reassignments'), await replicas('heavy')]).toEqual([{ reassignments: [] }, [[2]]]);
   });
 });

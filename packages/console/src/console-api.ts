@@ -152,7 +152,7 @@ export class ConsoleApi {
     const { logger, logins } = this.#node;
     const known = toHttpError(error);
     if (known === undefined && !request.signal.aborted)
-      logger.error('a route of the console failed', {
+      logger.error('the console failed to handle an API request', {
         path: request.url.replace(/\?.*/, ''),
         reason: (error as Error).stack,
       });
@@ -198,7 +198,13 @@ function nameIn(part: string): string {
 
 function noRoute(methods: readonly string[]): HttpError {
   if (methods.length === 0)
-    return new HttpError(404, 'NO_ROUTE', 'there is no such route', '', 'see docs/reference/http-api.md');
+    return new HttpError(
+      404,
+      'NO_ROUTE',
+      'there is no such route in the HTTP API',
+      '',
+      'see docs/reference/http-api.md',
+    );
   return new HttpError(
     405,
     'NO_ROUTE',

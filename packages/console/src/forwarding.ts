@@ -57,7 +57,13 @@ export function connectAs(node: ConsoleNode, user: ConsoleUser): Cluster {
   const brokers = [...image.brokers.values()].sort((one, other) => rank(one) - rank(other));
   const bootstrap = brokers.flatMap((broker) => peerAddress(broker)?.replace(/^([^[]*:.*):/, '[$1]:') ?? []);
   if (bootstrap.length === 0)
-    throw new HttpError(503, 'BROKER_NOT_AVAILABLE', `node ${nodeId} knows no broker`, '', 'start one, or wait for it');
+    throw new HttpError(
+      503,
+      'BROKER_NOT_AVAILABLE',
+      `node ${nodeId} knows no broker to send the console's request to`,
+      '',
+      'start one, or wait for it',
+    );
   const options = { bootstrap, clientId: 'moldau-console', defaultApiTimeoutMs: REQUEST_TIMEOUT_MS };
   return new Cluster(options, { transport: forwardingAs(node, user), clock, timers, random, offload });
 }
@@ -99,7 +105,12 @@ export function callNode<Request, Response>(
     call(transport, address, method, request, { clock, timers, timeoutMs }, (end, response) => {
       if (end === undefined) resolve(response!);
       else if (end.kind !== 'unimplemented') fail('message' in end ? end.message : 'it is not ready');
-      else reject(new MoldauError('UNSUPPORTED_VERSION', `node ${id}`, { hint: 'upgrade it to this version' }));
+      else
+        reject(
+          new MoldauError('UNSUPPORTED_VERSION', `the console's request to node ${id}`, {
+            hint: 'upgrade it to this version',
+          }),
+        );
     });
   });
 }

@@ -124,6 +124,6 @@ function throwTooFewBrokers(
 ): never {
   const eligibleBrokers = placement.eligibleBrokers().sort((one, other) => one - other);
   const who = eligibleBrokers.length === 0 ? 'no broker' : `only these brokers (${eligibleBrokers.join(', ')})`;
-  const what = `${topic}-${partition} needs ${factor} replicas and ${who} may take them`;
+  const what = `cannot plan the reassignment: ${topic}-${partition} needs ${factor} replicas and ${who} may take them`;
   throw new PlacementError(what);
 }

@@ -122,6 +122,8 @@ describe('voters', () => {
     check({ ...broker, 'controller.quorum.voters': ['2@b:2'] }, ['b:2']);
     const hint = 'name the voters in controller.quorum.voters=1@host:port,…';
     expect(() => check({}, ['b:2', 'c:3'])).toThrow(`names other nodes (b:2, c:3), but no voters; ${hint}`);
-    expect(() => check(broker)).toThrow(`process.roles is broker, which needs controllers elsewhere; ${hint}`);
+    expect(() => check(broker)).toThrow(
+      `process.roles is broker, which needs controllers elsewhere, but none are configured; ${hint}`,
+    );
   });
 });

@@ -193,7 +193,7 @@ export function checkVotersConfigured(configuration: Configuration, others: read
       hint,
     );
   if (!roles.includes('controller'))
-    throw invalid('process.roles', 'is broker, which needs controllers elsewhere', hint);
+    throw invalid('process.roles', 'is broker, which needs controllers elsewhere, but none are configured', hint);
 }
 
 /** Returns the voters of the metadata quorum. Without configured voters, this node is the only one. */

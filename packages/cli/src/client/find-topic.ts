@@ -33,7 +33,10 @@ export async function checkOffset(
       : only === undefined
         ? '; use --partition to consume one partition'
         : '';
-  throw new CommandFailure('rejected', `partition ${short.partition} of ${name} ends at offset ${short.offset}${hint}`);
+  throw new CommandFailure(
+    'rejected',
+    `partition ${short.partition} of ${name} ends at offset ${short.offset}, before the requested offset ${offset}${hint}`,
+  );
 }
 
 /** Describes a topic. Throws a CommandFailure if it does not exist. */

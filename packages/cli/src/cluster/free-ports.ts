@@ -46,7 +46,7 @@ function isTaken(address: string): Promise<boolean> {
     server.once('error', ({ code, message }: NodeJS.ErrnoException) => {
       if (code === 'EADDRINUSE') return resolve(true);
       reject(
-        new CommandFailure('rejected', `cannot listen on that address (${message}); choose another --host or --port`),
+        new CommandFailure('rejected', `cannot listen on ${address} (${message}); choose another --host or --port`),
       );
     });
     server.listen({ ...hostAndPort(address), exclusive: true }, () => server.close(() => resolve(false)));

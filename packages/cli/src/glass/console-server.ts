@@ -110,7 +110,8 @@ export class ConsoleServer {
     if (method === 'POST') {
       await this.#faults.cause(readFault(await bodyOf(request, FAULT_BYTES_MAX)));
       this.#node.checkReads();
-    } else if (method !== 'GET') throw new HttpError(405, 'METHOD_NOT_ALLOWED', 'faults accepts only GET and POST');
+    } else if (method !== 'GET')
+      throw new HttpError(405, 'METHOD_NOT_ALLOWED', 'the route /api/v1/faults accepts only GET and POST');
     send(response, 200, 'application/json', JSON.stringify(this.#faults.state));
   }
 

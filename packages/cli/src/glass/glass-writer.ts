@@ -73,7 +73,7 @@ export class GlassWriter {
       throw new HttpError(
         409,
         'NOTHING_WRITTEN',
-        'there is nothing to check',
+        'the Glass has no written records to check',
         'no record was acknowledged',
         'press Write first',
       );

@@ -15,9 +15,9 @@ test.each([
   ['{"fault":"constructor"}', 'set fault to one of kill, pause'],
   ['{"fault":"kill","node":"1"}', 'kill needs the id of a node'],
   ['{"fault":"heal","node":1}', 'heal takes nothing; leave out node'],
-  ['{"fault":"cut","node":1,"ways":"up"}', 'give both, out or in'],
+  ['{"fault":"cut","node":1,"ways":"up"}', 'set it to "both", "out" or "in"'],
   ['{"fault":"pause","node":1,"forMs":1e99}', 'give 1 to 600000'],
-  ['{"fault":"write","on":"no"}', 'on is not a boolean'],
+  ['{"fault":"write","on":"no"}', 'the field "on" is not a boolean'],
 ])('%s is rejected', (body, why) => {
   expect(() => readFault(body)).toThrow(why);
 });

@@ -27,14 +27,14 @@ export function readFault(body: string): Fault {
     throw invalidFault(`${fault} takes ${FIELDS[fault].join(' and ') || 'nothing'}`, `leave out ${stray.slice(0, 40)}`);
   if (fault === 'heal' || fault === 'check') return { fault };
   if (fault === 'write') {
-    if (typeof on !== 'boolean') throw invalidFault('on is not a boolean', 'set it to true or false');
+    if (typeof on !== 'boolean') throw invalidFault('the field "on" is not a boolean', 'set it to true or false');
     return { fault, on };
   }
   if (typeof node !== 'number' || !Number.isInteger(node))
     throw invalidFault(`${fault} needs the id of a node`, `send { "fault": "${fault}", "node": 1 }`);
   if (fault === 'cut') {
     if (ways !== 'both' && ways !== 'out' && ways !== 'in')
-      throw invalidFault('the field ways is invalid', 'give both, out or in');
+      throw invalidFault('the field "ways" is invalid', 'set it to "both", "out" or "in"');
     return { fault, node, ways };
   }
   if (fault !== 'pause') return { fault, node };

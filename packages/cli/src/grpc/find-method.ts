@@ -14,5 +14,5 @@ export function findMethod(methods: readonly ServiceMethod[], wanted: string): S
     methods.map((method) => method.name),
   );
   const hint = nearest === undefined ? 'moldau grpc describe lists them' : `did you mean ${nearest}?`;
-  throw new CommandFailure('rejected', `no method '${wanted}'; ${hint}`);
+  throw new CommandFailure('rejected', `no gRPC method '${wanted}'; ${hint}`);
 }

@@ -40,7 +40,8 @@ async function authenticate(
   const call = client.makeBidiStreamRequest(path, encode, (bytes) => response.decode(bytes), { deadline });
   call.write(exchange.first);
   for await (const { token, error, message } of call) {
-    if (error !== Errors.NONE) throw new MoldauError(errorInfo(error).name, `${address} (${message})`);
+    if (error !== Errors.NONE)
+      throw new MoldauError(errorInfo(error).name, `authenticating to ${address} (${message})`);
     const nextToken = exchange.next(token);
     if (nextToken === undefined) call.end();
     else call.write(nextToken);

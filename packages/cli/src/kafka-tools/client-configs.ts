@@ -21,7 +21,8 @@ export async function alterClientConfigs(
   const names = [...added, ...removed].map((setting) => setting.replace(/\s*=.*/s, ''));
   const isScram = (name: string) => /^SCRAM/i.test(name);
   const repeated = names.find((name, index) => names.indexOf(name) < index);
-  if (repeated !== undefined && quotaKeyFault(repeated) === undefined) throw usage(`${repeated} is named twice`);
+  if (repeated !== undefined && quotaKeyFault(repeated) === undefined)
+    throw usage(`${repeated} is named twice in --add-config and --delete-config`);
   if (names.some(isScram)) {
     if (entities.length > 1 || typeof entity.user !== 'string')
       throw usage('a SCRAM credential belongs to one user; give --entity-type users with an --entity-name');

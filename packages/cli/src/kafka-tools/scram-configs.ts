@@ -27,7 +27,7 @@ export async function alterCredentials(connection: Connection, user: string, cha
   const removed = change.removed.map(parseMechanism);
   const named = [...added.map(({ mechanism }) => mechanism), ...removed];
   const repeated = named.find((mechanism, index) => named.indexOf(mechanism) < index);
-  if (repeated !== undefined) throw usage(`${repeated} is named twice`);
+  if (repeated !== undefined) throw usage(`${repeated} is named twice in --add-config and --delete-config`);
   const problem = user.startsWith('User:') ? 'leave out the User: prefix' : userNameFault(user);
   if (added.length > 0 && problem !== undefined) throw usage(`--entity-name: ${problem}`);
   await using cluster = await connectCluster(connection);

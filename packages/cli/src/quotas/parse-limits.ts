@@ -28,6 +28,6 @@ function parseLimit(text: string): [key: string, limit: number] {
   } catch {
     throw new CommandFailure('usage', `${text}: expected bytes per second, such as 20MB or 20MiB`);
   }
-  if (Number.isNaN(Number(amount))) throw new CommandFailure('usage', `${text}: expected a number`);
+  if (Number.isNaN(Number(amount))) throw new CommandFailure('usage', `${text}: expected a number as the quota limit`);
   return [key, Number(amount)];
 }

@@ -30,7 +30,7 @@ export function lineReader({ format, keySeparator, partitions }: LineFormat): Li
 /** JSON must be UTF-8. Decoding another encoding would corrupt characters irreversibly. */
 function utf8(line: Buffer): string {
   if (isUtf8(line)) return line.toString('utf8');
-  throw new Error('not UTF-8; if it is Latin-1, convert it with iconv -f LATIN1 -t UTF-8');
+  throw new Error('the record is not UTF-8; if it is Latin-1, convert it with iconv -f LATIN1 -t UTF-8');
 }
 
 function within(partitions: number, { partition, ...record }: Fields): Fields {

@@ -127,7 +127,10 @@ function stopped(records: readonly ConsumerRecord[], failures: Failures): Comman
   const again = behind.some((record) => !failures.has(record))
     ? '; the next run will send some later records a second time'
     : '';
-  return new CommandFailure('failed', `${positionOf(first)}: ${failures.get(first)!.message}${again}`);
+  return new CommandFailure(
+    'failed',
+    `the redrive stopped at ${positionOf(first)}: ${failures.get(first)!.message}${again}`,
+  );
 }
 
 /**

@@ -90,7 +90,8 @@ async function hostedReplicas({ node, user, params }: RequestContext): Promise<u
   const id = whole(0)(typed(params.id!), 'the broker id');
   checkBrokers([id], { brokers: brokersOf(node) });
   const { errorCode, results } = await sendKafkaRequest(node, user, id, 'describeLogDirs', { topics: null });
-  if (errorCode !== 0) throw new MoldauError(errorInfo(errorCode as ErrorCode).name, `broker ${id}`);
+  if (errorCode !== 0)
+    throw new MoldauError(errorInfo(errorCode as ErrorCode).name, `describing the log directories of broker ${id}`);
   const hosted: HostedReplica[] = [];
   await slicerOf(node).each(results[0]?.topics ?? [], ({ name: topic, partitions }) => {
     if (!user.may('describe', 'topic', topic)) return;

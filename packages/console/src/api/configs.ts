@@ -45,7 +45,8 @@ function explained(row: SettingRow, table: SettingTable): SettingRow {
 async function alter(type: Type, { node, cluster, params, body }: RequestContext): Promise<object> {
   const change = readBody(body, { set: optional(dictionary(text)), remove: optional(list(text)), validateOnly: flag });
   const { set = {}, remove = [], validateOnly } = change;
-  if (Object.keys(set).length + remove.length === 0) throw invalidRequest('nothing to change', 'give set or remove');
+  if (Object.keys(set).length + remove.length === 0)
+    throw invalidRequest('the request names no config to change', 'give the field "set" or "remove"');
   await cluster.admin.alterConfigs({ type, name: params[type] ?? '' }, { set, remove }, { validateOnly });
   const current = () => node.image.configs.of(resourceTypes[type], params[type] ?? '');
   const isApplied = () => Object.entries(set).every(([name, value]) => current().get(name) === value);

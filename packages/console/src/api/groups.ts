@@ -170,7 +170,7 @@ async function readTarget({ node, cluster, user }: RequestContext, to: string): 
     return { kind: 'each', offsets: await cluster.admin.groupOffsets(rest) };
   }
   const forms = 'give earliest, latest, offset:7, shift:-100, time:2026-01-31T12:00Z, duration:2h or group:OTHER';
-  throw invalidRequest(`to ${to.slice(0, 100)}: unknown reset target`, forms);
+  throw invalidRequest(`to=${to.slice(0, 100)}: unknown reset target`, forms);
 }
 
 /** Resolves entries such as `web` and `web:0,1` to distinct partitions. */
@@ -178,7 +178,11 @@ async function partitionsNamed(cluster: Cluster, texts: readonly string[]): Prom
   const places = new Map<string, TopicPartition>();
   for (const given of new Set(texts)) {
     const [, topic, numbers] = /^([^:]+)(?::(\d+(?:,\d+)*))?$/.exec(given) ?? [];
-    if (topic === undefined) throw invalidRequest(`topics: ${given}`, 'write it as web, or as web:0,1');
+    if (topic === undefined)
+      throw invalidRequest(
+        `topics: ${given} is not a topic or a topic with partitions`,
+        'write it as web, or as web:0,1',
+      );
     const count = (await findTopic(cluster, topic)).partitions.length;
     for (const partition of numbers?.split(',').map(Number) ?? Array(count).keys()) {
       if (partition >= count) throw invalidRequest(`${topic} has no partition ${partition}, only 0 to ${count - 1}`);

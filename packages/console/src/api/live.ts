@@ -73,7 +73,8 @@ interface Subscription {
 
 function readViews({ query }: RequestContext): Subscription[] {
   const names = [...new Set(readQuery(query, { views: text }, ['views']).views.split(','))];
-  if (names.length > VIEWS_MAX) throw invalidRequest(`${names.length} views`, `request at most ${VIEWS_MAX}`);
+  if (names.length > VIEWS_MAX)
+    throw invalidRequest(`the request subscribes to ${names.length} views`, `request at most ${VIEWS_MAX}`);
   return names.map((name) => {
     const [word, ...rest] = name.split(':');
     const view = views.find((each) => each.name === word);

@@ -41,7 +41,13 @@ async function produce(context: RequestContext): Promise<unknown> {
   const records: ProducerRecord[] = [];
   await slicerOf(node).each(linesOf(body), ([number, line]) => {
     if (records.length === LIMIT_MAX)
-      throw new HttpError(413, 'TOO_LARGE', `more than ${LIMIT_MAX} records`, 'nothing was sent', 'send fewer at once');
+      throw new HttpError(
+        413,
+        'TOO_LARGE',
+        `the request has more than ${LIMIT_MAX} records`,
+        'nothing was sent',
+        'send fewer at once',
+      );
     try {
       const record = parseJsonRecord(line, node.clock.wall());
       if (record.partition !== undefined) existing(topic, record.partition);
@@ -109,11 +115,11 @@ async function redrive(context: RequestContext): Promise<Redriven> {
   user.authorize('read', 'topic', topic);
   if (to !== undefined) user.authorize('write', 'topic', to);
   else if (!user.mayOnSome('write', 'topic')) user.authorize('write', 'topic', '*');
-  if (to === topic) throw invalidRequest(`to ${to}: the destination is the source topic`);
+  if (to === topic) throw invalidRequest(`cannot redrive to ${to}: the destination is the source topic`);
   const reader = new TopicReader(context, sieveOf(topic, given));
   const start = readStart(given.from ?? 'beginning', node.clock.wall());
   if (start.kind === 'newest' || start.kind === 'before')
-    throw invalidRequest('a redrive cannot run backward', 'give from as beginning, an offset or a time');
+    throw invalidRequest('a redrive cannot run backward', 'set "from" to beginning, an offset or a time');
   acquireSlot(node, 'searches', signal);
   await reader.checkSieve();
   const plan = {

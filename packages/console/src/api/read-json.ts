@@ -120,7 +120,7 @@ export function typed(value: string): unknown {
 }
 
 export function utf8(bytes: Buffer): string {
-  if (!isUtf8(bytes)) throw new Error('not UTF-8');
+  if (!isUtf8(bytes)) throw new Error('the request body is not UTF-8');
   return bytes.toString();
 }
 

@@ -128,7 +128,10 @@ function readPlanRequest({ node, user, body }: RequestContext): PlanRequest {
     replicationFactor: optional(whole(1, 2 ** 15 - 1)),
   });
   if (Object.values(goals).filter((goal) => goal !== undefined).length !== 1)
-    throw invalidRequest('the plan needs exactly one goal', 'give one of drain, balance, topic and file');
+    throw invalidRequest(
+      'the reassignment plan needs exactly one goal',
+      'give one of the fields drain, balance, topic and file',
+    );
   if ((goals.topic === undefined) !== (replicasTo === undefined && replicationFactor === undefined))
     throw invalidRequest('the topic change is incomplete', 'give topic together with replicasTo or replicationFactor');
   if (goals.drain !== undefined) return { kind: 'drain', brokers: goals.drain };
@@ -178,7 +181,8 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
   const wanted = given.reassignments.map(({ topic, partition, replicas, removing = [] }) => {
     return { topic, partition, target: replicas.filter((id) => !removing.includes(id)) };
   });
-  if (new Set(wanted.map(topicPartitionName)).size < wanted.length) throw invalidRequest('a partition is listed twice');
+  if (new Set(wanted.map(topicPartitionName)).size < wanted.length)
+    throw invalidRequest('a partition is listed twice in the reassignments');
   const topics = new Set(wanted.map(({ topic }) => topic));
   for (const topic of topics) user.authorize('describe', 'topic', topic);
   if (given.throttle !== undefined) authorizeThrottle(user, topics);
@@ -255,9 +259,11 @@ async function removeThrottle(node: ConsoleNode, cluster: Cluster, applied?: App
   const { topics } = await throttleScope(node);
   if (topics.length === 0 && applied === undefined) return;
   const { removed, restored } = await clearThrottle(cluster, { topics, applied });
-  for (const setting of restored) node.logger.info(`restored ${setting} for all brokers`);
+  for (const setting of restored) node.logger.info(`the reassignments ended: restored ${setting} for all brokers`);
   for (const { topic, names } of removed)
-    node.logger.info(`removed ${names.join(' and ')} from ${topic === undefined ? 'all brokers' : `topic ${topic}`}`);
+    node.logger.info(
+      `the reassignments ended: removed ${names.join(' and ')} from ${topic === undefined ? 'all brokers' : `topic ${topic}`}`,
+    );
 }
 
 /** Finds the throttled topics in this node's metadata image, which saves a DescribeConfigs request for every topic. */

@@ -183,7 +183,7 @@ async function oneRecord(context: RequestContext, given: Given, extent: ScanTask
     const why =
       from < read.end
         ? 'it was deleted, compacted away or aborted, or is a marker'
-        : `what is committed ends at ${read.end}`;
+        : `the committed records end at offset ${read.end}`;
     throw new HttpError(404, 'NO_RECORD', `${params.topic}-${wanted} has no record at offset ${from}`, why);
   }
   throw new HttpError(
@@ -239,7 +239,7 @@ async function deleteRecords({ node, user, params, body }: RequestContext): Prom
     const partitions = its.map((each) => ({ partitionIndex: each.partition, offset: each.before }));
     const request = { topics: [{ name: topic.name, partitions }], timeoutMs: REQUEST_TIMEOUT_MS / 2 };
     try {
-      if (leader < 0) throw new MoldauError('LEADER_NOT_AVAILABLE', topic.name);
+      if (leader < 0) throw new MoldauError('LEADER_NOT_AVAILABLE', `deleting records of ${topic.name}`);
       const { topics } = await sendKafkaRequest(node, user, leader, 'deleteRecords', request);
       return topics[0]!.partitions.map(({ partitionIndex: index, lowWatermark, errorCode }) =>
         row(index, lowWatermark, deletionError(errorCode, `${topic.name}-${index}`)),
@@ -250,6 +250,7 @@ async function deleteRecords({ node, user, params, body }: RequestContext): Prom
       return its.map((each) => row(each.partition, -1, httpError));
     }
   });
-  if (responses.length === 0) throw invalidRequest('nothing to delete', 'name partitions');
+  if (responses.length === 0)
+    throw invalidRequest('the request to delete records names no partition', 'list at least one in "partitions"');
   return { partitions: (await Promise.all(responses)).flat().sort((one, other) => one.partition - other.partition) };
 }

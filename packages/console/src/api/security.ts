@@ -57,7 +57,8 @@ function resourceIn(given: { readonly [Name in keyof typeof resourceFields]: str
   const named = Object.entries({ topic, group, 'transactional-id': transactionalId, cluster }).filter(
     ([, name]) => name,
   );
-  if (named.length > 1) throw invalidRequest('the query names several resources', 'give one of topic, group, transactionalId and cluster');
+  if (named.length > 1)
+    throw invalidRequest('the query names several resources', 'give one of topic, group, transactionalId and cluster');
   const [resourceType, name] = named[0] ?? [];
   return resourceType === undefined
     ? undefined
@@ -84,7 +85,8 @@ function aclsIn(body: Buffer): Acl[] {
   const acls = readBody(body, { acls: list(acl) }).acls.map((given) => aclInWords(aclFromWords(given)));
   const isWide = (each: NewAcl) =>
     [each.permission, each.operation, each.resourceType, each.pattern].some((its) => its === 'any' || its === 'match');
-  if (acls.length === 0 || acls.some(isWide)) throw invalidRequest('the ACL list is empty or contains a filter', 'give each ACL as GET acls lists it');
+  if (acls.length === 0 || acls.some(isWide))
+    throw invalidRequest('the ACL list is empty or contains a filter', 'give each ACL as GET acls lists it');
   return acls;
 }
 
@@ -120,7 +122,7 @@ async function setUser({ node, cluster, params, body }: RequestContext): Promise
   const name = params.user!;
   const { password } = readBody(body, { password: text });
   if (name.startsWith('User:'))
-    throw invalidRequest('a user name has no User: prefix', `write ${name.slice('User:'.length)}`);
+    throw invalidRequest('a user name must not have the User: prefix', `write ${name.slice('User:'.length)}`);
   const mistyped = userNameFault(name) ?? passwordFault(password);
   if (mistyped !== undefined) throw invalidRequest(mistyped, 'type it again');
   const placeholder = placeholderInNewPassword(password);
@@ -147,13 +149,13 @@ async function listRoles({ cluster }: RequestContext): Promise<RoleList> {
 async function setRole({ node, cluster, params, body }: RequestContext): Promise<RoleList['roles'][number]> {
   const role = params.role!.replace(/^Role:/, '');
   const members = [...new Set(readBody(body, { members: list(text) }).members)];
-  if (!/^[^\s:,]+$/.test(role)) throw invalidRequest(`role '${role}': a role is one word, as ops`);
+  if (!/^[^\s:,]+$/.test(role)) throw invalidRequest(`role '${role}': a role name must be one word, such as ops`);
   if (
     members.some(
       (member) => member === '' || member !== member.trim() || member.includes(',') || member.startsWith('User:'),
     )
   )
-    throw invalidRequest('a member is the name of a user, without its type and without a comma');
+    throw invalidRequest('each member of a role must be a user name, without User:, a comma or surrounding spaces');
   const current = () => node.image.configs.of(ResourceType.BROKER, '').get(MEMBERS) ?? '';
   const added = members.map((member) => `${role}:${member}`).filter((pair) => !current().split(',').includes(pair));
   const [unmatchable] = principalRemarks(MEMBERS, added.join()).filter(({ isCertain }) => isCertain);

@@ -50,7 +50,8 @@ async function listTopics({ node, user, query }: RequestContext): Promise<unknow
 
 async function topicStats({ node, user, query }: RequestContext): Promise<TopicStats[]> {
   const names = readQuery(query, { names: optional(text) }, ['names']).names?.split(',') ?? [];
-  if (names.length > NAMES_MAX) throw invalidRequest(`${names.length} names`, `request at most ${NAMES_MAX}`);
+  if (names.length > NAMES_MAX)
+    throw invalidRequest(`the request for topic statistics has ${names.length} names`, `request at most ${NAMES_MAX}`);
   for (const name of names) user.authorize('describe', 'topic', name);
   const nodes = [...(await node.stats.nodes(names)).values()].filter((its) => its !== undefined);
   const responding = new Set(nodes.map(({ nodeId }) => nodeId));

@@ -27,7 +27,7 @@ export const glassView: View = {
       throw new HttpError(
         400,
         'INVALID_REQUEST',
-        'the view glass names no partition',
+        'the requested Glass view names no partition',
         '',
         'request a view such as glass:web-0',
       );
@@ -38,7 +38,7 @@ export const glassView: View = {
       throw new HttpError(
         429,
         'TOO_MANY_GLASSES',
-        `${GLASSES_MAX} partitions are watched here`,
+        `this node already shows ${GLASSES_MAX} partitions in the Glass, which is the limit`,
         '',
         'close one, or use another node',
       );

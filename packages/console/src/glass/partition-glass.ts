@@ -62,7 +62,7 @@ export class PartitionGlass {
     if (this.#isReading || this.#readTo >= image.endOffset) return;
     this.#isReading = true;
     this.#readOn()
-      .catch(({ message }) => logger.warn(`the glass cannot read the metadata log: ${message}`))
+      .catch(({ message }) => logger.warn(`the console's Glass view cannot read the metadata log: ${message}`))
       .finally(() => {
         this.#isReading = false;
       });

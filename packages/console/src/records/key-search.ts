@@ -19,7 +19,7 @@ export function keyBytes(key: string, format: KeyFormat): Buffer | undefined {
   if (format !== 'hex') return integerBytes(key.trim(), format);
   const digits = key.replace(/\s/g, '').replace(/^0x/i, '');
   if (digits.length % 2 === 0 && !/[^0-9a-f]/i.test(digits)) return Buffer.from(digits, 'hex');
-  throw invalidRequest('the key is not hex', 'write two of 0 to 9 and a to f for each byte');
+  throw invalidRequest('the key is not hex', 'write two hex digits (0-9, a-f) for each byte');
 }
 
 function integerBytes(key: string, format: IntegerFormat): Buffer {

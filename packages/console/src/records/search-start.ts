@@ -28,8 +28,9 @@ export function readStart(text: string, now: number): Start {
   const pairs = rest.split(',').map((pair) => /^(\d{1,9})=(\d{1,15})$/.exec(pair));
   if ((kind === 'at' || kind === 'before') && pairs.every((pair) => pair !== null))
     return { kind, offsets: new Map(pairs.map(([, partition, offset]) => [Number(partition), Number(offset)])) };
-  const forms = 'give newest, beginning, end, offset:7, time:2026-01-31T12:00Z, or the next value of an earlier response';
-  throw invalidRequest(`from ${text.slice(0, 100)}: unknown start position`, forms);
+  const forms =
+    'give newest, beginning, end, offset:7, time:2026-01-31T12:00Z, or the next value of an earlier response';
+  throw invalidRequest(`from=${text.slice(0, 100)}: unknown start position`, forms);
 }
 
 export function startText(

@@ -115,10 +115,14 @@ class Sampler<Row> {
   #fail(thrown: unknown): void {
     const known = toHttpError(thrown);
     const { failure: error } =
-      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the view failed', '', 'see the node log');
+      known ??
+      new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the console could not refresh its data', '', 'see the node log');
     if (error.what === this.#error?.what) return;
     if (known === undefined)
-      this.#node.logger.error('a view of the console failed', { reason: (thrown as Error).stack });
+      this.#node.logger.error('the console could not refresh its data', {
+        view: this.#sampled.name,
+        reason: (thrown as Error).stack,
+      });
     const isFirst = this.#rows === undefined;
     [this.#rows, this.#error] = [this.#rows ?? [], error];
     this.#notify({ set: [], gone: [], ...(isFirst && { first: true }), error });

@@ -24,7 +24,10 @@ export function AimedCommand({ text }: { text: string }) {
   return <Command text={text.startsWith('moldau node ') ? text : text + aim} />;
 }
 
-/** A `moldau` command with this cluster's bootstrap option, which is also added to a `moldau` command in `before`. */
+/**
+ * Shows a `moldau` command with this cluster's `--bootstrap` option. The `before` property is shell text to put in
+ * front of it, such as the start of a pipeline. If that is a `moldau … --json` command, it gets the option too.
+ */
 export function MoldauCommand({ words, before = '' }: { words: readonly Word[]; before?: string | undefined }) {
   const aim = useAim();
   const first = before.startsWith('moldau ') ? before.replace(' --json ', () => ` --json${aim} `) : before;

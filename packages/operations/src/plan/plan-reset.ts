@@ -81,7 +81,7 @@ function wantedOffset(
       throw new HttpError(
         409,
         'NO_OFFSET',
-        `${topicPartitionName(place)} has no offset to shift`,
+        `${topicPartitionName(place)} has no committed offset to shift`,
         '',
         'set one with --to-earliest or --to-latest, or select other partitions with --topic',
       );

@@ -41,10 +41,10 @@ test('explains why a line is invalid', () => {
   const reason = (line: string) => expect(() => parseJsonRecord(line));
   reason('{').toThrow('not JSON');
   reason('[]').toThrow('not a JSON object');
-  reason('{"value":5}').toThrow('value: neither text');
+  reason('{"value":5}').toThrow("the record's value is neither text");
   reason('{"value":"","headers":{"a":"b"}}').toThrow('headers: write them as');
   reason('{"value":"","headers":[{"a":"b"}]}').toThrow('headers: write them as');
-  reason('{"value":"","timestamp":"now"}').toThrow('timestamp: not a whole number');
+  reason('{"value":"","timestamp":"now"}').toThrow("the record's timestamp is not a whole number");
   reason('{"user":7}').toThrow('unknown field "user"; a record is');
   reason('{"value":"\\ud83d"}').toThrow('value: contains an unpaired surrogate');
   reason('{"key":"k"}').toThrow('the field "value" is missing (it may be null)');

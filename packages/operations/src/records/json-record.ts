@@ -37,7 +37,8 @@ export function isBlank(line: Buffer): boolean {
  */
 export function parseJsonRecord(line: string, now: number): Omit<ProducerRecord, 'topic'> {
   const json: unknown = parseJson(line);
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw new Error('not a JSON object');
+  if (typeof json !== 'object' || json === null || Array.isArray(json))
+    throw new Error('the record is not a JSON object');
   const fields = isKcatRecord(json) ? fromKcat(json) : json;
   const { key, value, headers = [], timestamp, partition } = fields as Record<string, unknown>;
   const unknown = Object.keys(fields).find((name) => !FIELDS.has(name));
@@ -72,9 +73,9 @@ export function fromJson(field: string, json: unknown): string | Buffer | null {
   if (typeof base64 === 'string') {
     const bytes = Buffer.from(base64, 'base64'); // skips invalid characters
     if (bytes.toString('base64').replace(/=+$/, '') === base64.replace(/=+$/, '')) return bytes;
-    throw new Error(`${field}: not base64`);
+    throw new Error(`${field}: not base64, although the record gives it as {"base64":"…"}`);
   }
-  throw new Error(`${field}: neither text, {"base64":"…"} nor null`);
+  throw new Error(`the record's ${field} is neither text, {"base64":"…"} nor null`);
 }
 
 /** Parses milliseconds or a date. The error omits the number, so that the CLI can group lines with the same message. */
@@ -95,13 +96,13 @@ function timeOfText(text: string, now: number): number {
 
 function integer(field: string, value: unknown): number {
   if (Number.isSafeInteger(value)) return value as number;
-  throw new Error(`${field}: not a whole number`);
+  throw new Error(`the record's ${field} is not a whole number`);
 }
 
 function parseJson(line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new Error('not JSON');
+    throw new Error('the record is not JSON');
   }
 }

@@ -14,7 +14,8 @@ export class NameFilter {
   /** Without a pattern every name matches. Throws a PatternSyntaxError for an invalid pattern. */
   constructor(source: string | null) {
     if (source === null || source === '') return;
-    if (new NamePattern(source).size > STATES_MAX) throw new PatternSyntaxError('the pattern is too large');
+    if (new NamePattern(source).size > STATES_MAX)
+      throw new PatternSyntaxError('the pattern is too large for a metrics filter');
     this.#pattern = new NamePattern(`[\\s\\S]*(?:${source})[\\s\\S]*`);
   }
 

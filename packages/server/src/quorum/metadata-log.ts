@@ -139,7 +139,7 @@ export class MetadataLog implements RaftLog {
     const read = this.#log.reader.read(from, upTo, maxBytes, true);
     if (read.kind === 'cold') return undefined;
     if (read.kind === 'error')
-      this.#halt(`the metadata log cannot be read at ${from}; check the disk, then start this node again`);
+      this.#halt(`the metadata log cannot be read at offset ${from}; check the disk, then start this node again`);
     return read.batches.length === 1 ? read.batches[0] : Buffer.concat(read.batches);
   }
 

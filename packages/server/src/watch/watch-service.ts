@@ -42,7 +42,9 @@ function watcher(
     message: ({ partitions, pauseMs }) => {
       timer?.cancel();
       if (partitions.length > PARTITIONS_MAX)
-        return stream.cancel(`${partitions.length} partitions in one Watch; the limit is ${PARTITIONS_MAX}`);
+        return stream.cancel(
+          `the request names ${partitions.length} partitions in one Watch; the limit is ${PARTITIONS_MAX}`,
+        );
       const named = partitions.map((each) => ({ ...each, topicId: uuidFromBytes(each.topicId) }));
       poll(named, Math.max(PAUSE_MIN_MS, pauseMs));
     },

@@ -84,7 +84,7 @@ async function givenPassword(name: string): Promise<string> {
     ? await promptPassword(`password for ${name}: `)
     : decodeText(await buffer(process.stdin)).text.replace(/\r?\n$/, '');
   if (isTTY && !isSameSecret(password, await promptPassword('repeat the password: ')))
-    throw new CommandFailure('rejected', 'the passwords differ');
+    throw new CommandFailure('rejected', 'the passwords differ; type the same password at both prompts');
   if (password === '' || /[\r\n]/.test(password))
     throw new CommandFailure(
       'rejected',

@@ -29,5 +29,5 @@ test('text that only begins like JSON is not indented', () => {
 
 test('bytes come back from hex as they were', () => {
   expect(hexOf(bytesOf(fromHex('00 FF\n80')))).toBe('00 ff 80');
-  expect(() => fromHex('0')).toThrow('two of 0 to 9');
+  expect(() => fromHex('0')).toThrow('two hex digits');
 });

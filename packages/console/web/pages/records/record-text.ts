@@ -21,7 +21,7 @@ export function hexOf(bytes: Uint8Array): string {
 export function fromHex(text: string): JsonBytes {
   const digits = text.replace(/\s/g, '');
   if (/[^0-9a-f]/i.test(digits) || digits.length % 2 === 1)
-    throw new Error('These bytes are written in hex: two of 0 to 9 and a to f for each');
+    throw new Error('The text is not valid hex: write two hex digits (0-9, a-f) for each byte');
   return { base64: btoa(digits.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)))) };
 }
 

@@ -77,14 +77,14 @@ export class ListenerKeys {
     const [before, subject] = [this.certificate, next].map(({ raw }) => distinguishedName(raw));
     if (subject !== before && !this.#configuration['ssl.allow.dn.changes'])
       throw new TlsFault(
-        `the new certificate is for ${subject}, not ${before}`,
+        `the new certificate is for ${subject}, not ${before} like the current one`,
         'restart, or start with ssl.allow.dn.changes=true',
       );
     const names = ({ subjectAltName }: X509Certificate) => subjectAltName?.split(', ') ?? [];
     const lost = names(this.certificate).filter((name) => !names(next).includes(name));
     if (lost.length > 0 && !this.#configuration['ssl.allow.san.changes'])
       throw new TlsFault(
-        `the new certificate lacks ${lost.join(', ')}`,
+        `the new certificate lacks ${lost.join(', ')}, which the current one has as subject alternative names`,
         'restart, or start with ssl.allow.san.changes=true',
       );
     if (next.validToDate < new Date() && !next.raw.equals(this.certificate.raw))

@@ -100,7 +100,7 @@ export class TlsListener {
       );
     if (identity === undefined)
       throw new ConnectionRejected(
-        `is ${distinguishedName(certificate.raw).slice(0, 200) || 'an empty subject'}, which no rule of ssl.principal.mapping.rules matches`,
+        `presented a certificate for ${distinguishedName(certificate.raw).slice(0, 200) || 'an empty subject'}, which no rule of ssl.principal.mapping.rules matches`,
         secure,
       );
     setIdentity(secure, identity);

@@ -33,9 +33,9 @@ export async function openTokenValidator(
   if (text === null)
     throw missing('jwks.endpoint.url', 'set it to the JWKS endpoint of the issuer; unsigned tokens are never accepted');
   if (issuer === undefined && !of('sasl.oauthbearer.allow.unverified.issuer'))
-    throw missing('expected.issuer', 'set it to the iss of the tokens');
+    throw missing('expected.issuer', 'set it to the iss claim of the tokens');
   if (audiences.length === 0 && !of('sasl.oauthbearer.allow.unverified.audience'))
-    throw missing('expected.audience', 'set it to the aud of the tokens');
+    throw missing('expected.audience', 'set it to the aud claim of the tokens');
   const name = listenerSettingName(configuration, 'sasl.oauthbearer.jwks.endpoint.url', listener, 'OAUTHBEARER');
   const url = safeUrl(name, text);
   const get = url.protocol === 'https:' && tlsOptions.size > 0 ? await getterWithTls(tlsOptions, listener) : bodyOf;
@@ -84,7 +84,7 @@ async function readKeys(url: URL, get: Get, closing: AbortSignal): Promise<strin
   try {
     for await (const chunk of url.protocol === 'file:' ? createReadStream(url, { signal }) : await get(url, signal)) {
       bytes += chunk.length;
-      if (bytes > KEYS_BYTES_MAX) throw new Error('it is larger than 1 MiB');
+      if (bytes > KEYS_BYTES_MAX) throw new Error('the JWKS is larger than 1 MiB');
       chunks.push(chunk);
     }
   } catch (error) {
@@ -98,7 +98,7 @@ async function bodyOf(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint
   const { status, body } = await fetch(url, { signal, redirect: 'manual', headers: { accept: 'application/json' } });
   if (status === 200 && body !== null) return body;
   await body?.cancel();
-  throw new Error(`it responds with status ${status}`);
+  throw new Error(`the JWKS endpoint responds with status ${status}`);
 }
 
 async function getterWithTls(options: ReadonlyMap<string, Secret>, listener: string): Promise<Get> {
@@ -108,6 +108,6 @@ async function getterWithTls(options: ReadonlyMap<string, Secret>, listener: str
     const response = await getWithTls(url, tls, signal);
     if (response.statusCode === 200) return response;
     response.destroy();
-    throw new Error(`it responds with status ${response.statusCode}`);
+    throw new Error(`the JWKS endpoint responds with status ${response.statusCode}`);
   };
 }

@@ -59,7 +59,7 @@ function withTimeout<Result>(name: TaskName, work: () => Result): Result {
       throw new HttpError(
         422,
         'TOO_SLOW',
-        'the plan takes too long',
+        'computing the reassignment plan takes too long',
         why,
         'use moldau reassign, which has no time limit',
       );

@@ -57,7 +57,7 @@ export function protobufDecoder(
   }
   root.resolveAll();
   const named = message === undefined ? undefined : root.lookupType(message);
-  if (named === undefined && own.length === 0) throw new Error('it has no message');
+  if (named === undefined && own.length === 0) throw new Error('the .proto file defines no message type');
   return (value, hasIndexes) => {
     const reader = new protobuf.Reader(value);
     try {
@@ -81,7 +81,7 @@ function typeAt(reader: Reader, top: readonly protobuf.Type[]): protobuf.Type {
   let type = top[0];
   for (let [left, among] = [reader.sint32(), top]; left > 0; left--) {
     type = among[reader.sint32()];
-    if (type === undefined) throw new Error('it names a message that the schema lacks');
+    if (type === undefined) throw new Error('its message index names a message type that the schema lacks');
     among = messagesIn(type);
   }
   return type!;
@@ -89,7 +89,7 @@ function typeAt(reader: Reader, top: readonly protobuf.Type[]): protobuf.Type {
 
 /** Skips unknown fields. A missing field without presence tracking gets its default value. */
 function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: number): unknown {
-  if (depth > DEPTH_MAX) throw new Error('its messages are nested too deeply');
+  if (depth > DEPTH_MAX) throw new Error('its protobuf messages are nested too deeply');
   const fields = new Map<string, unknown>();
   for (const field of type.fieldsArray) {
     if (field.repeated || field.map) fields.set(field.name, field.map ? Object.create(null) : []);
@@ -99,7 +99,7 @@ function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: nu
   while (reader.pos < end) {
     const tag = reader.uint32();
     const [field, wire] = [type.fieldsById[tag >>> 3], tag & 7];
-    if (tag < 8) throw new Error('it has the invalid field number 0');
+    if (tag < 8) throw new Error('it has the invalid field number 0 in a protobuf tag');
     if (field === undefined) reader.skipType(wire);
     else if (field.map) readEntry(reader, field, fields.get(field.name) as Record<string, unknown>, depth);
     else if (!field.repeated) fields.set(field.name, readValue(reader, field, wire, depth));

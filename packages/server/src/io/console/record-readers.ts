@@ -42,7 +42,7 @@ function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers[
   if (as !== 'avro' && as !== 'protobuf') return () => undefined;
   if (schema !== undefined) return pastedDecoder(sieve, schema, 'schema');
   if (registry === undefined)
-    throw invalidRequest(`${as} needs a schema`, 'give it, or set schema.registry.url on the nodes');
+    throw invalidRequest(`decoding values as ${as} needs a schema`, 'give it, or set schema.registry.url on the nodes');
   return (value) => {
     if (!isFramed(value)) throw new Error('the value does not begin with the id of a schema');
     return registry.decode(value, logicalTypes);

@@ -99,7 +99,8 @@ export class SchemaRegistry {
     for (const { subject, version } of references) {
       const path = `subjects/${encodeURIComponent(subject)}/versions/${Number(version)}`;
       if (seen.has(path)) continue;
-      if (seen.add(path).size > REFERENCES_MAX) throw new Error(`it has more than ${REFERENCES_MAX} references`);
+      if (seen.add(path).size > REFERENCES_MAX)
+        throw new Error(`the schema has more than ${REFERENCES_MAX} references`);
       pushAll(texts, await this.#withReferences(await this.#get(path, signal), seen, signal));
     }
     return [...texts, schema];
@@ -112,10 +113,10 @@ export class SchemaRegistry {
     let bytes = 0;
     for await (const chunk of response.body ?? []) {
       bytes += chunk.length;
-      if (bytes > RESPONSE_BYTES_MAX) throw new Error('its response is larger than 1 MiB');
+      if (bytes > RESPONSE_BYTES_MAX) throw new Error('the response of the schema registry is larger than 1 MiB');
       chunks.push(chunk);
     }
-    if (!response.ok) throw new Error(`it responds with status ${response.status}`);
+    if (!response.ok) throw new Error(`the schema registry responds with status ${response.status}`);
     return JSON.parse(Buffer.concat(chunks).toString()) as Registered;
   }
 }

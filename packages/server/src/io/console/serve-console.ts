@@ -78,7 +78,8 @@ function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let bytes = 0;
-    if (request.destroyed) return reject(new Error('the client has disconnected'));
+    if (request.destroyed)
+      return reject(new Error('the console cannot read the request body: the client has disconnected'));
     request.on('data', (chunk: Buffer) => {
       bytes += chunk.length;
       if (bytes <= bytesMax) chunks.push(chunk);

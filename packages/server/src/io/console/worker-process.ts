@@ -112,7 +112,8 @@ export class WorkerProcess implements ConsoleWorker {
     if (task === undefined) return;
     if (message.kind === 'alive') return this.#startTimeout(task);
     if (message.kind === 'done') task.resolve(message.output as never);
-    else if (message.kind === 'failed') task.reject(new Error(`in the worker: ${message.stack}`));
+    else if (message.kind === 'failed')
+      task.reject(new Error(`a task failed in the console's worker process: ${message.stack}`));
     else {
       const { code, what, why, do: remedy } = message.failure;
       task.reject(new HttpError(message.status, code, what, why, remedy));

@@ -62,7 +62,7 @@ class SystemFile implements FileHandle {
   }
 
   #nothingWritten(): IoError {
-    return ioError(Object.assign(new Error(`${this.path}: nothing written`), { code: 'EIO' }));
+    return ioError(Object.assign(new Error(`${this.path}: a write to the file wrote 0 bytes`), { code: 'EIO' }));
   }
 
   read(into: Uint8Array, position: number, done: (error: IoError | null, bytesRead: number) => void): void {

@@ -13,7 +13,7 @@ export async function ownToken(directory: string): Promise<string> {
     throw error;
   });
   if (kept?.trim()) return kept.trim();
-  if (kept !== undefined) throw new Error(`${file} is empty; delete it`);
+  if (kept !== undefined) throw new Error(`the console's token file ${file} is empty; delete it`);
   const fresh = `${file}.${randomBytes(4).toString('hex')}`;
   try {
     await writeFile(fresh, `${randomBytes(24).toString('base64url')}\n`, { mode: 0o600, flush: true });

@@ -82,7 +82,7 @@ export class HttpPages {
     if (release !== undefined) response.once('close', release);
     const path = (request.url ?? '').replace(/[?#].*/s, '');
     const page = await this.#route(path, request, response).catch((error: Error): Page => {
-      this.#options.logger.error('a page of http.listener failed', { url: path, reason: error.stack });
+      this.#options.logger.error('the HTTP listener failed to handle a request', { url: path, reason: error.stack });
       return [500, 'this page failed; the log of the node says why\n'];
     });
     if (page === undefined) return;

@@ -36,7 +36,8 @@ export function readTlsInto(socket: Socket, receiver: ByteReceiver): Socket {
   const symbols = Object.getOwnPropertySymbols(socket);
   for (const [name, value] of Object.entries({ kBuffer: buffer(), kBufferGen: buffer, kBufferCb: callback })) {
     const symbol = symbols.find(({ description }) => description === name);
-    if (symbol === undefined) throw new Error(`sockets have no field ${name}`);
+    if (symbol === undefined)
+      throw new Error(`direct socket reads are unavailable: in this Node version, sockets have no field ${name}`);
     inner[symbol] = value;
   }
   inner._handle.useUserBuffer(buffer());

@@ -48,7 +48,7 @@ export async function selfTest(transport: Transport, readInto: ReadInto): Promis
   const tls = transport === 'tls' ? preSharedKey() : undefined;
   const accept = (socket: Socket) => setImmediate(serve, watched(socket)); // a node also takes over a socket later
   const server = tls ? createTlsServer(tls.server, accept) : createServer(accept);
-  const timer = setTimeout(() => reject(new Error('it timed out')), TIMEOUT_MS);
+  const timer = setTimeout(() => reject(new Error('the direct read from a loopback socket timed out')), TIMEOUT_MS);
   try {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const address = { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
@@ -56,7 +56,11 @@ export async function selfTest(transport: Transport, readInto: ReadInto): Promis
     let response = '';
     client.once('data', () => client.write(message));
     client.on('data', (bytes) => (response += bytes));
-    client.once('close', () => (response === '?ok' ? resolve() : reject(new Error('the bytes did not arrive intact'))));
+    client.once('close', () =>
+      response === '?ok'
+        ? resolve()
+        : reject(new Error('the bytes did not arrive intact in a direct read from a loopback socket')),
+    );
     await promise;
   } finally {
     clearTimeout(timer);

@@ -9,7 +9,8 @@ const WAITING_MAX = 1000;
 
 export const systemOffload: Offload = {
   run(task, input, done) {
-    if (task !== SALT_PASSWORD) throw new Error(`no offloaded task is called '${task}'`);
+    if (task !== SALT_PASSWORD)
+      throw new Error(`cannot run a task on the thread pool: no offloaded task is called '${task}'`);
     if (waiting.length >= WAITING_MAX)
       return void setImmediate(done, { code: 'EAGAIN', message: 'too many password checks are queued' });
     const { mechanism, password, salt, iterations } = input as Salting;
