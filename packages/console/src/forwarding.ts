@@ -108,7 +108,7 @@ export function callNode<Request, Response>(
       else
         reject(
           new MoldauError('UNSUPPORTED_VERSION', `the console's request to node ${id}`, {
-            hint: 'upgrade it to this version',
+            hint: `upgrade node ${id} to the Moldau version that serves this console`,
           }),
         );
     });

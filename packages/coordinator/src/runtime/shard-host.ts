@@ -241,7 +241,10 @@ export class ShardHost<Input, Entry, Reply extends object> {
           hasRecords = records.length > 0;
           return { records: encoded, whenCommitted };
         } catch (error) {
-          this.#environment.logger.error('internal error in a coordinator', { stack: (error as Error).stack });
+          this.#environment.logger.error(
+            'an operation of a coordinator failed with an internal error, and wrote no records',
+            { stack: (error as Error).stack },
+          );
           failed(error);
           return { records: [], whenCommitted: [] };
         }

@@ -4,7 +4,7 @@ import { isIP, type LookupFunction } from 'node:net';
 
 type Addresses = readonly LookupAddress[];
 
-/** A result is cached this many times as long as its lookup took, so a fast name server is queried for almost every connection. */
+/** A result stays cached for its lookup time multiplied by this factor, so a fast name server is queried almost every time. */
 const CACHE_FACTOR = 6;
 /** The default of Java's `networkaddress.cache.ttl`, which Kafka runs with. */
 const CACHE_MAX_MS = 30_000;

@@ -86,7 +86,7 @@ export class LogReader {
     this.#disk.offsetForTimestamp(timestamp).then((found) => (found ? done(null, found) : done(null)), done);
   }
 
-  /** Forgets the cached and the corrupt batches that a truncation to `offset` has made obsolete. */
+  /** Evicts the cached batches from `offset` on. Also drops the disk reader, whose list of corrupt offsets is now stale. */
   truncateTo(offset: Offset): void {
     this.#lazyDisk = undefined;
     this.#lazyCache?.truncateTo(offset);
