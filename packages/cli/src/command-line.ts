@@ -79,14 +79,16 @@ function addCommands(
     parser.command(
       usage,
       summary,
-      async (inner: Argv) => {
+      async (inner: Argv, isForHelp?: boolean) => {
         command = await load?.();
         reached.form = `${form} ${usage}`;
         reached.commands = below;
         reached.options = command?.options ?? {};
         if (command === undefined) return addCommands(inner, below, reached, onParsed);
-        for (const [name, describe] of Object.entries(command.help.positionals ?? {}))
-          inner.positional(name, { describe });
+        // `positional` also declares an option of that name, so it is called only to print the help.
+        if (isForHelp)
+          for (const [name, describe] of Object.entries(command.help.positionals ?? {}))
+            inner.positional(name, { describe });
         return inner
           .options(withNumbersAsText(reached.options))
           .nargs(withOneValue(usage, command.options))

@@ -47,3 +47,19 @@ test.each([
   const invocation = await parseCommandLine(['acls', 'grant', 'operator', '--to', 'Role:ops', ...flags]);
   expect(invocation?.args.reassignments).toBe(expected);
 });
+
+test.each(commands)('$name --help describes each positional argument', async ({ name, command }) => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  await parseCommandLine([...name.split(' ').slice(1), '--help']);
+  const printed = log.mock.calls.join('').replace(/\s/g, '');
+  log.mockRestore();
+  for (const text of Object.values(command.help.positionals ?? {})) expect(printed).toContain(text.replace(/\s/g, ''));
+});
+
+test.each([
+  ['elect-leaders --topic a --topic b', '--topic'],
+  ['topics describe --name a', '--name'],
+  ['server --file node.properties', '--file'],
+])('%s does not take the name of a positional argument for an option', async (line, option) => {
+  await expect(parseCommandLine(line.split(' '))).rejects.toThrow(`unknown option ${option}`);
+});
