@@ -33,8 +33,6 @@ export interface AppendTarget {
   confirmLeadership(partition: Partition, done: (leads: boolean) => void): void;
 }
 
-const ALREADY_REJECTED = 'this batch was rejected, because another attempt to produce it has failed validation';
-
 /** A Produce request that waits until each of its appends has satisfied `acks` or failed, or until it times out. */
 export class DelayedAppend implements AppendWaiter, Expiring {
   readonly #scheduler: DeadlineScheduler;
@@ -71,12 +69,11 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       if (partition === undefined) target.rejectedBatches.add(entry.batches, entry);
       // If an identical batch was rejected before, pass that error to the log as a failed validation. The log still
       // reports a duplicate if it has the batch.
-      const earlier = finalRejections?.errorOf(entry.batches, entry);
-      const inspection = earlier === undefined ? entry.inspection : { error: earlier, message: ALREADY_REJECTED };
+      const inspection = finalRejections?.rejectionOf(entry.batches, entry) ?? entry.inspection;
       const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, inspection);
       this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
       const { error } = this.#results[slot];
-      finalRejections?.add(entry.batches, entry, error);
+      finalRejections?.add(entry.batches, entry, this.#results[slot]);
       // An idempotent producer takes a non-retriable error as proof that the batch is not in the log, and may resend
       // its records in a new epoch. A deposed leader cannot prove that, because its successor may have the batch (I1).
       // Nor can a new leader while its predecessor may be elected again with the batch. So check both first.

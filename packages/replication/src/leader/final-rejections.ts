@@ -1,5 +1,6 @@
 import { type ErrorCode, Errors } from '@moldau/core';
 import { baseSequenceOf, crcOf, producerEpochOf, producerIdOf } from '@moldau/records';
+import type { LeaderAppend } from '../replica-log.ts';
 import { isIdempotent, type TopicIdPartition } from './rejected-batches.ts';
 
 /** These errors depend on the topic's settings or the time, so the same batch could be accepted a moment later. */
@@ -10,8 +11,13 @@ const validationErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.INVALID_TIMESTAMP,
 ]);
 
-/** The most batches remembered, which take about 2 MB. The oldest are evicted first. */
+/** The most batches remembered, which take a few MB. The oldest are evicted first. */
 const BATCHES_MAX = 10_000;
+
+interface Rejection {
+  readonly error: ErrorCode;
+  readonly message: string;
+}
 
 /**
  * Remembers the SDK's idempotent batches that failed validation, so that every copy of such a batch is rejected too.
@@ -19,18 +25,19 @@ const BATCHES_MAX = 10_000;
  * delayed on another connection, and a limit was raised meanwhile, the leader would otherwise append both (I1).
  */
 export class FinalRejections {
-  readonly #errors = new Map<string, ErrorCode>();
+  readonly #rejections = new Map<string, Rejection>();
 
   /** Remembers a rejection, provided that the batch is idempotent and `error` is a validation error. */
-  add(batch: Buffer, destination: TopicIdPartition, error: ErrorCode): void {
+  add(batch: Buffer, destination: TopicIdPartition, { error, message = '' }: LeaderAppend): void {
     if (!validationErrors.has(error) || !isIdempotent(batch)) return;
-    this.#errors.set(keyOf(batch, destination), error);
-    if (this.#errors.size > BATCHES_MAX) this.#errors.delete(this.#errors.keys().next().value!);
+    this.#rejections.set(keyOf(batch, destination), { error, message });
+    if (this.#rejections.size > BATCHES_MAX) this.#rejections.delete(this.#rejections.keys().next().value!);
   }
 
-  /** The error with which an identical batch was rejected, if any. */
-  errorOf(batch: Buffer, destination: TopicIdPartition): ErrorCode | undefined {
-    return this.#errors.size > 0 && isIdempotent(batch) ? this.#errors.get(keyOf(batch, destination)) : undefined;
+  /** The error and message with which an identical batch was rejected, if any. */
+  rejectionOf(batch: Buffer, destination: TopicIdPartition): Rejection | undefined {
+    if (this.#rejections.size === 0 || !isIdempotent(batch)) return undefined;
+    return this.#rejections.get(keyOf(batch, destination));
   }
 }
 

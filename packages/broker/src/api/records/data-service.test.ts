@@ -71,13 +71,14 @@ describe('Data over gRPC', () => {
       });
       stream.send({ ...produce(1, ''), partitions: [{ topicId: uuidToBytes(WEB), partition: 0, records }] });
       cluster.run(200);
-      return responses[0]!.partitions[0]!.error;
+      return responses[0]!.partitions[0]!;
     };
-    log.rejection = { error: Errors.MESSAGE_TOO_LARGE };
-    expect(send(0, 'a', 'b')).toBe(Errors.MESSAGE_TOO_LARGE);
+    const rejection = { error: Errors.MESSAGE_TOO_LARGE, message: 'a batch of 80 bytes is above max.message.bytes=70' };
+    log.rejection = rejection;
+    expect(send(0, 'a', 'b')).toMatchObject(rejection);
     log.rejection = undefined;
-    expect(send(0, 'a', 'b')).toBe(Errors.MESSAGE_TOO_LARGE);
-    expect([send(1, 'a'), log.endOffset]).toEqual([Errors.NONE, 1]);
+    expect(send(0, 'a', 'b')).toMatchObject(rejection);
+    expect([send(1, 'a').error, log.endOffset]).toEqual([Errors.NONE, 1]);
   });
 
   test('names the new leader', () => {
