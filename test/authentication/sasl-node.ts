@@ -42,7 +42,7 @@ export class SaslNode implements AsyncDisposable {
       listeners: Object.entries(this.ports)
         .map(([name, port]) => `${name}://127.0.0.1:${port}`)
         .join(),
-      'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT,SHORT:SASL_PLAINTEXT,TLS:SASL_SSL',
+      'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT,SHORT:SASL_PLAINTEXT,SECURE:SASL_SSL',
       'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER',
       'listener.name.secure.sasl.enabled.mechanisms': 'SCRAM-SHA-512',
       'listener.name.clients.plain.sasl.jaas.config': `${PLAIN} required user_paul="${passwordOf('paul')}";`,

@@ -393,7 +393,7 @@ test('a change is applied once if the controller dies during it, and the overvie
   await cluster.restart(gone);
   await expect
     .poll(async () => (await cli('doctor')).stdout, polling)
-    .toMatch(/^warning: .* not led by their preferred replica: moldau elect-leaders/m);
+    .toMatch(/^warning: .* not led by their preferred replica: run moldau elect-leaders/m);
   const elected = async () => (await other.json('POST elections')).elected;
   await expect.poll(elected, polling).toBeGreaterThan(0);
 });

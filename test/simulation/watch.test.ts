@@ -72,7 +72,7 @@ test('a request for too many partitions is rejected', async () => {
   await pass(500);
   expect(received).toMatchObject({
     responses: [],
-    end: { kind: 'failed', message: expect.stringContaining('1000 at most') },
+    end: { kind: 'failed', message: expect.stringContaining('the limit is 1000') },
   });
 });
 

@@ -52,7 +52,13 @@ export function checkRequest(
   const hasBody = bytes > 0 || headerOf(request, 'transfer-encoding') !== undefined || type !== undefined;
   if (!isSafe && hasBody && !JSON_TYPES.test(type ?? '')) {
     const remedy = 'send Content-Type: application/json, or application/x-ndjson';
-    return new HttpError(403, 'NOT_JSON', 'the body is not declared as JSON', 'other content types are rejected to prevent CSRF', remedy);
+    return new HttpError(
+      403,
+      'NOT_JSON',
+      'the body is not declared as JSON',
+      'other content types are rejected to prevent CSRF',
+      remedy,
+    );
   }
   return bytes > bytesMax ? tooLarge(bytesMax) : undefined;
 }

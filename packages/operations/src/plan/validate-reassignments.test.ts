@@ -19,6 +19,8 @@ test('explains what the controller would reject', () => {
 
 test('an ongoing reassignment must keep enough in-sync replicas', () => {
   const moving = { replicas: [4, 1, 2], adding: [4], isr: [1, 4] };
-  expect(problem([3, 1], moving)).toBe('the ongoing reassignment still needs broker 4: the other replicas are not in sync');
+  expect(problem([3, 1], moving)).toBe(
+    'the ongoing reassignment still needs broker 4: the other replicas are not in sync',
+  );
   expect(problem([3, 1], { ...moving, isr: [1, 2, 4] })).toBeUndefined();
 });

@@ -49,11 +49,11 @@ describe('describeTopicPartitions', () => {
   });
 
   test('returns errors for missing topics', () => {
-    const { topics } = send(['b', 'missing', 'no/body'], 100).response;
+    const { topics } = send(['b', 'nonexistent', 'no/body'], 100).response;
     expect(topics.map(({ name, errorCode }) => [name, errorCode])).toEqual([
       ['b', Errors.NONE],
       ['no/body', Errors.INVALID_TOPIC_EXCEPTION],
-      ['missing', Errors.UNKNOWN_TOPIC_OR_PARTITION],
+      ['nonexistent', Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ]);
   });
 });

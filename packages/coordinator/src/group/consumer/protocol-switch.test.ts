@@ -125,7 +125,7 @@ describe('an active group', () => {
 
   test.each([
     [{ 'group.consumer.migration.policy': 'downgrade' as const }, 'consumer', /policy is downgrade/],
-    [{ 'group.consumer.max.size': 1 }, 'consumer', /has 1 members/],
+    [{ 'group.consumer.max.size': 1 }, 'consumer', /is full, with 1 members/],
     [{}, 'connect', /of type 'connect'/],
     [{}, 'consumer', /cannot be read/],
   ])('stays classic with %o as %s', (configuration, protocolType, why) => {
