@@ -196,7 +196,7 @@ export const transactionMutants: readonly Mutant[] = [
       {
         file: transactionChecks,
         from: 'if (epoch > last.epoch) return Errors.NONE;',
-        to: 'if (epoch > last.epoch && (transactionVersion > 1 || last.transactionStart >= 0)) return Errors.NONE;',
+        to: 'if (epoch > last.epoch) return transactionVersion > 1 || last.transactionStart >= 0 ? Errors.NONE : last;',
       },
     ],
     test: 'storage/src/producers/transaction-checks.test.ts',
