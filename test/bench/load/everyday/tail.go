@@ -1,0 +1,132 @@
+package main
+
+import (
+	"context"
+	"math"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+const (
+	// How long the program waits for a record or a response before it fails.
+	timeout = 60 * time.Second
+	// The Java client's default for fetch.max.wait.ms.
+	fetchMaxWait = 500 * time.Millisecond
+)
+
+// A tail is the consumer that verifies every record.
+type tail struct {
+	client *kgo.Client
+	mutex  sync.Mutex
+	// The next offset of each partition, and the next sequence number of each producer in each partition.
+	offsets   []int64
+	sequences [][]uint64
+	// The records since the previous call of await.
+	received  int64
+	latencies *histogram
+	progress  chan struct{}
+}
+
+func startTail(topic string, offsets []int64, producers int) *tail {
+	t := &tail{offsets: offsets, latencies: new(histogram), progress: make(chan struct{}, 1)}
+	starts := map[int32]kgo.Offset{}
+	for partition, offset := range offsets {
+		starts[int32(partition)] = kgo.NewOffset().At(offset)
+		t.sequences = append(t.sequences, make([]uint64, producers))
+	}
+	t.client = newClient(kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: starts}), kgo.FetchMaxWait(fetchMaxWait))
+	go t.consume()
+	return t
+}
+
+func (t *tail) consume() {
+	for {
+		fetches := t.client.PollFetches(context.Background())
+		if fetches.IsClientClosed() {
+			return
+		}
+		check(fetches.Err(), "fetch")
+		at := now()
+		t.mutex.Lock()
+		fetches.EachRecord(func(record *kgo.Record) { t.verify(record, at) })
+		t.mutex.Unlock()
+		select {
+		case t.progress <- struct{}{}:
+		default:
+		}
+	}
+}
+
+func (t *tail) verify(record *kgo.Record, at time.Duration) {
+	value, partition := record.Value, record.Partition
+	sequences := t.sequences[partition]
+	if len(value) != valueBytes || producerField.read(value) >= uint64(len(sequences)) {
+		fail("partition %d, offset %d: this program did not produce the record", partition, record.Offset)
+	}
+	producer, sequence := producerField.read(value), sequenceField.read(value)
+	if sequence != sequences[producer] {
+		fail("partition %d, offset %d: expected record %d of producer %d, but received record %d",
+			partition, record.Offset, sequences[producer], producer, sequence)
+	}
+	if !hasBody(value, partition, sequence) {
+		fail("partition %d, offset %d: the value has changed", partition, record.Offset)
+	}
+	sequences[producer]++
+	t.offsets[partition] = record.Offset + 1
+	t.received++
+	t.latencies.add(at - time.Duration(dueField.read(value))*time.Microsecond)
+}
+
+// await waits until this many more records are verified, and returns their latencies.
+func (t *tail) await(records int64) *histogram {
+	for {
+		t.mutex.Lock()
+		received, latencies := t.received, t.latencies
+		if received == records {
+			t.received, t.latencies = 0, new(histogram)
+		}
+		t.mutex.Unlock()
+		if received == records {
+			return latencies
+		}
+		select {
+		case <-t.progress:
+		case <-time.After(timeout):
+			fail("%d records were acknowledged, but the consumer received %d", records, received)
+		}
+	}
+}
+
+// finish fails if the log holds anything after the verified records, such as a duplicate of the last batch.
+func (t *tail) finish(endOffsets []int64) {
+	t.client.Close()
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	for partition, end := range endOffsets {
+		if end != t.offsets[partition] {
+			fail("partition %d ends at offset %d, but its acknowledged records end at %d", partition, end, t.offsets[partition])
+		}
+	}
+}
+
+// A histogram counts latencies in microseconds. The bits of a float32 give 128 buckets for each power of two.
+type histogram struct {
+	buckets [1 << 15]int64
+	count   int64
+}
+
+func (h *histogram) add(latency time.Duration) {
+	h.buckets[math.Float32bits(float32(max(latency.Microseconds(), 1)))>>16]++
+	h.count++
+}
+
+func (h *histogram) quantileMs(quantile float64) float64 {
+	left := int64(math.Ceil(quantile * float64(h.count)))
+	bucket := 0
+	for ; left > h.buckets[bucket]; bucket++ {
+		left -= h.buckets[bucket]
+	}
+	return float64(math.Float32frombits(uint32(bucket)<<16|1<<15)) / 1000
+}
