@@ -28,10 +28,28 @@ const sequenceErrors: ReadonlySet<number> = new Set<ErrorCode>([
   Errors.INVALID_PRODUCER_EPOCH,
 ]);
 
+/** After these responses the batch is or may be in the log. */
+const inconclusiveErrors: ReadonlySet<number> = new Set<ErrorCode>([
+  Errors.NONE,
+  Errors.DUPLICATE_SEQUENCE_NUMBER,
+  Errors.REQUEST_TIMED_OUT,
+  Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+  Errors.NETWORK_EXCEPTION,
+]);
+
+/**
+ * Whether the response ends its attempt. NOT_LEADER_OR_FOLLOWER does so even after an append, because the new leader
+ * rejects the retry only when no replica can commit that append.
+ */
+export function isRejection(error: number): boolean {
+  return !inconclusiveErrors.has(error);
+}
+
 /**
  * Chooses the action for a batch's error code. `first` means that the partition has no older unacknowledged batch. A
  * later batch gets a sequence error when an older one did not arrive, so it is simply retried. A first batch with that
  * error is not in the log, or the broker would have recognized it as a duplicate, so it can be renumbered.
+ * Before a batch is split or renumbered, a `SequenceFence` deals with its earlier attempts.
  */
 export function batchActionFor(
   error: number,

@@ -1,9 +1,10 @@
-import type { Instant, ProducerId } from '@moldau/core';
+import { type Instant, type ProducerId, pushAll } from '@moldau/core';
 import { HEADER_BYTES } from '@moldau/records';
 import type { FlushGroup, PendingRecord } from './pending-record.ts';
 import { ProducerBatch, type ProducerBatchOptions, type Sequence } from './producer-batch.ts';
+import { SequenceFence } from './sequence-fence.ts';
+import { endOf, type SequenceRange, startsBefore } from './sequence-range.ts';
 
-const SEQUENCES = 2 ** 31;
 /** Kafka's epochs are 16 bits wide. */
 export const EPOCH_MAX = 32_767;
 /**
@@ -57,6 +58,9 @@ export class PartitionQueue {
   #nextSequence = 0;
   /** True if the broker may expect another sequence number than `#nextSequence`, for example after a failed batch. */
   #gap = false;
+  /** The failed batches of this epoch that may still be appended. */
+  #abandoned: SequenceRange[] = [];
+  #fence: SequenceFence | undefined;
   /**
    * The in-flight limit. It is 1 until the first acknowledgement and after a retry, because a broker that does not know
    * the producer would accept the second batch after rejecting the first.
@@ -158,6 +162,7 @@ export class PartitionQueue {
 
   acknowledged(batch: ProducerBatch): void {
     this.#remove(batch);
+    if (this.#fence?.batch === batch) this.#fence = undefined;
     if (this.#options.idempotent) this.#noteAhead(batch);
     this.needsLeader = false;
     const retries = this.#options.idempotent && this.#waiting[0]?.sequence !== undefined;
@@ -181,22 +186,47 @@ export class PartitionQueue {
     this.retry(batch);
   }
 
+  /**
+   * Starts a fence if an earlier attempt of this rejected batch can still be appended, so that its records must not
+   * move to a new epoch yet. Call it only for `oldest`.
+   */
+  startFence(batch: ProducerBatch, isOutOfOrder: boolean): SequenceFence | undefined {
+    if (!batch.hasUnknownAttempt) return undefined;
+    const { first } = batch.sequence!;
+    // A batch that is out of order can be appended only after the failed batches before it.
+    const starts = [...startsBefore(first, this.#abandoned), ...(isOutOfOrder ? [] : [first])];
+    if (starts.length === 0) return undefined;
+    const pending = [...this.#inFlight, ...this.#waiting].flatMap(({ range }) => range ?? []);
+    this.#fence = new SequenceFence(batch, starts, [...this.#abandoned, ...pending]);
+    return this.#fence;
+  }
+
+  fenceOf(batch: ProducerBatch): SequenceFence | undefined {
+    return this.#fence?.batch === batch ? this.#fence : undefined;
+  }
+
   /** Drops a failed batch, or replaces it with the parts that it was split into. */
   remove(batch: ProducerBatch, instead: readonly ProducerBatch[] = []): void {
     this.#remove(batch);
     if (batch.sequence !== undefined) this.#leaveGap();
+    if (this.#fence?.batch === batch) {
+      pushAll(this.#abandoned, this.#fence.unknownRanges);
+      this.#fence = undefined;
+    } else if (batch.hasUnknownAttempt) this.#abandoned.push(batch.range!);
     for (const part of instead) this.#insert(part);
   }
 
-  /** Discards all sequence numbers, because the topic was created again. */
+  /** Discards all sequence numbers, because the topic was created again or no pending batch can be appended anymore. */
   restart(): void {
     for (const batch of [...this.#inFlight]) this.retry(batch);
     for (const batch of this.#waiting) batch.setSequence(undefined);
+    this.#fence = undefined;
     this.#leaveGap();
   }
 
   /** Removes all batches, and returns their records in order. */
   clear(): PendingRecord[] {
+    this.#fence = undefined;
     const batches = [...this.#waiting.splice(0), ...this.#inFlight.splice(0)];
     return batches.sort((a, b) => a.ordinal - b.ordinal).flatMap((batch) => batch.toRecords());
   }
@@ -235,17 +265,19 @@ export class PartitionQueue {
     if (given !== undefined && isAnother) {
       this.#identity = { producerId, epoch: given };
       this.#nextSequence = 0;
+      this.#abandoned = [];
       this.#window = 1;
     } else if (given === undefined && (this.#gap || this.#identity === undefined)) {
       const { producerId: previous, epoch } = this.#identity ?? { producerId, epoch: -1 };
       this.#identity = epoch < EPOCH_MAX ? { producerId: previous, epoch: epoch + 1 } : { producerId, epoch: 0 };
       this.#nextSequence = 0;
+      this.#abandoned = [];
       this.#gap = false;
       this.#window = 1;
       for (const later of this.#waiting) later.setSequence(undefined);
     }
     const first = this.#nextSequence;
-    this.#nextSequence = (first + batch.length) % SEQUENCES;
+    this.#nextSequence = endOf({ first, length: batch.length });
     return { ...this.#identity!, first };
   }
 }

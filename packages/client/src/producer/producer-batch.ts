@@ -3,6 +3,7 @@ import { BatchBuilder, type BatchMemory, type Compression, decodeBatch, HEADER_B
 import type { AnyProducerRecord } from '../record.ts';
 import { BatchCallbacks } from './batch-callbacks.ts';
 import { type FlushGroup, type PendingRecord, sizeOf } from './pending-record.ts';
+import type { SequenceRange } from './sequence-range.ts';
 
 /** The producer id, epoch and base sequence with which a broker detects duplicates and gaps (KIP-98). */
 export interface Sequence {
@@ -41,6 +42,11 @@ export class ProducerBatch {
   attempts = 0;
   /** The reason for the last retry or delay. */
   lastError: MoldauError | undefined;
+  #probe: ProducerBatch | undefined;
+  /** The attempts up to this one had another sequence number or carried another probe. */
+  #attemptsBefore = 0;
+  /** How many of the later attempts are known not to have been appended. */
+  #rejections = 0;
   readonly #topic: string;
   readonly #options: ProducerBatchOptions;
   readonly #builder: BatchBuilder;
@@ -73,10 +79,38 @@ export class ProducerBatch {
   setSequence(sequence: Sequence | undefined): void {
     this.sequence = sequence;
     this.#encoded = undefined;
+    this.setProbe(undefined);
+  }
+
+  /** A part of this batch that a `SequenceFence` sends instead of the whole. */
+  get probe(): ProducerBatch | undefined {
+    return this.#probe;
+  }
+
+  /** Changes what the next attempts carry, so `hasUnknownAttempt` disregards the earlier ones. */
+  setProbe(probe: ProducerBatch | undefined): void {
+    this.#probe = probe;
+    this.#attemptsBefore = this.attempts;
+    this.#rejections = 0;
+  }
+
+  get range(): SequenceRange | undefined {
+    return this.sequence && { first: this.sequence.first, length: this.length };
+  }
+
+  /** Whether an attempt to send the batch, or its current probe, was or may still be appended. */
+  get hasUnknownAttempt(): boolean {
+    return this.sequence !== undefined && this.attempts - this.#attemptsBefore > this.#rejections;
+  }
+
+  /** Records that the broker rejected an attempt, or never received it. */
+  noteRejection(attempt: number): void {
+    if (attempt > this.#attemptsBefore) this.#rejections++;
   }
 
   /** The encoded batch. It is cached until the sequence changes. */
   encode(compression: Compression, transactional: boolean): Buffer {
+    if (this.#probe !== undefined) return this.#probe.encode(compression, transactional);
     const { sequence } = this;
     this.#encoded ??= this.#builder.seal({
       compression,
@@ -125,11 +159,13 @@ export class ProducerBatch {
   split(): ProducerBatch[] {
     const records = this.toRecords();
     const middle = records.length >> 1;
-    const part = (from: number, to: number) => {
-      const batch = new ProducerBatch(this.ordinal + from, records[from]!, this.#options);
-      for (const record of records.slice(from + 1, to)) batch.add(record);
-      return batch;
-    };
-    return [part(0, middle), part(middle, records.length)];
+    return [this.part(records, 0, middle), this.part(records, middle, records.length)];
+  }
+
+  /** A new batch with some of `records`, which are the result of `toRecords`. */
+  part(records: readonly PendingRecord[], from: number, to: number): ProducerBatch {
+    const batch = new ProducerBatch(this.ordinal + from, records[from]!, this.#options);
+    for (const record of records.slice(from + 1, to)) batch.add(record);
+    return batch;
   }
 }

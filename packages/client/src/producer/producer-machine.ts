@@ -1,7 +1,6 @@
 import {
   type ClientConfiguration,
   Errors,
-  errorInfo,
   type Instant,
   type Machine,
   MoldauError,
@@ -15,14 +14,14 @@ import {
 import { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
-import { type ClusterView, EMPTY_VIEW, unusableTopic } from '../cluster/cluster-view.ts';
+import { EMPTY_VIEW, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import type { AnyProducerRecord } from '../record.ts';
-import { permissionHint } from '../required-permission.ts';
-import { batchActionFor } from './batch-action.ts';
+import { batchActionFor, isRejection } from './batch-action.ts';
 import { BatchPool } from './batch-pool.ts';
 import { EPOCH_MAX, type PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
 import type { Listener } from './pending-record.ts';
+import { ackError, throttled, unknownOutcome, unreachable, writeDenied } from './produce-errors.ts';
 import { type BatchAttempt, ProduceLink } from './produce-link.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type {
@@ -34,6 +33,7 @@ import type {
 } from './producer-contract.ts';
 import { RecordAccumulator } from './record-accumulator.ts';
 import { RecordSettler } from './record-settler.ts';
+import type { FencedParts } from './sequence-fence.ts';
 import { DIAGNOSIS_HINT, StallDetector } from './stall-detector.ts';
 
 export interface ProducerMachineOptions {
@@ -295,8 +295,11 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     if (request === undefined) return;
     link.requests.delete(correlation);
     this.#links.markHealthy(link);
-    for (const [index, sent] of request.batches.entries())
-      if (isCurrentAttempt(sent)) this.#completeBatch(sent, partitions[index] ?? MISSING_ACK);
+    for (const [index, sent] of request.batches.entries()) {
+      const ack = partitions[index] ?? MISSING_ACK;
+      if (isRejection(ack.error)) sent.batch.noteRejection(sent.attempt);
+      if (isCurrentAttempt(sent)) this.#completeBatch(sent, ack);
+    }
   }
 
   #onStreamEnded(link: ProduceLink, end: StreamEnd['kind']): void {
@@ -304,7 +307,10 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#hasBrokenStream ||= broken;
     if (end === 'unreachable')
       for (const { batches } of link.requests.values())
-        for (const { partition, batch } of batches) batch.lastError = unreachable(partition, link);
+        for (const { partition, batch, attempt } of batches) {
+          batch.lastError = unreachable(partition, link);
+          batch.noteRejection(attempt);
+        }
     this.#links.ended(link, broken, this.#now);
   }
 
@@ -314,14 +320,11 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     if (action === 'acknowledged') {
       this.#stalls.acknowledged(partition, this.#now);
       batch.releaseMemory();
-      return this.#settler.acknowledged(partition, batch, ack.baseOffset as Offset, ack.logAppendTime, this.#now);
+      const written = batch.probe === undefined ? batch : this.#endFence(partition, batch, true).written!;
+      return this.#settler.acknowledged(partition, written, ack.baseOffset as Offset, ack.logAppendTime, this.#now);
     }
     batch.lastError = ackError(partition, ack);
-    // Splitting and renumbering need a new producer epoch. An open transaction cannot bump it, so the batch fails.
-    if (this.#transactionalId !== '' && (action === 'split' || action === 'renumber'))
-      return this.#settler.fail(partition, batch, batch.lastError, this.#now);
-    if (action === 'split') return partition.remove(batch, batch.split());
-    if (action === 'renumber') return partition.renumber(batch);
+    if (action === 'split' || action === 'renumber') return this.#resendInNewEpoch(partition, batch, action);
     if (action === 'failed' || batch.attempts > this.#configuration.retries)
       return this.#settler.fail(partition, batch, batch.lastError, this.#now);
     partition.retry(batch);
@@ -330,6 +333,33 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       this.#backOff(partition, NOT_LEADER_BACKOFF_MS * batch.attempts);
       if (ack.leader >= 0) partition.setLeader(ack.leader, ack.leaderEpoch);
     } else if (first) this.#backOff(partition, this.#configuration['retry.backoff.ms'] * 2 ** (batch.attempts - 1));
+  }
+
+  /** Splits or renumbers a batch, as soon as no earlier attempt of it can be appended. */
+  #resendInNewEpoch(partition: PartitionQueue, batch: ProducerBatch, action: 'split' | 'renumber'): void {
+    const error = batch.lastError!;
+    // An open transaction cannot bump the epoch.
+    if (this.#transactionalId !== '') return this.#settler.fail(partition, batch, error, this.#now);
+    // A fence has to wait until the older batches are settled.
+    if (batch.hasUnknownAttempt && partition.oldest !== batch) return partition.retry(batch);
+    const running = partition.fenceOf(batch);
+    const fence = running ?? partition.startFence(batch, action === 'renumber');
+    if (fence === undefined)
+      return action === 'split' ? partition.remove(batch, batch.split()) : partition.renumber(batch);
+    const advance = () => (action === 'split' ? fence.onInvalid(error) : fence.onOutOfOrder());
+    if (running === undefined ? fence.prepareProbe() : advance()) return partition.retry(batch);
+    const { rest } = this.#endFence(partition, batch, false);
+    if (rest !== undefined) this.#settler.fail(partition, rest, unknownOutcome(partition, error), this.#now);
+  }
+
+  /** Replaces a batch with the parts of its fence, and fails those that the broker rejected. */
+  #endFence(partition: PartitionQueue, batch: ProducerBatch, isProbeWritten: boolean): FencedParts {
+    const parts = partition.fenceOf(batch)!.parts(isProbeWritten);
+    const { rejected, written, rest } = parts;
+    if (isProbeWritten) partition.restart();
+    partition.remove(batch, [...rejected.map(({ part }) => part), written ?? [], rest ?? []].flat());
+    for (const { part, error } of rejected) this.#settler.fail(partition, part, error, this.#now);
+    return parts;
   }
 
   #backOff(partition: PartitionQueue, ms: number): void {
@@ -384,38 +414,4 @@ function isCurrentAttempt({ partition, batch, attempt }: BatchAttempt): boolean 
 /** Whether this batch starts the last epoch (32767) of the producer id, so that the next bump needs a new id. */
 function exhaustsProducerId({ sequence }: ProducerBatch, { producerId }: ProducerIdentity): boolean {
   return sequence?.first === 0 && sequence.epoch === EPOCH_MAX && sequence.producerId === producerId;
-}
-
-function ackError(
-  { topic, partition, leader }: PartitionQueue,
-  { error, message }: messages.client.PartitionAck,
-): MoldauError {
-  const { name, meaning } = errorInfo(error);
-  const reason = message === meaning ? '' : message;
-  const what = `${topic}-${partition}${reason && ` (${reason})`}`;
-  // NOT_ENOUGH_REPLICAS_AFTER_APPEND comes with a reason only if the cause is a full disk.
-  const waitsForDisk = error === Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND && reason !== '';
-  const isDisk = error === Errors.KAFKA_STORAGE_ERROR || waitsForDisk;
-  return new MoldauError(name, what, isDisk ? { hint: `make room on the disk of broker ${leader}` } : {});
-}
-
-/**
- * The error for a denied InitProducerId request. It names the record's topic, because WRITE permission on any topic
- * authorizes that request.
- */
-function writeDenied(topic: string, view: ClusterView): MoldauError {
-  const needed = permissionHint(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic], view);
-  return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);
-}
-
-function throttled({ topic, partition }: PartitionQueue): MoldauError {
-  const hint = 'send less, or raise the quota: see moldau quotas list';
-  return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `producing to ${topic}-${partition}`, { hint });
-}
-
-function unreachable({ topic, partition }: PartitionQueue, { node, address }: ProduceLink): MoldauError {
-  const hint = 'start the broker, or set its advertised.listeners to an address that clients can reach';
-  return new MoldauError('BROKER_NOT_AVAILABLE', `producing to ${topic}-${partition} (broker ${node} at ${address})`, {
-    hint,
-  });
 }

@@ -14,8 +14,8 @@ export interface AppendRequest {
   /** The client's transaction protocol version, or 0 where it does not matter. */
   readonly transactionVersion?: number;
   /**
-   * True for Moldau's SDK, which never retries a batch that failed validation, so every copy of it can be rejected.
-   * False for Kafka clients, which may reuse the batch's sequence number.
+   * True for Moldau's SDK, which does not need a batch that failed validation to be appended later, so every copy of
+   * it can be rejected. False for Kafka clients, which may send an identical batch for new records.
    */
   readonly rejectionsAreFinal?: boolean;
   readonly partitions: readonly (TopicIdPartition & {

@@ -21,8 +21,8 @@ interface Rejection {
 
 /**
  * Remembers the SDK's idempotent batches that failed validation, so that every copy of such a batch is rejected too.
- * After a rejection the SDK splits the batch and sends its records in a new producer epoch. If an earlier attempt was
- * delayed on another connection, and a limit was raised meanwhile, the leader would otherwise append both (I1).
+ * After a rejection, older SDKs send the batch's records in a new producer epoch without fencing its earlier attempts.
+ * If one was delayed on another connection, and a limit was raised meanwhile, the leader would append both (I1).
  */
 export class FinalRejections {
   readonly #rejections = new Map<string, Rejection>();

@@ -102,4 +102,28 @@ export const producerMutants: readonly Mutant[] = [
     edits: [{ file: 'broker/src/api/records/produce.ts', from: "context.requester.protocol === 'grpc'", to: 'false' }],
     test: 'broker/src/api/records/data-service.test.ts',
   },
+  {
+    id: 127,
+    name: 'the SDK resends records in a new epoch while an earlier attempt can be appended',
+    edits: [
+      {
+        file: 'client/src/producer/partition-queue.ts',
+        from: 'if (!batch.hasUnknownAttempt) return undefined;',
+        to: 'if (batch.length > 0) return undefined;',
+      },
+    ],
+    test: 'client/src/producer/sequence-fence.test.ts',
+  },
+  {
+    id: 128,
+    name: "the SDK's probe ends at the boundary of a delayed batch",
+    edits: [
+      {
+        file: 'client/src/producer/sequence-fence.ts',
+        from: 'while (this.#boundaries.has(endOf({ first, length }))) length++;',
+        to: '',
+      },
+    ],
+    test: 'client/src/producer/sequence-fence.test.ts',
+  },
 ];
