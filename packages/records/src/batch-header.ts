@@ -1,6 +1,7 @@
 // The 61-byte header of a v2 record batch (KIP-98), read and written in place. Each accessor takes a buffer and the
 // position of the batch in it. It expects a complete header there, which `checkBatch` verifies.
 import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
+import { BufferView } from './buffer-view.ts';
 import { type Compression, compressionOfCode } from './compression.ts';
 import { crc32c } from './crc32c.ts';
 import { readInt64, writeInt64 } from './int64.ts';
@@ -143,5 +144,6 @@ export function sealBatch(batch: Buffer, at: number): void {
 
 /** Computes the checksum of the batch's contents. */
 export function checksum(batch: Buffer, at: number): number {
-  return crc32c(batch.subarray(at + Field.attributes, at + batchBytes(batch, at)));
+  const bytes = Math.min(batchBytes(batch, at), batch.length - at) - Field.attributes;
+  return crc32c(new BufferView(batch.buffer, batch.byteOffset + at + Field.attributes, Math.max(bytes, 0)));
 }

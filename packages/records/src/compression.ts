@@ -1,31 +1,37 @@
 import * as zlib from 'node:zlib';
 import { MoldauError } from '@moldau/core';
-import { compressLz4, decompressLz4 } from './lz4.ts';
-import { compressSnappy, decompressSnappy } from './snappy.ts';
+import { ByteReader } from './byte-reader.ts';
+import { compressLz4, decompressLz4, lz4Library } from './lz4.ts';
+import { decodeLz4 } from './scratch/lz4-decoder.ts';
+import { DECLINED, OUTPUT_BYTES_MAX, type ScratchDecoder, scratch } from './scratch/scratch-buffer.ts';
+import { decodeSnappy } from './scratch/snappy-decoder.ts';
+import { decodeGzip, decodeZstd } from './scratch/zlib-decoders.ts';
+import { compressSnappy, decompressSnappy, snappyLibrary } from './snappy.ts';
 import { compressGzip, decompressGzip, decompressZstd } from './zlib-codecs.ts';
 
 interface Codec {
   /** The codec ID in the attributes of a batch. */
   readonly code: number;
   compress(bytes: Buffer, maxBytes: number | undefined): Buffer;
-  /** Throws, without allocating more, if the output would exceed `maxBytes`. */
+  /** Decompresses with the codec's library. Throws, without allocating more, if the output would exceed `maxBytes`. */
   decompress(bytes: Buffer, maxBytes: number): Buffer;
+  readonly decode: ScratchDecoder;
+  /** Throws if the library is not installed. */
+  readonly loadLibrary?: () => unknown;
 }
 
 const codecs = {
-  none: { code: 0, compress: (bytes) => bytes, decompress: (bytes) => bytes },
-  gzip: {
-    code: 1,
-    compress: compressGzip,
-    decompress: decompressGzip,
+  none: { code: 0, compress: (bytes) => bytes, decompress: (bytes) => bytes, decode: () => DECLINED },
+  gzip: { code: 1, compress: compressGzip, decompress: decompressGzip, decode: decodeGzip },
+  snappy: {
+    code: 2,
+    compress: compressSnappy,
+    decompress: decompressSnappy,
+    decode: decodeSnappy,
+    loadLibrary: snappyLibrary,
   },
-  snappy: { code: 2, compress: compressSnappy, decompress: decompressSnappy },
-  lz4: { code: 3, compress: compressLz4, decompress: decompressLz4 },
-  zstd: {
-    code: 4,
-    compress: (bytes) => zlib.zstdCompressSync(bytes),
-    decompress: decompressZstd,
-  },
+  lz4: { code: 3, compress: compressLz4, decompress: decompressLz4, decode: decodeLz4, loadLibrary: lz4Library },
+  zstd: { code: 4, compress: (bytes) => zlib.zstdCompressSync(bytes), decompress: decompressZstd, decode: decodeZstd },
 } satisfies Record<string, Codec>;
 
 export type Compression = keyof typeof codecs;
@@ -51,6 +57,55 @@ export function compress(compression: Compression, bytes: Buffer, maxBytes?: num
  * larger, CORRUPT_MESSAGE if the input is invalid, and UNSUPPORTED_COMPRESSION_TYPE if the codec is not installed.
  */
 export function decompress(compression: Compression, bytes: Buffer, maxBytes: number): Buffer {
+  const size = decompressIntoScratch(compression, bytes, 0, bytes.length, maxBytes);
+  if (size === DECLINED) return decompressWithLibrary(compression, bytes, maxBytes);
+  const output = Buffer.allocUnsafe(size);
+  scratch.copy(output, 0, 0, size);
+  return output;
+}
+
+/** Whether a caller of `withDecompressed` is reading the scratch buffer. */
+let isScratchInUse = false;
+
+/**
+ * Like `decompress`, but usually allocates no buffer. The bytes of the reader are valid only until `read` returns, and
+ * those outside its range belong to other batches.
+ */
+export function withDecompressed<Result>(
+  compression: Compression,
+  input: ByteReader,
+  maxBytes: number,
+  read: (output: ByteReader) => Result,
+): Result {
+  const { buffer, position, end } = input;
+  const size = decompressIntoScratch(compression, buffer, position, end, maxBytes);
+  if (size === DECLINED)
+    return read(new ByteReader(decompressWithLibrary(compression, buffer.subarray(position, end), maxBytes)));
+  isScratchInUse = true;
+  try {
+    return read(new ByteReader(scratch, 0, size));
+  } finally {
+    isScratchInUse = false;
+  }
+}
+
+/** Runs the codec's ScratchDecoder. */
+export function decompressIntoScratch(
+  compression: Compression,
+  source: Buffer,
+  start: number,
+  end: number,
+  maxBytes: number,
+): number {
+  if (isScratchInUse || end <= start) return DECLINED;
+  const codec: Codec = codecs[compression];
+  // A missing library must fail the first batch, and not only a rare large one.
+  codec.loadLibrary?.();
+  return codec.decode(source, start, end, Math.min(Math.max(maxBytes, 1), OUTPUT_BYTES_MAX));
+}
+
+/** Like `decompress`, but never uses the scratch buffer. */
+export function decompressWithLibrary(compression: Compression, bytes: Buffer, maxBytes: number): Buffer {
   try {
     const codec: Codec = codecs[compression];
     return codec.decompress(bytes, Math.max(maxBytes, 1));

@@ -16,18 +16,19 @@ import {
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter, varlongBytes } from './byte-writer.ts';
 import { compress } from './compression.ts';
-import { type DecodeOptions, decompressRecords } from './decode-batch.ts';
+import { type DecodeOptions, withRecords } from './decompress-records.ts';
 import { writeInt64 } from './int64.ts';
 import { recordOffsets } from './record-offsets.ts';
 
-/** Receives what compaction needs of a record. The key is a view of the batch or its decompressed copy. */
+/** Receives what compaction needs of a record. The key's bytes are valid only during the call. */
 export type RecordVisitor<Result> = (offset: Offset, key: Buffer | null, hasValue: boolean) => Result;
 
 /** Visits the key of each record. Throws only a MoldauError, for malformed records. */
-export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, options?: DecodeOptions): void {
-  const reader = decompressRecords(batch, at, options);
+export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, options: DecodeOptions = {}): void {
   const offsetOf = recordOffsets(batch, at);
-  for (let left = recordCountOf(batch, at); left > 0; left--) visitRecord(reader, offsetOf, visit);
+  withRecords(batch, at, options, (reader) => {
+    for (let left = recordCountOf(batch, at); left > 0; left--) visitRecord(reader, offsetOf, visit);
+  });
 }
 
 /**
@@ -40,9 +41,18 @@ export function filterRecords(
   at: number,
   keep: RecordVisitor<boolean>,
   deleteHorizon?: Timestamp,
-  options?: DecodeOptions,
+  options: DecodeOptions = {},
 ): Buffer {
-  const reader = decompressRecords(batch, at, options);
+  return withRecords(batch, at, options, (reader) => filter(batch, at, reader, keep, deleteHorizon));
+}
+
+function filter(
+  batch: Buffer,
+  at: number,
+  reader: ByteReader,
+  keep: RecordVisitor<boolean>,
+  deleteHorizon: Timestamp | undefined,
+): Buffer {
   const offsetOf = recordOffsets(batch, at);
   const count = recordCountOf(batch, at);
   const kept: Buffer[] = [];

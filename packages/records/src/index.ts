@@ -47,11 +47,10 @@ export {
 export { crc32c } from './crc32c.ts';
 export {
   type DecodedRecord,
-  type DecodeOptions,
-  type DecompressionMeter,
   decodeBatch,
   decodeRecords,
 } from './decode-batch.ts';
+export type { DecodeOptions, DecompressionMeter } from './decompress-records.ts';
 export { type BatchToEncode, encodeBatch, type RecordToEncode } from './encode-batch.ts';
 export { filterRecords, type RecordVisitor, scanKeys } from './filter-records.ts';
 export { INT64_MAX, readInt64, writeInt64 } from './int64.ts';

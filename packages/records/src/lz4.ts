@@ -1,15 +1,16 @@
 import { MoldauError } from '@moldau/core';
 import { nativeModule } from './native-module.ts';
+import { LZ4_MAGIC, Lz4Flag } from './scratch/lz4-decoder.ts';
 
 interface Lz4 {
   compressFrameSync(bytes: Buffer): Buffer;
   decompressFrameSync(bytes: Buffer): Buffer;
 }
 
-const lz4 = nativeModule<Lz4>('lz4-napi');
+export const lz4Library = nativeModule<Lz4>('lz4-napi');
 
 export function compressLz4(bytes: Buffer): Buffer {
-  return lz4().compressFrameSync(bytes);
+  return lz4Library().compressFrameSync(bytes);
 }
 
 /** The library has no output limit, so the size is computed first. Otherwise 400 KB could expand to 100 MB. */
@@ -17,23 +18,20 @@ export function decompressLz4(bytes: Buffer, maxBytes: number): Buffer {
   if (lz4FrameSize(bytes, maxBytes) > maxBytes) {
     throw new MoldauError('MESSAGE_TOO_LARGE', `decompressed LZ4 batch exceeds ${maxBytes} bytes`);
   }
-  return lz4().decompressFrameSync(bytes);
+  return lz4Library().decompressFrameSync(bytes);
 }
-
-const MAGIC = 0x184d2204;
-const Flag = { dictionaryId: 0x01, contentChecksum: 0x04, contentSize: 0x08, blockChecksum: 0x10 };
 
 /** Computes the decompressed size of an LZ4 frame from its sequences. Stops soon after exceeding `maxBytes`. */
 export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
-  if (frame.readUInt32LE(0) !== MAGIC)
+  if (frame.readUInt32LE(0) !== LZ4_MAGIC)
     throw new MoldauError('CORRUPT_MESSAGE', 'cannot decompress the batch: invalid LZ4 magic number');
   const flags = frame.readUInt8(4);
-  let at = 7 + (flags & Flag.contentSize ? 8 : 0) + (flags & Flag.dictionaryId ? 4 : 0);
+  let at = 7 + (flags & Lz4Flag.contentSize ? 8 : 0) + (flags & Lz4Flag.dictionaryId ? 4 : 0);
   let size = 0;
   while (size <= maxBytes) {
     const header = frame.readUInt32LE(at);
     if (header === 0) {
-      const end = at + 4 + (flags & Flag.contentChecksum ? 4 : 0);
+      const end = at + 4 + (flags & Lz4Flag.contentChecksum ? 4 : 0);
       // Kafka's readers and Moldau's stop after the first frame, so trailing data would be lost silently.
       if (end < frame.length)
         throw new MoldauError('CORRUPT_MESSAGE', `${frame.length - end} unexpected bytes after the LZ4 frame`);
@@ -45,7 +43,7 @@ export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
     if (bytes > frame.length - at)
       throw new MoldauError('CORRUPT_MESSAGE', 'an LZ4 block extends past the end of its frame');
     size += stored ? bytes : blockSize(frame, at, at + bytes);
-    at += bytes + (flags & Flag.blockChecksum ? 4 : 0);
+    at += bytes + (flags & Lz4Flag.blockChecksum ? 4 : 0);
   }
   return size;
 }

@@ -3,29 +3,27 @@
 import { MoldauError } from '@moldau/core';
 import { ByteReader } from './byte-reader.ts';
 import { nativeModule } from './native-module.ts';
+import { XERIAL_BLOCKS_MAX, XERIAL_MAGIC } from './scratch/snappy-decoder.ts';
 
 interface RawSnappy {
   compressSync(bytes: Buffer): Buffer;
   uncompressSync(bytes: Buffer): Buffer;
 }
 
-const raw = nativeModule<RawSnappy>('snappy');
+export const snappyLibrary = nativeModule<RawSnappy>('snappy');
 
-const MAGIC = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]);
 const VERSION = 1;
 /** In concatenated streams, the magic number of the next stream appears in place of a block length. */
-const NEXT_STREAM = MAGIC.readInt32BE(0);
-const HEADER = Buffer.concat([MAGIC, Buffer.from([0, 0, 0, VERSION, 0, 0, 0, VERSION])]);
+const NEXT_STREAM = XERIAL_MAGIC.readInt32BE(0);
+const HEADER = Buffer.concat([XERIAL_MAGIC, Buffer.from([0, 0, 0, VERSION, 0, 0, 0, VERSION])]);
 const BLOCK_BYTES = 32 * 1024;
-/** Normal blocks have 32 KiB. The limit stops a flood of tiny blocks from wasting CPU time. */
-const BLOCKS_MAX = 10_000;
 /** The highest possible compression ratio: a three-byte element copies 64 bytes. */
 const RATIO_MAX = 64 / 3;
 
 export function compressSnappy(bytes: Buffer): Buffer {
   const parts: Buffer[] = [HEADER];
   for (let at = 0; at < bytes.length; at += BLOCK_BYTES) {
-    const block = raw().compressSync(bytes.subarray(at, at + BLOCK_BYTES));
+    const block = snappyLibrary().compressSync(bytes.subarray(at, at + BLOCK_BYTES));
     const length = Buffer.allocUnsafe(4);
     length.writeInt32BE(block.length);
     parts.push(length, block);
@@ -34,7 +32,7 @@ export function compressSnappy(bytes: Buffer): Buffer {
 }
 
 export function decompressSnappy(bytes: Buffer, maxBytes: number): Buffer {
-  if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) return decompressBlock(bytes, maxBytes);
+  if (!bytes.subarray(0, XERIAL_MAGIC.length).equals(XERIAL_MAGIC)) return decompressBlock(bytes, maxBytes);
   const reader = new ByteReader(bytes);
   reader.take(HEADER.length);
   const parts: Buffer[] = [];
@@ -45,7 +43,7 @@ export function decompressSnappy(bytes: Buffer, maxBytes: number): Buffer {
       reader.take(HEADER.length - 4);
       continue;
     }
-    if (parts.length === BLOCKS_MAX) reader.fail(`the batch has more than ${BLOCKS_MAX} Snappy blocks`);
+    if (parts.length === XERIAL_BLOCKS_MAX) reader.fail(`the batch has more than ${XERIAL_BLOCKS_MAX} Snappy blocks`);
     const block = decompressBlock(reader.bytes(length), maxBytes - total);
     total += block.length;
     parts.push(block);
@@ -65,5 +63,5 @@ function decompressBlock(block: Buffer, maxBytes: number): Buffer {
       `a ${block.length}-byte Snappy block declares ${declared} bytes, which is more than it can decompress to`,
     );
   }
-  return raw().uncompressSync(block);
+  return snappyLibrary().uncompressSync(block);
 }

@@ -1,6 +1,7 @@
 import { Errors, MoldauError, type Timestamp } from '@moldau/core';
-import { baseTimestamp, batchBytes, compressionOf, HEADER_BYTES, recordCountOf } from './batch-header.ts';
-import { type DecodeOptions, decompressRecords } from './decode-batch.ts';
+import { baseTimestamp, compressionOf, recordCountOf } from './batch-header.ts';
+import type { ByteReader } from './byte-reader.ts';
+import { type DecodeOptions, storedRecords, withRecords } from './decompress-records.ts';
 
 export interface RecordSummary {
   /** The correct maximum timestamp for the header. It is -1 if all timestamps are missing or negative. */
@@ -13,6 +14,7 @@ export interface RecordSummary {
 const NO_TIMESTAMP = -1;
 const HEADER_LENGTHS_BYTES_MIN = 2;
 const VARINT_BYTES_MAX = 5;
+const VARLONG_BYTES_MAX = 10;
 /**
  * A position beyond the end of any batch. The skip functions return it for malformed data, so the length check fails.
  */
@@ -23,46 +25,48 @@ const INVALID_POSITION = 2 ** 30;
  * INVALID_RECORD if they cannot be parsed, or if their offset deltas are not 0, 1, 2 and so on.
  */
 export function summarizeRecords(batch: Buffer, at = 0, options: DecodeOptions = {}): RecordSummary {
-  const isCompressed = compressionOf(batch, at) !== 'none';
-  const records = isCompressed
-    ? decompressProduced(batch, at, options)
-    : batch.subarray(at + HEADER_BYTES, at + batchBytes(batch, at));
-  return walk(records, recordCountOf(batch, at), baseTimestamp(batch, at));
+  const count = recordCountOf(batch, at);
+  const firstTime = baseTimestamp(batch, at);
+  if (compressionOf(batch, at) === 'none') return walk(storedRecords(batch, at), count, firstTime);
+  try {
+    return withRecords(batch, at, options, (records) => walk(records, count, firstTime));
+  } catch (cause) {
+    if (!(cause instanceof MoldauError) || cause.code !== Errors.CORRUPT_MESSAGE) throw cause;
+    // The checksum is valid, so a retry would send the same bytes.
+    throw new MoldauError('INVALID_RECORD', `${compressionOf(batch, at)} data cannot be decompressed`, { cause });
+  }
 }
 
 /**
- * Validates and summarizes uncompressed records. This runs on every append, so it allocates nothing per record and
- * decodes lengths and timestamps inline. Varints are zigzag-encoded: the lowest bit is the sign.
+ * Validates and summarizes uncompressed records. This runs on every append, so it allocates nothing per record.
+ * Varints are zigzag-encoded: the lowest bit is the sign.
+ *
+ * A malformed record can make it read beyond `end`, where other batches lie. Such a read always leaves the position
+ * beyond the record's end, and that is checked first, so those bytes affect neither the result nor the message.
  */
-function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
-  const end = bytes.length;
+function walk({ buffer: bytes, position, end }: ByteReader, count: number, firstTime: number): RecordSummary {
   let newest = NO_TIMESTAMP;
   let oldest = Number.POSITIVE_INFINITY;
   let withoutKey = 0;
-  let next = 0;
+  let next = position;
   for (let index = 0; index < count; index++) {
-    let byte = bytes[next++]!;
-    let value = byte & 0x7f;
-    for (let shift = 7; byte >= 0x80 && shift < 35; shift += 7) {
-      byte = bytes[next++]!;
-      value |= (byte & 0x7f) << shift;
-    }
-    const recordEnd = next + (value >>> 1);
-    if (byte >= 0x80 || (value & 1) === 1 || recordEnd > end) fail(index, 'extends past the end of the batch');
+    const length = readVarint(bytes, next);
+    next = skipVarint(bytes, next);
+    const recordEnd = next + length;
+    if (length < 0 || recordEnd > end) fail(index, 'extends past the end of the batch');
 
-    byte = bytes[++next]!; // Skip the record's attributes, which are unused.
-    let time = byte & 0x7f;
-    for (let factor = 128; byte >= 0x80 && factor < 2 ** 70; factor *= 128) {
-      byte = bytes[++next]!;
-      time += (byte & 0x7f) * factor;
-    }
-    if (byte >= 0x80) fail(index, 'has a malformed timestamp');
-    time = firstTime + (time % 2 === 0 ? time / 2 : -(time + 1) / 2);
+    const timeAt = next + 1; // Skip the record's attributes, which are unused.
+    next = timeAt;
+    while (next < recordEnd && bytes[next]! >= 0x80) next++;
+    if (++next - timeAt > VARLONG_BYTES_MAX) fail(index, 'has a malformed timestamp');
+    const time =
+      firstTime + (next - timeAt < VARINT_BYTES_MAX ? readVarint(bytes, timeAt) : readVarlong(bytes, timeAt, next));
     if (time > newest) newest = time;
     if (time < oldest && time !== NO_TIMESTAMP) oldest = time;
 
-    if (readVarint(bytes, ++next) !== index) fail(index, 'has an offset delta other than its index');
+    const delta = readVarint(bytes, next);
     next = skipVarint(bytes, next);
+    if (delta !== index && next <= recordEnd) fail(index, 'has an offset delta other than its index');
     if ((bytes[next]! & 1) === 1) withoutKey++; // A negative length means null.
     next = skipBytes(bytes, skipBytes(bytes, next));
     next = bytes[next] === 0 ? next + 1 : skipHeaders(bytes, next, recordEnd);
@@ -70,16 +74,6 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
   }
   if (next !== end) throw new MoldauError('INVALID_RECORD', `${end - next} bytes follow the last record of the batch`);
   return { newest: newest as Timestamp, oldest: oldest as Timestamp, withoutKey };
-}
-
-/** Reports bad compressed data as INVALID_RECORD. The checksum is valid, so a retry would send the same bytes. */
-function decompressProduced(batch: Buffer, at: number, options: DecodeOptions): Buffer {
-  try {
-    return decompressRecords(batch, at, options).buffer;
-  } catch (cause) {
-    if (!(cause instanceof MoldauError) || cause.code !== Errors.CORRUPT_MESSAGE) throw cause;
-    throw new MoldauError('INVALID_RECORD', `${compressionOf(batch, at)} data cannot be decompressed`, { cause });
-  }
 }
 
 function fail(index: number, what: string): never {
@@ -107,9 +101,9 @@ function skipBytes(bytes: Buffer, at: number): number {
 }
 
 function skipVarint(bytes: Buffer, at: number): number {
-  let last = at;
-  while (bytes[last]! >= 0x80) last++;
-  return last - at < VARINT_BYTES_MAX ? last + 1 : INVALID_POSITION;
+  if (bytes[at]! < 0x80) return at + 1;
+  for (let last = at + 1; last < at + VARINT_BYTES_MAX; last++) if (bytes[last]! < 0x80) return last + 1;
+  return INVALID_POSITION;
 }
 
 function readVarint(bytes: Buffer, at: number): number {
@@ -120,4 +114,11 @@ function readVarint(bytes: Buffer, at: number): number {
     value |= (byte & 0x7f) << shift;
   }
   return (value >>> 1) ^ -(value & 1);
+}
+
+/** The result is exact within ±2^52. */
+function readVarlong(bytes: Buffer, start: number, end: number): number {
+  let value = 0;
+  for (let at = start, factor = 1; at < end; at++, factor *= 128) value += (bytes[at]! & 0x7f) * factor;
+  return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
