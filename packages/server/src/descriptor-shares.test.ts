@@ -3,17 +3,18 @@ import { expect, test } from 'vitest';
 import { descriptorShares } from './descriptor-shares.ts';
 
 test.each([
-  [1024, 576, 128, 64, 128],
-  [65_536, 56_320, 4096, 1024, 500],
-  [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, 4096, 1024, 500],
+  [1024, 576, 128, 64, 128, 128],
+  [65_536, 56_320, 4096, 1024, 500, 8192],
+  [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, 4096, 1024, 500, 65_536],
 ])(
   '%d descriptors are divided as docs/reference/limits.md says',
-  (limit, clientConnections, peerConnections, httpConnections, idleFiles) => {
+  (limit, clientConnections, peerConnections, httpConnections, idleFiles, journaledLogs) => {
     expect(descriptorShares(limit, defaultConfiguration())).toEqual({
       clientConnections,
       peerConnections,
       httpConnections,
       idleFiles,
+      journaledLogs,
     });
   },
 );

@@ -10,6 +10,11 @@ export interface DescriptorShares {
    * The number of segment files that may stay open while unused. They count toward the descriptors reserved for logs.
    */
   readonly idleFiles: number;
+  /**
+   * The number of logs that may keep a segment file open until the journal is trimmed. If descriptors run out, the
+   * journal is trimmed at once.
+   */
+  readonly journaledLogs: number;
 }
 
 /**
@@ -19,6 +24,7 @@ const RESERVE_MAX = 4096;
 const PEER_CONNECTIONS = 4096;
 const HTTP_CONNECTIONS = 1024;
 const IDLE_FILES = 500;
+const JOURNALED_LOGS = 65_536;
 
 /** Divides `limit`, which is `ulimit -n`. Throws if the settings leave no descriptors for clients. */
 export function descriptorShares(limit: number, configuration: Configuration): DescriptorShares {
@@ -32,5 +38,11 @@ export function descriptorShares(limit: number, configuration: Configuration): D
       `peer.max.connections=${peerConnections} and http.max.connections=${httpConnections} leave no file descriptors for clients: the process may open ${limit}, and ${reserve} are reserved for the logs`,
       'lower these settings, or raise ulimit -n',
     );
-  return { clientConnections, peerConnections, httpConnections, idleFiles: share(8, IDLE_FILES) };
+  return {
+    clientConnections,
+    peerConnections,
+    httpConnections,
+    idleFiles: share(8, IDLE_FILES),
+    journaledLogs: share(8, JOURNALED_LOGS),
+  };
 }

@@ -33,6 +33,16 @@ const COMPACTED = ' with compacted logs, which need a later version of Moldau';
  * one is wrapped in an array to make them fail too.
  */
 const SECURED = ' with users, ACLs or quotas, which need a later version of Moldau';
+/**
+ * Blocks a downgrade while a journal may exist. Versions that know SECURED accept any node id, so this text is also
+ * added to the voters, which they compare and print.
+ */
+const JOURNALED = ' with a journal: start the later version of Moldau that wrote it, and stop that node cleanly';
+
+/** While a journal may exist, older versions see an identity that they reject, and `actual` holds the real one. */
+interface StoredIdentity extends NodeIdentity {
+  readonly actual?: NodeIdentity;
+}
 
 /**
  * Returns the identity stored in the directory, and creates it at the first start. Throws if the directory belongs to
@@ -95,7 +105,7 @@ function checkSameVoters(stored: readonly NodeId[], configured: readonly NodeId[
 
 /** Blocks a downgrade to versions without compaction. Call it before the first log is compacted. */
 export async function markCompactedLogs(state: StateStore): Promise<void> {
-  const { nodeId, ...rest } = state.get(KEY) as NodeIdentity;
+  const { nodeId, ...rest } = read(state)!;
   if (typeof nodeId === 'number') await write(state, { ...rest, nodeId: `${nodeId}${COMPACTED}` });
 }
 
@@ -107,9 +117,30 @@ export function markSecurityRecords(state: StateStore, loader: MetadataLoader): 
   const stop = loader.listen((image) => {
     if (!hasSecurityRecords(image)) return;
     stop();
-    const { nodeId, ...rest } = state.get(KEY) as NodeIdentity;
-    if (!Array.isArray(nodeId)) state.write([[KEY, { ...rest, nodeId: [`${idIn(nodeId)}${SECURED}`] }]]);
+    const { nodeId, ...rest } = read(state)!;
+    if (!Array.isArray(nodeId))
+      state.write(changeTo({ ...rest, nodeId: [`${idIn(nodeId)}${SECURED}`] }, hasJournalMark(state)));
   });
+}
+
+/** Blocks a downgrade, because older versions would ignore acknowledged records that only the journal has. */
+export async function markJournal(state: StateStore): Promise<void> {
+  await write(state, read(state)!, true);
+}
+
+/** Allows a downgrade again. Call it when the journal is durably gone. */
+export async function unmarkJournal(state: StateStore): Promise<void> {
+  if (hasJournalMark(state)) await write(state, read(state)!, false);
+}
+
+function hasJournalMark(state: StateStore): boolean {
+  return (state.get(KEY) as StoredIdentity | undefined)?.actual !== undefined;
+}
+
+/** The identity without the mark for the journal. Its node id may have a suffix. */
+function read(state: StateStore): NodeIdentity | undefined {
+  const stored = state.get(KEY) as StoredIdentity | undefined;
+  return stored?.actual ?? stored;
 }
 
 export function isFirstStart(state: StateStore): boolean {
@@ -117,7 +148,7 @@ export function isFirstStart(state: StateStore): boolean {
 }
 
 function storedIdentity(state: StateStore): NodeIdentity | undefined {
-  const stored = state.get(KEY) as NodeIdentity | undefined;
+  const stored = read(state);
   return stored === undefined || typeof stored.nodeId === 'number'
     ? stored
     : { ...stored, nodeId: idIn(stored.nodeId) };
@@ -133,8 +164,16 @@ async function store(state: StateStore, identity: NodeIdentity): Promise<NodeIde
   return identity;
 }
 
-function write(state: StateStore, identity: unknown): Promise<void> {
+type MarkedIdentity = Omit<NodeIdentity, 'nodeId'> & { readonly nodeId: unknown };
+
+function write(state: StateStore, identity: MarkedIdentity, hasJournal = hasJournalMark(state)): Promise<void> {
   return new Promise((resolve, reject) => {
-    state.write([[KEY, identity]], (error) => (error ? reject(error) : resolve()));
+    state.write(changeTo(identity, hasJournal), (error) => (error ? reject(error) : resolve()));
   });
+}
+
+function changeTo(identity: MarkedIdentity, hasJournal: boolean): [string, unknown][] {
+  if (!hasJournal) return [[KEY, identity]];
+  const nodeId = [`${idIn(identity.nodeId)}${JOURNALED}`];
+  return [[KEY, { ...identity, nodeId, voters: [`${identity.voters?.join(', ')}${JOURNALED}`], actual: identity }]];
 }

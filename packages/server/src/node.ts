@@ -15,14 +15,16 @@ import {
 import { imageAuthorizer, MetadataLoader, nodeSetting, type UserCredential } from '@moldau/metadata';
 import { QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
-import { type Log, LogManager } from '@moldau/storage';
+import { type JournalOptions, type Log, LogManager } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
 import {
   markCompactedLogs,
+  markJournal,
   markSecurityRecords,
   type NodeIdentity,
   nodeIdentity,
   storeVoters,
+  unmarkJournal,
 } from './node-identity.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
@@ -78,6 +80,8 @@ export interface NodeOptions {
    * small records.
    */
   readonly regionBytesMin?: number | undefined;
+  /** The limits of the journal. The simulator lowers them, because it has few logs and small records. */
+  readonly journal?: JournalOptions | undefined;
 }
 
 /** Below this size a copy is cheaper than a separate `sendfile` call. */
@@ -177,6 +181,8 @@ export class MoldauNode {
       scrubBytesPerSecondMax: configuration['log.scrub.io.max.bytes.per.second'],
       regionBytesMin: configuration['log.regions.enable'] ? (options.regionBytesMin ?? REGION_BYTES_MIN) : undefined,
       beforeGaps: () => markCompactedLogs(state),
+      journal: configuration['log.journal.enable'] && { ...options.journal, beforeFirstFile: () => markJournal(state) },
+      afterJournalRemoved: () => unmarkJournal(state),
       cleanerSetting: (name) => nodeSetting(loader.image.configs, configuration, name),
     });
     const metadata = await openMetadata(logs, settings, { isVoter: voters.includes(nodeId) });
@@ -200,6 +206,7 @@ export class MoldauNode {
       options,
     );
     metrics.gauge('metadata_lag_records', () => Math.max(0, quorum.status().highWatermark - loader.loadedOffset));
+    metrics.gauge('log_journal_bytes', () => logs.journalBytes);
     quorum.start();
     node.broker?.start();
     return node;

@@ -4,6 +4,7 @@ export type { CleanerSettings } from './compaction/log-cleaner.ts';
 export type { LogDirectoryOptions } from './directory/log-directory.ts';
 export { LogManager, type LogManagerOptions, type LostReplica, type NewLog } from './directory/log-manager.ts';
 export type { ReplicaCheckpoint } from './directory/replica-checkpoints.ts';
+export type { JournalOptions } from './journal/journal.ts';
 export { type EpochEnd, type EpochStart, LeaderEpochCache } from './log/leader-epoch-cache.ts';
 export { Log } from './log/log.ts';
 export type { LogOwner } from './log/log-owner.ts';

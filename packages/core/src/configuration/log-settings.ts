@@ -72,6 +72,8 @@ export const logSettings = {
   'log.scrub.io.max.bytes.per.second': { type: 'double', default: 32 * MiB, min: 1, moldauOnly: true,
     meaning: 'Maximum read rate of the scrubber.' },
 
+  'log.journal.enable': { type: 'boolean', default: true, moldauOnly: true,
+    meaning: 'Whether small writes to different partitions share one flush of a journal file. If false, each partition is flushed separately. The durability is the same.' },
   'log.regions.enable': { type: 'boolean', default: true, moldauOnly: true,
     meaning: 'Whether verified records that have stayed in the page cache are sent to consumers with sendfile. If false, every read from a file is copied and verified.' },
   'native.calls.enable': { type: 'boolean', default: true, moldauOnly: true,

@@ -63,6 +63,8 @@ export interface ClusterOptions {
    * simulations.
    */
   readonly regionBytesMin?: number;
+  /** The limits of a node's journal. With the defaults a simulated node would never trim it, or bypass it. */
+  readonly journal?: NodeOptions['journal'];
   /** The id of the node that has no `sendfile`, and must copy file regions through memory. */
   readonly withoutSendfile?: number;
 }
@@ -317,7 +319,7 @@ export class ClusterWorld implements FaultContext {
   }
 
   #nodeOptions({ id, machine }: ClusterMember): NodeOptions {
-    const { voters, settings, metadataPartBytes, cacheBytesMax, regionBytesMin } = this.#options;
+    const { voters, settings, metadataPartBytes, cacheBytesMax, regionBytesMin, journal } = this.#options;
     const endpoint = { host: machine.name, securityProtocol: 'PLAINTEXT' };
     return {
       configuration: defaultConfiguration({
@@ -338,6 +340,7 @@ export class ClusterWorld implements FaultContext {
       metadataPartBytes,
       cacheBytesMax,
       regionBytesMin,
+      journal,
     };
   }
 }

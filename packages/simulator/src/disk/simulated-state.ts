@@ -36,6 +36,12 @@ export class SimulatedState {
     };
   }
 
+  /** The value that the key has if a crash undoes all unflushed writes. */
+  durable(key: string): unknown {
+    for (const previous of this.#unflushed) for (const [changed, value] of previous) if (changed === key) return value;
+    return this.#values.get(key);
+  }
+
   /** Undoes a random number of the newest unflushed writes. Call it after the process has ended. */
   crash(): void {
     const kept = this.#random.integer(this.#unflushed.length + 1);

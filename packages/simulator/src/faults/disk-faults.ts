@@ -16,7 +16,8 @@ export const fullDisk: Fault = (_context, random, target) => {
 /** Fails one disk operation. The affected replicas stay offline until the node is restarted. */
 export const diskError: Fault = (context, random, target) => {
   if (target.incarnation === undefined) return undefined;
-  target.disk.failNext(random.pick(['fdatasync', 'write', 'read']), 'EIO', { path: '.log' });
+  const operation = random.pick(['fdatasync', 'write', 'read'] as const);
+  target.disk.failNext(operation, 'EIO', { path: operation !== 'read' && random.chance(0.4) ? '.journal' : '.log' });
   return () => {
     target.disk.failNoMore();
     target.crash('process');

@@ -10,6 +10,21 @@ export const crash =
 
 /** The approximate number of disk operations in a compaction. The crash can happen at any of them. */
 const COMPACTION_STEPS = 40;
+/** The same for the replay of a journal and the recovery of the logs after it. */
+const REPLAY_STEPS = 200;
+
+/** Crashes the machine, and cuts its power again during the next start, while it replays its journal. */
+export const crashInReplay: Fault = (context, random, target) => {
+  if (target.incarnation === undefined) return undefined;
+  target.crash(random.pick(['process', 'power'] as const));
+  const fire = () => target.incarnation !== undefined && target.crash('power');
+  target.disk.setTrigger({ path: '.journal', operations: random.integer(REPLAY_STEPS), fire });
+  context.start(target);
+  return () => {
+    target.disk.setTrigger(undefined);
+    context.start(target);
+  };
+};
 
 /** Crashes the machine while compaction replaces segments with a cleaned one. */
 export const crashInCompaction: Fault = (context, random, target) => {

@@ -6,6 +6,7 @@ import { exactlyOnceMutants } from './exactly-once-mutants.ts';
 import { frameMutants } from './frame-mutants.ts';
 import { groupMutants } from './group-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
+import { journalMutants } from './journal-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
@@ -19,6 +20,7 @@ export const mutants: readonly Mutant[] = [
   ...replicationMutants,
   ...electionMutants,
   ...storageMutants,
+  ...journalMutants,
   ...compactionMutants,
   ...producerMutants,
   ...clientMutants,

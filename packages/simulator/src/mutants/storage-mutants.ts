@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-const writer = 'storage/src/append/log-writer.ts';
+const durability = 'storage/src/append/log-durability.ts';
 const parts = 'storage/src/read/read-parts.test.ts';
 const recovery = 'storage/src/recovery/recover-log.ts';
 
@@ -15,16 +15,18 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 25,
     name: 'fdatasync is skipped',
-    edits: [{ file: writer, from: 'handle.fdatasync((error) => {', to: 'queueMicrotask(() => { const error = null;' }],
+    edits: [
+      { file: durability, from: 'handle.fdatasync((error) => {', to: 'queueMicrotask(() => { const error = null;' },
+    ],
   },
   {
     id: 26,
     name: 'an fdatasync error is ignored',
     edits: [
       {
-        file: writer,
-        from: 'if (error) this.#directory.fail(error);\n      else if (generation',
-        to: 'if (generation',
+        file: durability,
+        from: 'if (error) this.#directory.fail(error);\n      else if (isOpen',
+        to: 'if (isOpen',
       },
     ],
   },
@@ -97,7 +99,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 56,
     name: 'a completed flush ignores the log generation',
-    edits: [{ file: writer, from: 'else if (generation === this.generation)', to: 'else' }],
+    edits: [{ file: durability, from: 'isOpen && generation === this.#writer.generation', to: 'isOpen' }],
     test: 'storage/src/append/log-writer.test.ts',
   },
   {

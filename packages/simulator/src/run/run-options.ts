@@ -1,3 +1,4 @@
+import type { NodeOptions } from '@moldau/server';
 import type { BackgroundOptions } from '../client/background-clients.ts';
 import type { KeyedOptions } from '../client/compaction-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
@@ -48,6 +49,16 @@ const SERVED_MIN = 1024;
 /** Enables the ACL workload. All other clients are anonymous super users. */
 const WITH_AUTHORIZER = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
 
+/** The low limits make a node trim its journal often, and mix journal entries with flushes of segments. */
+function drawJournal(random: SeededRandom): NodeOptions['journal'] {
+  return {
+    logBytesMax: random.pick([300, 1000, 65_536]),
+    fileBytes: random.pick([3000, 50_000, 1 << 20]),
+    fileMs: random.pick([2000, 60_000]),
+    logsMax: random.pick([3, 4096, 4096]),
+  };
+}
+
 export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptions {
   const shape = random.pick(SHAPES);
   const brokers = shape.separateRoles ? shape.nodes - shape.voters : shape.nodes;
@@ -55,6 +66,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
   const sizes = random.fork('transfer sizes');
   const compaction = random.fork('compaction');
   const regions = random.fork('regions');
+  const journal = random.fork('journal');
   const metadataPartBytes = sizes.pick([100, 300, 1000, 1 << 20]);
   const snapshotBytes = random.pick([1000, 1000, 5000, 20 << 20]);
   return {
@@ -65,7 +77,9 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
       // A simulated batch has a few hundred bytes, so these low thresholds let even small reads use `sendfile`.
       regionBytesMin: regions.pick([64, 200, 500]),
       withoutSendfile: regions.pick([0, 1, shape.nodes]),
+      journal: drawJournal(journal),
       settings: {
+        'log.journal.enable': journal.chance(0.9),
         'replica.fetch.response.max.bytes': sizes.pick(PARTS),
         'fetch.max.bytes': Math.max(sizes.pick(PARTS), SERVED_MIN),
         ...(random.fork('rights').chance(1 / 3) && WITH_AUTHORIZER),

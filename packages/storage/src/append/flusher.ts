@@ -32,6 +32,15 @@ export class Flusher {
     this.#waiting.delete(log);
   }
 
+  isWaiting(log: Flushable): boolean {
+    return this.#waiting.has(log);
+  }
+
+  /** Whether a flush of another log is running. */
+  isBusyWithOthers(log: Flushable): boolean {
+    return this.#running.size > (this.#running.has(log) ? 1 : 0);
+  }
+
   /** When the oldest running flush started. A flush that hangs indicates a stalled disk (L3). */
   get busySince(): Instant | undefined {
     return this.#running.values().next().value;

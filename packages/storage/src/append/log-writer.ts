@@ -1,12 +1,4 @@
-import {
-  errorFields,
-  type Instant,
-  type IoError,
-  type Offset,
-  pushAll,
-  type Timer,
-  type TopicConfiguration,
-} from '@moldau/core';
+import { errorFields, type IoError, type Offset, pushAll, type Timer } from '@moldau/core';
 import { baseOffset } from '@moldau/records';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles, Sidecars } from '../directory/replica-files.ts';
@@ -14,13 +6,11 @@ import { isRetriable } from '../log/is-retriable.ts';
 import { Chunk } from '../read/batch-cache.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
-import type { Flushable } from './flusher.ts';
 import type { AppendOrigin } from './leader-append.ts';
+import { type DurabilityLog, type DurabilityWriter, LogDurability } from './log-durability.ts';
 
 /** The parts of `Log` that the writer uses. */
-export interface LogWriterHost {
-  readonly settings: TopicConfiguration;
-  readonly startOffset: Offset;
+export interface LogWriterHost extends DurabilityLog {
   sidecars(): Sidecars;
   /** Resolves when the replica's checkpoint durably records that it has a directory. */
   markMaterialized(): Promise<void>;
@@ -50,11 +40,12 @@ const STOPPED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
  * Writes a log's batches to its segments, one writev at a time. Batches that arrive meanwhile share the next writev.
  * Jobs run before writes, so a truncation is on disk before any later batch.
  */
-export class LogWriter implements Flushable {
+export class LogWriter implements DurabilityWriter {
   /** Increases on each truncation, reset and close. Completions from an older generation do not advance offsets. */
   generation = 0;
   writtenOffset: Offset;
-  flushedOffset: Offset;
+  readonly durability: LogDurability;
+  truncations = 0;
   /** Bytes written since the last producer snapshot, which recovery would have to scan. */
   unsavedBytes = 0;
   /** Set while the disk is full. Queued batches are kept, and client appends are rejected. */
@@ -74,11 +65,7 @@ export class LogWriter implements Flushable {
   #busy = false;
   /** A `closing` writer runs its last job, but starts no flush. A `stopped` one does nothing. */
   #state: 'open' | 'closing' | 'stopped' = 'open';
-  /** When the oldest unflushed batch was written. */
-  #unflushedSince: Instant | undefined;
   #retry: Timer | undefined;
-  /** Counts file truncations, so that a flush notices a file that was truncated and grew back to the same size. */
-  #truncations = 0;
   /** The segment in which a failed write may have left partial data. */
   #torn: LogSegment | undefined;
   #drained: { resolve: () => void; reject: (error: IoError) => void }[] = [];
@@ -89,7 +76,19 @@ export class LogWriter implements Flushable {
     this.#host = host;
     this.#endOffset = endOffset;
     this.writtenOffset = endOffset;
-    this.flushedOffset = endOffset;
+    this.durability = new LogDurability(directory, files, this, host);
+  }
+
+  get isOpen(): boolean {
+    return this.#state === 'open';
+  }
+
+  get isBusy(): boolean {
+    return this.#busy;
+  }
+
+  get isDraining(): boolean {
+    return this.#drained.length > 0;
   }
 
   /**
@@ -122,11 +121,11 @@ export class LogWriter implements Flushable {
     this.#inFlight = truncateChunks(this.#inFlight, offset);
     this.#countQueued(bytesOf(this.#queue) + bytesOf(this.#inFlight) - this.#queuedBytes);
     if (this.writtenOffset > offset) this.writtenOffset = offset;
-    if (this.flushedOffset > offset) this.flushedOffset = offset;
+    this.durability.truncateTo(offset);
     const { generation } = this;
     this.run(async () => {
       await onDisk();
-      this.#truncations++;
+      this.truncations++;
       // A write that failed on a full disk may also have left partial data beyond the new end.
       if (this.#torn !== undefined && this.#torn === this.#files.last) await removePartialWrite(this.#torn);
       this.#torn = undefined;
@@ -134,7 +133,7 @@ export class LogWriter implements Flushable {
       // running during the truncation has completed without doing so.
       this.unsavedBytes++;
       if (generation === this.generation) this.#wrote(this.#queue[0]?.from ?? this.#endOffset);
-      this.requestFlush();
+      this.durability.request();
     });
   }
 
@@ -181,7 +180,7 @@ export class LogWriter implements Flushable {
       const { last } = this.#files;
       if (last === undefined || last.bytes === 0) return;
       await this.#roll(last.nextOffset);
-      this.requestFlush();
+      this.durability.request();
     });
   }
 
@@ -200,7 +199,7 @@ export class LogWriter implements Flushable {
     this.generation++;
     // Start no more flushes. The files are about to close, and a flush that skipped them would still report success.
     if (this.#state === 'open') this.#state = 'closing';
-    this.#directory.flusher.withdraw(this);
+    this.durability.withdraw();
     return new Promise((resolve, reject) => {
       this.run(async () => {
         await work();
@@ -215,7 +214,7 @@ export class LogWriter implements Flushable {
     if (this.#state === 'stopped') return;
     this.#state = 'stopped';
     this.generation++;
-    this.#directory.flusher.withdraw(this); // After a failed flush, another could succeed although data is lost.
+    this.durability.stop(error ?? STOPPED);
     this.#directory.blocked.delete(this);
     this.#drop(error ?? STOPPED);
   }
@@ -233,36 +232,6 @@ export class LogWriter implements Flushable {
   #countQueued(bytes: number): void {
     this.#queuedBytes += bytes;
     this.#directory.queuedBytes += bytes;
-  }
-
-  /** Flushes the written segments. Called by the `Flusher`, never while another flush of this log is running. */
-  flush(done: () => void): void {
-    const { generation, writtenOffset } = this;
-    this.#unflushedSince = undefined;
-    const segments = this.#files.segments.filter((segment) => segment.unflushed !== undefined);
-    const sizes = segments.map((segment) => segment.bytes);
-    const truncations = this.#truncations;
-    syncInOrder(segments, (error) => {
-      if (error) this.#directory.fail(error);
-      else if (generation === this.generation)
-        this.#flushed(writtenOffset, truncations === this.#truncations ? segments : [], sizes);
-      this.requestFlush(); // Must precede `done`, which starts the next flush, or one too many would be queued.
-      done();
-    });
-  }
-
-  /** Requests a flush if one is due: always in fsync mode, otherwise by the flush settings or after a roll. */
-  requestFlush(): void {
-    if (this.writtenOffset <= this.flushedOffset || this.#state !== 'open') return;
-    const { settings } = this.#host;
-    const due =
-      settings['log.durability'] === 'fsync' ||
-      this.#drained.length > 0 ||
-      this.#host.startOffset > this.flushedOffset ||
-      this.writtenOffset - this.flushedOffset >= settings['flush.messages'] ||
-      this.#directory.clock.now() - (this.#unflushedSince ?? Number.POSITIVE_INFINITY) >= settings['flush.ms'] ||
-      this.#files.segments.at(-2)?.unflushed !== undefined;
-    if (due) this.#directory.flusher.request(this);
   }
 
   #advance(): void {
@@ -350,7 +319,11 @@ export class LogWriter implements Flushable {
         segment.append(buffer, this.#host.settings['index.interval.bytes']);
       }
       this.#unblock();
-      if (generation === this.generation) this.#wrote(taken.at(-1)!.next);
+      if (generation === this.generation) {
+        const { next } = taken[taken.length - 1]!;
+        this.durability.wrote(segment, buffers, bytes, next);
+        this.#wrote(next);
+      }
       this.#advance();
     });
   }
@@ -359,18 +332,11 @@ export class LogWriter implements Flushable {
     if (this.unsavedBytes >= this.#directory.snapshotIntervalBytes) void this.save();
     if (upTo <= this.writtenOffset) return;
     this.writtenOffset = upTo;
-    this.#unflushedSince ??= this.#directory.clock.now();
-    this.requestFlush();
+    this.durability.request();
     this.#host.advanced();
   }
 
-  #flushed(upTo: Offset, segments: LogSegment[], sizes: number[]): void {
-    segments.forEach((segment, i) => {
-      const writing = this.#busy && segment === this.#files.last;
-      if (segment.bytes === sizes[i] && !writing) segment.markFlushed();
-    });
-    if (upTo <= this.flushedOffset) return;
-    this.flushedOffset = upTo;
+  flushed(): void {
     this.#host.advanced();
     if (!this.#busy) this.#advance();
   }
@@ -387,7 +353,7 @@ export class LogWriter implements Flushable {
 
   #settle(): void {
     if (this.#drained.length === 0) return;
-    if (this.flushedOffset < this.writtenOffset) this.requestFlush();
+    if (this.durability.flushedOffset < this.writtenOffset) this.durability.request();
     else for (const { resolve } of this.#drained.splice(0)) resolve();
   }
 
@@ -464,20 +430,4 @@ function bytesOf(chunks: readonly Chunk[]): number {
 
 function truncateChunks(chunks: readonly Chunk[], offset: Offset): Chunk[] {
   return chunks.flatMap((chunk) => (chunk.from >= offset ? [] : (chunk.cut(offset) ?? [])));
-}
-
-/** Flushes the segments in order. Skips those deleted meanwhile, whose files are closed. */
-function syncInOrder(segments: readonly LogSegment[], done: (error: IoError | null) => void): void {
-  const next = segments.findIndex((segment) => segment.unflushed !== undefined);
-  const file = segments[next]?.file;
-  const handle = file?.hold();
-  if (handle === undefined) {
-    done(null);
-    return;
-  }
-  handle.fdatasync((error) => {
-    file!.release();
-    if (error) done(error);
-    else syncInOrder(segments.slice(next + 1), done);
-  });
 }

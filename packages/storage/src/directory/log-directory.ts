@@ -12,6 +12,7 @@ import type {
   Yield,
 } from '@moldau/core';
 import { Flusher } from '../append/flusher.ts';
+import { Journal, type JournalOptions } from '../journal/journal.ts';
 import type { LogOwner } from '../log/log-owner.ts';
 import { BatchCache } from '../read/batch-cache.ts';
 import { TimestampSearches } from '../read/timestamp-searches.ts';
@@ -59,6 +60,8 @@ export interface LogDirectoryOptions {
   readonly idleFilesMax?: number | undefined;
   /** Awaited before a log gets compaction gaps, so that the node can lock out older versions that cannot read them. */
   readonly beforeGaps?: () => Promise<void>;
+  /** If false, each log flushes its own segments. An existing journal is still replayed. */
+  readonly journal?: JournalOptions | false;
 }
 
 /** The resources that all logs in one directory share. If the directory fails, all of its logs fail. */
@@ -69,10 +72,12 @@ export class LogDirectory {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
+  readonly metrics: Metrics;
   readonly pause: Yield;
   readonly frames: FrameMemory;
   readonly cache: BatchCache;
   readonly flusher: Flusher;
+  readonly journal: Journal | undefined;
   readonly openFiles: OpenFiles;
   readonly loadedIndexes: LoadedIndexes;
   readonly loadedTransactionIndexes: LoadedIndexes;
@@ -100,12 +105,14 @@ export class LogDirectory {
     this.clock = options.clock;
     this.timers = options.timers;
     this.logger = options.logger;
+    this.metrics = options.metrics;
     this.pause = options.pause;
     this.searches = new TimestampSearches(options.pause);
     this.frames = options.frames;
     this.reserve = new DiskReserve(options.files, options.path);
     this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);
     this.flusher = new Flusher(options, options.flushesMax ?? 8);
+    this.journal = options.journal === false ? undefined : new Journal(this, options.journal ?? {});
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;
     const verifiedRuns = new VerifiedRunsPool(
       options.clock,

@@ -3,7 +3,17 @@ import { describe, expect, test } from 'vitest';
 import type { Log } from '../log/log.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
 import { batchOf } from '../testing/sample-batches.ts';
-import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/sample-log.ts';
+import {
+  appendBatches,
+  at,
+  createRiver,
+  inEpoch,
+  load,
+  RIVER,
+  RIVER_PATH,
+  readAll,
+  replicaNames,
+} from '../testing/sample-log.ts';
 import type { LogManager } from './log-manager.ts';
 
 const file = (base: number, kind: string) => `${RIVER_PATH}/${String(base).padStart(20, '0')}.${kind}`;
@@ -204,7 +214,7 @@ describe('a directory', () => {
     await machine.run();
     for (const log of logs) manager.delete(log);
     await machine.run();
-    expect(machine.names('/data').map((name) => [name.length <= 255, name.endsWith('-delete')])).toEqual([
+    expect(replicaNames(machine).map((name) => [name.length <= 255, name.endsWith('-delete')])).toEqual([
       [true, true],
       [true, true],
     ]);

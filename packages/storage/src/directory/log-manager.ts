@@ -13,12 +13,14 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { type CleanerSetting, LogCleaner } from '../compaction/log-cleaner.ts';
+import { replayJournal } from '../journal/replay-journal.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { Log } from '../log/log.ts';
 import { newLogState } from '../log/log-state.ts';
 import { RetentionClock } from '../log/retention-clock.ts';
 import { recoverLog } from '../recovery/recover-log.ts';
 import { Scrubber } from '../recovery/scrubber.ts';
+import { inParallel } from './in-parallel.ts';
 import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
 import { flushed, type ReplicaCheckpoint } from './replica-checkpoints.ts';
 import { sharedName } from './replica-directories.ts';
@@ -37,6 +39,8 @@ export interface LogManagerOptions extends LogDirectoryOptions {
   readonly scrubBytesPerSecondMax?: number;
   /** Returns a cleaner setting's current value, which can change at runtime. If omitted, no log is compacted. */
   readonly cleanerSetting?: CleanerSetting;
+  /** Awaited whenever the journal is durably gone: after its replay, and during a clean shutdown. */
+  readonly afterJournalRemoved?: () => Promise<void>;
 }
 
 export interface NewLog {
@@ -57,8 +61,6 @@ type Positions = Pick<ReplicaCheckpoint, 'recoveryPoint' | 'highWatermark' | 'lo
 const AT_ZERO = { recoveryPoint: 0, highWatermark: 0, logStartOffset: 0 } as Positions;
 const OCCUPIED = { corruption: 'its directory belongs to a topic with another id' };
 const CLEAN_SHUTDOWN = 'clean-shutdown';
-/** The number of logs that are opened or closed concurrently. */
-const PARALLEL_MAX = 16;
 const TICK_MS = 1000;
 const SECOND = 1000;
 const FIRST_RETENTION_MS = 30 * SECOND;
@@ -120,7 +122,10 @@ export class LogManager {
     // makes the checkpoints durable, which a crashed process may have left in the page cache.
     if (checkpoints.length > 0) await flushed(options.state, [[CLEAN_SHUTDOWN, undefined]]);
     await manager.#clearDirectory(checkpoints);
-    await inParallel(checkpoints, (checkpoint) => manager.#open(checkpoint));
+    await replayJournal(manager.#directory, checkpoints);
+    await options.afterJournalRemoved?.();
+    const tagged = await manager.#directory.checkpoints.withJournalTags(checkpoints);
+    await inParallel(tagged, (checkpoint) => manager.#open(checkpoint));
     manager.#names = (await options.files.list(options.path)) ?? [];
     manager.#schedule();
     return manager;
@@ -143,10 +148,15 @@ export class LogManager {
 
   /** When the oldest running flush, or the oldest wait for disk space, began. Used to detect a stalled disk (L3). */
   get flushingSince(): Instant | undefined {
-    const { flusher, blocked } = this.#directory;
-    const [fullSince] = blocked.values();
-    if (fullSince === undefined || flusher.busySince === undefined) return fullSince ?? flusher.busySince;
-    return Math.min(fullSince, flusher.busySince) as Instant;
+    const { flusher, journal, blocked } = this.#directory;
+    const [fullSince = Number.POSITIVE_INFINITY] = blocked.values();
+    const since = Math.min(fullSince, flusher.busySince ?? fullSince, journal?.busySince ?? fullSince);
+    return since === Number.POSITIVE_INFINITY ? undefined : (since as Instant);
+  }
+
+  /** The size of the journal's files. */
+  get journalBytes(): number {
+    return this.#directory.journal?.bytes ?? 0;
   }
 
   get(topicId: TopicId, partition: number): Log | undefined {
@@ -168,7 +178,8 @@ export class LogManager {
     const { topicId, partition, settings } = replica;
     const existing = this.get(topicId, partition);
     if (existing !== undefined) return existing;
-    const log = new Log(this.#directory, settings, { ...newLogState(replica), createsFiles });
+    const state = newLogState(replica, this.#directory.checkpoints.newJournalTag());
+    const log = new Log(this.#directory, settings, { ...state, createsFiles });
     log.verifiedAt = this.#options.clock.now();
     this.#logs.set(topicId, partition, log);
     this.checkpointLogs([log]);
@@ -254,6 +265,7 @@ export class LogManager {
    */
   async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
     this.#stopBackgroundWork();
+    const journalStopped = this.#directory.journal?.stop();
     let clean = this.#directory.failure === undefined;
     await inParallel([...this.#logs], async (log) => {
       await log.close().catch((error: IoError) => {
@@ -265,19 +277,25 @@ export class LogManager {
         });
       });
     });
+    await journalStopped;
     if (!clean || this.#directory.failure !== undefined) return;
     this.checkpoint();
-    // Write the clean-shutdown marker last, because it asserts that everything else is durable.
-    const token = [[CLEAN_SHUTDOWN, options.brokerEpoch]] as const;
-    await flushed(this.#state, token).catch((error: IoError) => {
+    try {
+      await this.#directory.journal?.remove();
+      await this.#options.afterJournalRemoved?.();
+      // Write the clean-shutdown marker last, because it asserts that everything else is durable.
+      await flushed(this.#state, [[CLEAN_SHUTDOWN, options.brokerEpoch]]);
+    } catch (error) {
       this.#directory.logger.warn('cannot record the clean shutdown of the log directory', errorFields(error));
-    });
+    }
   }
 
   /** Closes the files without flushing, so that the next startup recovers as after a crash. Never rejects. */
   async abandon(): Promise<void> {
     this.#stopBackgroundWork();
+    const journalStopped = this.#directory.journal?.stop();
     await inParallel([...this.#logs], (log) => log.close(false).catch(() => {}));
+    await journalStopped;
   }
 
   #stopBackgroundWork(): void {
@@ -370,6 +388,7 @@ export class LogManager {
     const { checkpointIntervalMs = 5 * SECOND, retentionIntervalMs = 5 * MINUTE } = this.#options;
     for (const resume of this.#waitingForTick.splice(0)) resume();
     for (const log of this.#logs) log.tick();
+    this.#directory.journal?.tick(this.#directory.blocked.size > 0);
     this.#scrubber.tick();
     this.#directory.reserve.refresh();
     this.#retentionClock.refresh();
@@ -387,12 +406,4 @@ export class LogManager {
       }
     }
   }
-}
-
-async function inParallel<Item>(items: readonly Item[], work: (item: Item) => Promise<void>): Promise<void> {
-  const rest = items.values();
-  const worker = async () => {
-    for (const item of rest) await work(item);
-  };
-  await Promise.all(Array.from({ length: PARALLEL_MAX }, worker));
 }

@@ -37,6 +37,11 @@ export interface ReplicaCheckpoint extends Partial<CompactionOffsets> {
   readonly deleting?: boolean;
   /** A cleaned segment is replacing the segments that start in this range. See `SegmentSwap`. */
   readonly swap?: OffsetRange;
+  /**
+   * Names this replica in the journal. No other replica has the same tag, and a new tag voids the replica's entries.
+   * Undefined if an older version wrote the entry.
+   */
+  readonly journalTag?: number;
 }
 
 export interface OffsetRange {
@@ -48,6 +53,7 @@ const PREFIX = 'replica/';
 
 export class ReplicaCheckpoints {
   readonly #state: StateStore;
+  #lastJournalTag = 0;
 
   constructor(state: StateStore) {
     this.#state = state;
@@ -55,6 +61,25 @@ export class ReplicaCheckpoints {
 
   all(): ReplicaCheckpoint[] {
     return [...this.#state.entries(PREFIX)].map(([, checkpoint]) => checkpoint as ReplicaCheckpoint);
+  }
+
+  /**
+   * Gives a journal tag to each checkpoint that lacks one, and resolves when those are durable. The journal must be
+   * empty, because the tags of deleted replicas are used again from now on.
+   */
+  async withJournalTags(checkpoints: readonly ReplicaCheckpoint[]): Promise<readonly ReplicaCheckpoint[]> {
+    for (const { journalTag = 0 } of checkpoints) this.#lastJournalTag = Math.max(this.#lastJournalTag, journalTag);
+    if (checkpoints.every(({ journalTag }) => journalTag !== undefined)) return checkpoints;
+    const tagged = checkpoints.map((each) => ({ ...each, journalTag: each.journalTag ?? this.newJournalTag() }));
+    await flushed(
+      this.#state,
+      tagged.map((checkpoint) => [keyOf(checkpoint), checkpoint]),
+    );
+    return tagged;
+  }
+
+  newJournalTag(): number {
+    return ++this.#lastJournalTag;
   }
 
   /** Writes all checkpoints in one transaction, without waiting for it to be durable. */

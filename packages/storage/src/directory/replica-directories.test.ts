@@ -1,7 +1,7 @@
 import type { FileSystem, TopicId } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { FakeMachine } from '../testing/fake-machine.ts';
-import { appendBatches, at, readAll } from '../testing/sample-log.ts';
+import { appendBatches, at, readAll, replicaNames } from '../testing/sample-log.ts';
 import type { LogManager } from './log-manager.ts';
 
 const topics = [
@@ -44,7 +44,7 @@ test('topics whose names differ only in case get separate directories on any fil
   const machine = new FakeMachine();
   const files = ignoringCase(machine);
   const manager = await withRecords(machine, files);
-  expect(machine.names('/data')).toEqual(['Web.AAAAAAAAAAAAAAAAAAAAAg-0', 'web-0']);
+  expect(replicaNames(machine)).toEqual(['Web.AAAAAAAAAAAAAAAAAAAAAg-0', 'web-0']);
   await machine.run(manager.close());
 
   const again = await machine.open({ files });
@@ -63,7 +63,7 @@ test('topics whose names differ only in case get separate directories on any fil
 test('on a case-sensitive file system the directories have the same names as in Kafka', async () => {
   const machine = new FakeMachine();
   const manager = await withRecords(machine, machine.ports().files);
-  expect([machine.names('/data'), ends(manager)]).toEqual([
+  expect([replicaNames(machine), ends(manager)]).toEqual([
     ['Web-0', 'web-0'],
     [5, 3],
   ]);

@@ -6,6 +6,7 @@ interface CheckpointedLog extends Pick<ReplicaCheckpoint, 'topicId' | 'topicName
   readonly flushedOffset: Offset;
   readonly startOffset: Offset;
   readonly cleaned: CompactionOffsets;
+  readonly journalTag: number | undefined;
 }
 
 export function checkpointOf(
@@ -24,6 +25,7 @@ export function checkpointOf(
     logStartOffset: log.startOffset,
     ...(transactionsFrom !== undefined && { transactionsFrom }),
     resetting,
+    ...(log.journalTag !== undefined && { journalTag: log.journalTag }),
     ...(log.cleaned !== NEVER_CLEANED && log.cleaned),
   };
 }

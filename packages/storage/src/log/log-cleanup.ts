@@ -25,6 +25,7 @@ export interface LogCleanupHost {
   readonly generation: number;
   readonly checkpoint: ReplicaCheckpoint;
   raiseStartOffset(offset: Offset): void;
+  leaveJournal(): Promise<void>;
   /** Runs `work` while no write, truncation or deletion is in progress. */
   runExclusive<Result>(work: () => Promise<Result>): Promise<Result>;
   /** Notifies the log that a cleaned segment has replaced this range. */
@@ -76,6 +77,8 @@ export class LogCleanup {
       const count = this.#files.countBelow(upTo());
       const last = this.#files.segments[count - 1];
       if (last === undefined) return;
+      // If a crash undoes the deletion, recovery needs these segments whole, and the journal may be trimmed by then.
+      if (this.#files.segments.slice(0, count).some(isUnflushed)) await this.#writer.durability.flushSegments();
       // Producer state must outlive the deleted records, so take a snapshot first.
       if ((this.#files.snapshots.at(-1) ?? 0) < last.nextOffset) await this.#writer.save();
       await this.#files.removeSegments(count, this.#log.settings['file.delete.delay.ms']);
@@ -154,6 +157,7 @@ export class LogCleanup {
     return new Promise((resolve, reject) => {
       this.#writer.run(async () => {
         if (!swap.hasBegun) {
+          await this.#log.leaveJournal();
           if (this.#log.pinned > 0) return resolve('pinned');
           const areAllPresent = old.every((segment) => this.#files.segments.includes(segment));
           if (!areAllPresent || generation !== this.#log.generation) return resolve('stale');
@@ -163,6 +167,10 @@ export class LogCleanup {
       }, reject);
     });
   }
+}
+
+function isUnflushed(segment: LogSegment): boolean {
+  return segment.unflushed !== undefined;
 }
 
 function larger(a: Offset, b: Offset): Offset {

@@ -20,11 +20,14 @@ export interface LogState {
 
 const ZERO = 0 as Offset;
 
-export function newLogState(replica: Pick<ReplicaCheckpoint, 'topicId' | 'topicName' | 'partition'>): LogState {
+export function newLogState(
+  replica: Pick<ReplicaCheckpoint, 'topicId' | 'topicName' | 'partition'>,
+  journalTag: number,
+): LogState {
   const { topicId, topicName, partition } = replica;
   const positions = { recoveryPoint: ZERO, highWatermark: ZERO, logStartOffset: ZERO };
   return {
-    checkpoint: { topicId, topicName, partition, materialised: false, ...positions },
+    checkpoint: { topicId, topicName, partition, materialised: false, journalTag, ...positions },
     files: undefined,
     endOffset: ZERO,
     epochs: new LeaderEpochCache(),

@@ -62,6 +62,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   allHave: Offset | undefined;
   /** When the background verification of checksums last began on this log. */
   verifiedAt: Instant | undefined;
+  journalTag: number | undefined;
   readonly #directory: LogDirectory;
   /** The following parts are created on first use, so that an unused replica takes little memory and has no files. */
   #lazyFiles: ReplicaFiles | undefined;
@@ -87,6 +88,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.topicName = checkpoint.topicName;
     this.partition = checkpoint.partition;
     this.settings = settings;
+    this.journalTag = checkpoint.journalTag;
     this.#directory = directory;
     this.#lazyFiles = files;
     this.#epochs = state.epochs;
@@ -163,7 +165,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** Records below this offset survive a power failure. */
   get flushedOffset(): Offset {
-    return this.#lazyWriter?.flushedOffset ?? this.#endOffset;
+    return this.#lazyWriter?.durability.flushedOffset ?? this.#endOffset;
   }
 
   get highWatermark(): Offset {
@@ -289,6 +291,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const writer = this.#writer;
     this.#truncateInMemory(offset);
     writer.truncateTo(offset, async () => {
+      await this.leaveJournal();
       // Lower the recovery point first: recovery treats files that end below it as corrupt.
       await this.#directory.checkpoints.flush(this.checkpoint);
       await this.files.truncateTo(offset, this.settings['index.interval.bytes']);
@@ -306,7 +309,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#highWatermark = offset;
     if (this.#lazyCleanup !== undefined) this.#lazyCleanup.cleaned = NEVER_CLEANED;
     const persist = () => this.#directory.checkpoints.flush(this.checkpoint);
-    writer.resetTo(offset, persist, () => this.files.truncateTo(0 as Offset, 0));
+    writer.resetTo(offset, persist, () => this.leaveJournal().then(() => this.files.truncateTo(0 as Offset, 0)));
   }
 
   /** Hides the records below `offset` at once. Their segments are deleted when the new start offset is durable. */
@@ -335,7 +338,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   configure(settings: TopicConfiguration): void {
     this.settings = settings;
-    this.#lazyWriter?.requestFlush();
+    this.#lazyWriter?.durability.request();
   }
 
   /**
@@ -348,7 +351,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** Called about once a second. Starts a flush if `flush.ms` has passed. */
   tick(): void {
-    this.#lazyWriter?.requestFlush();
+    this.#lazyWriter?.durability.request();
   }
 
   /** Closes the log. With `save`, it first flushes all data and indexes; if that fails, it closes and rejects. */
@@ -357,6 +360,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     try {
       if (!save) return await this.#writer.finish(() => Promise.resolve());
       await this.#writer.drain();
+      if (this.#writer.durability.hasEntries) await this.#writer.durability.flushSegments();
       if (this.#writer.unsavedBytes > 0 || this.files.hasNewIndexes) await this.#writer.save();
     } finally {
       this.#writer.stop();
@@ -414,6 +418,19 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
       this.#materialised = false;
       throw error;
     });
+  }
+
+  /**
+   * Flushes the segments and voids the log's journal entries. A job calls this before it changes bytes of a segment
+   * file, which a replay would otherwise overwrite (S14).
+   */
+  async leaveJournal(): Promise<void> {
+    const { durability } = this.#writer;
+    if (!durability.hasEntries) return;
+    await durability.flushSegments();
+    this.journalTag = this.#directory.checkpoints.newJournalTag();
+    await this.#directory.checkpoints.flush(this.checkpoint);
+    durability.hasEntries = false;
   }
 
   /** Runs `work` while no write, truncation or deletion is in progress. */

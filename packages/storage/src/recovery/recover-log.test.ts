@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { CrashHarness, checkRecovered } from '../testing/crash-harness.ts';
+import { CrashHarness, type CrashMode, checkRecovered } from '../testing/crash-harness.ts';
 
 const KNOWN = Number(process.env.STORAGE_SEEDS ?? 15);
 /** Seeds that have found bugs. */
@@ -14,7 +14,7 @@ const STEPS = 60;
 /** Plain `npm test` crashes only at every STRIDE-th step. */
 const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
 
-async function live(seed: number, mode: 'fsync' | 'page-cache'): Promise<void> {
+async function live(seed: number, mode: CrashMode): Promise<void> {
   const harness = new CrashHarness(seed, mode);
   const { machine } = harness;
   await harness.start();
@@ -28,7 +28,7 @@ async function live(seed: number, mode: 'fsync' | 'page-cache'): Promise<void> {
 }
 
 describe('after a crash at any moment', () => {
-  test.each(['fsync', 'page-cache'] as const)(
+  test.each(['fsync', 'page-cache', 'journal'] as const)(
     'a log has a prefix that includes everything flushed (%s)',
     async (mode) => {
       for (const seed of seeds) {

@@ -42,6 +42,9 @@ function separate(buffers: readonly Buffer[]): Buffer[] {
 const isPrefix = (part: readonly Buffer[], whole: readonly Buffer[]) =>
   part.every((batch, i) => whole[i] !== undefined && batch.equals(whole[i]));
 
+/** The value of `log.durability`, or `journal` for `fsync` beside another log. */
+export type CrashMode = 'fsync' | 'page-cache' | 'journal';
+
 /** Runs random operations on one log, and keeps a list of its batches as the model to compare with. */
 export class CrashHarness {
   readonly machine: FakeMachine;
@@ -57,8 +60,15 @@ export class CrashHarness {
   /** The highest committed offset so far. A follower never truncates below it. */
   #committed = 0;
   readonly #sequences = new Map<number, number>();
+  readonly #hasNeighbor: boolean;
+  /** A second log that is written together with the first, so that they share the journal. */
+  neighbor: Log | undefined;
+  /** How far the neighbor was flushed when the machine last crashed. */
+  neighborFlushed = 0;
 
-  constructor(seed: number, durability: 'fsync' | 'page-cache') {
+  constructor(seed: number, mode: CrashMode) {
+    const durability = mode === 'journal' ? 'fsync' : mode;
+    this.#hasNeighbor = mode === 'journal';
     const limits = { 'segment.bytes': 3000, 'index.interval.bytes': 300, 'log.durability': durability };
     this.machine = new FakeMachine(limits, seed);
   }
@@ -71,10 +81,12 @@ export class CrashHarness {
       await this.crash();
     }
     const scarce = { cacheBytesMax: 3000, indexBytesMax: 100, idleFilesMax: 1 };
-    this.manager = await this.machine.open({ snapshotIntervalBytes: 1000, ...scarce });
+    const journal = this.#hasNeighbor && { logBytesMax: 1200, fileBytes: 500 * 4 ** this.machine.random(4) };
+    this.manager = await this.machine.open({ snapshotIntervalBytes: 1000, journal, ...scarce });
     const { settings } = this.machine;
     this.log =
       this.manager.get(topicId, 0) ?? this.manager.create({ topicId, topicName: 'river', partition: 0, settings });
+    if (this.#hasNeighbor) this.neighbor = this.manager.create({ topicId, topicName: 'river', partition: 1, settings });
   }
 
   /** Crashes the machine. Unflushed changes are all kept, all lost, all torn, or a random mixture. */
@@ -82,6 +94,7 @@ export class CrashHarness {
     const { machine } = this;
     await machine.steps(0); // Let pending promise callbacks finish first.
     this.incarnations++;
+    this.neighborFlushed = this.neighbor?.flushedOffset ?? 0;
     const fates: Survival[] = ['kept', 'lost', 'torn'];
     const fate = machine.random(4);
     machine.crash(() => fates[fate] ?? fates[machine.random(3)]!);
@@ -151,6 +164,7 @@ export class CrashHarness {
     expect(append.error).toBe(0);
     this.#sequences.set(producerId, sequence + count);
     this.batches.push(Buffer.from(batch));
+    this.neighbor?.appendAsLeader(batchOf(1), 1 as LeaderEpoch, machine.clock.wall());
   }
 
   truncate(): void {
@@ -183,6 +197,8 @@ export class CrashHarness {
 export async function checkRecovered(harness: CrashHarness, flushed: Offset): Promise<void> {
   const { machine, manager, log } = harness;
   expect(manager.lost).toEqual([]);
+  if (harness.neighbor !== undefined)
+    expect((await contents(machine, harness.neighbor)).length).toBeGreaterThanOrEqual(harness.neighborFlushed);
   const found = await contents(machine, log);
   expect(log.endOffset).toBeGreaterThanOrEqual(flushed);
   const kept = (version: readonly Buffer[]) => version.filter((batch) => nextOffset(batch) > log.startOffset);

@@ -161,6 +161,9 @@ export class FakeMachine {
       },
     );
     await this.steps(Number.POSITIVE_INFINITY);
+    // The work may be in a long chain of promises between two I/O calls.
+    for (let i = 0; i < 1000 && work !== undefined && outcome === undefined; i++)
+      await this.steps(Number.POSITIVE_INFINITY);
     if (outcome !== undefined && 'error' in outcome) throw outcome.error;
     if (work !== undefined && outcome === undefined)
       throw new Error('no I/O is pending, but the work has not finished');

@@ -14,6 +14,11 @@ export function createRiver(manager: LogManager, machine: FakeMachine): Log {
   return manager.create({ ...RIVER, settings: machine.settings });
 }
 
+/** The names in the log directory, without those of the journal. */
+export function replicaNames(machine: FakeMachine): string[] {
+  return machine.names('/data').filter((name) => !name.endsWith('.journal'));
+}
+
 /** Appends `batches` batches of `count` records each in leader epoch 1, without waiting for the disk. */
 export function appendBatches(log: Log, machine: FakeMachine, batches: number, options: BatchOptions = {}): void {
   for (let i = 0; i < batches; i++) {

@@ -68,7 +68,8 @@ export const replicationMetrics = {
 export const storageMetrics = {
   moldau_disk_total_bytes: gauge('Size of the file system of the log directory.'),
   moldau_disk_usable_bytes: gauge('Free space that this node can use on the file system of the log directory.'),
-  moldau_log_flush_seconds: histogram('Duration of log flushes.'),
+  moldau_log_flush_seconds: histogram('Duration of flushes of a log or of the journal.'),
+  moldau_log_journal_bytes: gauge('Size of the journal, which a start after a crash must replay.'),
   moldau_flush_running_seconds: gauge('Age of the oldest running flush, or 0 if none is running.'),
   moldau_log_cleaning_seconds: histogram('Duration of log compactions.'),
   moldau_log_cleaned_bytes_total: counter('Bytes that log compaction has processed.'),

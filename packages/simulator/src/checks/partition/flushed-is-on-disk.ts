@@ -1,22 +1,30 @@
 import { baseOffset } from '@moldau/records';
+import type { ReplicaCheckpoint } from '@moldau/storage';
 import { storedSegments } from '../stored-batches.ts';
+import { journaledUpTo } from '../stored-journal.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
 /** A reused buffer for the base offset of a batch. */
 const HEADER = Buffer.alloc(8);
 
-/** S1: records below the flushed offset survive a power loss. The check reads the state of the simulated disk. */
+/**
+ * S1, S14: records below the flushed offset survive a power loss, in their segment or in the journal. The check reads
+ * the state of the simulated disk.
+ */
 export class FlushedIsOnDisk implements PartitionCheck {
   readonly name = 'S1 flushed is on disk';
   compared = 0;
 
-  changed({ node, machine, partition: { topicName, partition, log } }: Replica): string | undefined {
+  changed({ node, machine, partition: { topicId, topicName, partition, log } }: Replica): string | undefined {
     if (log.flushedOffset > log.endOffset)
       return `partition ${partition} of node ${node} ends at ${log.endOffset} and claims to have flushed up to ${log.flushedOffset}`;
-    for (const [, file] of storedSegments(machine.disk, `${topicName}-${partition}`)) {
+    for (const [name, file] of storedSegments(machine.disk, `${topicName}-${partition}`)) {
       this.compared++;
-      const position = file.firstUnflushed;
-      if (position === undefined || file.read(HEADER, position) < HEADER.length) continue;
+      const { firstUnflushed } = file;
+      if (firstUnflushed === undefined) continue;
+      const checkpoint = machine.state.durable(`replica/${topicId}/${partition}`) as ReplicaCheckpoint | undefined;
+      const position = journaledUpTo(machine.disk, checkpoint?.journalTag, Number.parseInt(name, 10), firstUnflushed);
+      if (file.read(HEADER, position) < HEADER.length) continue;
       // A log may start in the middle of a batch. Losing records before the start offset is harmless.
       const atRisk = Math.max(baseOffset(HEADER, 0), log.startOffset);
       if (atRisk >= log.flushedOffset) continue;

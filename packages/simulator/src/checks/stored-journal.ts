@@ -1,0 +1,55 @@
+import { Directory } from '../disk/directory-tree.ts';
+import type { SimulatedDisk } from '../disk/simulated-disk.ts';
+import { SimulatedFile } from '../disk/simulated-file.ts';
+import { LOG_DIRECTORY } from './stored-batches.ts';
+
+/** The byte ranges of segments that a journal file has flushed, by tag and segment. Adjacent ranges are merged. */
+interface JournalIndex {
+  parsedTo: number;
+  readonly ranges: Map<string, { from: number; to: number }[]>;
+}
+
+const [COMMIT_HEADER_BYTES, ENTRY_HEADER_BYTES] = [12, 28];
+/** A journal file only grows, so each commit is parsed once. */
+const indexes = new WeakMap<SimulatedFile, JournalIndex>();
+const header = Buffer.alloc(ENTRY_HEADER_BYTES);
+
+/**
+ * The end of the flushed journal entries that continue a segment from `position` without a gap. It parses the journal
+ * itself, because reusing the node's code would hide bugs in that code.
+ */
+export function journaledUpTo(disk: SimulatedDisk, tag: number | undefined, segment: number, position: number): number {
+  const logs = disk.tree.root.entries.get(LOG_DIRECTORY.slice(1));
+  let end = position;
+  // The directory lists journal files in the order of their creation.
+  for (const [name, file] of logs instanceof Directory ? logs.entries : []) {
+    if (!name.endsWith('.journal') || !(file instanceof SimulatedFile)) continue;
+    for (const { from, to } of indexOf(file).ranges.get(`${tag}/${segment}`) ?? [])
+      if (from <= end && to > end) end = to;
+  }
+  return end;
+}
+
+function indexOf(file: SimulatedFile): JournalIndex {
+  const index: JournalIndex = indexes.get(file) ?? { parsedTo: 0, ranges: new Map() };
+  indexes.set(file, index);
+  const flushedTo = file.firstUnflushed ?? file.size;
+  while (index.parsedTo + COMMIT_HEADER_BYTES <= flushedTo) {
+    file.read(header, index.parsedTo);
+    const end = index.parsedTo + COMMIT_HEADER_BYTES + header.readUInt32BE(0);
+    if (end > flushedTo) break;
+    for (let at = index.parsedTo + COMMIT_HEADER_BYTES; at < end; ) {
+      file.read(header, at);
+      const key = `${header.readDoubleBE(0)}/${header.readDoubleBE(8)}`;
+      const [from, bytes] = [header.readDoubleBE(16), header.readUInt32BE(24)];
+      const ranges = index.ranges.get(key) ?? [];
+      const last = ranges.at(-1);
+      if (last?.to === from) last.to += bytes;
+      else ranges.push({ from, to: from + bytes });
+      index.ranges.set(key, ranges);
+      at += ENTRY_HEADER_BYTES + bytes;
+    }
+    index.parsedTo = end;
+  }
+  return index;
+}

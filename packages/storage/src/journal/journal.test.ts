@@ -1,0 +1,335 @@
+import { defaultConfiguration, type TopicConfiguration, type TopicId } from '@moldau/core';
+import { encodeBatch } from '@moldau/records';
+import { describe, expect, test } from 'vitest';
+import type { LogManagerOptions } from '../directory/log-manager.ts';
+import { flushed } from '../directory/replica-checkpoints.ts';
+import type { Log } from '../log/log.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { appendBatches, at, inEpoch, RIVER, readAll } from '../testing/sample-log.ts';
+
+const FIRST_SEGMENT = '00000000000000000000.log';
+
+/** A directory whose logs have each flushed one batch, and share the journal from then on. */
+async function sharedLogs(
+  count: number,
+  options: Partial<LogManagerOptions> = {},
+  topic: Partial<TopicConfiguration> = {},
+) {
+  const machine = new FakeMachine(topic);
+  const manager = await machine.open(options);
+  const create = (partition: number) => manager.create({ ...RIVER, partition, settings: machine.settings });
+  const logs = Array.from({ length: count }, (_, partition) => create(partition));
+  const write = async (batches = 1, bytes = 100, to = logs) => {
+    for (const log of to) appendBatches(log, machine, batches, { bytes });
+    await machine.run();
+  };
+  // With flushes on hold, all logs but one find another log flushing.
+  machine.held.add('fdatasync');
+  await write();
+  await resume(machine, 'fdatasync');
+  const journalFiles = () => machine.names('/data').filter((name) => name.endsWith('.journal'));
+  /** Loses every unflushed write, and returns the end offset of each log after recovery. */
+  const losePower = async () => {
+    machine.crash(() => 'lost');
+    const reopened = await machine.open();
+    expect(reopened.lost).toEqual([]);
+    const recovered = [...reopened.logs()].sort((a, b) => a.partition - b.partition);
+    for (const log of recovered) await readAll(machine, log);
+    return recovered.map(({ endOffset }) => endOffset);
+  };
+  /** The number of flushes that `work` causes. */
+  const flushesOf = async (work: () => Promise<unknown>) => {
+    const before = machine.calls.fdatasync ?? 0;
+    await work();
+    return (machine.calls.fdatasync ?? 0) - before;
+  };
+  return { machine, manager, logs, first: logs[0]!, create, write, journalFiles, losePower, flushesOf };
+}
+
+async function resume(machine: FakeMachine, call: string): Promise<void> {
+  machine.held.delete(call);
+  machine.release(call);
+  await machine.run();
+}
+
+const flushedOffsets = (logs: readonly Log[]) => logs.map(({ flushedOffset }) => flushedOffset);
+
+describe('small writes to many logs', () => {
+  test.each([12, 500])('to %i logs take the same two flushes while a flush is slow', async (count) => {
+    const { machine, logs, write, flushesOf, losePower } = await sharedLogs(count);
+    const flushes = await flushesOf(async () => {
+      machine.held.add('fdatasync');
+      await write();
+      expect(new Set(flushedOffsets(logs))).toEqual(new Set([1]));
+      await resume(machine, 'fdatasync');
+    });
+    expect([flushes, new Set(flushedOffsets(logs))]).toEqual([2, new Set([2])]);
+    expect(new Set(await losePower())).toEqual(new Set([2]));
+  });
+
+  test('survive a power loss that follows the replay', async () => {
+    const { write, losePower, journalFiles } = await sharedLogs(2);
+    await write(3);
+    expect([await losePower(), journalFiles(), await losePower()]).toEqual([[4, 4], [], [4, 4]]);
+  });
+
+  test('are replayed even if the journal has been switched off', async () => {
+    const { machine, write } = await sharedLogs(2);
+    await write(3);
+    machine.crash(() => 'lost');
+    expect([...(await machine.open({ journal: false })).logs()].map(({ endOffset }) => endOffset)).toEqual([4, 4]);
+  });
+
+  test('count as flushed only after an earlier large write is', async () => {
+    const { machine, first, write } = await sharedLogs(2);
+    const flushSegment = first.segments[0]!.unflushed ?? first.segments[0]!.file.handle!;
+    const held: (() => void)[] = [];
+    const { fdatasync } = flushSegment;
+    flushSegment.fdatasync = (done) => void held.push(() => fdatasync.call(flushSegment, done));
+    await write(1, 60_000, [first]);
+    machine.held.add('fdatasync');
+    await write(1, 60_000, [first]);
+    await write(1, 60_000, [first]);
+    await resume(machine, 'fdatasync');
+    await write(1, 100, [first]);
+    expect([first.flushedOffset, first.writtenOffset, held.length]).toEqual([3, 5, 1]);
+    held.pop()!();
+    await machine.run();
+    expect([first.flushedOffset, held.length]).toEqual([5, 0]);
+  });
+});
+
+describe('the journal is not used', () => {
+  test('by a single active log', async () => {
+    const { write, journalFiles, first } = await sharedLogs(1);
+    await write(20);
+    expect([first.flushedOffset, journalFiles()]).toEqual([21, []]);
+  });
+
+  test('for large writes', async () => {
+    const { manager, logs, write } = await sharedLogs(2);
+    const before = manager.journalBytes;
+    await write(1, 100_000);
+    expect([manager.journalBytes, flushedOffsets(logs)]).toEqual([before, [2, 2]]);
+  });
+
+  test('with log.durability=page-cache', async () => {
+    const { journalFiles } = await sharedLogs(3, {}, { 'log.durability': 'page-cache' });
+    expect(journalFiles()).toEqual([]);
+  });
+
+  test('by the metadata log', async () => {
+    const { manager, first, write } = await sharedLogs(2);
+    manager.reserveSpaceFor(first);
+    const before = manager.journalBytes;
+    await write(1, 100, [first]);
+    expect([manager.journalBytes, first.flushedOffset]).toEqual([before, 2]);
+  });
+
+  test('by more logs than may keep a file open', async () => {
+    const { logs, write, losePower } = await sharedLogs(20, { journal: { logsMax: 5 } });
+    await write();
+    expect(logs.filter((log) => log.segments[0]!.unflushed !== undefined).length).toBe(5);
+    expect(new Set(await losePower())).toEqual(new Set([2]));
+  });
+
+  test('before older versions are locked out', async () => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const { machine, logs, journalFiles } = await sharedLogs(2, { journal: { beforeFirstFile: () => promise } });
+    expect([journalFiles(), flushedOffsets(logs).sort()]).toEqual([[], [0, 1]]);
+    resolve();
+    await machine.run();
+    expect([journalFiles().length, flushedOffsets(logs)]).toEqual([1, [1, 1]]);
+  });
+});
+
+describe('a replay respects', () => {
+  test('a truncation', async () => {
+    const { machine, first, write, losePower } = await sharedLogs(2);
+    await write(5);
+    first.truncateTo(at(3));
+    await machine.run();
+    expect(await losePower()).toEqual([3, 6]);
+  });
+
+  test('a truncation that a crash interrupts at any step', async () => {
+    for (let steps = 0; steps < 30; steps++) {
+      const { machine, first, write, losePower } = await sharedLogs(2);
+      await write(5);
+      first.truncateTo(at(3));
+      await machine.steps(steps);
+      expect([3, 6]).toContain((await losePower())[0]);
+    }
+  });
+
+  test('a truncation during a commit', async () => {
+    const { machine, first, write } = await sharedLogs(2);
+    machine.held.add('fdatasync');
+    await write(5, 100, [first]);
+    machine.held.delete('fdatasync');
+    first.truncateTo(at(1));
+    await write(1, 100, [first]);
+    await resume(machine, 'fdatasync');
+    expect([first.flushedOffset, first.endOffset]).toEqual([2, 2]);
+  });
+
+  test('a reset', async () => {
+    const { machine, first, write, losePower } = await sharedLogs(2);
+    await write(5);
+    first.resetTo(at(0));
+    await machine.run();
+    await write(1, 100, [first]);
+    expect(await losePower()).toEqual([1, 6]);
+  });
+
+  test.each([RIVER.topicId, 'AAAAAAAAAAAAAAAAAAAACA' as TopicId])(
+    'a replica that is created again (%s)',
+    async (topicId) => {
+      const { machine, manager, first, write, losePower } = await sharedLogs(2);
+      await write(5);
+      manager.delete(first);
+      await write(1, 100, [manager.create({ ...RIVER, topicId, settings: machine.settings })]);
+      expect(await losePower()).toEqual([1, 6]);
+    },
+  );
+
+  test('retention', async () => {
+    const { machine, first, write, losePower } = await sharedLogs(2, {}, { 'segment.bytes': 1000 });
+    for (let i = 0; i < 12; i++) await write();
+    first.setHighWatermark(at(13));
+    first.raiseStartOffset(at(13));
+    await machine.run();
+    expect(await losePower()).toEqual([13, 13]);
+    expect(machine.names('/data/river-0')).not.toContain(FIRST_SEGMENT);
+  });
+
+  test('compaction', async () => {
+    const cleaner = { 'log.cleaner.enable': true, 'log.cleaner.backoff.ms': 0 };
+    const defaults = defaultConfiguration(cleaner);
+    const compact = { 'segment.bytes': 1000, 'cleanup.policy': ['compact' as const], 'min.cleanable.dirty.ratio': 0 };
+    const machine = new FakeMachine(compact);
+    const manager = await machine.open({ cleanerSetting: (name) => defaults[name] });
+    const logs = [0, 1].map((partition) => manager.create({ ...RIVER, partition, settings: machine.settings }));
+    for (let i = 0; i < 20; i++) {
+      const record = { key: Buffer.from('key'), value: Buffer.alloc(100, i), timestamp: machine.clock.wall() };
+      machine.held.add('fdatasync');
+      for (const log of logs) log.appendAsLeader(encodeBatch({ records: [record] }), inEpoch(1), machine.clock.wall());
+      await machine.run();
+      await resume(machine, 'fdatasync');
+    }
+    for (const log of logs) {
+      log.setHighWatermark(log.endOffset);
+      log.allHave = log.endOffset;
+    }
+    await machine.advance(10_000);
+    const compacted = machine.file(`/data/river-0/${FIRST_SEGMENT}`);
+    expect([logs[0]!.cleaned.cleanedTo > 0, manager.journalBytes > 0]).toEqual([true, true]);
+    machine.crash(() => 'lost');
+    await machine.open();
+    expect(machine.file(`/data/river-0/${FIRST_SEGMENT}`)).toEqual(compacted);
+  });
+});
+
+describe('the journal is trimmed', () => {
+  test('by size, and a crash at any step loses nothing', async () => {
+    for (let steps = 0; steps < 30; steps++) {
+      const { machine, logs, write, losePower } = await sharedLogs(3, { journal: { fileBytes: 2000 } });
+      await write(2);
+      for (const log of logs) appendBatches(log, machine, 4, { bytes: 100 });
+      await machine.steps(steps);
+      const before = flushedOffsets(logs);
+      for (const [i, end] of (await losePower()).entries()) expect(end).toBeGreaterThanOrEqual(before[i]!);
+    }
+  });
+
+  test('so that its size stays bounded', async () => {
+    const { manager, write } = await sharedLogs(3, { journal: { fileBytes: 2000 } });
+    for (let i = 0; i < 50; i++) {
+      await write();
+      expect(manager.journalBytes).toBeLessThan(2000);
+    }
+  });
+
+  test('after a minute, which lets the segment files close', async () => {
+    const { machine, logs, write, journalFiles, losePower } = await sharedLogs(3);
+    await write();
+    await machine.advance(61_000);
+    expect([journalFiles(), logs.filter((log) => log.segments[0]!.unflushed !== undefined)]).toEqual([[], []]);
+    expect(await losePower()).toEqual([2, 2, 2]);
+  });
+
+  test('but not after a failed flush of a segment', async () => {
+    const { machine, manager, write, losePower } = await sharedLogs(3);
+    await write();
+    machine.failures.set('fdatasync', 'EIO');
+    await machine.advance(61_000);
+    expect(manager.failure?.code).toBe('EIO');
+    await machine.run(manager.close());
+    machine.crash(() => 'kept');
+    expect(machine.names('/data').filter((name) => name.endsWith('.journal')).length).toBe(1);
+    expect(await losePower()).toEqual([2, 2, 2]);
+  });
+
+  test('by a clean shutdown, which then lets older versions in', async () => {
+    const seen: number[] = [];
+    const afterJournalRemoved = async () => void seen.push(shared?.journalFiles().length ?? 0);
+    let shared: Awaited<ReturnType<typeof sharedLogs>> | undefined;
+    shared = await sharedLogs(3, { afterJournalRemoved });
+    await shared.write();
+    await shared.machine.run(shared.manager.close());
+    expect([seen, await shared.losePower()]).toEqual([
+      [0, 0],
+      [2, 2, 2],
+    ]);
+  });
+});
+
+describe('a faulty disk', () => {
+  test('that is too full for the journal makes each log flush its own segment', async () => {
+    const { machine, manager, first, write, journalFiles, losePower } = await sharedLogs(2);
+    machine.freeBytes = first.bytes + 10;
+    await write(1, 100, [first]);
+    expect([first.flushedOffset, manager.failure, journalFiles()]).toEqual([2, undefined, []]);
+    machine.freeBytes = Number.POSITIVE_INFINITY;
+    expect(await losePower()).toEqual([2, 1]);
+  });
+
+  test('that fails a flush of the journal takes the directory offline', async () => {
+    const { machine, manager, logs, write } = await sharedLogs(2);
+    machine.failures.set('fdatasync', 'EIO');
+    await write();
+    expect([manager.failure?.code, flushedOffsets(logs)]).toEqual(['EIO', [1, 1]]);
+  });
+
+  test('that stalls a flush of the journal is noticed', async () => {
+    const { machine, manager, write } = await sharedLogs(2);
+    expect(manager.flushingSince).toBeUndefined();
+    machine.held.add('fdatasync');
+    await write();
+    expect(manager.flushingSince).toBe(machine.clock.now());
+  });
+
+  test('that corrupts a commit is reported, and the other commits are replayed', async () => {
+    const { machine, manager, logs, write, journalFiles, losePower } = await sharedLogs(2);
+    const position = manager.journalBytes + 100;
+    await write(1, 100, [logs[0]!]);
+    await write(1, 100, [logs[1]!]);
+    const path = `/data/${journalFiles()[0]}`;
+    const corrupted = Buffer.from(machine.file(path));
+    corrupted[position]! ^= 1;
+    machine.replace(path, corrupted);
+    await machine.run(machine.ports().files.syncDirectory('/data'));
+    expect(await losePower()).toEqual([1, 2]);
+    expect(machine.warnings).toEqual([expect.stringContaining('journal is corrupt')]);
+  });
+
+  test('that loses the journal makes the replicas lost if their checkpoints know of its records', async () => {
+    const { machine, manager, write, journalFiles } = await sharedLogs(2);
+    await write();
+    manager.checkpoint();
+    await machine.run(flushed(machine.ports().state, []));
+    machine.crash(() => 'lost');
+    machine.replace(`/data/${journalFiles()[0]}`, undefined);
+    expect((await machine.open()).lost.length).toBe(2);
+  });
+});

@@ -1,0 +1,323 @@
+import {
+  type Clock,
+  errorFields,
+  type FileHandle,
+  type FileSystem,
+  type Instant,
+  type IoError,
+  type Logger,
+  type Metrics,
+  type Offset,
+  type Yield,
+} from '@moldau/core';
+import type { DiskReserve } from '../directory/disk-reserve.ts';
+import { isRetriable } from '../log/is-retriable.ts';
+import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName } from './journal-format.ts';
+
+export interface JournalOptions {
+  /** A log that has more unflushed bytes than this flushes its own segment, so that they are not written twice. */
+  readonly logBytesMax?: number;
+  /** The size at which a journal file is trimmed. By default it depends on the number of logs in the file. */
+  readonly fileBytes?: number;
+  /** The age at which a journal file is trimmed. */
+  readonly fileMs?: number;
+  /** The number of logs that may rely on the journal at once. Each keeps a segment file open until it is flushed. */
+  readonly logsMax?: number | undefined;
+  /** Awaited before the first journal file is created, so that the node can lock out versions that would ignore it. */
+  readonly beforeFirstFile?: () => Promise<void>;
+}
+
+/** A log that has entries in the journal. */
+export interface JournalMember {
+  /** Called when an entry is durable. */
+  committed(write: JournaledWrite): void;
+  /** Called if an entry could not be written. The log must then flush its segments itself. */
+  notCommitted(write: JournaledWrite): void;
+  /** Resolves when everything that the log has written so far is flushed in its segments. Rejects if the log stops. */
+  flushSegments(): Promise<void>;
+}
+
+/** A completed write to a segment file. */
+export interface JournaledWrite {
+  readonly member: JournalMember;
+  readonly tag: number;
+  readonly segment: Offset;
+  readonly position: number;
+  readonly bytes: number;
+  /** The offset after the write, and the generation of its log. The journal only passes them back. */
+  readonly upTo: Offset;
+  readonly generation: number;
+}
+
+/** The parts of `LogDirectory` that the journal uses. */
+interface JournalHost {
+  readonly path: string;
+  readonly files: FileSystem;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  readonly pause: Yield;
+  readonly reserve: DiskReserve;
+  readonly failure: IoError | undefined;
+  fail(error: IoError): void;
+}
+
+interface JournalFile {
+  readonly number: number;
+  readonly path: string;
+  readonly createdAt: Instant;
+  handle: FileHandle | undefined;
+  bytes: number;
+}
+
+/** The entries that share one write and one flush. */
+interface Commit {
+  builder: CommitBuilder;
+  writes: JournaledWrite[];
+}
+
+const KiB = 1024;
+const MiB = 1024 * KiB;
+/** Trimming a file flushes each of its logs. The file grows with their number, so the flushes for each MiB do not. */
+const FILE_BYTES_PER_LOG = 256 * KiB;
+const FILE_BYTES_MIN = 64 * MiB;
+const FILE_BYTES_MAX = 256 * MiB;
+/** Trimming uses few of the flusher's slots, because acknowledgements wait for the others. */
+const TRIM_FLUSHES_MAX = 2;
+/** After a failed write, the logs flush their own segments for this long. */
+const SUSPENDED_MS = 5000;
+
+/**
+ * Makes small writes to many logs durable with one flush (S14). A log first writes its batches to its segment file, and
+ * then copies them here. A journal file is removed once those segments are flushed. After a crash, `replayJournal`
+ * writes the copies to the segments again.
+ */
+export class Journal {
+  readonly logBytesMax: number;
+  /** When the running commit started. A commit that hangs indicates a stalled disk (L3). */
+  busySince: Instant | undefined;
+  readonly #host: JournalHost;
+  readonly #options: JournalOptions;
+  #next: Commit = { builder: new CommitBuilder(), writes: [] };
+  #running: Commit = { builder: new CommitBuilder(), writes: [] };
+  /** Set from the first entry until no commit is running or waiting. */
+  #isBusy = false;
+  #onIdle: (() => void)[] = [];
+  #file: JournalFile | undefined;
+  /** The files that get no more entries, oldest first. */
+  readonly #closed: JournalFile[] = [];
+  #lastNumber = 0;
+  #hasLockedOut = false;
+  /** The logs whose segments may lack batches that the journal has, and the last file with such batches. */
+  readonly #members = new Map<JournalMember, JournalFile | 'waiting'>();
+  #trimming: Promise<void> | undefined;
+  #suspendedUntil = Number.NEGATIVE_INFINITY;
+  #isStopped = false;
+
+  constructor(host: JournalHost, options: JournalOptions) {
+    this.#host = host;
+    this.#options = options;
+    this.logBytesMax = options.logBytesMax ?? 64 * KiB;
+  }
+
+  /** Whether logs are sharing flushes at present. */
+  get isActive(): boolean {
+    return this.#isBusy || this.#file !== undefined;
+  }
+
+  /** The size of the journal's files. */
+  get bytes(): number {
+    return this.#closed.reduce((sum, { bytes }) => sum + bytes, this.#file?.bytes ?? 0);
+  }
+
+  /** Copies the batches of a write into the next commit. Returns false if the log must flush them itself. */
+  add(write: JournaledWrite, batches: readonly Buffer[]): boolean {
+    const { builder, writes } = this.#next;
+    const bytes = ENTRY_HEADER_BYTES + write.bytes;
+    if (!this.#hasRoom(write.member, bytes) || this.#host.reserve.take(bytes, this) !== undefined) return false;
+    builder.add(write.tag, write.segment, write.position, batches, write.bytes);
+    writes.push(write);
+    if (!this.#members.has(write.member)) this.#members.set(write.member, 'waiting');
+    if (!this.#isBusy) {
+      this.#isBusy = true;
+      // The other partitions of a request complete their writes in the same turn of the event loop.
+      void this.#host.pause().then(() => this.#commit());
+    }
+    return true;
+  }
+
+  /** Call it about once a second. `isScarce` means that logs are waiting for disk space or file descriptors. */
+  tick(isScarce: boolean): void {
+    const now = this.#host.clock.now();
+    if (isScarce) this.#suspendedUntil = now + SUSPENDED_MS;
+    if (this.#isBusy) return;
+    this.#closeFileIfDue();
+    this.#trim();
+  }
+
+  /** Stops accepting entries and trimming. Resolves when the accepted entries are committed and the file is closed. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    if (this.#isBusy) await new Promise<void>((resolve) => this.#onIdle.push(resolve));
+    this.#closeFile();
+    await this.#trimming;
+    for (const file of this.#closed) await closeHandle(file);
+  }
+
+  /** Removes all files durably. Call it after `stop`, when every log has flushed its segments. */
+  async remove(): Promise<void> {
+    if (this.#lastNumber === 0) return;
+    for (const { path } of this.#closed.splice(0)) await this.#host.files.remove(path);
+    await this.#host.files.syncDirectory(this.#host.path);
+  }
+
+  #hasRoom(member: JournalMember, bytes: number): boolean {
+    if (this.#isStopped || this.#next.builder.bytes + bytes > COMMIT_BYTES_MAX) return false;
+    if (this.#members.size >= (this.#options.logsMax ?? 4096) && !this.#members.has(member)) return false;
+    // If trimming cannot keep up, the journal stops growing, so that the replay after a crash stays short.
+    if (this.#closed.length > 1) return false;
+    return !this.#isSuspended;
+  }
+
+  get #isSuspended(): boolean {
+    if (this.#suspendedUntil === Number.NEGATIVE_INFINITY) return false;
+    if (this.#host.clock.now() >= this.#suspendedUntil) this.#suspendedUntil = Number.NEGATIVE_INFINITY;
+    return this.#suspendedUntil !== Number.NEGATIVE_INFINITY;
+  }
+
+  /** Commits run one at a time, so only the last commit of a file can be torn. */
+  #commit(): void {
+    if (this.#next.writes.length === 0 || this.#host.failure !== undefined) {
+      this.#isBusy = false;
+      for (const resolve of this.#onIdle.splice(0)) resolve();
+      return;
+    }
+    this.busySince = this.#host.clock.now();
+    if (this.#file !== undefined) this.#write(this.#file);
+    else
+      this.#createFile().then(
+        (file) => this.#write(file),
+        (error: IoError) => {
+          for (const { member } of this.#takeNext().writes)
+            if (this.#members.get(member) === 'waiting') this.#members.delete(member);
+          this.#failed(error);
+        },
+      );
+  }
+
+  #takeNext(): Commit {
+    [this.#running, this.#next] = [this.#next, this.#running];
+    return this.#running;
+  }
+
+  #write(file: JournalFile): void {
+    const { builder, writes } = this.#takeNext();
+    for (const { member } of writes) this.#members.set(member, file);
+    const position = file.bytes;
+    const commit = builder.seal({ file: file.number, position });
+    const handle = file.handle!;
+    file.bytes += commit.length;
+    handle.writev([commit], position, (error) => {
+      if (error) return this.#failed(error);
+      handle.fdatasync((error) => {
+        if (error) this.#host.fail(error);
+        this.#host.metrics.duration('log_flush_ms', this.#host.clock.now() - this.busySince!);
+        if (this.#host.failure === undefined) for (const write of writes) write.member.committed(write);
+        this.#finished();
+      });
+    });
+  }
+
+  /** Handles a failure to create or write a file. The segments have the batches, so a full disk loses nothing. */
+  #failed(error: IoError): void {
+    if (isRetriable(error)) {
+      this.#host.logger.warn('cannot write to the journal; each log is flushed separately for now', errorFields(error));
+      this.#suspendedUntil = this.#host.clock.now() + SUSPENDED_MS;
+      for (const write of this.#running.writes) write.member.notCommitted(write);
+    } else this.#host.fail(error);
+    this.#closeFile(); // Replay ends at a partial commit, so no other may follow it.
+    this.#finished();
+  }
+
+  #finished(): void {
+    this.busySince = undefined;
+    this.#running.builder.clear();
+    this.#running.writes = [];
+    this.#closeFileIfDue();
+    this.#trim();
+    this.#commit();
+  }
+
+  async #createFile(): Promise<JournalFile> {
+    const { files, path: directory, clock } = this.#host;
+    if (!this.#hasLockedOut) await this.#options.beforeFirstFile?.();
+    this.#hasLockedOut = true;
+    const number = Math.max(this.#lastNumber + 1, Math.floor(clock.wall()));
+    this.#lastNumber = number;
+    const path = `${directory}/${journalFileName(number)}`;
+    const file: JournalFile = { number, path, createdAt: clock.now(), handle: undefined, bytes: 0 };
+    this.#file = file;
+    file.handle = await files.open(path, 'write');
+    await files.syncDirectory(directory);
+    return file;
+  }
+
+  #closeFileIfDue(): void {
+    const file = this.#file;
+    if (file === undefined) return;
+    const byLogs = Math.min(Math.max(this.#members.size * FILE_BYTES_PER_LOG, FILE_BYTES_MIN), FILE_BYTES_MAX);
+    const { fileBytes = byLogs, fileMs = 60_000 } = this.#options;
+    if (file.bytes >= fileBytes || this.#host.clock.now() - file.createdAt >= fileMs || this.#isSuspended)
+      this.#closeFile();
+  }
+
+  #closeFile(): void {
+    if (this.#file !== undefined) this.#closed.push(this.#file);
+    this.#file = undefined;
+  }
+
+  #trim(): void {
+    if (this.#trimming !== undefined || this.#closed.length === 0 || !this.#mayTrim) return;
+    this.#trimming = this.#trimOldest().then(
+      () => {
+        this.#trimming = undefined;
+        this.#trim();
+      },
+      (error: IoError) => {
+        this.#trimming = undefined; // The next tick tries again.
+        if (!isRetriable(error)) this.#host.fail(error);
+      },
+    );
+  }
+
+  /** After a failure or during a shutdown, a log can stop with unflushed segments. It then still needs its entries. */
+  get #mayTrim(): boolean {
+    return !this.#isStopped && this.#host.failure === undefined;
+  }
+
+  /** Flushes the segments of every log that may have entries in the oldest file, and then removes that file. */
+  async #trimOldest(): Promise<void> {
+    const file = this.#closed[0]!;
+    await closeHandle(file);
+    const members = [...this.#members].values();
+    const flushMembers = async () => {
+      for (const [member, lastFile] of members) {
+        if (!this.#mayTrim) return;
+        // While trimming is allowed, a log stops only because it was deleted or quarantined.
+        await member.flushSegments().catch(() => {});
+        if (lastFile === file && this.#members.get(member) === file) this.#members.delete(member);
+      }
+    };
+    await Promise.all(Array.from({ length: TRIM_FLUSHES_MAX }, flushMembers));
+    if (!this.#mayTrim) return;
+    await this.#host.files.remove(file.path);
+    this.#closed.shift();
+  }
+}
+
+/** Errors are ignored, because all writes that matter have been flushed. */
+async function closeHandle(file: JournalFile): Promise<void> {
+  const { handle } = file;
+  file.handle = undefined;
+  await handle?.close().catch(() => {});
+}

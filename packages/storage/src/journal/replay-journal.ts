@@ -1,0 +1,98 @@
+import type { FileHandle, Offset } from '@moldau/core';
+import { inParallel } from '../directory/in-parallel.ts';
+import type { LogDirectory } from '../directory/log-directory.ts';
+import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
+import { fdatasync } from '../segment/open-files.ts';
+import { fileName } from '../segment/segment-files.ts';
+import { type JournalEntry, journalFileNumber } from './journal-format.ts';
+import { readJournalFile } from './read-journal-file.ts';
+
+/** The entries are written and flushed whenever this many bytes of the journal have been read. */
+const WINDOW_BYTES = 64 * 1024 * 1024;
+
+/**
+ * Writes the journal's entries to their segment files again, flushes those, and removes the journal. Afterward the
+ * segments are as if each log had flushed them itself, so the recovery of a log knows nothing of the journal. A crash
+ * during the replay is harmless, because each entry has a fixed position.
+ */
+export async function replayJournal(directory: LogDirectory, checkpoints: readonly ReplicaCheckpoint[]): Promise<void> {
+  const { files, path, logger } = directory;
+  const names = ((await files.list(path)) ?? []).filter((name) => journalFileNumber(name) !== undefined);
+  if (names.length === 0) return;
+  // The log that is being reset or deleted needs none of its records, and may have lost some of its files already.
+  const current = checkpoints.filter(({ resetting, deleting }) => !resetting && !deleting);
+  const byTag = new Map(current.map((checkpoint) => [checkpoint.journalTag, checkpoint]));
+  const pending = new Map<ReplicaCheckpoint, JournalEntry[]>();
+  const restorePending = async () => {
+    await inParallel([...pending], ([checkpoint, entries]) => restoreReplica(directory, checkpoint, entries));
+    pending.clear();
+  };
+  let [bytes, restoredBytes] = [0, 0];
+  for (const name of names) {
+    for await (const entries of readJournalFile(directory, name)) {
+      for (const entry of entries) {
+        bytes += entry.bytes.length;
+        const checkpoint = byTag.get(entry.tag);
+        if (checkpoint === undefined) continue;
+        if (pending.get(checkpoint)?.push(entry) === undefined) pending.set(checkpoint, [entry]);
+      }
+      if (bytes - restoredBytes < WINDOW_BYTES) continue;
+      await restorePending();
+      restoredBytes = bytes;
+    }
+  }
+  await restorePending();
+  for (const name of names) await files.remove(`${path}/${name}`);
+  // Recovery truncates segments without changing their tags, so no entry may come back.
+  await files.syncDirectory(path);
+  logger.info('replayed the journal after an unclean shutdown', { files: names.length, bytes });
+}
+
+async function restoreReplica(
+  { files, replicas }: LogDirectory,
+  checkpoint: ReplicaCheckpoint,
+  entries: readonly JournalEntry[],
+): Promise<void> {
+  if (await replicas.isOccupied(checkpoint)) return;
+  const path = replicas.pathOf(checkpoint);
+  const present = new Set(await files.list(path));
+  const bySegment = new Map<Offset, JournalEntry[]>();
+  for (const entry of entries)
+    if (bySegment.get(entry.segment)?.push(entry) === undefined) bySegment.set(entry.segment, [entry]);
+  for (const [segment, own] of bySegment) {
+    // Retention has deleted a missing segment, or else recovery reports it.
+    const name = fileName(segment, 'log');
+    if (!present.has(name)) continue;
+    const file = await files.open(`${path}/${name}`, 'write');
+    try {
+      await restoreSegment(file, own);
+    } finally {
+      await file.close();
+    }
+  }
+}
+
+/**
+ * Rewrites the entries even if the file appears to have them, because the page cache can show data that a failed flush
+ * never wrote.
+ */
+async function restoreSegment(file: FileHandle, entries: readonly JournalEntry[]): Promise<void> {
+  let size = await file.size();
+  for (let next = 0; next < entries.length; ) {
+    const { position } = entries[next]!;
+    // The file lacks an earlier write. Either that was never flushed, and nothing after it was acknowledged, or
+    // recovery reports that the log ends too early.
+    if (position > size) break;
+    const run: Buffer[] = [];
+    let end = position;
+    for (; entries[next]?.position === end; next++) {
+      run.push(entries[next]!.bytes);
+      end += entries[next]!.bytes.length;
+    }
+    await new Promise<void>((resolve, reject) => {
+      file.writev([Buffer.concat(run)], position, (error) => (error ? reject(error) : resolve()));
+    });
+    size = Math.max(size, end);
+  }
+  await fdatasync(file);
+}
