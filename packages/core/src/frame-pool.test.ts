@@ -49,11 +49,13 @@ test('a hold on memory that has come back is a broken invariant; ordinary memory
   expect(pool.hold(Buffer.alloc(MB))).toBeUndefined();
 });
 
-test('has frames from 64 KiB to 8 MiB, and wastes a third at most', () => {
+test('has frames from 8 KiB to 8 MiB, and wastes a third at most', () => {
   const { pool } = testPool();
-  expect([pool.take(64 * KB - 1), pool.take(8 * MB + 1)]).toEqual([undefined, undefined]);
-  const sizes = [64 * KB, 64 * KB + 1, 96 * KB + 1, MB, MB + 1, 8 * MB].map((bytes) => whole(pool, bytes).bytes);
-  expect(sizes.map(({ buffer }) => buffer.byteLength / KB)).toEqual([64, 96, 128, 1024, 1536, 8192]);
+  expect([pool.take(8 * KB - 1), pool.take(8 * MB + 1)]).toEqual([undefined, undefined]);
+  const sizes = [8 * KB, 64 * KB, 64 * KB + 1, 96 * KB + 1, MB, MB + 1, 8 * MB].map(
+    (bytes) => whole(pool, bytes).bytes,
+  );
+  expect(sizes.map(({ buffer }) => buffer.byteLength / KB)).toEqual([8, 64, 96, 128, 1024, 1536, 8192]);
 });
 
 test('has 64 MiB for unfinished frames, of which each counts once', () => {

@@ -14,7 +14,7 @@ export interface FramePoolOptions {
   readonly poisons?: boolean;
 }
 
-const FRAME_BYTES_MIN = 64 * 1024;
+const FRAME_BYTES_MIN = 8 * 1024;
 const FRAME_BYTES_MAX = 8 * 1024 * 1024;
 /**
  * The limit for all incomplete frames together. It bounds the memory that clients can reserve by announcing frames that
@@ -34,6 +34,23 @@ interface Block {
   holds: number;
   /** Whether the block has been free since the last sweep. */
   isIdle: boolean;
+  readonly recycle: (block: Block) => void;
+}
+
+/** One small object, because the cache has a hold for each batch. */
+class BlockHold implements Hold {
+  #block: Block | undefined;
+
+  constructor(block: Block) {
+    this.#block = block;
+    block.holds++;
+  }
+
+  release(): void {
+    const block = this.#block;
+    this.#block = undefined;
+    if (block !== undefined && --block.holds === 0) block.recycle(block);
+  }
 }
 
 /**
@@ -68,14 +85,15 @@ export class FramePool implements FrameMemory {
       this.#unfinishedBytes -= unfinished;
       unfinished = 0;
     };
-    return { bytes: block.memory.subarray(0, bytes), finish, release: this.#releaser(block) };
+    const hold = new BlockHold(block);
+    return { bytes: block.memory.subarray(0, bytes), finish, release: () => hold.release() };
   }
 
   hold(bytes: Uint8Array): Hold | undefined {
     const block = this.#blocks.get(bytes.buffer);
     if (block === undefined) return undefined;
     invariant(block.holds > 0, 'a frame is used after its memory went back to the pool');
-    return { release: this.#releaser(block) };
+    return new BlockHold(block);
   }
 
   /** Drops the free blocks and cancels the timer. */
@@ -95,23 +113,13 @@ export class FramePool implements FrameMemory {
   }
 
   #freshBlock(size: number): Block {
-    const block = { memory: Buffer.allocUnsafeSlow(size), holds: 0, isIdle: false };
+    const block = { memory: Buffer.allocUnsafeSlow(size), holds: 0, isIdle: false, recycle: this.#recycle };
     this.#blocks.set(block.memory.buffer, block);
     this.#options.metrics.count('frames', 1, FRESH);
     return block;
   }
 
-  /** Adds a hold, and returns the function that releases it. */
-  #releaser(block: Block): () => void {
-    let held: Block | undefined = block;
-    block.holds++;
-    return () => {
-      if (held !== undefined && --held.holds === 0) this.#recycle(held);
-      held = undefined;
-    };
-  }
-
-  #recycle(block: Block): void {
+  readonly #recycle = (block: Block): void => {
     const size = block.memory.length;
     if (this.#options.poisons) block.memory.fill(POISON);
     if (this.#isClosed || this.#freeBytes + size > FREE_BYTES_MAX) return;
@@ -119,7 +127,7 @@ export class FramePool implements FrameMemory {
     if (this.#free.get(size)?.push(block) === undefined) this.#free.set(size, [block]);
     this.#freeBytes += size;
     this.#scheduleSweep();
-  }
+  };
 
   #scheduleSweep(): void {
     const { clock, timers } = this.#options;
@@ -136,6 +144,10 @@ export class FramePool implements FrameMemory {
     }
     if (this.#freeBytes > 0) this.#scheduleSweep();
   }
+}
+
+export function releaseAll(holds: readonly Hold[] | undefined): void {
+  if (holds !== undefined) for (const hold of holds) hold.release();
 }
 
 /**

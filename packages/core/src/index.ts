@@ -2,7 +2,7 @@ export * from './configuration/index.ts';
 export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
 export { errorFields } from './error-fields.ts';
 export * from './errors.ts';
-export { FramePool, type FramePoolOptions } from './frame-pool.ts';
+export { FramePool, type FramePoolOptions, releaseAll } from './frame-pool.ts';
 export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts';
 export * from './identity.ts';
 export * from './ids.ts';

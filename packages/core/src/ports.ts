@@ -274,6 +274,11 @@ export interface ByteStream {
    * Takes ownership of the buffers, and holds the regions while it needs them. If it returns false, wait for `drained`.
    */
   write(parts: readonly Part[]): boolean;
+  /**
+   * Calls `sent` when the stream no longer reads the buffers written so far, which may be at once. It may never be
+   * called if the connection breaks.
+   */
+  whenSent?(sent: () => void): void;
   pause(): void;
   resume(): void;
   /** Closes the connection once all writes are sent. Bytes may still arrive until then. */

@@ -177,7 +177,7 @@ class WriterSource extends Source {
   /** Generates code that adds the field to `tags` unless it has its default value. */
   #tagged(field: Field, name: string, value: string): string {
     const write = this.#write(field, name, value, 't');
-    return `if (!(${isDefault(field, value)})) { const t = new MessageWriter(64); ${write} tags.push([${field.options.tag}, t]); }`;
+    return `if (!(${isDefault(field, value)})) { const t = new MessageWriter(64); ${write} (tags ??= []).push([${field.options.tag}, t]); }`;
   }
 
   #write(field: Field, name: string, value: string, w: string): string {
@@ -252,10 +252,10 @@ function writeTags(tagged: readonly [tag: number, source: string][]): string[] {
   if (tagged.length === 0) return ['w.unsignedVarint(0);'];
   const inOrder = tagged.toSorted(([a], [b]) => a - b);
   return [
-    'const tags = [];',
+    'let tags;',
     ...inOrder.map(([, source]) => source),
-    'w.unsignedVarint(tags.length);',
-    'for (const [tag, t] of tags) w.tagged(tag, t);',
+    'w.unsignedVarint(tags === undefined ? 0 : tags.length);',
+    'if (tags !== undefined) for (const [tag, t] of tags) w.tagged(tag, t);',
   ];
 }
 

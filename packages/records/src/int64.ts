@@ -7,7 +7,10 @@ export const INT64_MAX = 2 ** 63;
 
 /** Exact within ±2^53. Larger values are rounded to the nearest double, which `Number.isSafeInteger` detects. */
 export function readInt64(buffer: Buffer, at: number): number {
-  return buffer.readInt32BE(at) * HALF + buffer.readUInt32BE(at + 4);
+  const high = buffer.readInt32BE(at);
+  const low = buffer.readInt32BE(at + 4);
+  // A small value stays an integer. V8 would allocate the result of a multiplication in each object that stores it.
+  return high === low >> 31 ? low : high * HALF + (low >>> 0);
 }
 
 /** Clamps values that are outside the int64 range. */

@@ -1,6 +1,6 @@
 export type { AppendRequest } from './leader/delayed-append.ts';
 export { DelayedDeletion } from './leader/delayed-deletion.ts';
-export type { FetchRequest, PartitionFetchResult } from './leader/delayed-fetch.ts';
+export type { FetchRequest, FetchTarget, PartitionFetchResult } from './leader/delayed-fetch.ts';
 export type { IsrController } from './leader/isr-proposals.ts';
 export type { Acks, AppendWaiter } from './leader/parked-appends.ts';
 export type { PartitionRead } from './leader/read-partition.ts';

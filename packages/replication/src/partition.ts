@@ -128,8 +128,8 @@ export class Partition {
    * Otherwise NO_OFFSET.
    */
   get acknowledgedEnd(): Offset {
-    const role = this.#role;
-    if (role.kind !== 'leader' || role.isr.maximalIsr.length > 1 || this.#minInsyncReplicas > 1) return NO_OFFSET;
+    if (this.#acksOneEnd === NO_OFFSET || this.#role.kind !== 'leader') return NO_OFFSET;
+    if (this.#role.isr.maximalIsr.length > 1 || this.#minInsyncReplicas > 1) return NO_OFFSET;
     return Math.min(this.#acksOneEnd, this.log.writtenOffset) as Offset;
   }
 

@@ -74,6 +74,8 @@ export class RegionSender {
   #owesDrained = false;
   #isClosed = false;
   #whenSent: (() => void) | undefined;
+  /** The callbacks of `whenWritten` that wait for the queue to empty. */
+  readonly #awaitingQueue: (() => void)[] = [];
 
   constructor(outlet: Outlet, traffic: RegionTraffic, onDrained: () => void) {
     this.#outlet = outlet;
@@ -99,6 +101,14 @@ export class RegionSender {
     const hasSpace = this.#hasSpace && this.#queue.length === 0;
     this.#owesDrained ||= !hasSpace;
     return hasSpace;
+  }
+
+  /** Calls `written` when the kernel has all parts so far. It may never be called if the connection breaks. */
+  whenWritten(written: () => void): void {
+    if (this.#isClosed) return;
+    if (this.#queue.length > 0) this.#awaitingQueue.push(written);
+    else if (this.#outlet.isIdle) written();
+    else this.#outlet.writeThen(NOTHING, written);
   }
 
   /** Call this when the outlet is below its limit again. */
@@ -134,6 +144,7 @@ export class RegionSender {
     }
     this.#queue = [];
     this.#first = 0;
+    for (const written of this.#awaitingQueue.splice(0)) this.whenWritten(written);
   }
 
   readonly #resume = (): void => {

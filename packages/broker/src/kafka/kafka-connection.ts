@@ -12,7 +12,6 @@ import {
   type Logger,
   type MoldauError,
   type Part,
-  pushAll,
 } from '@moldau/core';
 import {
   type Api,
@@ -169,6 +168,7 @@ export class KafkaConnection {
     } catch (error) {
       return this.#closeOnError(`reading ${api.name} v${apiVersion}`, error);
     }
+    if (api === apis.fetch) hold?.release(); // A decoded Fetch request has no field that points into its frame.
     this.#handle(handler, this.#order.reserve(api, header), request, hold);
   }
 
@@ -182,6 +182,7 @@ export class KafkaConnection {
       requester: this.#requesterFor(header.clientId),
       queue: this.#queue,
       frame,
+      outgoing: slot,
       takesRegions: this.#options.stream.takesRegions,
     };
     slot.work = this.#options.pipeline.handle(incoming, (error, response) => {
@@ -301,7 +302,9 @@ export class KafkaConnection {
 function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {
   const regions: FileRegion[] = [];
   for (const { partitions } of responses) {
-    for (const { records } of partitions) if (Array.isArray(records)) pushAll(regions, records.filter(isRegion));
+    for (const { records } of partitions) {
+      if (Array.isArray(records)) for (const part of records) if (isRegion(part)) regions.push(part);
+    }
   }
   return regions;
 }

@@ -1,4 +1,4 @@
-import type { ByteStream, FileRegion, Part } from '@moldau/core';
+import { type ByteStream, type FileRegion, type Hold, type Part, releaseAll } from '@moldau/core';
 import type { Api, RequestHeader } from '@moldau/kafka-protocol';
 
 /** A position in the response order, reserved when a request arrives and filled when its response is ready. */
@@ -8,6 +8,8 @@ export interface ResponseSlot {
   response: readonly Part[] | undefined;
   /** The segment file ranges that the response sends. Their files stay open until it is written or abandoned. */
   regions: readonly FileRegion[];
+  /** The holds on the pooled memory that the response sends. They are released once it has been sent. */
+  holds: readonly Hold[] | undefined;
   done: boolean;
   work: { cancel(): void } | undefined;
 }
@@ -26,7 +28,15 @@ export class ResponseOrder {
   }
 
   reserve(api: Api, header: RequestHeader): ResponseSlot {
-    const slot: ResponseSlot = { api, header, response: undefined, regions: NONE, done: false, work: undefined };
+    const slot: ResponseSlot = {
+      api,
+      header,
+      response: undefined,
+      regions: NONE,
+      holds: undefined,
+      done: false,
+      work: undefined,
+    };
     this.#slots.push(slot);
     return slot;
   }
@@ -38,14 +48,26 @@ export class ResponseOrder {
   }
 
   /** Fills a slot and writes all responses that are now ready, in order. Returns false under backpressure. */
-  fill(slot: ResponseSlot, response: readonly Part[] | undefined, stream: Pick<ByteStream, 'write'>): boolean {
+  fill(
+    slot: ResponseSlot,
+    response: readonly Part[] | undefined,
+    stream: Pick<ByteStream, 'write' | 'whenSent'>,
+  ): boolean {
     slot.response = response;
     slot.done = true;
-    const ready: ResponseSlot[] = [];
-    while (this.#slots[0]?.done) ready.push(this.#slots.shift()!);
-    const parts = ready.length === 1 ? (response ?? NONE) : ready.flatMap((each) => each.response ?? NONE);
+    const slots = this.#slots;
+    if (!slots[0]!.done) return true;
+    if (slots.length === 1 || !slots[1]!.done) {
+      const first = slots.shift()!;
+      const isWritable = first.response === undefined || stream.write(first.response);
+      release(first, stream);
+      return isWritable;
+    }
+    const waiting = slots.findIndex(({ done }) => !done);
+    const ready = slots.splice(0, waiting < 0 ? slots.length : waiting);
+    const parts = ready.flatMap((each) => each.response ?? NONE);
     const isWritable = parts.length === 0 || stream.write(parts);
-    for (const { regions } of ready) for (const region of regions) region.release();
+    for (const each of ready) release(each, stream);
     return isWritable;
   }
 
@@ -56,4 +78,10 @@ export class ResponseOrder {
       for (const region of regions) region.release();
     }
   }
+}
+
+/** Releases what a written response refers to. The stream has its own holds on regions, but none on memory. */
+function release({ regions, holds }: ResponseSlot, stream: Pick<ByteStream, 'whenSent'>): void {
+  for (const region of regions) region.release();
+  if (holds !== undefined) stream.whenSent?.(() => releaseAll(holds));
 }

@@ -34,6 +34,8 @@ export interface RequestContext {
    * The quota's limit on record bytes in the response. The first batch may exceed it, but 0 means no records at all.
    */
   readonly bytesMax?: number | undefined;
+  /** Hands over the holds on pooled memory that the response refers to. Call it at most once, before the reply. */
+  releaseWhenSent?(holds: readonly Hold[]): void;
   /** Registers a callback for the case that the client disconnects before the response is ready. */
   whenAbandoned(cancel: () => void): void;
   /** Fails the request. A handler calls this instead of throwing once `handle` has returned. */

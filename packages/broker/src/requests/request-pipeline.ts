@@ -16,6 +16,8 @@ export interface IncomingRequest<Name extends ApiName> {
   readonly requester: Requester;
   readonly queue: RequestQueue;
   readonly frame?: Hold | undefined;
+  /** Receives the holds on the memory of the response, if the connection can release them after sending it. */
+  readonly outgoing?: { holds: readonly Hold[] | undefined };
   /**
    * Whether the response may refer to ranges of segment files (`FileRegion`) instead of copying records. If so, `done`
    * must send them or call their `hold` before it returns.
@@ -176,6 +178,11 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     } catch (error) {
       this.failed(error);
     }
+  }
+
+  releaseWhenSent(holds: readonly Hold[]): void {
+    const { outgoing } = this.#incoming;
+    if (outgoing !== undefined) outgoing.holds = holds;
   }
 
   whenAbandoned(abandon: () => void): void {

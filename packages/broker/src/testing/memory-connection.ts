@@ -10,6 +10,7 @@ export class MemoryConnection implements ByteStream {
   #receiver: ByteReceiver | undefined;
   #waiting: Buffer[] = [];
   #written: Uint8Array[] = [];
+  readonly #whenRead: (() => void)[] = [];
   /** What the broker did to the connection. */
   state: 'open' | 'ended' | 'destroyed' = 'open';
   isPaused = false;
@@ -27,6 +28,10 @@ export class MemoryConnection implements ByteStream {
   write(parts: readonly Part[]): boolean {
     pushAll(this.#written, onlyBuffers(parts));
     return !this.isBackpressured;
+  }
+
+  whenSent(sent: () => void): void {
+    this.#whenRead.push(sent);
   }
 
   pause(): void {
@@ -62,7 +67,9 @@ export class MemoryConnection implements ByteStream {
 
   /** Returns everything that the broker has written since the last call. */
   read(): Buffer {
-    return Buffer.concat(this.#written.splice(0));
+    const bytes = Buffer.concat(this.#written.splice(0));
+    for (const sent of this.#whenRead.splice(0)) sent();
+    return bytes;
   }
 
   drain(): void {

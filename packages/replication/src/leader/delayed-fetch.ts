@@ -1,7 +1,8 @@
 import type { CoalescedTask, DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
-import { Errors, type Instant, type Offset, type TopicId } from '@moldau/core';
+import { Errors, type Instant, type Offset, releaseAll, type TopicId } from '@moldau/core';
 import type { Partition, PartitionEvent, PartitionWatcher } from '../partition.ts';
 import { awaitAcknowledged } from './await-acknowledged.ts';
+import type { Leadership } from './leadership.ts';
 import { needsLeadershipCheck, type PartitionFetch, type PartitionRead } from './read-partition.ts';
 
 /** A consumer's Fetch request. */
@@ -11,10 +12,20 @@ export interface FetchRequest {
   readonly minBytes: number;
   /** The size limit of the response. The first batch is returned even if it is larger. */
   readonly maxBytes: number;
-  readonly partitions: readonly (Omit<PartitionFetch, 'atLeastOne'> & {
-    readonly topicId: TopicId;
-    readonly partition: number;
-  })[];
+  readonly partitions: readonly FetchTarget[];
+}
+
+/** One partition of a fetch. A caller that repeats the same read passes the same object, which makes it cheaper. */
+export interface FetchTarget extends Omit<PartitionFetch, 'atLeastOne'> {
+  readonly topicId: TopicId;
+  readonly partition: number;
+  /** Set by the fetch: its last result, if that found nothing to read. It is returned again while it is still true. */
+  idle?: IdleResult | undefined;
+}
+
+/** The result of a read at the high watermark, and the leadership that has checked the read's epochs and offset. */
+interface IdleResult extends PartitionFetchResult {
+  readonly role: Leadership;
 }
 
 /** The result for one partition, in request order. The offsets are -1 if this broker has no such partition. */
@@ -57,7 +68,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   #leads: Map<Partition, boolean> | undefined;
   #hasAwaitedFlush = false;
   #hasLoaded = false;
-  readonly #unreadable = new Map<Partition, typeof UNREADABLE | typeof CORRUPT>();
+  #unreadable: Map<Partition, typeof UNREADABLE | typeof CORRUPT> | undefined;
   #isWatching = false;
   #finished = false;
 
@@ -123,10 +134,15 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     for (let i = 0; i < this.#partitions.length; i++) {
       const partition = this.#partitions[i];
       const requested = this.#request.partitions[i]!;
+      const { idle } = requested;
+      if (idle !== undefined && isStillIdle(idle, partition)) {
+        results.push(idle);
+        continue;
+      }
       const maxBytes = Math.min(requested.maxBytes, this.#request.maxBytes - bytes - promisedBytes);
       let read = partition?.read(partitionFetch(requested, maxBytes, bytes === 0, isCoalesced)) ?? UNKNOWN;
       if (needsLeadershipCheck(read) && this.#leads?.get(partition!) === false) read = NOT_LEADER;
-      if (read.kind === 'cold') read = this.#unreadable.get(partition!) ?? read;
+      if (read.kind === 'cold') read = this.#unreadable?.get(partition!) ?? read;
       if (read.kind === 'cold') {
         // Records loaded for this fetch may have been evicted again. Do not load twice if other partitions have data.
         if (bytes + promisedBytes === 0 || (!this.#hasLoaded && maxBytes > 0)) {
@@ -141,13 +157,20 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
         bytes += read.bytes;
         if (read.next < (requested.readCommitted ? lastStableOffset : highWatermark)) isLeftOver = true;
       } else isUrgent = true;
-      results.push({ read, highWatermark, lastStableOffset, logStartOffset });
+      const role = partition?.role;
+      // A redirect and the zstd check depend on more than the partition's role and offsets.
+      const isIdle =
+        read.kind === 'served' && requested.fetchOffset >= highWatermark && !requested.rack && !requested.lacksZstd;
+      requested.idle =
+        isIdle && role?.kind === 'leader' ? { read, highWatermark, lastStableOffset, logStartOffset, role } : undefined;
+      results.push(requested.idle ?? { read, highWatermark, lastStableOffset, logStartOffset });
     }
     // Whole batches seldom fill the limit exactly. If records are left over, waiting cannot enlarge the response.
     if (isLeftOver && bytes > 0) isUrgent = true;
-    if (this.#loading > 0 || this.#awaitsEnds(results)) return;
-    if (isUrgent || (bytes >= this.#request.minBytes && !this.#coalesces(results, bytes)))
+    const isComplete = this.#loading === 0 && !this.#awaitsEnds(results);
+    if (isComplete && (isUrgent || (bytes >= this.#request.minBytes && !this.#coalesces(results, bytes))))
       this.#respond(results, isLeftOver);
+    else if (bytes > 0) for (const { read } of results) if (hasRecords(read)) releaseAll(read.holds);
   }
 
   /**
@@ -210,10 +233,21 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     partition.log.reader.load(from, Math.max(maxBytes, 1), (error) => {
       this.#loading--;
       this.#hasLoaded = true;
+      this.#unreadable ??= new Map();
       if (error !== null) this.#unreadable.set(partition, error.code === 'EBADMSG' ? CORRUPT : UNREADABLE);
       this.#read();
     });
   }
+}
+
+function isStillIdle(
+  { role, highWatermark, lastStableOffset, logStartOffset }: IdleResult,
+  partition: Partition | undefined,
+): boolean {
+  if (partition?.role !== role) return false;
+  const { log } = partition;
+  if (log.highWatermark !== highWatermark || log.startOffset !== logStartOffset) return false;
+  return lastStableOffset === highWatermark || lastStableOffset === log.lastStableOffset;
 }
 
 function hasRecords(read: PartitionRead): read is Extract<PartitionRead, { readonly kind: 'served' }> {
@@ -226,7 +260,7 @@ function hasRecords(read: PartitionRead): read is Extract<PartitionRead, { reado
  * write instead of three per partition.
  */
 function partitionFetch(
-  requested: FetchRequest['partitions'][number],
+  requested: FetchTarget,
   maxBytes: number,
   atLeastOne: boolean,
   isCoalesced: boolean,

@@ -26,7 +26,9 @@ export class SimulatedSocket implements ByteStream {
     traffic = new RegionTraffic(),
   ) {
     this.#stream = stream;
-    this.#sender = new RegionSender(new SimulatedOutlet(stream), traffic, () => this.#receiver?.drained());
+    // Like the kernel, the wire copies what it is given, so that the broker may reuse that memory.
+    const wire = { send: (bytes: Uint8Array) => stream.send(Buffer.from(bytes)), cancel: stream.cancel.bind(stream) };
+    this.#sender = new RegionSender(new SimulatedOutlet(wire), traffic, () => this.#receiver?.drained());
     this.localAddress = addresses.localAddress;
     this.remoteAddress = addresses.remoteAddress;
     this.identity = addresses.identity;
@@ -53,6 +55,10 @@ export class SimulatedSocket implements ByteStream {
 
   write(parts: readonly Part[]): boolean {
     return this.#sender.write(parts);
+  }
+
+  whenSent(sent: () => void): void {
+    this.#sender.whenWritten(sent);
   }
 
   pause(): void {

@@ -76,6 +76,7 @@ export class LogDirectory {
   readonly pause: Yield;
   readonly frames: FrameMemory;
   readonly cache: BatchCache;
+  readonly regionBytesMin: number | undefined;
   readonly flusher: Flusher;
   readonly journal: Journal | undefined;
   readonly openFiles: OpenFiles;
@@ -109,6 +110,7 @@ export class LogDirectory {
     this.pause = options.pause;
     this.searches = new TimestampSearches(options.pause);
     this.frames = options.frames;
+    this.regionBytesMin = options.regionBytesMin;
     this.reserve = new DiskReserve(options.files, options.path);
     this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);
     this.flusher = new Flusher(options, options.flushesMax ?? 8);

@@ -105,22 +105,21 @@ test('a disk read uses a frame, which is released unless a reader holds it', asy
   expect(await readAll(machine, log)).toHaveLength(6);
 });
 
-test('the cache counts a frame once at its full size, and copies small batches while it is overfull', () => {
+test('the cache counts a frame once at its full size, and copies batches that are small or overfill it', () => {
+  const frameBytes = 4 * FRAME_BYTES;
   const frames = poolOf(new FakeMachine());
-  const cache = new BatchCache(1.5 * FRAME_BYTES, frames);
+  const cache = new BatchCache(1.5 * frameBytes, frames);
   const log = new LogCache(cache, at(0));
-  const batchBytes = batchOf(1).length;
+  const [small, medium] = [batchOf(1), batchOf(1, { bytes: 3000 })];
   let next = 0;
-  const staysIn = (frame: Buffer, position: number) => {
-    const batch = frame.subarray(position, position + batchOf(1).copy(frame, position));
-    const chunk = cache.chunkOf(at(next), at(++next), batch);
-    log.add(chunk);
-    return chunk.bytes === batch;
+  const staysIn = (frame: Buffer, position: number, source = medium) => {
+    const batch = frame.subarray(position, position + source.copy(frame, position));
+    return log.append(at(next), at(++next), batch).bytes === batch;
   };
-  const [first, second, third] = Array.from({ length: 3 }, () => frames.take(FRAME_BYTES)!.bytes);
-  expect([staysIn(first!, 0), staysIn(first!, 1000), cache.bytes]).toEqual([true, true, FRAME_BYTES + 2 * 200]);
-  expect([staysIn(second!, 0), staysIn(third!, 0)]).toEqual([true, false]);
-  expect(cache.bytes).toBe(2 * FRAME_BYTES + batchBytes + 4 * 200);
+  const [first, second, third] = Array.from({ length: 3 }, () => frames.take(frameBytes)!.bytes);
+  expect([staysIn(first!, 0), staysIn(first!, 4000), cache.bytes]).toEqual([true, true, frameBytes + 2 * 200]);
+  expect([staysIn(first!, 8000, small), staysIn(second!, 0), staysIn(third!, 0)]).toEqual([false, true, false]);
+  expect(cache.bytes).toBe(2 * frameBytes + small.length + medium.length + 5 * 200);
   log.clear();
   expect(cache.bytes).toBe(0);
 });

@@ -446,13 +446,12 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   }
 
   #append(batches: Buffer, next: Offset): void {
-    const chunk = this.#directory.cache.chunkOf(this.#endOffset, next, batches);
+    const chunk = this.reader.cache.append(this.#endOffset, next, batches);
     const { bytes } = chunk;
     for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) this.producers.replay(bytes, at);
     if (this.#transactions === undefined && this.producers.transactions !== undefined) this.#beginTransactions();
     const writer = this.#writer;
     this.#endOffset = next;
-    this.reader.cache.add(chunk);
     writer.write(chunk);
   }
 

@@ -18,6 +18,7 @@ import {
   writeInt64,
 } from '@moldau/records';
 import { OpenTransactions } from './open-transactions.ts';
+import { ProducerHistory } from './producer-history.ts';
 import { type ProducerStateEntry, producerAfter } from './producer-state-entry.ts';
 import { checkDataBatch, checkTransactionMarker, isMissingFirstBatch } from './transaction-checks.ts';
 
@@ -25,9 +26,8 @@ import { checkDataBatch, checkTransactionMarker, isMissingFirstBatch } from './t
 const DUPLICATE_WINDOW = 5;
 const SEQUENCES = 2 ** 31;
 /** An empty map that all partitions without idempotent producers share, to save memory. It is never modified. */
-const NO_PRODUCERS = new Map<ProducerId, ProducerStateEntry[]>();
-/** When `expire` first saw each producer's latest entry. */
-const idleSince = new WeakMap<ProducerStateEntry, Instant>();
+const NO_PRODUCERS = new Map<ProducerId, ProducerHistory>();
+const NO_END = Number.POSITIVE_INFINITY;
 const SNAPSHOT_HEADER_BYTES = 10;
 const SNAPSHOT_ENTRY_BYTES = 46;
 
@@ -57,9 +57,9 @@ export class ProducerState {
   /** Returns NONE if the batch is next in sequence, the original's entry if it is a duplicate, or else an error. */
   check(batch: Buffer, at: number, transactionVersion = 0): ErrorCode | ProducerStateEntry {
     const known = this.#producers.get(producerIdOf(batch, at));
-    const last = known?.at(-1);
-    if (known === undefined || last === undefined)
+    if (known === undefined)
       return isMissingFirstBatch(batch, at, transactionVersion) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : Errors.NONE;
+    const { last } = known;
     const epoch = producerEpochOf(batch, at);
     const first = baseSequenceOf(batch, at);
     const isNext = first === (epoch === last.epoch ? (last.lastSequence + 1) % SEQUENCES : 0);
@@ -75,13 +75,13 @@ export class ProducerState {
 
   /** Checks a batch that the coordinator appends on behalf of a producer. Such a batch has no sequence numbers. */
   checkCoordinatorBatch(batch: Buffer, at: number): ErrorCode {
-    const last = this.#producers.get(producerIdOf(batch, at))?.at(-1);
+    const last = this.#producers.get(producerIdOf(batch, at))?.last;
     return last === undefined ? Errors.NONE : checkDataBatch(last, batch, at);
   }
 
   /** Returns NONE if the marker may be appended, the producer's entry if it is a duplicate, or else an error. */
   checkMarker(marker: Buffer, transactionVersion: number): ErrorCode | ProducerStateEntry {
-    return checkTransactionMarker(this.#producers.get(producerIdOf(marker))?.at(-1), marker, transactionVersion);
+    return checkTransactionMarker(this.#producers.get(producerIdOf(marker))?.last, marker, transactionVersion);
   }
 
   /** Updates the state for a batch that is in the log. */
@@ -89,17 +89,17 @@ export class ProducerState {
     const id = producerIdOf(batch, at);
     if (id < 0) return;
     const batches = this.#producers.get(id);
-    const last = batches?.at(-1);
+    const last = batches?.last;
     const next = producerAfter(last, batch, at);
     const open = last?.transactionStart ?? NO_OFFSET;
     if (next.transactionStart !== open) this.#trackTransaction(id, open, next, batch, at);
     if (batches === undefined) {
       if (this.#producers === NO_PRODUCERS) this.#producers = new Map();
-      this.#producers.set(id, [next]);
+      this.#producers.set(id, new ProducerHistory([next]));
       return;
     }
     batches.push(next);
-    while (batches.length > DUPLICATE_WINDOW && batches[DUPLICATE_WINDOW]!.at < this.settledOffset) batches.shift();
+    batches.trim(this.settledOffset, DUPLICATE_WINDOW);
   }
 
   /** Records that a transaction has started, or that the one that started at offset `open` has ended. */
@@ -112,17 +112,14 @@ export class ProducerState {
   /** Restores the state at `endOffset`. A producer with no known batch below that offset is forgotten. */
   truncateTo(endOffset: Offset): void {
     if (this.settledOffset > endOffset) this.settledOffset = endOffset;
-    for (const [id, batches] of this.#producers) {
-      while ((batches.at(-1)?.at ?? -1) >= endOffset) batches.pop();
-      if (batches.length === 0) this.#producers.delete(id);
-    }
+    for (const [id, batches] of this.#producers) if (!batches.truncateTo(endOffset)) this.#producers.delete(id);
     this.#transactions?.truncateTo(endOffset, this.#openTransactions());
   }
 
   #openTransactions(): [ProducerId, Offset][] {
     const last = Array.from(this.#producers, ([id, batches]): [ProducerId, Offset] => [
       id,
-      batches.at(-1)!.transactionStart,
+      batches.last.transactionStart,
     ]);
     return last.filter(([, firstOffset]) => firstOffset !== NO_OFFSET);
   }
@@ -133,9 +130,8 @@ export class ProducerState {
    */
   expire(now: Instant, afterMs: number): void {
     for (const [id, batches] of this.#producers) {
-      const last = batches.at(-1)!;
-      const since = idleSince.get(last);
-      if (since === undefined) idleSince.set(last, now);
+      const { last, idleSince: since } = batches;
+      if (since === undefined) batches.idleSince = now;
       else if (last.transactionStart === NO_OFFSET && now - since >= afterMs) this.#producers.delete(id);
     }
   }
@@ -149,7 +145,7 @@ export class ProducerState {
   referencedOffsets(): Set<Offset> {
     const offsets = new Set<Offset>();
     for (const batches of this.#producers.values())
-      for (const { at, lastOffset } of batches) offsets.add(at).add(lastOffset);
+      for (const { at, lastOffset } of batches.below(NO_END)) offsets.add(at).add(lastOffset);
     return offsets;
   }
 
@@ -157,7 +153,7 @@ export class ProducerState {
   lastBatches(endOffset: Offset): Map<ProducerId, ProducerStateEntry> {
     const last = new Map<ProducerId, ProducerStateEntry>();
     for (const [id, batches] of this.#producers) {
-      const batch = batches.findLast(({ at }) => at < endOffset);
+      const [batch] = batches.below(endOffset, 1);
       if (batch !== undefined) last.set(id, batch);
     }
     return last;
@@ -175,7 +171,7 @@ export class ProducerState {
   encodeRecent(endOffset: Offset): Buffer | undefined {
     const recent: (readonly [ProducerId, ProducerStateEntry])[] = [];
     for (const [id, batches] of this.#producers) {
-      const before = batches.filter(({ at }) => at < endOffset).slice(-DUPLICATE_WINDOW);
+      const before = batches.below(endOffset, DUPLICATE_WINDOW);
       for (const batch of before) if (batch.epoch === before.at(-1)!.epoch) recent.push([id, batch]);
     }
     return recent.length === 0 ? undefined : encodeEntries(recent);
@@ -194,11 +190,11 @@ export class ProducerState {
       const id = readInt64(bytes, at) as ProducerId;
       const batches = state.#producers.get(id);
       const batch = decodeEntry(bytes, at, endOffset);
-      if (batches === undefined) state.#producers.set(id, [batch]);
+      if (batches === undefined) state.#producers.set(id, new ProducerHistory([batch]));
       else batches.push(batch);
     }
     state.settledOffset = endOffset;
-    if ([...state.#producers.values()].some((batches) => hasTransactions(batches.at(-1)!))) {
+    if ([...state.#producers.values()].some((batches) => hasTransactions(batches.last))) {
       state.#transactions = new OpenTransactions();
       state.#transactions.truncateTo(endOffset, state.#openTransactions());
     }
@@ -207,13 +203,14 @@ export class ProducerState {
 
   /** Prepends each producer's earlier batches from `older`, if `older` also has the oldest batch known here. */
   mergeOlderBatches(older: ProducerState): void {
-    for (const [id, batches] of this.#producers) {
+    for (const [id, history] of this.#producers) {
+      const batches = history.below(NO_END);
       const { epoch, lastSequence, lastOffset } = batches[0]!;
-      const before = older.#producers.get(id) ?? [];
+      const before = older.#producers.get(id)?.below(NO_END) ?? [];
       const shared = before.findIndex(
         (each) => each.epoch === epoch && each.lastSequence === lastSequence && each.lastOffset === lastOffset,
       );
-      if (shared > 0) this.#producers.set(id, before.slice(0, shared).concat(batches));
+      if (shared > 0) this.#producers.set(id, new ProducerHistory(before.slice(0, shared).concat(batches)));
     }
   }
 }

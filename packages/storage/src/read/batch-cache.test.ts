@@ -37,16 +37,46 @@ test('a chunk read from disk never replaces appended batches', () => {
   expect([held(log, 0), held(log, 6), held(log, 12)]).toEqual([12, 12, undefined]);
 });
 
-test('small adjacent batches are joined into few chunks', () => {
+/** Appends one batch that is a small part of a request. */
+function appendSmall(log: LogCache, offset: number, epoch = 1): Chunk {
+  const { bytes } = chunk(offset, offset + 1, epoch);
+  const request = Buffer.alloc(10 * bytes.length);
+  return log.append(at(offset), at(offset + 1), request.subarray(0, bytes.copy(request)));
+}
+
+test('the small batches of each log share a few chunks, and can be read from any offset in any order', () => {
   const cache = new BatchCache(1_000_000);
-  const log = new LogCache(cache, at(0));
-  const all = chunk(0, 500);
-  const size = all.bytes.length / 500;
-  for (let i = 0; i < 500; i++) log.add(new Chunk(at(i), at(i + 1), all.bytes.subarray(i * size, (i + 1) * size)));
-  expect(cache.bytes - all.bytes.length).toBeLessThan(500 * 10);
-  expect([held(log, 0), held(log, 123)]).toEqual([500, 500]);
+  const [log, other] = [new LogCache(cache, at(0)), new LogCache(cache, at(0))];
+  for (let offset = 0; offset < 500; offset++) {
+    for (const each of [log, other]) appendSmall(each, offset);
+    expect(held(log, offset)).toBe(offset + 1);
+  }
+  expect(cache.bytes).toBeLessThan(2 * (chunk(0, 500).length + 20_000));
+  expect(log.read(at(0), at(500), 1_000_000, true)!.batches.length).toBeLessThan(15);
+  expect([499, 123, 124, 122, 0, 498].map((from) => held(other, from))).toEqual(Array(6).fill(500));
+  expect(log.read(at(497), at(499), 1_000_000, true)).toMatchObject({ next: 499, bytes: chunk(0, 2).length });
   log.truncateTo(at(321));
   expect([held(log, 0), held(log, 320), held(log, 321)]).toEqual([321, 321, undefined]);
+});
+
+test('appends after a truncation do not overwrite batches that a write or a response may still use', () => {
+  const log = new LogCache(new BatchCache(1_000_000), at(0));
+  const appended = Array.from({ length: 20 }, (_, offset) => appendSmall(log, offset));
+  log.truncateTo(at(18));
+  for (const offset of [18, 19, 20]) appendSmall(log, offset, 2);
+  expect(appended.map(({ from, next }) => next - from)).toEqual(Array(20).fill(1));
+  expect(Buffer.concat(appended.map(({ bytes }) => bytes)).equals(chunk(0, 20).bytes)).toBe(true);
+  const { batches } = log.read(at(17), at(21), 1_000_000, true)!;
+  expect(Buffer.concat(batches).equals(Buffer.concat([chunk(17, 18).bytes, chunk(18, 21, 2).bytes]))).toBe(true);
+});
+
+test('a log with few appends retains no old slab', () => {
+  const cache = new BatchCache(100_000);
+  const [slow, fast] = [new LogCache(cache, at(1_000_000)), new LogCache(cache, at(1_000_000))];
+  const first = appendSmall(slow, 0);
+  for (let offset = 0; offset < 3000; offset++) appendSmall(fast, offset);
+  expect([held(slow, 0), cache.bytes <= 100_000]).toEqual([undefined, true]);
+  expect(appendSmall(slow, 1).bytes.buffer).not.toBe(first.bytes.buffer);
 });
 
 test('the oldest chunks are evicted first, but never unwritten ones', () => {

@@ -2,14 +2,19 @@ import type { FrameMemory, Hold, Offset } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { CacheMemory } from './cache-memory.ts';
 
-/** Adjacent chunks are merged only up to this size, because a read scans the batches of a chunk linearly. */
+/** Small batches share a chunk only up to this size, because a read scans the batches of a chunk linearly. */
 const JOINED_BYTES_MAX = 16 * 1024;
 
-/** Consecutive whole batches in one buffer. They cover the log from offset `from` up to `next`. */
+/**
+ * Consecutive whole batches in one buffer. They cover the log from offset `from` up to `next`. Only the cache's own
+ * copies of small batches grow. A chunk that the cache returns or is given never changes.
+ */
 export class Chunk {
   readonly from: Offset;
-  readonly next: Offset;
-  readonly bytes: Buffer;
+  next: Offset;
+  /** The batches are its first `length` bytes. */
+  readonly memory: Buffer;
+  length: number;
   /**
    * Set if the bytes are in a pooled buffer (a frame), which this reference keeps from being reused. Splitting or
    * joining the chunk drops the reference, which leaves the frame to the garbage collector.
@@ -19,25 +24,38 @@ export class Chunk {
   owner: LogCache | undefined = undefined;
   older: Chunk | undefined = undefined;
   newer: Chunk | undefined = undefined;
+  /** The offset and position at which the last read began. The next one usually begins shortly after it. */
+  readFrom: Offset;
+  readAt = 0;
 
   constructor(from: Offset, next: Offset, bytes: Buffer, hold?: Hold) {
     this.from = from;
     this.next = next;
-    this.bytes = bytes;
+    this.memory = bytes;
+    this.length = bytes.length;
     this.hold = hold;
+    this.readFrom = from;
+  }
+
+  get bytes(): Buffer {
+    return this.slice(0, this.length);
+  }
+
+  slice(start: number, end: number): Buffer {
+    return end - start === this.memory.length ? this.memory : this.memory.subarray(start, end);
   }
 
   /** The batches that end at or before `offset`, or undefined if there are none. */
   cut(offset: Offset): Chunk | undefined {
     if (this.next <= offset) return this;
-    const { end, next } = takeBatches(this, this.from, offset, this.bytes.length, false);
-    return end === 0 ? undefined : new Chunk(this.from, next, this.bytes.subarray(0, end));
+    const { end, next } = takeBatches(this, this.from, offset, this.length, false);
+    return end === 0 ? undefined : new Chunk(this.from, next, this.slice(0, end));
   }
 
   /** The batches from the one that contains `offset` on, or undefined if there are none. */
   after(offset: Offset): Chunk | undefined {
     const { start } = takeBatches(this, offset, this.next, 0, false);
-    return start === this.bytes.length ? undefined : new Chunk(offset, this.next, this.bytes.subarray(start));
+    return start === this.length ? undefined : new Chunk(offset, this.next, this.slice(start, this.length));
   }
 
   /**
@@ -66,6 +84,8 @@ export interface ServedBatches {
 
 /** The memory that a chunk takes in addition to its bytes. */
 const CHUNK_OVERHEAD_BYTES = 200;
+/** One log reserves at most one part in this many of the cache. */
+const GROWING_SHARE = 32;
 /** Eviction gives up after this many chunks in a row that are not written yet. */
 const EVICTION_TRIES = 32;
 
@@ -75,6 +95,8 @@ const EVICTION_TRIES = 32;
  */
 export class BatchCache {
   readonly memory: CacheMemory;
+  /** The most that a log reserves for its next small batches. */
+  readonly growingBytesMax: number;
   readonly #bytesMax: number;
   #bytes = 0;
   #oldest: Chunk | undefined;
@@ -83,16 +105,15 @@ export class BatchCache {
   constructor(bytesMax: number, frames?: FrameMemory) {
     this.memory = new CacheMemory(frames);
     this.#bytesMax = bytesMax;
+    this.growingBytesMax = Math.min(JOINED_BYTES_MAX, Math.floor(bytesMax / GROWING_SHARE));
   }
 
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Wraps appended batches in a chunk. It copies them if their buffer would waste memory. */
-  chunkOf(from: Offset, next: Offset, batches: Buffer): Chunk {
-    const { bytes, hold } = this.memory.keep(batches, this.#bytes > this.#bytesMax);
-    return new Chunk(from, next, bytes, hold);
+  get isOverfull(): boolean {
+    return this.#bytes > this.#bytesMax;
   }
 
   add(chunk: Chunk): void {
@@ -140,6 +161,8 @@ export class LogCache {
   /** The entries before `#first` have been evicted. */
   #chunks: (Chunk | undefined)[] = [];
   #first = 0;
+  /** The last chunk, if small batches are being copied into it. Its bytes are written only once. */
+  #growing: Chunk | undefined = undefined;
   /** Chunks above this offset exist only in memory and must not be evicted. */
   writtenOffset: Offset;
 
@@ -148,22 +171,55 @@ export class LogCache {
     this.writtenOffset = writtenOffset;
   }
 
+  /** Adds batches at the log end, and returns them as a chunk. It copies them if their buffer would waste memory. */
+  append(from: Offset, next: Offset, batches: Buffer): Chunk {
+    const kept = this.#cache.memory.keep(batches, this.#cache.isOverfull);
+    if (kept === undefined) return new Chunk(from, next, this.#copy(from, next, batches));
+    const { memory: bytes, hold } = kept;
+    const chunk = new Chunk(from, next, bytes, hold);
+    this.#growing = undefined;
+    this.add(chunk);
+    return chunk;
+  }
+
+  /**
+   * Copies batches behind the previous ones, so that many small batches need one object and are read as one buffer.
+   * Each chunk is twice as large as the one before, so that a log with few appends reserves little memory.
+   */
+  #copy(from: Offset, next: Offset, batches: Buffer): Buffer {
+    const { length } = batches;
+    const growing = this.#growing;
+    if (growing?.next === from && growing.length + length <= growing.memory.length) {
+      const start = growing.length;
+      growing.memory.set(batches, start);
+      growing.length = start + length;
+      growing.next = next;
+      return growing.slice(start, start + length);
+    }
+    const wanted = Math.min(2 * (growing?.memory.length ?? 0), this.#cache.growingBytesMax);
+    const chunk = new Chunk(from, next, this.#cache.memory.allocate(length, Math.max(wanted, length)));
+    chunk.memory.set(batches);
+    chunk.length = length;
+    this.#growing = chunk;
+    this.add(chunk);
+    return chunk.bytes;
+  }
+
+  /** Whether the log is known to have fewer than `bytes` bytes from this offset on, all of them cached. */
+  endsWithin(from: Offset, bytes: number): boolean {
+    const growing = this.#growing;
+    return growing !== undefined && from >= growing.from && growing.length < bytes;
+  }
+
   /** Adds a chunk. If it overlaps cached chunks, only a part that is not cached yet is added. */
   add(chunk: Chunk): void {
     const last = this.#chunks.at(-1);
     let added: Chunk | undefined = chunk;
-    if (last === undefined || last.next <= chunk.from) added = this.#addLast(last, chunk);
+    if (last === undefined || last.next <= chunk.from) this.#chunks.push(chunk);
     else added = this.#insert(chunk);
     if (added === undefined) return;
     added.owner = this;
     this.#cache.add(added);
-  }
-
-  #addLast(last: Chunk | undefined, chunk: Chunk): Chunk {
-    const joined = last?.joinedWith(chunk);
-    if (joined !== undefined) this.#drop(last!);
-    this.#chunks.push(joined ?? chunk);
-    return joined ?? chunk;
   }
 
   #insert(chunk: Chunk): Chunk | undefined {
@@ -185,10 +241,16 @@ export class LogCache {
 
   /** Returns batches that end at or before `upTo`, or undefined if the batch at `from` is not cached. */
   read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): ServedBatches | undefined {
+    const growing = this.#growing;
+    if (growing !== undefined && growing.from <= from && from < growing.next) {
+      const { start, end, next } = takeBatches(growing, from, upTo, bytesMax, atLeastOne);
+      const batches = end > start ? [growing.slice(start, end)] : [];
+      return { kind: 'served', batches, bytes: end - start, next, holds: undefined };
+    }
     let index = this.#before(from);
     if (index < this.#first || this.#chunks[index]!.next <= from) return undefined;
     const batches: Buffer[] = [];
-    const holds: Hold[] = [];
+    let holds: Hold[] | undefined;
     let bytes = 0;
     let next = from;
     for (; index < this.#chunks.length; index++) {
@@ -196,9 +258,12 @@ export class LogCache {
       if (chunk.from > next) break;
       const taken = takeBatches(chunk, next, upTo, bytesMax - bytes, atLeastOne && bytes === 0);
       if (taken.end > taken.start) {
-        batches.push(chunk.bytes.subarray(taken.start, taken.end));
+        batches.push(chunk.slice(taken.start, taken.end));
         const hold = this.#cache.memory.lend(chunk);
-        if (hold !== undefined) holds.push(hold);
+        if (hold !== undefined) {
+          holds ??= [];
+          holds.push(hold);
+        }
       }
       bytes += taken.end - taken.start;
       next = taken.next;
@@ -235,6 +300,8 @@ export class LogCache {
    * frames, because a running write may still use the truncated chunk.
    */
   release(chunk: Chunk): boolean {
+    // It must stop growing, or its end might never be written when its turn comes, and it would retain its slab.
+    if (chunk === this.#growing) this.#growing = undefined;
     if (chunk.next > this.writtenOffset) return false;
     this.#drop(chunk);
     chunk.hold?.release();
@@ -242,9 +309,10 @@ export class LogCache {
   }
 
   #drop(chunk: Chunk): void {
+    if (chunk === this.#growing) this.#growing = undefined;
     chunk.owner = undefined;
     this.#cache.remove(chunk);
-    const index = this.#before(chunk.from);
+    const index = this.#chunks[this.#first] === chunk ? this.#first : this.#before(chunk.from);
     if (index === this.#chunks.length - 1) this.#chunks.pop();
     else if (index > this.#first) this.#chunks.splice(index, 1);
     // Usually the first chunk is dropped. Only its slot is cleared, because removing it would shift the whole array.
@@ -275,20 +343,22 @@ function takeBatches(
   bytesMax: number,
   atLeastOne: boolean,
 ): { start: number; end: number; next: Offset } {
-  const { bytes } = chunk;
-  if (from <= chunk.from && chunk.next <= upTo && bytes.length <= bytesMax) {
-    return { start: 0, end: bytes.length, next: chunk.next };
+  const { memory, length } = chunk;
+  let start = from >= chunk.readFrom ? chunk.readAt : 0;
+  if (from > chunk.from) {
+    while (start < length && nextOffset(memory, start) <= from) start += batchBytes(memory, start);
+    chunk.readFrom = from;
+    chunk.readAt = start;
   }
-  let start = 0;
-  while (start < bytes.length && nextOffset(bytes, start) <= from) start += batchBytes(bytes, start);
+  if (chunk.next <= upTo && length - start <= bytesMax) return { start, end: length, next: chunk.next };
   let end = start;
   let next = from;
-  while (end < bytes.length) {
-    const size = batchBytes(bytes, end);
-    const after = nextOffset(bytes, end);
+  while (end < length) {
+    const size = batchBytes(memory, end);
+    const after = nextOffset(memory, end);
     if (after > upTo || (end + size - start > bytesMax && !(atLeastOne && end === start))) break;
     end += size;
     next = after;
   }
-  return { start, end, next: end === bytes.length ? chunk.next : next };
+  return { start, end, next: end === length ? chunk.next : next };
 }

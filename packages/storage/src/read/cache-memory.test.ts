@@ -1,13 +1,20 @@
+import type { Offset } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { CacheMemory } from './cache-memory.ts';
+import { BatchCache, LogCache } from './batch-cache.ts';
 
 const received = (...texts: string[]) => texts.map((text) => Buffer.alloc(500_000, text).subarray(0, text.length));
 
+/** Returns a function that appends bytes to a new cache, and returns them as they are stored. */
+function keeper(): (batches: Buffer) => Buffer {
+  const log = new LogCache(new BatchCache(1_000_000), 0 as Offset);
+  let next = 0;
+  return (batches) => log.append(next as Offset, ++next as Offset, batches).bytes;
+}
+
 test('small parts of a received buffer are copied into memory of their own', () => {
-  const memory = new CacheMemory();
   const texts = ['first', 'second', 'x'.repeat(100_000), 'third'];
   const others = received(...texts);
-  const copies = others.map((batches) => memory.keep(batches).bytes);
+  const copies = others.map(keeper());
   expect(copies.map(String)).toEqual(texts);
   expect(copies[1]!.buffer).toBe(copies[0]!.buffer);
   const buffers = new Set(copies.map(({ buffer }) => buffer));
@@ -17,15 +24,15 @@ test('small parts of a received buffer are copied into memory of their own', () 
 
 test('batches that fill their buffer are not copied', () => {
   const batches = Buffer.alloc(1000).subarray(0, 500);
-  expect(new CacheMemory().keep(batches).bytes).toBe(batches);
+  expect(keeper()(batches)).toBe(batches);
 });
 
 // Otherwise a simulation run would depend on the runs before it.
 test('the position of a copy does not depend on other caches', () => {
-  const [memory, other] = [new CacheMemory(), new CacheMemory()];
+  const [keep, keepElsewhere] = [keeper(), keeper()];
   const [first, between, second] = received('first', 'between', 'second');
-  const before = memory.keep(first!).bytes;
-  other.keep(between!);
-  const { buffer, byteOffset } = memory.keep(second!).bytes;
+  const before = keep(first!);
+  keepElsewhere(between!);
+  const { buffer, byteOffset } = keep(second!);
   expect([buffer, byteOffset]).toEqual([before.buffer, before.byteOffset + before.length]);
 });

@@ -62,6 +62,11 @@ export class LogReader {
 
   /** Like `read` up to the high watermark, or `readCommitted`, but may return file regions for `sendfile`. */
   readParts(from: Offset, bytesMax: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion> {
+    const { regionBytesMin = Number.POSITIVE_INFINITY } = this.#directory;
+    if (this.cache.endsWithin(from, regionBytesMin))
+      return isCommitted
+        ? this.readCommitted(from, bytesMax, atLeastOne)
+        : this.read(from, this.#log.highWatermark, bytesMax, atLeastOne);
     const read = (upTo: Offset) => readParts(this.#log, this, from, { upTo, bytesMax, atLeastOne });
     return (isCommitted && this.#log.transactions?.read(from, read)) || read(this.#log.highWatermark);
   }

@@ -1,4 +1,4 @@
-import type { FileRegion, Offset } from '@moldau/core';
+import { type FileRegion, type Offset, releaseAll } from '@moldau/core';
 import type { LogSegment } from '../segment/log-segment.ts';
 import type { OpenFile } from '../segment/open-files.ts';
 import { SegmentRegion } from '../segment/segment-region.ts';
@@ -14,6 +14,8 @@ interface WrittenLog {
 interface CacheReader {
   read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): LogRead;
 }
+
+type Served = Extract<LogRead<Buffer | FileRegion>, { readonly kind: 'served' }>;
 
 interface Limits {
   readonly upTo: Offset;
@@ -42,27 +44,34 @@ export function readParts(
   limits: Limits,
 ): LogRead<Buffer | FileRegion> {
   const { upTo, bytesMax, atLeastOne } = limits;
-  const fromCache = () => cache.read(from, upTo, bytesMax, atLeastOne);
+  const fromCache = (unused?: Served) => {
+    releaseAll(unused?.holds);
+    return cache.read(from, upTo, bytesMax, atLeastOne);
+  };
   const file = segmentAt(log.segments, from)?.file;
   // Beyond `writtenOffset` the file may still contain truncated batches.
-  const written = { ...limits, upTo: Math.min(upTo, log.writtenOffset) as Offset };
+  const written = { upTo: Math.min(upTo, log.writtenOffset) as Offset, bytesMax, atLeastOne };
   const first = file && choose(file.verified, from, written);
   if (file === undefined || first === undefined) return fromCache();
   const start = first.runs[0]!.from;
   const head = cache.read(from, start, bytesMax, atLeastOne);
   if (head.kind !== 'served') return head;
   // The size limit or the cached range ends before the run, or the run starts inside a compaction gap.
-  if (head.next < start) return fromCache();
+  if (head.next < start) return fromCache(head);
   const remaining = { upTo: written.upTo, bytesMax: bytesMax - head.bytes, atLeastOne: false };
   const chosen = head.bytes === 0 ? first : choose(file.verified, start, remaining);
   const body = chosen && partsOf(cache, file, chosen.runs);
-  if (chosen === undefined || body === undefined) return fromCache();
-  const { next } = chosen.runs.at(-1)!;
-  const batches = [...head.batches, ...body];
-  const bytes = batches.reduce((sum, { length }) => sum + length, 0);
-  const tail = chosen.isFull ? undefined : cache.read(next, upTo, bytesMax - bytes, false);
-  if (tail?.kind !== 'served') return { kind: 'served', batches, bytes, next };
-  return { kind: 'served', batches: [...batches, ...tail.batches], bytes: bytes + tail.bytes, next: tail.next };
+  if (chosen === undefined || body === undefined) return fromCache(head);
+  const read = joined(head, body);
+  const tail = chosen.isFull ? undefined : cache.read(read.next, upTo, bytesMax - read.bytes, false);
+  return tail?.kind === 'served' ? joined(read, tail) : read;
+}
+
+function joined(first: Served, second: Served): Served {
+  if (first.bytes === 0) return second;
+  const holds = first.holds && second.holds ? first.holds.concat(second.holds) : (first.holds ?? second.holds);
+  const batches = first.batches.concat(second.batches);
+  return { kind: 'served', batches, bytes: first.bytes + second.bytes, next: second.next, holds };
 }
 
 /** The first segment that ends after `offset`. Searches backward, since most reads are near the log end. */
@@ -94,11 +103,7 @@ function choose(verified: VerifiedRuns, from: Offset, { upTo, bytesMax, atLeastO
  * Returns the runs as a file region or as cached buffers. Returns undefined if they must be read and verified again,
  * because the file is closed or a page has left the page cache.
  */
-function partsOf(
-  cache: CacheReader,
-  file: OpenFile,
-  runs: readonly VerifiedRun[],
-): (Buffer | FileRegion)[] | undefined {
+function partsOf(cache: CacheReader, file: OpenFile, runs: readonly VerifiedRun[]): Served | undefined {
   const { handle, verified } = file;
   if (handle === undefined) return undefined;
   verified.pool.isInUse = true;
@@ -106,10 +111,17 @@ function partsOf(
   if (handle.pages === undefined) {
     // Without `sendfile` the region would be read and verified again, so prefer the cache.
     const cached = cache.read(from, next, end - position, false);
-    if (cached.kind === 'served' && cached.next === next) return cached.batches;
+    if (cached.kind === 'served' && cached.next === next) return cached;
+    if (cached.kind === 'served') releaseAll(cached.holds);
   } else if (!handle.pages.has(position, end - position)) {
     verified.forgetEvicted(handle, position, end);
     return undefined;
   }
-  return [new SegmentRegion(file, handle, runs)];
+  return {
+    kind: 'served',
+    batches: [new SegmentRegion(file, handle, runs)],
+    bytes: end - position,
+    next,
+    holds: undefined,
+  };
 }

@@ -1,6 +1,5 @@
 import { Errors, type Instant, NO_OFFSET } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
-import type { RequestedTopic } from '../requested-topic.ts';
 import { type FetchedPartition, type RequestedPartition, topicKey } from './requested-partitions.ts';
 
 type Forgotten = RequestOf<'fetch'>['forgottenTopicsData'];
@@ -8,6 +7,7 @@ type Forgotten = RequestOf<'fetch'>['forgottenTopicsData'];
 /** A partition's latest fetch parameters, and the offsets last sent to the client. */
 interface CachedPartition extends RequestedPartition {
   params: RequestedPartition['params'];
+  idleResult: RequestedPartition['idleResult'];
   highWatermark: number;
   logStartOffset: number;
 }
@@ -26,8 +26,9 @@ export class FetchSession {
   usedAt: Instant;
   /** The epoch that the next request must have. */
   epoch = FIRST_EPOCH;
-  /** The session's partitions, in the order in which a fetch reads them. */
-  readonly #partitions = new Map<string, CachedPartition>();
+  /** The session's partitions, in the order in which a fetch reads them. A change replaces the array. */
+  #partitions: CachedPartition[] = [];
+  readonly #byTopic = new Map<string, Map<number, CachedPartition>>();
 
   constructor(id: number, usesTopicIds: boolean, now: Instant, principal = '') {
     this.id = id;
@@ -38,24 +39,53 @@ export class FetchSession {
   }
 
   get size(): number {
-    return this.#partitions.size;
+    return this.#partitions.length;
   }
 
   get partitions(): readonly RequestedPartition[] {
-    return [...this.#partitions.values()];
+    return this.#partitions;
   }
 
   /** Adds, updates and removes partitions. Those that the request does not mention keep their parameters. */
   update(requested: readonly RequestedPartition[], forgotten: Forgotten): void {
-    for (const partition of requested) {
-      const key = partitionKey(partition.topic, partition.params.partition);
-      const cached = this.#partitions.get(key);
-      if (cached !== undefined) cached.params = partition.params;
-      else this.#partitions.set(key, { ...partition, highWatermark: NO_OFFSET, logStartOffset: NO_OFFSET });
+    const added: CachedPartition[] = [];
+    for (const { topic, params } of requested) {
+      const cached = this.#byTopic.get(topicKey(topic))?.get(params.partition);
+      if (cached === undefined) added.push(this.#add(topic, params));
+      else {
+        cached.params = params;
+        cached.target = undefined;
+        cached.idleResult = undefined;
+      }
     }
+    if (added.length > 0) this.#partitions = this.#partitions.concat(added);
+    if (forgotten.length > 0) this.#forget(forgotten);
+  }
+
+  #add(topic: RequestedPartition['topic'], params: RequestedPartition['params']): CachedPartition {
+    const cached = {
+      topic,
+      params,
+      target: undefined,
+      idleResult: undefined,
+      highWatermark: NO_OFFSET,
+      logStartOffset: NO_OFFSET,
+    };
+    const ofTopic = this.#byTopic.get(topicKey(topic)) ?? new Map<number, CachedPartition>();
+    this.#byTopic.set(topicKey(topic), ofTopic.set(params.partition, cached));
+    return cached;
+  }
+
+  #forget(forgotten: Forgotten): void {
     for (const { topic: name, topicId, partitions } of forgotten) {
-      for (const partition of partitions) this.#partitions.delete(partitionKey({ name, topicId }, partition));
+      const key = topicKey({ name, topicId });
+      const ofTopic = this.#byTopic.get(key);
+      for (const partition of partitions) ofTopic?.delete(partition);
+      if (ofTopic?.size === 0) this.#byTopic.delete(key);
     }
+    this.#partitions = this.#partitions.filter(({ topic, params }) =>
+      this.#byTopic.get(topicKey(topic))?.has(params.partition),
+    );
   }
 
   advance(now: Instant): void {
@@ -64,24 +94,25 @@ export class FetchSession {
   }
 
   /**
-   * Takes the results for all `partitions`, in order, and returns those that have changed. Partitions that returned
-   * records move to the end, so that the first ones cannot use up the size limit of every fetch.
+   * Takes the results for `partitions`, in order, and returns those that have changed. A missing result counts as
+   * unchanged. Partitions that returned records move to the end, so that the first ones cannot use up the size limit of
+   * every fetch.
    */
-  filterChanged(fetched: readonly FetchedPartition[]): FetchedPartition[] {
-    const partitions = [...this.#partitions];
-    return fetched.filter(({ response }, i) => {
-      const [key, partition] = partitions[i]!;
-      if (hasRecords(response)) {
-        this.#partitions.delete(key);
-        this.#partitions.set(key, partition);
-      }
-      return mustRespond(partition, response);
-    });
+  filterChanged(fetched: readonly (FetchedPartition | undefined)[]): FetchedPartition[] {
+    const changed: FetchedPartition[] = [];
+    const withoutRecords: CachedPartition[] = [];
+    const withRecords: CachedPartition[] = [];
+    for (let i = 0; i < this.#partitions.length; i++) {
+      const partition = this.#partitions[i]!;
+      const result = fetched[i];
+      (result !== undefined && hasRecords(result.response) ? withRecords : withoutRecords).push(partition);
+      if (result === undefined) continue;
+      partition.idleResult = result.idleResult;
+      if (mustRespond(partition, result.response)) changed.push(result);
+    }
+    if (withRecords.length > 0) this.#partitions = withoutRecords.concat(withRecords);
+    return changed;
   }
-}
-
-function partitionKey(topic: RequestedTopic, partition: number): string {
-  return `${topicKey(topic)}:${partition}`;
 }
 
 /**

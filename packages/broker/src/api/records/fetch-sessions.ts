@@ -6,8 +6,11 @@ import { type FetchedPartition, type RequestedPartition, requestedPartitions } f
 /** The partitions that one fetch reads, and how their results become the response. */
 export interface FetchContext {
   readonly partitions: readonly RequestedPartition[];
-  /** Builds the response. Call it once, with one result for each of `partitions`, in order. */
-  complete(fetched: readonly FetchedPartition[], now: Instant): FetchOutcome;
+  /**
+   * Builds the response. Call it once, with one result for each of `partitions`, in order. The result may be undefined
+   * if the read has returned the partition's `idleResult` again.
+   */
+  complete(fetched: readonly (FetchedPartition | undefined)[], now: Instant): FetchOutcome;
 }
 
 export interface FetchOutcome {
@@ -23,7 +26,7 @@ const NO_SESSION = 0;
 const ID_MAX = 2 ** 31 - 1;
 /** A session may be evicted when it has been unused for this long, or by a larger one once it is this old. */
 const EVICTION_MS = 120_000;
-/** The limit on the partitions of all sessions together. Each takes about 300 bytes of memory. */
+/** The limit on the partitions of all sessions together. Each takes about 500 bytes of memory. */
 const PARTITIONS_MAX = 1_000_000;
 
 /**
@@ -80,7 +83,8 @@ export class FetchSessions {
   #newSession(partitions: readonly RequestedPartition[], usesTopicIds: boolean, principal: string): FetchContext {
     return {
       partitions,
-      complete: (fetched, now) => {
+      complete: (results, now) => {
+        const fetched = results as readonly FetchedPartition[]; // Only a session has idle results.
         if (!this.#evictFor(partitions.length, now)) return { errorCode: Errors.NONE, sessionId: NO_SESSION, fetched };
         const session = new FetchSession(this.#freeId(), usesTopicIds, now, principal);
         session.update(partitions, []);
@@ -124,7 +128,14 @@ export class FetchSessions {
 }
 
 function sessionless(partitions: readonly RequestedPartition[]): FetchContext {
-  return { partitions, complete: (fetched) => ({ errorCode: Errors.NONE, sessionId: NO_SESSION, fetched }) };
+  return {
+    partitions,
+    complete: (fetched) => ({
+      errorCode: Errors.NONE,
+      sessionId: NO_SESSION,
+      fetched: fetched as readonly FetchedPartition[],
+    }),
+  };
 }
 
 function incremental(session: FetchSession): FetchContext {

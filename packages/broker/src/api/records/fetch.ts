@@ -1,13 +1,22 @@
-import { type ErrorCode, Errors, type LeaderEpoch, type Offset, ZERO_UUID } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  type Hold,
+  type LeaderEpoch,
+  type Offset,
+  pushAll,
+  type TopicId,
+  ZERO_UUID,
+} from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { PartitionFetchResult } from '@moldau/replication';
-import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { FetchTarget, PartitionFetchResult } from '@moldau/replication';
+import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { missingPartitionError, type RequestedTopic, resolveTopicId } from '../requested-topic.ts';
 import { authorizeRead, deniedRead, mayRead } from './fetch-authorization.ts';
 import type { FetchContext } from './fetch-sessions.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { byTopic, type FetchedPartition } from './requested-partitions.ts';
+import { byTopic, type FetchedPartition, type RequestedPartition } from './requested-partitions.ts';
 
 const READ_COMMITTED = 1;
 
@@ -29,6 +38,9 @@ interface ResponseFormat {
   readonly usesTopicIds: boolean;
 }
 
+/** The read parameters that all partitions of a request share. */
+type ReadOptions = Pick<FetchTarget, 'fromFollowers' | 'lacksZstd' | 'readCommitted' | 'takesRegions' | 'rack'>;
+
 /** Reads committed records. Waits up to `maxWaitMs` for `minBytes` to be available (F3, F4). */
 export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
   return apiHandler('fetch', (request, context, reply) => {
@@ -45,43 +57,82 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
     if (context.bytesMax === 0) return reply(throttledResponse(broker, request, fetchContext));
     const maxBytes = Math.min(request.maxBytes, broker.configuration['fetch.max.bytes'], bytesMax);
     const minBytes = Math.min(request.minBytes, maxBytes);
-    const selector = broker.configuration['replica.selector.class'] ?? '';
-    const rack = BY_RACK.test(selector) ? request.rackId || undefined : undefined;
     const { auth } = context;
+    const options = readOptions(broker, request, context);
     const denials = auth && fetchContext.partitions.map(({ topic }) => authorizeRead(request, topic, auth));
-    const partitions = fetchContext.partitions.map(({ topic, params }, i) => ({
-      topicId: denials?.[i] === undefined ? resolveTopicId(broker.image, topic) : ZERO_UUID,
-      partition: params.partition,
-      fetchOffset: params.fetchOffset as Offset,
-      maxBytes: params.partitionMaxBytes,
-      leaderEpoch: params.currentLeaderEpoch as LeaderEpoch,
-      lastFetchedEpoch: params.lastFetchedEpoch as LeaderEpoch,
-      fromFollowers: context.apiVersion >= FOLLOWERS_SINCE,
-      lacksZstd: context.apiVersion < ZSTD_SINCE,
-      readCommitted: isolationLevel === READ_COMMITTED,
-      takesRegions: context.takesRegions,
-      rack,
-    }));
+    const partitions = fetchContext.partitions.map((requested, i) => {
+      const topicId = denials?.[i] === undefined ? resolveTopicId(broker.image, requested.topic) : ZERO_UUID;
+      return targetOf(requested, topicId, options);
+    });
+    const format = { isolationLevel, usesTopicIds };
     const respond = context.guard((reads: readonly PartitionFetchResult[]) => {
       const leaders = new LeaderHints(broker, context, LEADER_HINT_SINCE);
-      const all = fetchContext.partitions.map(({ topic, params: { partition, fetchOffset } }, i) => {
+      const holds: Hold[] = [];
+      const all = fetchContext.partitions.map(({ topic, idleResult }, i): FetchedPartition | undefined => {
+        const { topicId, partition, fetchOffset, idle } = partitions[i]!;
+        const result = reads[i]!;
+        const { read } = result;
+        if (read.kind === 'served' && read.holds !== undefined) pushAll(holds, read.holds);
         // The permission may have been revoked while the fetch waited (W16).
         const denial = denials?.[i] ?? (auth && !mayRead(request, topic, auth) && authorizeRead(request, topic, auth));
-        if (denial) return { topic, response: deniedRead(partition, denial.errorCode) };
-        const { read } = reads[i]!;
-        const { topicId } = partitions[i]!;
+        if (denial) return { topic, response: deniedRead(partition, denial.errorCode), idleResult: undefined };
         if (read.kind === 'served') broker.traffic.fetched(topicId, read.bytes, read.next - fetchOffset);
         else if (read.kind === 'error') broker.traffic.fetchFailed(topicId, read.error);
-        const response = partitionResponse(broker, topic, partition, reads[i]!, { isolationLevel, usesTopicIds });
-        if (response.errorCode === Errors.NONE) return { topic, response };
-        return { topic, response: { ...response, ...leaders.hintFor(response.errorCode, topic, partition) } };
+        if (result === idleResult) return undefined;
+        const response = partitionResponse(broker, topic, partition, result, format);
+        if (response.errorCode === Errors.NONE)
+          return { topic, response, idleResult: result === idle ? idle : undefined };
+        const hint = leaders.hintFor(response.errorCode, topic, partition);
+        return { topic, response: { ...response, ...hint }, idleResult: undefined };
       });
       const { errorCode, sessionId, fetched } = fetchContext.complete(all, broker.scheduler.now());
-      reply({ throttleTimeMs: 0, errorCode, sessionId, responses: byTopic(fetched), ...leaders.nodes });
+      const response = { throttleTimeMs: 0, errorCode, sessionId, responses: byTopic(fetched) };
+      const { nodeEndpoints } = leaders;
+      if (holds.length > 0) context.releaseWhenSent?.(holds);
+      reply(nodeEndpoints === undefined ? response : { ...response, nodeEndpoints });
     });
     const waiting = broker.replicas.fetch({ maxWaitMs, minBytes, maxBytes, partitions }, respond);
     context.whenAbandoned(() => waiting.cancel());
   });
+}
+
+function readOptions({ configuration }: ApiBroker, request: RequestOf<'fetch'>, context: RequestContext): ReadOptions {
+  return {
+    fromFollowers: context.apiVersion >= FOLLOWERS_SINCE,
+    lacksZstd: context.apiVersion < ZSTD_SINCE,
+    readCommitted: request.isolationLevel === READ_COMMITTED,
+    takesRegions: context.takesRegions,
+    rack: request.rackId && BY_RACK.test(configuration['replica.selector.class'] ?? '') ? request.rackId : undefined,
+  };
+}
+
+/** Returns what to read for a partition. In a session, that is the same object until something in it would differ. */
+function targetOf(requested: RequestedPartition, topicId: TopicId, options: ReadOptions): FetchTarget {
+  const { target, params } = requested;
+  const { fromFollowers, lacksZstd, readCommitted, takesRegions, rack } = options;
+  const isCurrent =
+    target?.topicId === topicId &&
+    target.fromFollowers === fromFollowers &&
+    target.lacksZstd === lacksZstd &&
+    target.readCommitted === readCommitted &&
+    target.takesRegions === takesRegions &&
+    target.rack === rack;
+  if (isCurrent) return target;
+  requested.target = {
+    topicId,
+    partition: params.partition,
+    fetchOffset: params.fetchOffset as Offset,
+    maxBytes: params.partitionMaxBytes,
+    leaderEpoch: params.currentLeaderEpoch as LeaderEpoch,
+    lastFetchedEpoch: params.lastFetchedEpoch as LeaderEpoch,
+    fromFollowers,
+    lacksZstd,
+    readCommitted,
+    takesRegions,
+    rack,
+    idle: undefined,
+  };
+  return requested.target;
 }
 
 /** An empty response for a client that is far over its quota. An existing session continues, but none is created. */
@@ -111,8 +162,8 @@ function partitionResponse(
     logStartOffset,
     abortedTransactions: format.isolationLevel === READ_COMMITTED ? abortedIn(read) : null,
     records: read.kind === 'served' ? read.batches : [],
-    ...(read.kind === 'preferred-replica' && { preferredReadReplica: read.replica }),
   };
+  if (read.kind === 'preferred-replica') return { ...response, preferredReadReplica: read.replica };
   return read.kind === 'diverging' ? { ...response, divergingEpoch: read.end } : response;
 }
 

@@ -8,6 +8,8 @@ interface Hint {
   readonly currentLeader?: { readonly leaderId: NodeId; readonly leaderEpoch: number };
 }
 
+type Endpoint = AdvertisedEndpoint & { readonly nodeId: NodeId; readonly rack: string | null };
+
 const NO_HINT: Hint = {};
 
 /** Adds the current leader and its address to error responses, which saves the client a Metadata request (KIP-951). */
@@ -15,7 +17,7 @@ export class LeaderHints {
   readonly #broker: ApiBroker;
   readonly #context: RequestContext;
   readonly #isSupported: boolean;
-  readonly #endpoints = new Map<NodeId, AdvertisedEndpoint & { readonly rack: string | null }>();
+  #endpoints: Map<NodeId, Endpoint> | undefined;
 
   /** `since` is the first API version whose response has these fields. */
   constructor(broker: ApiBroker, context: RequestContext, since: number) {
@@ -36,13 +38,13 @@ export class LeaderHints {
     if (leader === this.#broker.nodeId && error === Errors.NOT_LEADER_OR_FOLLOWER) return NO_HINT;
     const node = image.brokers.get(leader);
     const endpoint = node && advertisedEndpoint(node, this.#context.requester);
-    if (endpoint !== undefined) this.#endpoints.set(leader, { ...endpoint, rack: node?.rack ?? null });
+    this.#endpoints ??= new Map();
+    if (endpoint !== undefined) this.#endpoints.set(leader, { nodeId: leader, ...endpoint, rack: node?.rack ?? null });
     return { currentLeader: { leaderId: leader, leaderEpoch } };
   }
 
-  /** The fields to add to the top level of the response. Read it after all calls to `hintFor`. */
-  get nodes(): { readonly nodeEndpoints?: readonly (AdvertisedEndpoint & { nodeId: NodeId; rack: string | null })[] } {
-    if (this.#endpoints.size === 0) return {};
-    return { nodeEndpoints: Array.from(this.#endpoints, ([nodeId, endpoint]) => ({ nodeId, ...endpoint })) };
+  /** The response's `nodeEndpoints`. Read it after all calls to `hintFor`. */
+  get nodeEndpoints(): readonly Endpoint[] | undefined {
+    return this.#endpoints && Array.from(this.#endpoints.values());
   }
 }

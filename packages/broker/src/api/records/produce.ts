@@ -5,7 +5,7 @@ import type { Acks, LeaderAppend, ReplicaManager } from '@moldau/replication';
 import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { missingPartitionError, resolveTopicId } from '../requested-topic.ts';
-import { inspectBatches } from './inspect-batches.ts';
+import { inspectBatches, type ProducedBatch } from './inspect-batches.ts';
 import { LeaderHints } from './leader-hints.ts';
 import { type Produced, transactionVersionOf, verifyTransaction } from './produce-in-transaction.ts';
 import { validateProducedRecords } from './validate-produced-records.ts';
@@ -35,51 +35,41 @@ const LEADER_HINT_SINCE = 10;
 /** Appends the batches in request order, and responds when the requested `acks` level is reached. */
 export function produce(broker: ApiBroker): ApiHandler<'produce'> {
   return apiHandler('produce', (request, context, reply) => {
-    const { acks, transactionalId } = request;
-    const topicData = request.topicData.filter(({ partitionData }) => partitionData.length > 0);
-    const leaders = new LeaderHints(broker, context, LEADER_HINT_SINCE);
-    const respond = (onAppended: (topic: Topic, index: number, slot: number) => PartitionResponse) => {
-      let slot = 0;
-      const responses = topicData.map((topic) => ({
-        name: topic.name,
-        topicId: topic.topicId,
-        partitionResponses: topic.partitionData.map(({ index }) => onAppended(topic, index, slot++)),
-      }));
-      reply({ responses, throttleTimeMs: 0, ...leaders.nodes });
+    const { acks } = request;
+    const topics = request.topicData.filter(({ partitionData }) => partitionData.length > 0);
+    const respond = (response: ResponseInputOf<'produce'>) => {
+      reply(response);
       context.frame?.release(); // Safe: the logs keep their own references to the request's pooled memory.
     };
-    if (acks !== 0 && acks !== 1 && acks !== -1) {
-      return respond((_topic, index) => partitionError(index, Errors.INVALID_REQUIRED_ACKS));
-    }
-    const partitions = topicData.flatMap((topic) => {
-      const known = resolveTopicId(broker.image, topic);
-      return topic.partitionData.map(({ index, records }) => ({
-        topicId: known === ZERO_UUID ? topic.topicId : known,
-        topicName: topic.name,
-        partition: index,
-        batches: records ?? NO_BYTES,
-      }));
-    });
-    const faults = partitions.map(({ topicId, batches }) =>
-      isInternalTopic(broker.image.topics.get(topicId)?.name ?? '')
-        ? INTERNAL_TOPIC
-        : validateProducedRecords(batches, context.apiVersion, transactionalId !== null),
+    if (acks !== 0 && acks !== 1 && acks !== -1) return respond(invalidAcksResponse(topics));
+    const produced = batchesOf(broker, topics, context.apiVersion, request.transactionalId !== null);
+    const onAppended = context.guard((appends: readonly LeaderAppend[]) =>
+      respond(responseOf(broker, context, topics, produced, appends)),
     );
-    const onAppended = context.guard((appends: readonly LeaderAppend[]) => {
-      let next = 0;
-      respond((topic, index, slot) => {
-        const fault = faults[slot];
-        if (fault !== undefined) broker.traffic.produceFailed(partitions[slot]!.topicId, fault.error);
-        if (fault !== undefined) return partitionError(index, fault.error, fault.reason);
-        const append = appends[next++]!;
-        recordTraffic(broker, partitions[slot]!, append);
-        if (append.error === Errors.NONE) return appended(broker, topic, index, append);
-        const response = failed(broker, topic, index, append);
-        return { ...response, ...leaders.hintFor(response.errorCode, topic, index) };
-      });
-    });
-    appendBatches(broker, request, { partitions, faults }, context, onAppended);
+    appendBatches(broker, request, produced, context, onAppended);
   });
+}
+
+/** Lists the batches of all topics, with the faults that the request alone shows. */
+function batchesOf(
+  { image }: ApiBroker,
+  topics: readonly Topic[],
+  apiVersion: number,
+  hasTransactionalId: boolean,
+): Produced {
+  const partitions: (Produced['partitions'][number] & ProducedBatch)[] = [];
+  const faults: Produced['faults'] = [];
+  for (const topic of topics) {
+    const known = resolveTopicId(image, topic);
+    const topicId = known === ZERO_UUID ? topic.topicId : known;
+    const isInternal = isInternalTopic(image.topics.get(topicId)?.name ?? '');
+    for (const { index, records } of topic.partitionData) {
+      const batches = records ?? NO_BYTES;
+      partitions.push({ topicId, topicName: topic.name, partition: index, batches, inspection: undefined });
+      faults.push(isInternal ? INTERNAL_TOPIC : validateProducedRecords(batches, apiVersion, hasTransactionalId));
+    }
+  }
+  return { partitions, faults };
 }
 
 /** Runs the remaining checks, then appends the batches that have no entry in `faults`, all in one synchronous step. */
@@ -90,7 +80,8 @@ function appendBatches(
   context: RequestContext,
   done: (appends: readonly LeaderAppend[]) => void,
 ): void {
-  const withoutFault = () => partitions.filter((_, slot) => faults[slot] === undefined);
+  const withoutFault = () =>
+    faults.some(Boolean) ? partitions.filter((_, slot) => faults[slot] === undefined) : partitions;
   const append = () => {
     const transactionVersion = transactionVersionOf(context.apiVersion);
     const rejectionsAreFinal = context.requester.protocol === 'grpc';
@@ -109,28 +100,62 @@ function appendBatches(
   });
 }
 
-function recordTraffic(
-  { traffic }: ApiBroker,
-  { topicId, batches }: { topicId: TopicId; batches: Buffer },
-  append: LeaderAppend,
-): void {
-  if (append.error === Errors.NONE) traffic.produced(topicId, batches.length, append.nextOffset - append.baseOffset);
-  else traffic.produceFailed(topicId, append.error);
+/** Builds the response, and counts the traffic. `appends` has one result for each batch without a fault. */
+function responseOf(
+  broker: ApiBroker,
+  context: RequestContext,
+  topics: readonly Topic[],
+  { partitions, faults }: Produced,
+  appends: readonly LeaderAppend[],
+): ResponseInputOf<'produce'> {
+  const { traffic, replicas } = broker;
+  const leaders = new LeaderHints(broker, context, LEADER_HINT_SINCE);
+  const responses: ResponseInputOf<'produce'>['responses'][number][] = [];
+  let slot = 0;
+  let nextAppend = 0;
+  for (const topic of topics) {
+    const partitionResponses: PartitionResponse[] = [];
+    for (const end = slot + topic.partitionData.length; slot < end; slot++) {
+      const { topicId, partition: index, batches } = partitions[slot]!;
+      const fault = faults[slot];
+      if (fault !== undefined) {
+        traffic.produceFailed(topicId, fault.error);
+        partitionResponses.push(partitionError(index, fault.error, fault.reason));
+        continue;
+      }
+      const append = appends[nextAppend++]!;
+      if (append.error === Errors.NONE) {
+        traffic.produced(topicId, batches.length, append.nextOffset - append.baseOffset);
+        partitionResponses.push(appended(index, append, logStartOffset(replicas, topicId, index)));
+      } else {
+        traffic.produceFailed(topicId, append.error);
+        const response = failed(broker, topic, index, append);
+        partitionResponses.push({ ...response, ...leaders.hintFor(response.errorCode, topic, index) });
+      }
+    }
+    responses.push({ name: topic.name, topicId: topic.topicId, partitionResponses });
+  }
+  const { nodeEndpoints } = leaders;
+  return nodeEndpoints === undefined
+    ? { responses, throttleTimeMs: 0 }
+    : { responses, throttleTimeMs: 0, nodeEndpoints };
+}
+
+function invalidAcksResponse(topics: readonly Topic[]): ResponseInputOf<'produce'> {
+  const responses = topics.map(({ name, topicId, partitionData }) => ({
+    name,
+    topicId,
+    partitionResponses: partitionData.map(({ index }) => partitionError(index, Errors.INVALID_REQUIRED_ACKS)),
+  }));
+  return { responses, throttleTimeMs: 0 };
 }
 
 function appended(
-  { image, replicas }: ApiBroker,
-  topic: Topic,
   index: number,
-  append: LeaderAppend,
+  { baseOffset, logAppendTime }: LeaderAppend,
+  logStartOffset: number,
 ): PartitionResponse {
-  return {
-    index,
-    errorCode: Errors.NONE,
-    baseOffset: append.baseOffset,
-    logAppendTimeMs: append.logAppendTime,
-    logStartOffset: logStartOffset(replicas, resolveTopicId(image, topic), index),
-  };
+  return { index, errorCode: Errors.NONE, baseOffset, logAppendTimeMs: logAppendTime, logStartOffset };
 }
 
 function logStartOffset(replicas: ReplicaManager, topicId: TopicId, index: number): number {

@@ -1,4 +1,5 @@
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import type { FetchTarget, PartitionFetchResult } from '@moldau/replication';
 import type { RequestedTopic } from '../requested-topic.ts';
 
 type Topics = RequestOf<'fetch'>['topics'];
@@ -9,11 +10,17 @@ type PartitionResponse = TopicResponse['partitions'][number];
 export interface RequestedPartition {
   readonly topic: RequestedTopic;
   readonly params: Topics[number]['partitions'][number];
+  /** What the handler has derived from `params`. A session keeps it for as long as they stay the same. */
+  target?: FetchTarget | undefined;
+  /** The result without records that the session has last seen. The same result again needs no response. */
+  readonly idleResult?: PartitionFetchResult | undefined;
 }
 
 export interface FetchedPartition {
   readonly topic: RequestedTopic;
   readonly response: PartitionResponse;
+  /** The result behind the response, if the next read may return it again. */
+  readonly idleResult?: PartitionFetchResult | undefined;
 }
 
 /**
@@ -29,8 +36,9 @@ export function requestedPartitions(topics: Topics): RequestedPartition[] {
     indexes.set(key, indexesInTopic);
     for (const params of named) {
       const index = indexesInTopic.get(params.partition);
-      if (index === undefined) indexesInTopic.set(params.partition, partitions.push({ topic, params }) - 1);
-      else partitions[index] = { topic, params };
+      if (index === undefined)
+        indexesInTopic.set(params.partition, partitions.push({ topic, params, target: undefined }) - 1);
+      else partitions[index] = { topic, params, target: undefined };
     }
   }
   return partitions;

@@ -289,3 +289,17 @@ describe.runIf(hasSendfile)('sendfile', () => {
     }
   });
 });
+
+test.each(['buffers', 'a region'])('memory behind %s may be reused as soon as `whenSent` reports it', async (first) => {
+  const { stream, readAll } = await open();
+  const memory = Buffer.from(contents);
+  const parts = [first === 'buffers' ? contents : new PlainRegion(0, contents.length), memory];
+  const expected = bytesOf(parts);
+  const sent = vi.fn(() => void memory.fill(0));
+  stream.write(parts);
+  stream.whenSent!(sent);
+  expect(sent).not.toHaveBeenCalled();
+  stream.end();
+  expect((await readAll()).equals(expected)).toBe(true);
+  expect(sent).toHaveBeenCalledOnce();
+});

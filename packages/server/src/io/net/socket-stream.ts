@@ -58,6 +58,10 @@ export class SocketStream implements ByteStream {
     return this.#sender.write(parts);
   }
 
+  whenSent(sent: () => void): void {
+    this.#sender.whenWritten(sent);
+  }
+
   pause(): void {
     this.#socket.pause();
   }
