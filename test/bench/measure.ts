@@ -1,4 +1,4 @@
-import type { Latency, Load, Stream } from './load/load.ts';
+import type { Latency, Load, LoadResult, Stream } from './load/load.ts';
 import { touchMemory } from './page-cache.ts';
 import { Admin } from './systems/admin.ts';
 import { usageOf } from './systems/node-usage.ts';
@@ -33,7 +33,7 @@ export const BATCHING = { 'linger.ms': 5, 'batch.size': 1_000_000 } as const;
 /** About the most that a cluster stores per second of a run. */
 const TOUCHED_BYTES = 800e6;
 /** The files of a deleted topic are removed before the next run starts. */
-const DELETION = { 'file.delete.delay.ms': 100 } as const;
+export const DELETION = { 'file.delete.delay.ms': 100 } as const;
 
 let topics = 0;
 
@@ -43,14 +43,14 @@ let topics = 0;
  */
 export async function withTopic<Result>(
   system: System,
-  { bytes, settings }: Pick<Workload, 'bytes' | 'settings'>,
+  { bytes, settings, partitions = PARTITIONS }: Pick<Workload, 'bytes' | 'settings'> & { readonly partitions?: number },
   use: (stream: Stream) => Promise<Result>,
 ): Promise<Result> {
   const [admin, topic] = [new Admin(system), `bench${++topics}`];
-  await admin.createTopic({ name: topic, partitions: PARTITIONS }, { ...DELETION, ...settings });
+  await admin.createTopic({ name: topic, partitions }, { ...DELETION, ...settings });
   const { bootstrap, authority } = system;
   const tls = authority === undefined ? {} : { 'security.protocol': 'SSL', 'ssl.ca.location': authority };
-  const result = await use({ bootstrap, topic, partitions: PARTITIONS, bytes, settings: tls });
+  const result = await use({ bootstrap, topic, partitions, bytes, settings: tls });
   await admin.deleteTopic(topic);
   return result;
 }
@@ -81,11 +81,16 @@ export function measureThroughput(system: System, load: Load, workload: Workload
 }
 
 /** Measures from the time a record was due to its acknowledgement. The system must be able to sustain `rate`. */
-export function measureLatency(system: System, load: Load, workload: Workload, rate: number): Promise<Latency> {
+export function measureLatency(
+  system: System,
+  load: Load,
+  workload: Workload,
+  rate: number,
+): Promise<Latency & LoadResult> {
   const { acks, seconds } = workload;
   return withTopic(system, workload, async (stream) => {
     const produced = await load.produce({ ...stream, settings: { acks, 'linger.ms': 0 } }, seconds, rate);
     await load.consume(stream, produced.records);
-    return produced as Latency;
+    return produced as Latency & LoadResult;
   });
 }

@@ -18,9 +18,11 @@ interface LaunchOptions {
   readonly port?: number;
   /** Environment variables for the nodes, in addition to those of this process. */
   readonly env?: NodeJS.ProcessEnv;
+  /** The checkout of Moldau that runs. The default is this one. */
+  readonly checkout?: string;
 }
 
-const moldau = join(import.meta.dirname, '../../node_modules/.bin/moldau');
+const root = join(import.meta.dirname, '../..');
 
 /** These settings let even a short test see a metadata snapshot and the expiry of a crashed member's session. */
 const SETTINGS = [
@@ -37,16 +39,18 @@ export class ScratchCluster {
   readonly #up: ChildProcess;
   readonly #exited: Promise<void>;
   readonly #env: NodeJS.ProcessEnv;
+  readonly #moldau: string;
 
   private constructor(
     options: readonly string[],
     prepare: (directory: string) => void,
-    { port = 0, env }: LaunchOptions,
+    { port = 0, env, checkout = root }: LaunchOptions,
   ) {
     prepare(this.directory);
     this.#env = { ...process.env, ...env };
+    this.#moldau = join(checkout, 'node_modules/.bin/moldau');
     const words = ['up', '--port', String(port), '--dir', this.directory, ...options];
-    this.#up = spawn(moldau, words, { stdio: ['ignore', 'pipe', 'inherit'], env: this.#env });
+    this.#up = spawn(this.#moldau, words, { stdio: ['ignore', 'pipe', 'inherit'], env: this.#env });
     this.#exited = new Promise((resolve) => this.#up.once('exit', () => resolve()));
     process.once('exit', () => this.#up.kill()); // in case an error skips stop()
   }
@@ -81,7 +85,7 @@ export class ScratchCluster {
 
   /** Runs a `moldau` command with this cluster's `--dir`. */
   async command(...options: string[]): Promise<void> {
-    const child = spawn(moldau, [...options, '--dir', this.directory], {
+    const child = spawn(this.#moldau, [...options, '--dir', this.directory], {
       stdio: ['ignore', 'ignore', 'inherit'],
       env: this.#env,
     });

@@ -14,6 +14,22 @@ export interface Cluster {
 
 export const KAFKAS = { default: 'Kafka', tuned: 'Kafka, tuned' } as const;
 
+/** Another checkout of Moldau, which takes Kafka's place as the rival. */
+export interface Baseline {
+  readonly name: string;
+  readonly checkout: string;
+}
+
+export function isKafka(name: string): boolean {
+  return Object.values<string>(KAFKAS).includes(name);
+}
+
+/** Moldau's clusters acknowledge from the page cache. This names the one with the default durability instead. */
+export function durable(name: string): string {
+  return `${name}${FSYNC}`;
+}
+
+const FSYNC = ', fsync';
 const COMMON = { 'group.initial.rebalance.delay.ms': 0 } as const;
 
 /** Kafka settings for few cores and little memory, with socket buffers that the kernel sizes and Moldau's timeouts. */
@@ -31,11 +47,13 @@ const TUNED = {
   'controller.quorum.election.backoff.max.ms': 250,
   'controller.quorum.append.linger.ms': 0,
 } as const;
+/** Three tuned nodes have half of Kafka's default heap, because their memory is compared. One node has all of it. */
 const TUNED_HEAP_MB = 512;
 
 /** The running clusters: at most one per system, all of the same size. Consecutive workloads share them. */
 export class ClusterPool {
   readonly #port: number;
+  readonly #baseline: Baseline | undefined;
   readonly #clusters = new Map<string, Cluster>();
   #nodes = 0;
   /** Starts and stops in progress. */
@@ -43,8 +61,9 @@ export class ClusterPool {
   #closed = false;
 
   /** Clusters take ports from `port` to 202 above it, or free ones if it is 0. */
-  constructor(port: number) {
+  constructor(port: number, baseline?: Baseline) {
     this.#port = port;
+    this.#baseline = baseline;
   }
 
   get closed(): boolean {
@@ -62,12 +81,13 @@ export class ClusterPool {
   async alone<Result>(
     name: string,
     nodes: number,
-    use: (system: System) => Promise<Result>,
+    use: (system: System, flushes: SlowFlush) => Promise<Result>,
     settings: Settings = {},
   ): Promise<Result> {
     await this.clear();
     try {
-      return await use((await this.#track(this.#start(name, nodes, settings))).system);
+      const { system, flushes } = await this.#track(this.#start(name, nodes, settings));
+      return await use(system, flushes);
     } finally {
       await this.clear();
     }
@@ -80,8 +100,11 @@ export class ClusterPool {
     if (cluster !== undefined) await this.#track(cluster.system.stop().then(() => cluster.flushes.remove()));
   }
 
-  async clear(): Promise<void> {
-    await Promise.all([...this.#clusters.keys()].map((name) => this.remove(name)));
+  /** Stops all clusters except those in `kept`. */
+  async clear(kept: readonly string[] = []): Promise<void> {
+    await Promise.all(
+      [...this.#clusters.keys()].filter((name) => !kept.includes(name)).map((name) => this.remove(name)),
+    );
   }
 
   /** Stops all processes and removes their files, including clusters that are starting. Later starts fail. */
@@ -100,21 +123,26 @@ export class ClusterPool {
   async #start(name: string, nodes: number, more: Settings): Promise<Cluster> {
     if (this.#closed) throw new Error('the command is ending');
     const flushes = await SlowFlush.create();
-    const launch = (portsAbove: number) => ({ env: flushes.env, port: this.#port && this.#port + portsAbove });
-    const settings = { ...COMMON, ...more };
-    const kafkaSettings = { ...QUICK_DELETION, ...settings };
-    const starting =
-      name === MOLDAU
-        ? startMoldau(nodes, 'page-cache', settings, launch(0))
-        : name === KAFKAS.tuned
-          ? startKafka(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), heapMB: TUNED_HEAP_MB })
-          : startKafka(nodes, kafkaSettings, launch(10));
-    const system = await starting.catch((error) => {
+    const system = await this.#launch(name, nodes, { ...COMMON, ...more }, flushes).catch((error) => {
       flushes.remove();
       throw error;
     });
     const cluster = { system, flushes, loadedSeconds: 0 };
     this.#clusters.set(name, cluster);
     return cluster;
+  }
+
+  #launch(name: string, nodes: number, settings: Settings, { env }: SlowFlush): Promise<System> {
+    const launch = (portsAbove: number) => ({ env, port: this.#port && this.#port + portsAbove });
+    const kafkaSettings = { ...QUICK_DELETION, ...settings };
+    if (name === KAFKAS.default) return startKafka(nodes, kafkaSettings, launch(10));
+    if (name === KAFKAS.tuned) {
+      const heap = nodes === 1 ? {} : { heapMB: TUNED_HEAP_MB };
+      return startKafka(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), ...heap });
+    }
+    const [durability, above] = name.endsWith(FSYNC) ? (['fsync', 5] as const) : (['page-cache', 0] as const);
+    const isOurs = [MOLDAU, durable(MOLDAU)].includes(name);
+    const where = isOurs ? launch(above) : { ...launch(10 + above), checkout: this.#baseline!.checkout };
+    return startMoldau(nodes, durability, settings, where);
   }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { comparePeers, compareWithBest, type Measurements, MOLDAU } from './compare-peers.ts';
+import { comparePeers, compareWithBest, type Measurements, MOLDAU, overloadNotes, rateKept } from './compare-peers.ts';
 import type { Metric } from './row.ts';
 
 const speed: Metric = { metric: 'speed', unit: 'MB/s', better: 'more', least: { ratio: 1 } };
@@ -16,6 +16,19 @@ function compare(measured: Readonly<Record<string, Measurements | Error>>, warmU
   });
   return { order, outcome };
 }
+
+test('a system whose median run fell behind the offered rate is reported as overloaded', () => {
+  const runs = (...seconds: number[]) => seconds.map((took) => rateKept({ records: 4000, seconds: took }, 1000));
+  const rivals = new Map([
+    ['Kafka', runs(4, 4.1, 8)],
+    ['Kafka, tuned', runs(4, 5, 5)],
+  ]);
+  const outcome = { moldau: runs(4.01), rivals, notes: [] };
+  expect(overloadNotes(outcome, 'Kafka')).toEqual([]);
+  expect(overloadNotes(outcome, 'Kafka, tuned')).toEqual([
+    '**Kafka was overloaded.** It kept 80 % of the offered rate, so its latency shows its queue.',
+  ]);
+});
 
 describe('a comparison', () => {
   const close = { [MOLDAU]: { speed: 12, cost: 1 }, plain: { speed: 10, cost: 4 }, tuned: { speed: 8, cost: 2 } };

@@ -1,10 +1,10 @@
 import { spread } from '../statistics.ts';
-import { advantage, type Metric, type Row } from './row.ts';
+import { advantage, type Conditions, type Metric, type Row } from './row.ts';
 
 /** The values of one run, by metric. */
 export type Measurements = Readonly<Record<string, number>>;
 
-export interface Outcome {
+export interface Outcome extends Pick<Conditions, 'warmedSeconds'> {
   readonly moldau: readonly Measurements[];
   readonly rivals: ReadonlyMap<string, readonly Measurements[]>;
   readonly notes: readonly string[];
@@ -17,6 +17,10 @@ export interface Rounds {
 }
 
 export const MOLDAU = 'Moldau';
+/** At a fixed rate, each run reports under this name what percentage of the offered rate it achieved. */
+const RATE_KEPT = 'rate kept';
+/** Below this percentage a system is overloaded. The rest allows for the latency of the last records. */
+export const RATE_KEPT_MIN = 97;
 /** A rival is dropped when another beats it by this factor in every published metric. */
 const DROP_FACTOR = 1.5;
 
@@ -56,6 +60,21 @@ export async function comparePeers(
 function beatsByFar(one: Measurements, other: Measurements, metrics: readonly Metric[]): boolean {
   const shown = metrics.filter(({ least }) => least !== undefined);
   return shown.length > 0 && shown.every((of) => advantage(of, one[of.metric]!, other[of.metric]!) >= DROP_FACTOR);
+}
+
+/** The measurement by which `overloadNotes` detects that a system fell behind a fixed rate. */
+export function rateKept(run: { readonly records: number; readonly seconds: number }, rate: number): Measurements {
+  return { [RATE_KEPT]: (100 * run.records) / run.seconds / rate };
+}
+
+/** Returns a warning for each of Moldau and `rival` that did not keep the offered rate in its median run. */
+export function overloadNotes({ moldau, rivals }: Outcome, rival: string): string[] {
+  return Object.entries({ [MOLDAU]: moldau, [rival]: rivals.get(rival)! }).flatMap(([name, runs]) => {
+    const kept = spread(runs.map((measured) => measured[RATE_KEPT] ?? 100)).median;
+    if (kept >= RATE_KEPT_MIN) return [];
+    const consequence = 'so its latency shows its queue';
+    return `**${name.split(',')[0]} was overloaded.** It kept ${Math.floor(kept)} % of the offered rate, ${consequence}.`;
+  });
 }
 
 /** Compares Moldau with the rival that has the best median in this metric. */

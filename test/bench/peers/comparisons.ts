@@ -2,9 +2,11 @@
 import { Load } from '../load/load.ts';
 import { Admin } from '../systems/admin.ts';
 import type { System } from '../systems/system.ts';
-import type { Cluster, ClusterPool } from './cluster-pool.ts';
+import { type Cluster, type ClusterPool, durable, isKafka, KAFKAS } from './cluster-pool.ts';
 import { comparePeers, type Measurements, MOLDAU, type Outcome } from './compare-peers.ts';
+import { LastingTopics } from './lasting-topics.ts';
 import type { Metric } from './row.ts';
+import { type WarmUpLimits, warmUntilSteady } from './warm-up.ts';
 
 /** The length and number of runs. */
 export interface Plan {
@@ -13,14 +15,16 @@ export interface Plan {
   readonly runs: number;
   /** The number of runs for workloads that take minutes per run. */
   readonly longRuns: number;
-  /** How long a cluster runs under load before it is measured. */
+  /** How long Kafka runs under load, at least, before it is measured. */
   readonly warmSeconds: number;
-  /** The names of the Kafka configurations that take part. */
-  readonly kafkas: readonly string[];
+  /** How much longer Kafka may be warmed for a workload while it still gets faster. */
+  readonly warmLimitSeconds: number;
+  /** The names of the Kafka configurations that take part, or the name of the baseline. */
+  readonly rivals: readonly string[];
 }
 
 export interface Run extends Pick<Cluster, 'system' | 'flushes'> {
-  readonly name: string;
+  readonly topics: LastingTopics;
   readonly load: Load;
   readonly seconds: number;
   readonly warmsUp: boolean;
@@ -36,40 +40,104 @@ export interface WarmUp {
   readonly total: number;
 }
 
-/** A long warm-up is split into this many runs, so that the fetch path warms up too. */
-const WARM_UPS = 3;
+/** Chooses the rivals of a workload from those of the plan, and the cluster that each system runs on. */
+export interface Lineup {
+  rivals(planned: readonly string[]): readonly string[];
+  cluster(name: string): string;
+}
 
-/** Compares with Apache Kafka on clusters that stay up and warm between workloads. */
-export function onWarmClusters(nodes: number, warmUp: WarmUp, measure: Measure): Comparison {
+export const LINEUPS = {
+  /** Both systems acknowledge from the page cache, and each metric is compared with the better Kafka. */
+  best: { rivals: (planned) => planned, cluster: (name) => name },
+  /** The same with only the tuned Kafka, unless the plan excludes it. */
+  tuned: { rivals: (planned) => (planned.includes(KAFKAS.tuned) ? [KAFKAS.tuned] : planned), cluster: (name) => name },
+  /** Both systems have their default settings, so Moldau flushes before it acknowledges and Kafka does not. */
+  defaults: {
+    rivals: (planned) => (planned.some(isKafka) ? [KAFKAS.default] : planned),
+    cluster: (name) => (isKafka(name) ? name : durable(name)),
+  },
+} as const satisfies Record<string, Lineup>;
+
+/** A long warm-up of the clients is split into this many runs, so that the fetch path warms up too. */
+const WARM_UPS = 3;
+/** A warm-up step is half as long as a run, up to this many seconds. */
+const STEP_SECONDS_MAX = 10;
+/** V8 needs far less time than a JVM, so Moldau gets only this part of the required warm-up. */
+const MOLDAU_WARM_UP = 1 / 3;
+
+/** Compares with the rivals on clusters that stay up and warm between workloads. */
+export function onWarmClusters(
+  nodes: number,
+  warmUp: WarmUp,
+  measure: Measure,
+  lineup: Lineup = LINEUPS.best,
+): Comparison {
   return async (pool, plan, metrics) => {
+    const rivals = lineup.rivals(plan.rivals);
+    const names = [MOLDAU, ...rivals];
+    await pool.clear(names.map(lineup.cluster));
     const load = await Load.kafka();
-    const clusters = await readyClusters(pool, [MOLDAU, ...plan.kafkas], nodes);
-    const warmUpSeconds = new Map([...clusters].map(([name, cluster]) => [name, secondsToWarm(cluster, warmUp, plan)]));
-    const warmUps = warmUpsFor(Math.max(...warmUpSeconds.values()), plan);
-    return await comparePeers(plan.kafkas, metrics, { warmUps, runs: plan.runs }, async (name, warmsUp) => {
-      const cluster = clusters.get(name)!;
-      const seconds = warmsUp ? warmUpSeconds.get(name)! / warmUps : plan.seconds;
-      if (seconds === 0) return {};
-      cluster.loadedSeconds += seconds;
-      return await measure({ ...cluster, name, load, seconds, warmsUp }).catch(async (error) => {
-        await pool.remove(name); // its state is unknown
+    const contenders = new Map<string, Contender>();
+    for (const name of names) {
+      const cluster = await pool.shared(lineup.cluster(name), nodes);
+      await new Admin(cluster.system).untilHealthy();
+      contenders.set(name, { cluster, topics: new LastingTopics(cluster.system) });
+    }
+    const [warmedSeconds, notes]: [Record<string, number>, string[]] = [{}, []];
+    const outcome = await comparePeers(rivals, metrics, { warmUps: 1, runs: plan.runs }, async (name, warmsUp) => {
+      const { cluster, topics } = contenders.get(name)!;
+      const run = (seconds: number) => {
+        cluster.loadedSeconds += seconds;
+        return measure({ ...cluster, topics, load, seconds, warmsUp });
+      };
+      try {
+        if (!warmsUp) return await run(plan.seconds);
+        const limits = warmUpLimits(name, cluster, warmUp, plan);
+        const { seconds, unsteady } = await warmUntilSteady(cluster.system, metrics, limits, run);
+        warmedSeconds[name] = seconds;
+        if (isKafka(name) && unsteady !== undefined)
+          notes.push(`**Kafka was still warming up.** When the warm-up of "${name}" reached its limit, ${unsteady}.`);
+        return {};
+      } catch (error) {
+        contenders.delete(name);
+        await pool.remove(lineup.cluster(name)); // its state is unknown
         throw error;
-      });
+      }
     });
+    for (const { topics } of contenders.values()) await topics.delete();
+    return { ...outcome, warmedSeconds, notes: [...outcome.notes, ...notes] };
   };
+}
+
+interface Contender {
+  readonly cluster: Cluster;
+  readonly topics: LastingTopics;
+}
+
+function warmUpLimits(name: string, cluster: Cluster, warmUp: WarmUp, plan: Plan): WarmUpLimits {
+  const step = Math.min(plan.seconds / 2, STEP_SECONDS_MAX);
+  if (warmUp.total === 0 || plan.warmSeconds === 0) return { step, least: 0, most: 0 };
+  if (isKafka(name)) {
+    const least = Math.max(step, secondsToWarm(cluster, warmUp, plan.warmSeconds));
+    return { step, least, most: least + plan.warmLimitSeconds };
+  }
+  const least = Math.max(step, secondsToWarm(cluster, warmUp, MOLDAU_WARM_UP * plan.warmSeconds));
+  return { step, least, most: least };
 }
 
 /** Compares the SDK with another client on the same warm Moldau node. */
 export function betweenClients(measure: Measure): Comparison {
   return async (pool, plan, metrics) => {
     const rival = await Load.platformatic();
+    await pool.clear([MOLDAU]);
     const cluster = await pool.shared(MOLDAU, 1);
-    const lacking = secondsToWarm(cluster, { own: 0.25, total: 1 }, plan) / 2;
+    const topics = new LastingTopics(cluster.system);
+    const lacking = secondsToWarm(cluster, { own: 0.25, total: 1 }, plan.warmSeconds) / 2;
     const warmUps = warmUpsFor(lacking, plan);
     return await comparePeers([rival.name], metrics, { warmUps, runs: plan.runs }, (name, warmsUp) => {
       const [load, seconds] = [name === MOLDAU ? Load.sdk() : rival, warmsUp ? lacking / warmUps : plan.seconds];
       cluster.loadedSeconds += seconds;
-      return measure({ ...cluster, name, load, seconds, warmsUp });
+      return measure({ ...cluster, topics, load, seconds, warmsUp });
     });
   };
 }
@@ -80,25 +148,11 @@ export function onNewClusters(
   measure: (system: System) => Promise<Measurements>,
 ): Comparison {
   return (pool, plan, metrics) =>
-    comparePeers(plan.kafkas, metrics, { warmUps: 0, runs: plan[runs] }, (name) => pool.alone(name, 3, measure));
+    comparePeers(plan.rivals, metrics, { warmUps: 0, runs: plan[runs] }, (name) => pool.alone(name, 3, measure));
 }
 
-async function readyClusters(
-  pool: ClusterPool,
-  names: readonly string[],
-  nodes: number,
-): Promise<Map<string, Cluster>> {
-  const clusters = new Map<string, Cluster>();
-  for (const name of names) {
-    const cluster = await pool.shared(name, nodes);
-    await new Admin(cluster.system).untilHealthy();
-    clusters.set(name, cluster);
-  }
-  return clusters;
-}
-
-function secondsToWarm({ loadedSeconds }: Cluster, { own, total }: WarmUp, plan: Plan): number {
-  return Math.max(own * plan.warmSeconds, total * plan.warmSeconds - loadedSeconds);
+function secondsToWarm({ loadedSeconds }: Cluster, { own, total }: WarmUp, warmSeconds: number): number {
+  return Math.max(own * warmSeconds, total * warmSeconds - loadedSeconds);
 }
 
 function warmUpsFor(seconds: number, { warmSeconds }: Plan): number {

@@ -30,17 +30,17 @@ const FAST_REFRESH = {
 
 let created = 0;
 
-/** Workload C1: the time from process start until a new topic acknowledges a record. */
+/** The time from process start until a new topic acknowledges a record. */
 export async function firstStart(system: System): Promise<Measurements> {
   const probe = await create(system, [{ name: 'first', partitions: 1 }]);
   await sleep(IDLE_MS / 2);
-  const held = { memory: megabytes(system), 'memory, shared pages once': bytesWithSharedOnce(system) / 1e6 };
+  const held = memoryOf(system);
   await probe.readBack();
   return { 'first acknowledgement': (probe.firstAt! - system.launchedAt) / 1000, ...held };
 }
 
 /**
- * Workload C2. Each step lasts until every partition has acknowledged a record. `meanwhile` runs before all nodes are
+ * Each step lasts until every partition has acknowledged a record. `meanwhile` runs before all nodes are
  * killed.
  */
 export async function manyPartitions(
@@ -61,7 +61,7 @@ export async function manyPartitions(
   const { cpuSeconds } = usageOf(system);
   await sleep(IDLE_MS);
   const idle = {
-    memory: megabytes(system),
+    ...memoryOf(system),
     'idle CPU per node': (100_000 * (usageOf(system).cpuSeconds - cpuSeconds)) / IDLE_MS,
   };
   const more = await meanwhile?.();
@@ -83,7 +83,7 @@ export async function manyPartitions(
   };
 }
 
-/** Workload C3: kills a leader that is not the active controller. The gap is the longest wait of a record. */
+/** Kills a leader that is not the active controller. The gap is the longest wait of a record. */
 export async function leaderKilled(system: System): Promise<Measurements> {
   const [admin, load] = [new Admin(system), await Load.kafka()];
   return await withTopic(system, { bytes: 1024 }, async (stream) => {
@@ -104,7 +104,7 @@ export async function leaderKilled(system: System): Promise<Measurements> {
   });
 }
 
-/** Workload C4: the time from killing the active controller until its successor has accepted a topic. */
+/** The time from killing the active controller until its successor has accepted a topic. */
 export async function controllerKilled(system: System): Promise<Measurements> {
   const [admin, topic] = [new Admin(system), { name: `next${++created}`, partitions: 1 }];
   const [victim, begin] = [await admin.activeController(), performance.now()];
@@ -119,7 +119,7 @@ export async function controllerKilled(system: System): Promise<Measurements> {
   return { 'next topic accepted': gapMs };
 }
 
-/** Runs workloads C2, C3 and C4 with this many partitions. */
+/** Runs `manyPartitions` with both failovers in it. */
 export function growth(system: System, partitions: number): Promise<Measurements> {
   return manyPartitions(system, partitions, async () => ({
     ...(await leaderKilled(system)),
@@ -135,7 +135,10 @@ async function create(system: System, topics: readonly Topic[]): Promise<Probe> 
   return probe;
 }
 
-/** The total resident memory of all nodes. */
-function megabytes(system: System): number {
-  return (usageOf(system).residentBytes * IDS.length) / 1e6;
+/** The total resident memory of all nodes in MB, as a plain sum and with shared pages counted once. */
+function memoryOf(system: System): Measurements {
+  return {
+    memory: (usageOf(system).residentBytes * IDS.length) / 1e6,
+    'memory, shared pages once': bytesWithSharedOnce(system) / 1e6,
+  };
 }

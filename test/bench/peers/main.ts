@@ -1,19 +1,22 @@
-// Compares Moldau with Apache Kafka, using the same client and settings. Both acknowledge from the page cache.
-// `report` writes the results in a JSON file into the manual instead.
+// Compares Moldau with Apache Kafka, using the same client and settings.
+// `report` writes the results in a JSON file into the manual and the README instead.
 import { accessSync, constants } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { java } from '../../conformance/clients/java.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { calibrate, machine, watchSteal } from '../calibration.ts';
 import { calibrationLine } from '../report.ts';
-import { ClusterPool, KAFKAS } from './cluster-pool.ts';
-import { compareWithBest } from './compare-peers.ts';
+import { againstBaseline, prepareBaseline } from './baseline.ts';
+import { type Baseline, ClusterPool, KAFKAS } from './cluster-pool.ts';
+import { compareWithBest, overloadNotes } from './compare-peers.ts';
 import type { Plan } from './comparisons.ts';
 import { writePage } from './page.ts';
+import { writeReadme } from './readme.ts';
 import { addResults, inOrder, readRows } from './results.ts';
 import { boundStatus, type Row } from './row.ts';
 import { terminalReport } from './tables.ts';
-import { type PeerWorkload, workloads } from './workloads.ts';
+import type { PeerWorkload } from './workload.ts';
+import { isNamed, workloads } from './workloads.ts';
 
 const options = commandLine(
   'bench:peers',
@@ -22,35 +25,42 @@ const options = commandLine(
     only: {
       type: 'array',
       string: true,
-      describe: 'these workloads, such as W1 C3; growth and W14 run only when named',
+      describe: 'these workloads, such as everyday failover-leader; growth and soak run only when named',
     },
     json: { type: 'string', describe: 'a file for the results; those of other workloads are kept' },
     seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
-    runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of C2 and growth)' },
-    warm: { type: 'number', describe: 'seconds of load before a run counts (60; 20 when quick)' },
+    runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of many-partitions and growth)' },
+    warm: { type: 'number', describe: 'least seconds of load before a run of Kafka counts (60; 20 when quick)' },
+    'warm-limit': { type: 'number', describe: 'most further seconds per workload while Kafka gets faster (as --warm)' },
+    baseline: { type: 'string', describe: 'compare with the Moldau in this checkout instead of Kafka' },
+    'flush-seconds': { type: 'number', default: 60, describe: 'length of a run of durable-flushes' },
     kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
-    partitions: { type: 'number', default: 10_000, describe: 'number of partitions in C2' },
-    minutes: { type: 'number', default: 20, describe: 'length of W14' },
+    partitions: { type: 'number', default: 10_000, describe: 'number of partitions in many-partitions' },
+    minutes: { type: 'number', default: 20, describe: 'length of soak' },
     port: { type: 'number', default: 0, describe: 'the first of 203 ports; 0 takes free ones' },
-    page: { type: 'string', describe: 'where `report` writes (docs/reference/benchmarks.md)' },
+    page: { type: 'string', describe: 'where `report` writes (docs/reference/benchmarks.md and README.md)' },
   },
   ['report'],
 );
 const { quick, json, seconds = quick ? 10 : 60, runs = quick ? 3 : 5, warm = quick ? 20 : 60 } = options;
 
 if (options._.includes('report')) report();
-else await measure(chosen(), plan());
+else await measure(chosen(), plan(), await baseline());
 
 function report(): void {
   const rows = earlierRows();
   if (rows.length === 0)
     exitWithUsageError('report: --json must name a file with results; npm run bench:peers -- --json FILE writes one');
-  const page = options.page ?? join(import.meta.dirname, '../../../docs/reference/benchmarks.md');
-  try {
-    writePage(page, rows);
-  } catch (error) {
-    exitWithUsageError(`${page}: ${(error as Error).message}`);
-  }
+  const root = join(import.meta.dirname, '../../..');
+  const write = (writer: typeof writePage, file: string) => {
+    try {
+      writer(file, rows);
+    } catch (error) {
+      exitWithUsageError(`${file}: ${(error as Error).message}`);
+    }
+  };
+  write(writePage, options.page ?? join(root, 'docs/reference/benchmarks.md'));
+  if (options.page === undefined) write(writeReadme, join(root, 'README.md'));
   print(rows);
 }
 
@@ -68,7 +78,6 @@ function earlierRows(): Row[] {
 function chosen(): PeerWorkload[] {
   const all = workloads(options);
   const names = options.only?.flatMap((name) => name.split(','));
-  const isNamed = ({ id }: PeerWorkload, name: string) => `${id}-`.toLowerCase().startsWith(`${name}-`.toLowerCase());
   if (names === undefined) return all.filter(({ onRequest }) => !onRequest);
   if (names.length === 0 || !names.every((name) => all.some((workload) => isNamed(workload, name))))
     exitWithUsageError(`--only must name some of ${all.map(({ id }) => id).join(', ')}`);
@@ -76,26 +85,42 @@ function chosen(): PeerWorkload[] {
 }
 
 function plan(): Plan {
-  const { partitions, minutes, kafka } = options;
-  for (const [name, value] of Object.entries({ seconds, minutes }))
+  const { partitions, minutes, kafka, flushSeconds, warmLimit = warm } = options;
+  for (const [name, value] of Object.entries({ seconds, minutes, 'flush-seconds': flushSeconds }))
     if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
   for (const [name, value] of Object.entries({ runs, partitions }))
     if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name} must be a positive integer`);
-  if (!(warm >= 0)) exitWithUsageError('--warm must not be negative');
-  const kafkas = Object.entries(KAFKAS).flatMap(([settings, name]) => ([settings, 'both'].includes(kafka) ? name : []));
-  return { seconds, runs, longRuns: options.runs ?? (quick ? 1 : runs), warmSeconds: warm, kafkas };
+  for (const [name, value] of Object.entries({ warm, 'warm-limit': warmLimit }))
+    if (!(value >= 0)) exitWithUsageError(`--${name} must not be negative`);
+  const rivals = Object.entries(KAFKAS).flatMap(([settings, name]) => ([settings, 'both'].includes(kafka) ? name : []));
+  return {
+    seconds,
+    runs,
+    longRuns: options.runs ?? (quick ? 1 : runs),
+    warmSeconds: warm,
+    warmLimitSeconds: warmLimit,
+    rivals,
+  };
 }
 
-async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void> {
+async function baseline(): Promise<Baseline | undefined> {
+  if (options.baseline === undefined) return undefined;
+  return await prepareBaseline(options.baseline).catch((error: Error) =>
+    exitWithUsageError(`--baseline ${options.baseline}: ${error.message}`),
+  );
+}
+
+async function measure(list: readonly PeerWorkload[], planned: Plan, other?: Baseline): Promise<void> {
   earlierRows(); // rejects an unusable file before anything runs
-  const pool = new ClusterPool(options.port);
+  const pool = new ClusterPool(options.port, other);
+  const plan = other === undefined ? planned : { ...planned, rivals: [other.name] };
   process.setMaxListeners(0); // each cluster adds an exit listener
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => pool.close().then(() => process.exit(1)));
   const calibration = await calibrate();
   process.stdout.write(`${machine()}\n${calibrationLine(calibration)}\n`);
   const about = `Apache Kafka ${await java.install()}, ${machine()}`;
   const rows: Row[] = [];
-  for (const { id, what, metrics, notes, compare } of list) {
+  for (const { id, what, metrics, notes, compare } of other === undefined ? list : list.map(againstBaseline)) {
     const [begin, stealPercent] = [performance.now(), watchSteal()];
     try {
       const outcome = await compare(pool, plan, metrics);
@@ -105,13 +130,17 @@ async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void>
         calibration: calibrationLine(calibration),
         seconds,
         warmSeconds: warm,
+        ...(outcome.warmedSeconds && { warmedSeconds: outcome.warmedSeconds }),
         stealPercent: stealPercent(),
       };
-      const common = { id, what, notes: [...notes, ...outcome.notes], conditions };
-      const measured = metrics.map((metric) => ({ ...common, ...metric, ...compareWithBest(metric, outcome) }));
+      const measured = metrics.map((metric) => {
+        const compared = compareWithBest(metric, outcome);
+        const all = [...overloadNotes(outcome, compared.rival), ...outcome.notes, ...notes];
+        return { id, what, notes: all, conditions, ...metric, ...compared };
+      });
       rows.push(...measured);
       if (json !== undefined) addResults(json, { machine: machine(), calibration, rows: measured });
-      printProgress(id, performance.now() - begin, measured, outcome.notes);
+      printProgress(id, performance.now() - begin, measured, notes);
     } catch (error) {
       if (pool.closed) return;
       process.stderr.write(`${id} has no result: ${(error as Error).message}\n`);
@@ -123,10 +152,14 @@ async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void>
   if (rows.length > 0) print(rows);
 }
 
-function printProgress(id: string, tookMs: number, rows: readonly Row[], notes: readonly string[]): void {
+function printProgress(id: string, tookMs: number, rows: readonly Row[], usualNotes: readonly string[]): void {
+  const notes = new Set(rows.flatMap((row) => row.notes).filter((note) => !usualNotes.includes(note)));
+  const warmed = Object.entries(rows[0]!.conditions.warmedSeconds ?? {}).map(
+    ([name, time]) => `${name} warmed ${time} s`,
+  );
   const bounded = rows.filter(({ least }) => least !== undefined);
   const ratios = bounded.map((row) => `${row.metric} ${row.ratio.toFixed(2)} ${boundStatus(row) ?? ''}`.trim());
-  process.stderr.write(`${[`${id} took ${Math.round(tookMs / 1000)} s`, ...ratios, ...notes].join('; ')}\n`);
+  process.stderr.write(`${[`${id} took ${Math.round(tookMs / 1000)} s`, ...warmed, ...ratios, ...notes].join('; ')}\n`);
 }
 
 function print(rows: readonly Row[]): void {

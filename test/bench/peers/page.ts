@@ -1,18 +1,14 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { chart } from './chart.ts';
+import { kafkaAheadList } from './kafka-ahead.ts';
+import { replaceMarked } from './marked-part.ts';
 import { inOrder } from './results.ts';
 import type { Row } from './row.ts';
 import { describeConditions, growthTable, notesOf, resultsTable } from './tables.ts';
 
-const BEGIN = '<!-- bench:peers report: begin -->';
-const END = '<!-- bench:peers report: end -->';
-
 /** Replaces the text between the two markers of a Markdown page, and writes the chart next to the page. */
 export function writePage(page: string, measured: readonly Row[]): void {
-  const text = readFileSync(page, 'utf8');
-  const [begin, end] = [text.indexOf(BEGIN), text.indexOf(END)];
-  if (begin < 0 || end < begin) throw new Error(`the results go between the lines ${BEGIN} and ${END}; add them`);
   const picture = `${page.replace(/\.md$/, '')}.svg`;
   const rows = inOrder(measured);
   const bounded = rows.filter(({ least }) => least !== undefined);
@@ -27,7 +23,9 @@ export function writePage(page: string, measured: readonly Row[]): void {
       : [`![The ratios of the table as bars](${basename(picture)})\n`, resultsTable(bounded, notes)]),
     notes.map((note, index) => `${index + 1}. ${note}\n`).join(''),
     ...(growth.length === 0 ? [] : ['### Growth with the number of partitions\n', growthTable(growth)]),
+    '### Where Kafka is as fast or faster\n',
+    kafkaAheadList(bounded),
   ];
+  replaceMarked(page, parts.join('\n'));
   if (bounded.length > 0) writeFileSync(picture, chart(bounded));
-  writeFileSync(page, `${text.slice(0, begin)}${BEGIN}\n\n${parts.join('\n')}\n${text.slice(end)}`);
 }

@@ -6,6 +6,10 @@ export interface Bound {
   readonly ratio?: number;
   /** An upper limit for Moldau's median, in the unit of the metric. */
   readonly below?: number;
+  /** A lower limit for Moldau's median, in the unit of the metric. */
+  readonly above?: number;
+  /** Moldau's median may be worse than the rival's by at most the wider of their two ranges. */
+  readonly withinSpread?: true;
 }
 
 export interface Metric {
@@ -24,6 +28,8 @@ export interface Conditions {
   readonly calibration: string;
   readonly seconds: number;
   readonly warmSeconds: number;
+  /** The seconds of load with which each system was warmed for this workload. */
+  readonly warmedSeconds?: Readonly<Record<string, number>>;
   /** Steal time while the row was measured. */
   readonly stealPercent: number;
 }
@@ -49,11 +55,14 @@ export interface Row extends Metric {
 export type BoundStatus = 'aim met' | 'met' | 'missed';
 
 /** Returns undefined if the row has no bound. */
-export function boundStatus({ least, aim, better, ratio, moldau }: Row): BoundStatus | undefined {
-  if (least === undefined || (least.ratio ?? least.below) === undefined) return undefined;
+export function boundStatus({ least, aim, better, ratio, moldau, kafka }: Row): BoundStatus | undefined {
+  if (least === undefined || Object.keys(least).length === 0) return undefined;
+  const loss = (better === 'more' ? -1 : 1) * (moldau.median - kafka.median);
   const meets = (bound: Bound) =>
     (bound.ratio === undefined || (better === 'more' ? ratio >= bound.ratio : ratio <= bound.ratio)) &&
-    (bound.below === undefined || moldau.median < bound.below);
+    (bound.below === undefined || moldau.median < bound.below) &&
+    (bound.above === undefined || moldau.median > bound.above) &&
+    (bound.withinSpread === undefined || loss <= Math.max(moldau.max - moldau.min, kafka.max - kafka.min));
   if (!meets(least)) return 'missed';
   return aim !== undefined && meets(aim) ? 'aim met' : 'met';
 }

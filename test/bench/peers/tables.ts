@@ -27,8 +27,8 @@ export function terminalReport(rows: readonly Row[]): string {
 /** The published table. It shows no bounds, and refers to `notes` by number. */
 export function resultsTable(rows: readonly Row[], notes: readonly string[]): string {
   const reference = (note: string) => {
-    const warning = /^\*\*(.+?)\.\*\*/.exec(note)?.[1];
-    return `${notes.indexOf(note) + 1}${warning === undefined ? '' : ` (**${warning.toLowerCase()}**)`}`;
+    const warning = warningOf(note);
+    return `${notes.indexOf(note) + 1}${warning === undefined ? '' : ` (**${warning}**)`}`;
   };
   const cells = rows.map((row, index) => {
     const isFirst = rows[index - 1]?.id !== row.id;
@@ -36,18 +36,19 @@ export function resultsTable(rows: readonly Row[], notes: readonly string[]): st
       isFirst ? row.what : '',
       isFirst
         ? notes
-            .filter((note) => notesOf(row).includes(note))
+            .filter((note) => rows.some((other) => other.id === row.id && notesOf(other).includes(note)))
             .map(reference)
             .join(', ')
         : '',
       `${row.metric}, ${row.unit}`,
       row.rival,
+      String(row.moldau.runs.length),
       withRange(row.moldau),
       withRange(row.kafka),
       formatNumber(row.ratio),
     ];
   });
-  return table(['Workload', 'Notes', 'Metric', 'Baseline', 'Moldau', 'Baseline result', 'Ratio'], cells, 4);
+  return table(['Workload', 'Notes', 'Metric', 'Baseline', 'Runs', 'Moldau', 'Baseline result', 'Ratio'], cells, 4);
 }
 
 /** The table of the `growth-N` workloads: a column for each N, and the fitted line. */
@@ -73,16 +74,31 @@ export function notesOf({ notes, conditions }: Row): readonly string[] {
   return conditions.stealPercent > STEAL_PERCENT_MAX ? [...notes, STEAL_NOTE] : notes;
 }
 
+/** The warnings of some rows in parentheses, with a leading space. Returns an empty string if they have none. */
+export function warningsOf(rows: readonly Row[]): string {
+  const warnings = new Set(rows.flatMap(({ notes }) => notes.flatMap((note) => warningOf(note) ?? [])));
+  return warnings.size === 0 ? '' : ` (**${[...warnings].join('; ')}**)`;
+}
+
+/** A note that begins with a bold sentence is a warning, which tables repeat next to the result. */
+function warningOf(note: string): string | undefined {
+  return /^\*\*(.+?)\.\*\*/.exec(note)?.[1]?.replace(/^(?!Kafka|Moldau)./, (first) => first.toLowerCase());
+}
+
 /** States the command, the machine and its load in one paragraph per machine. Values that vary become ranges. */
 export function describeConditions(rows: readonly Row[]): string {
   const all = rows.map(({ conditions }) => conditions);
   const paragraphs = [...Map.groupBy(all, ({ machine }) => machine)].map(([machine, runs]) => {
     const options = mergeNumbers(runs.map((run) => `\`--seconds\` ${run.seconds} and \`--warm\` ${run.warmSeconds}`));
+    const workloads = [
+      ...new Set(rows.filter((row) => row.conditions.machine === machine).map(({ id }) => `\`${id}\``)),
+    ];
+    const scope = runs.length === all.length ? '' : ` This applies to ${workloads.join(', ')}.`;
     const steal = spread(runs.map(({ stealPercent }) => stealPercent)).max.toFixed(1);
     return [
       `Measured by \`npm run bench:peers\` with ${options}: ${machine}.`,
       `Calibration before the runs: ${mergeNumbers(runs.map(({ calibration }) => calibration))}.`,
-      `Steal time during a workload was at most ${steal} %.\n`,
+      `Steal time during a workload was at most ${steal} %.${scope}\n`,
     ].join('\n');
   });
   return paragraphs.join('\n');
@@ -121,10 +137,12 @@ function footnotes(rows: readonly Row[]): string {
 }
 
 function boundCells(row: Row): string[] {
-  const describe = ({ ratio, below }: Bound = {}) =>
+  const describe = ({ ratio, below, above, withinSpread }: Bound = {}) =>
     [
       ...(ratio === undefined ? [] : [`${row.better === 'more' ? '≥' : '≤'} ${ratio}`]),
       ...(below === undefined ? [] : [`< ${formatNumber(below)} ${row.unit}`]),
+      ...(above === undefined ? [] : [`> ${formatNumber(above)} ${row.unit}`]),
+      ...(withinSpread ? ['within the spread'] : []),
     ].join(', ');
   return [describe(row.least), describe(row.aim), boundStatus(row) ?? ''];
 }
@@ -137,6 +155,6 @@ function range({ min, max, runs }: Spread): string {
   return runs.length === 1 ? '1 run' : `${formatNumber(min)}-${formatNumber(max)}`;
 }
 
-function formatNumber(value: number): string {
+export function formatNumber(value: number): string {
   return value.toLocaleString('en', { maximumSignificantDigits: 3 });
 }

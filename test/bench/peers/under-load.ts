@@ -6,7 +6,7 @@ import { transact } from '../measure-transactions.ts';
 import { evict, touchMemory } from '../page-cache.ts';
 import { bytesFromDisk, usageOf } from '../systems/node-usage.ts';
 import type { System } from '../systems/system.ts';
-import { type Measurements, MOLDAU } from './compare-peers.ts';
+import { type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
 import type { Comparison, Measure, Run } from './comparisons.ts';
 
 const KIB = 1024;
@@ -39,7 +39,7 @@ export function throughput(workload: Pick<Workload, 'bytes' | 'acks' | 'settings
 /** Every replica flushes before the acknowledgement, and each flush takes `delayMs` longer. */
 export function flushed(delayMs: number): Measure {
   return async (run) => {
-    const settings = run.name === MOLDAU ? { 'log.durability': 'fsync' } : { 'flush.messages': 1 };
+    const settings = run.system.name === 'moldau' ? { 'log.durability': 'fsync' } : { 'flush.messages': 1 };
     const before = run.flushes.count;
     run.flushes.delayBy(delayMs);
     const measured = await throughput({ bytes: KIB, acks: 'all', settings })(run).finally(() => run.flushes.delayBy(0));
@@ -52,8 +52,9 @@ export function flushed(delayMs: number): Measure {
 export function latency(rate: number): Measure {
   return async ({ system, load, seconds, warmsUp }) => {
     const workload = { bytes: KIB, acks: 'all', seconds: warmsUp ? seconds : 2 * seconds } as const; // rare delays take time to show
-    const { p50Ms, p99Ms, p999Ms } = await measureLatency(system, load, workload, rate);
-    return { 'produce p50': p50Ms, 'produce p99': p99Ms, 'produce p99.9': p999Ms };
+    const produced = await measureLatency(system, load, workload, rate);
+    const { p50Ms, p99Ms, p999Ms } = produced;
+    return { 'produce p50': p50Ms, 'produce p99': p99Ms, 'produce p99.9': p999Ms, ...rateKept(produced, rate) };
   };
 }
 
@@ -63,7 +64,7 @@ export function fanOut({ system, load, seconds }: Run): Promise<Measurements> {
   return withTopic(system, { bytes: KIB }, async (stream) => {
     using readers = await load.follow(stream, groups, Math.ceil(seconds * rate), seconds);
     const before = usageOf(system);
-    await load.produce({ ...stream, settings: { acks: 1, ...BATCHING } }, seconds, rate);
+    const produced = await load.produce({ ...stream, settings: { acks: 1, ...BATCHING } }, seconds, rate);
     const read = await readers.finish();
     const gigabytes = (read.records * KIB) / 1e9;
     const cpuSeconds = usageOf(system).cpuSeconds - before.cpuSeconds;
@@ -72,6 +73,7 @@ export function fanOut({ system, load, seconds }: Run): Promise<Measurements> {
       consume: (1000 * gigabytes) / read.seconds,
       "reader's p50": read.p50Ms!,
       "reader's p99": read.p99Ms!,
+      ...rateKept(produced, rate),
     };
   });
 }

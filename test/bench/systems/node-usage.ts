@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { mean } from '../statistics.ts';
 import type { System } from './system.ts';
 
@@ -33,16 +33,33 @@ export function bytesFromDisk({ pids }: System): number {
   return pids.reduce((sum, pid) => sum + read(pid), 0);
 }
 
+/** The CPU time that the JIT compiler threads of a JVM have used, averaged over the nodes. It is 0 for Moldau. */
+export function compilerSeconds({ pids }: System): number {
+  const ofThread = (path: string) => {
+    try {
+      const stat = readFileSync(`${path}/stat`, 'utf8');
+      return /\(C[12] Compiler/.test(stat) ? cpuSecondsIn(stat) : 0;
+    } catch {
+      return 0; // the thread has ended
+    }
+  };
+  const ofNode = (pid: number) =>
+    readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => sum + ofThread(`/proc/${pid}/task/${thread}`), 0);
+  return mean(pids.map(ofNode));
+}
+
 /** Reads a process's usage from /proc. */
 export function nodeUsage(pid: number): NodeUsage {
-  // Skips the program name, which may contain any character. User time is then the 12th field.
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    .replace(/^.*\) /s, '')
-    .split(' ');
   return {
-    cpuSeconds: (Number(fields[11]) + Number(fields[12])) / ticksPerSecond,
+    cpuSeconds: cpuSecondsIn(readFileSync(`/proc/${pid}/stat`, 'utf8')),
     residentBytes: bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'VmRSS'),
   };
+}
+
+function cpuSecondsIn(stat: string): number {
+  // Skips the program name, which may contain any character. User time is then the 12th field.
+  const fields = stat.replace(/^.*\) /s, '').split(' ');
+  return (Number(fields[11]) + Number(fields[12])) / ticksPerSecond;
 }
 
 function bytesIn(status: string, field: string): number {

@@ -9,7 +9,7 @@ export async function startMoldau(
   nodes: number,
   durability: Durability,
   settings: Settings = {},
-  launch: Launch = {},
+  launch: Launch & { readonly checkout?: string } = {},
 ): Promise<System> {
   const more = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
   const sets = [`log.durability=${durability}`, `num.partitions=${PARTITIONS}`, ...more];

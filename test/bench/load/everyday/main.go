@@ -6,6 +6,7 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -32,6 +33,7 @@ var (
 	runSeconds    = flag.Float64("seconds", 4, "length of a run")
 	runs          = flag.Int("runs", 1, "number of runs")
 	pids          = flag.String("pids", "", "process ids of the brokers, separated by commas, to report their CPU time")
+	printsValues  = flag.Bool("print-values", false, "only print sample values, one per line, for other load programs")
 )
 
 // A result covers one run, from its first record until the consumer has verified its last one.
@@ -52,6 +54,10 @@ func main() {
 	flag.Parse()
 	if flag.NArg() > 0 || *partitions < 1 || *producerCount < 1 || *runSeconds <= 0 || *rate < 0 {
 		fail("expected only options, with -partitions, -producers and -seconds above 0 and -rate at least 0; see -help")
+	}
+	if *printsValues {
+		fmt.Printf("%s\n", bytes.Join(templates, []byte("\n")))
+		return
 	}
 	// The untouched ballast makes garbage collections rare, which leaves more CPU time to the brokers.
 	ballast := make([]byte, 64<<20)

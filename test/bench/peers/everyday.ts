@@ -1,0 +1,119 @@
+// Measurements of one node under the load of typical applications.
+import { runProgram } from '../../kit/run-program.ts';
+import { type EverydayLoad, type EverydayResult, runEveryday } from '../load/everyday-load.ts';
+import { consumerPerfTest, producerPerfTest } from '../load/kafka-tools.ts';
+import { withTopic } from '../measure.ts';
+import { touchMemory } from '../page-cache.ts';
+import { watchDevice } from '../systems/device-counters.ts';
+import { usageOf } from '../systems/node-usage.ts';
+import type { SlowFlush } from '../systems/slow-flush.ts';
+import type { System } from '../systems/system.ts';
+import { durable } from './cluster-pool.ts';
+import { type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
+import type { Comparison, Measure } from './comparisons.ts';
+import { LastingTopics } from './lasting-topics.ts';
+
+export const FEW_PARTITIONS = 12;
+
+const VALUE_BYTES = 300;
+/** The load runs this long before each run counts, so that its connections and buffers exist. */
+const RAMP_SECONDS = 0.5;
+/** About the most that a node stores per second of a run. */
+const TOUCHED_BYTES = 300e6;
+/** Each idle consumer fetches twice a second. Fewer than this many fetches mean that the consumers stalled. */
+const IDLE_FETCHES_MIN = 1.5;
+/** Kafka's tools take a number of records. They produce about this many in a second. */
+const TOOL_RECORDS = 150_000;
+const DURABLE_WARM_SECONDS = 5;
+
+export function everyday(load: EverydayLoad): Measure {
+  return async ({ system, topics, seconds, warmsUp }) => {
+    const run = async (topic: string) => {
+      const [result] = await runEveryday(system, {
+        ...load,
+        topic,
+        seconds,
+        runs: 1,
+        warm: warmsUp ? 0 : RAMP_SECONDS,
+      });
+      const fetches = result!.idleFetchesPerSecond ?? 0;
+      if (!warmsUp && fetches < IDLE_FETCHES_MIN * (load.idle ?? 0))
+        throw new Error(`${load.idle} idle consumers completed only ${fetches} fetches a second`);
+      return measurementsOf(result!, load);
+    };
+    if (load.rate !== undefined || load.wait) return await run(await topics.with(load.partitions));
+    // A run at full speed writes so much that its topic is deleted before the kernel writes it back.
+    if (!warmsUp) touchMemory(TOUCHED_BYTES * seconds);
+    return await withTopic(system, { bytes: VALUE_BYTES, partitions: load.partitions }, ({ topic }) => run(topic));
+  };
+}
+
+/** Kafka's own tools produce and then consume. The CPU time covers both. */
+export function kafkaTools(codec: EverydayLoad['codec']): Measure {
+  return ({ system, seconds, warmsUp }) =>
+    withTopic(system, { bytes: VALUE_BYTES, partitions: FEW_PARTITIONS }, async (stream) => {
+      const records = Math.ceil(TOOL_RECORDS * seconds);
+      if (!warmsUp) touchMemory(2 * records * VALUE_BYTES);
+      const before = usageOf(system).cpuSeconds;
+      const produce = await producerPerfTest(stream, records, codec);
+      const consume = await consumerPerfTest(stream, records);
+      return { 'CPU per record': (1e6 * (usageOf(system).cpuSeconds - before)) / records, produce, consume };
+    });
+}
+
+export interface DurableRuns {
+  /** How much longer each flush takes. */
+  readonly delayMs: number;
+  /** The length of a single run. By default the plan determines the runs. */
+  readonly seconds?: number;
+}
+
+/**
+ * Compares Moldau under its default durability with itself under the same load on few partitions. Each gets a new
+ * node, and no other cluster runs, because the device counts the requests of all processes.
+ */
+export function againstFewPartitions(load: EverydayLoad, { delayMs, seconds }: DurableRuns): Comparison {
+  return async (pool, plan) => {
+    const length = seconds === undefined ? { seconds: plan.seconds, runs: plan.runs } : { seconds, runs: 1 };
+    const measure = async (system: System, flushes: SlowFlush, partitions: number) => {
+      const [topic, device] = [await new LastingTopics(system).with(partitions), watchDevice(system.directories[0]!)];
+      const runs = { ...load, partitions, topic };
+      await runEveryday(system, { ...runs, warm: 0, seconds: RAMP_SECONDS, runs: 1 }); // creates the partitions' files
+      await runProgram('sync', ['--file-system', system.directories[0]!], { timeoutMs: 300_000 });
+      flushes.delayBy(delayMs);
+      const counters: Measurements[] = [];
+      const count = () => {
+        const { writes, flushes: deviceFlushes } = device();
+        counters.push({ 'device writes': writes, 'device flushes': deviceFlushes, 'flush calls': flushes.count });
+      };
+      const warm = Math.min(plan.warmSeconds, DURABLE_WARM_SECONDS);
+      const results = await runEveryday(system, { ...runs, ...length, warm }, count);
+      flushes.delayBy(0);
+      if (counters.at(-1)!['flush calls'] === counters[0]!['flush calls'])
+        throw new Error('its flushes bypass the library that counts and delays them');
+      return results.map((result, run) => ({
+        ...measurementsOf(result, load),
+        ...perSecond(counters[run]!, counters[run + 1]!, result.seconds),
+      }));
+    };
+    const alone = (partitions: number) =>
+      pool.alone(durable(MOLDAU), 1, (system, flushes) => measure(system, flushes, partitions));
+    const rivals = new Map([[`Moldau with ${FEW_PARTITIONS} partitions`, await alone(FEW_PARTITIONS)]]);
+    return { moldau: await alone(load.partitions), rivals, notes: [] };
+  };
+}
+
+function perSecond(before: Measurements, after: Measurements, seconds: number): Measurements {
+  return Object.fromEntries(Object.entries(after).map(([name, count]) => [name, (count - before[name]!) / seconds]));
+}
+
+function measurementsOf(result: EverydayResult, { rate }: EverydayLoad): Measurements {
+  return {
+    'CPU per record': result.brokerCpuUs,
+    'client CPU per record': result.clientCpuUs,
+    throughput: result.recordsPerSecond,
+    'end-to-end p50': result.p50Ms,
+    'end-to-end p99': result.p99Ms,
+    ...(rate !== undefined && rateKept(result, rate)),
+  };
+}
