@@ -45,7 +45,7 @@ const slowFiles = [
   'test/cli/{machines,reassign,unreachable-brokers}.test.ts',
   'test/client/{blocked-worker,delivery,examples,killed-worker,regions,word-count}.test.ts',
   'test/authentication/grpc-port.test.ts',
-  'test/released/former-version.test.ts',
+  'test/released/{former-version,journal-downgrade}.test.ts',
   'test/simulation/{failing-disk,forgotten-producer,recording}.test.ts',
 ];
 

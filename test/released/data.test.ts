@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, type ConsumerRecord, connect } from '@moldau/client';
@@ -101,6 +101,27 @@ test('a data directory of format 6 keeps its group members and offsets', async (
       { state: 'Stable', members: [{ clientId: 'worker', assignment: [{ topic: 'orders', partition: 0 }] }] },
     ]);
     expect(await admin.groupOffsets('billing')).toMatchObject([{ topic: 'orders', partition: 0, offset: 3 }]);
+  });
+});
+
+/**
+ * One node after a simulated power loss. Its segments hold 4 of the 264 acknowledged records, and the journal holds the
+ * others. The journal also has records of a deleted topic named `recreated`, which must not reappear in its successor.
+ */
+test('a data directory of format 7 keeps the records that only its journal has', async () => {
+  await opened(7, [], async (client, data) => {
+    for (const [topic, prefix, count] of [
+      ['orders', 'order', 240],
+      ['recreated', 'kept', 24],
+    ] as const) {
+      const records = await everything(client, topic);
+      expect(records.map(({ partition, offset, value }) => `${partition}:${offset} ${value}`).sort()).toEqual(
+        numbers(count)
+          .map((n) => `${(n - 1) % 12}:${Math.floor((n - 1) / 12)} ${prefix} ${n}`)
+          .sort(),
+      );
+    }
+    expect(readFileSync(join(data, 'node-1.log'), 'utf8')).toContain('replayed the journal');
   });
 });
 

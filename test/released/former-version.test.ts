@@ -1,5 +1,3 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +9,7 @@ import { freePorts } from '../../packages/testing/src/free-ports.ts';
 import { makeAuthority } from '../kit/certificates.ts';
 import { until } from '../kit/until.ts';
 import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+import { startNode } from './node-process.ts';
 
 if (!hasFormerVersion) console.warn('NOT TRIED beside the former version: this copy has no history');
 
@@ -32,15 +31,7 @@ async function threeNodes(directory: string) {
       'min.insync.replicas': 1,
       ...more,
     };
-    const child = spawn(process.execPath, [
-      program,
-      ...Object.entries(settings).flatMap((set) => ['--set', set.join('=')]),
-    ]);
-    const ended = once(child, 'close');
-    const node = { said: '', child, ended, stop: () => child.kill() && ended };
-    for (const output of [child.stdout, child.stderr]) output.on('data', (text) => (node.said += text));
-    onTestFinished(async () => void (child.kill('SIGKILL') && (await ended)));
-    return node;
+    return startNode(program, settings);
   };
   return { start, bootstrap: portOf(1, 0), metricsOf: (id: number) => `http://${portOf(id, 2)}/metrics` };
 }
@@ -79,13 +70,13 @@ test.skipIf(!hasFormerVersion)(
 
     const rolledBack = start(3, former);
     expect(await rolledBack.ended).toEqual([1, null]);
-    expect(rolledBack.said).toContain('node 3 with users, ACLs or quotas, which need a later version of Moldau');
+    expect(rolledBack.output).toContain('node 3 with users, ACLs or quotas, which need a later version of Moldau');
 
     const restored = start(3, former, { data: 'before-upgrade' });
-    await until('it is refused', () => restored.said.includes('the version of broker 3 cannot read the users'));
+    await until('it is refused', () => restored.output.includes('the version of broker 3 cannot read the users'));
     await admin.setUser('bob', 'secret');
     await client.producer().send({ topic: 'web', value: 'without it' });
-    expect(others.map(({ said }) => said).join()).toContain('node 3 gets no metadata');
+    expect(others.map(({ output }) => output).join()).toContain('node 3 gets no metadata');
     expect([...others, restored].map(({ child }) => child.exitCode)).toEqual([null, null, null]);
   },
 );
@@ -111,9 +102,9 @@ test.skipIf(!hasFormerVersion)(
       await nodes[id - 1]!.stop();
       const node = start(id, today, proving(false));
       nodes[id - 1] = node;
-      await until(`node ${id} is back`, () => node.said.includes(id === 2 ? 'listening' : 'taking part'));
+      await until(`node ${id} is back`, () => node.output.includes(id === 2 ? 'listening' : 'taking part'));
     };
-    await until('both brokers take part', () => [0, 2].every((at) => nodes[at]!.said.includes('taking part')));
+    await until('both brokers take part', () => [0, 2].every((at) => nodes[at]!.output.includes('taking part')));
     await using client = await connect({ bootstrap, timeoutMs: 50_000 });
     const topics: string[] = [];
     /** Each broker leads a partition, and the other has to copy it. */
@@ -132,7 +123,7 @@ test.skipIf(!hasFormerVersion)(
 
     await close(2);
     await close(1);
-    await until('it is refused', () => nodes.some(({ said }) => said.includes('does not prove itself by TLS')));
+    await until('it is refused', () => nodes.some(({ output }) => output.includes('does not prove itself by TLS')));
     await close(3);
     await write('after');
     const consumer = client.consumer({ topics, from: 'beginning' });

@@ -8,13 +8,18 @@ import {
 } from '@moldau/simulator';
 
 /**
- * Starts a cluster with a steady workload on one partition of three replicas. `onViolation` receives each failed check.
+ * Starts a cluster with a steady workload on partitions of three replicas. `onViolation` receives each failed check.
  */
-export function startScenario(seed: number, options: ClusterOptions, onViolation: (check: string) => void) {
+export function startScenario(
+  seed: number,
+  options: ClusterOptions,
+  onViolation: (check: string) => void,
+  partitions = 1,
+) {
   const world = new ClusterWorld(new SeededRandom(seed), options);
   const history = new ClientHistory(historyChecks(), ({ check }) => onViolation(check));
   const load = { careful: 1, careless: 0, pauseMs: 20, recordsMax: 5 };
-  const workload = new Workload({ partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
+  const workload = new Workload({ partitions, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
   world.startAll();
   workload.start(world.addClient(), world.addresses);
   return { world, history, workload, scheduler: world.scheduler };

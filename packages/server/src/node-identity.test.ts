@@ -1,7 +1,7 @@
 import type { NodeId, Random, StateStore, Uuid } from '@moldau/core';
 import { encodeMetadataBatch, MetadataLoader, SECURITY_VERSION } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
-import { markCompactedLogs, markSecurityRecords, nodeIdentity } from './node-identity.ts';
+import { markCompactedLogs, markJournal, markSecurityRecords, nodeIdentity, unmarkJournal } from './node-identity.ts';
 
 let drawn = 0;
 const random: Random = {
@@ -78,6 +78,55 @@ test('a directory with users, ACLs or quotas keeps its identity, and blocks vers
   expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
   const { nodeId } = state.get('node/identity') as { nodeId: unknown };
   expect(nodeId).toEqual(['1 with users, ACLs or quotas, which need a later version of Moldau']);
+});
+
+describe('the mark for a journal', () => {
+  const KEY = 'node/identity';
+  const JOURNALED = '1 with a journal: start the later version of Moldau that wrote it, and stop that node cleanly';
+  const marks = {
+    journal: markJournal,
+    compaction: markCompactedLogs,
+    async security(state: StateStore): Promise<void> {
+      const loader = new MetadataLoader();
+      markSecurityRecords(state, loader);
+      loader.load(
+        encodeMetadataBatch([{ type: 'FeatureLevelRecord', name: SECURITY_VERSION, featureLevel: 1 }], 0 as never),
+      );
+    },
+  };
+  const COMPACTED = '1 with compacted logs, which need a later version of Moldau';
+  const SECURED = ['1 with users, ACLs or quotas, which need a later version of Moldau'];
+
+  test.each<[order: (keyof typeof marks)[], remainingNodeId: unknown]>([
+    [['journal'], 1],
+    [['journal', 'journal'], 1],
+    [['journal', 'compaction'], COMPACTED],
+    [['compaction', 'journal'], COMPACTED],
+    [['journal', 'security'], SECURED],
+    [['security', 'journal'], SECURED],
+    [['compaction', 'journal', 'security'], SECURED],
+    [['security', 'journal', 'compaction'], SECURED],
+  ])('blocks older versions after %j, and its removal keeps the other marks', async (order, remainingNodeId) => {
+    const state = emptyState();
+    const first = await nodeIdentity(state, random, wanted(1), '/data');
+    for (const name of order) await marks[name](state);
+    // An older version compares either the node id or the voters, and prints what it found.
+    expect(state.get(KEY)).toMatchObject({ nodeId: [JOURNALED], voters: [JOURNALED] });
+    expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
+
+    for (let times = 0; times < 2; times++) await unmarkJournal(state);
+    expect(state.get(KEY)).toEqual({ ...first, nodeId: remainingNodeId });
+  });
+
+  test('still lets a directory reject another node and other voters', async () => {
+    const state = emptyState();
+    await nodeIdentity(state, random, wanted(1), '/data');
+    await markJournal(state);
+    await expect(nodeIdentity(state, random, wanted(2), '/data')).rejects.toThrow('of node 1, not of node 2');
+    await expect(nodeIdentity(state, random, wanted(1, ['1@a:1', '2@b:1']), '/data')).rejects.toThrow(
+      'of the voters 1, not of 1, 2',
+    );
+  });
 });
 
 describe('the voters of a directory', () => {

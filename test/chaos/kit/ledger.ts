@@ -7,14 +7,14 @@ const VALUE_BYTES = 100;
 export class Ledger {
   readonly topic: string;
   readonly #partitions: number;
-  readonly #valueBytes: number;
+  readonly valueBytes: number;
   readonly #acknowledged = new Set<number>();
   #count = 0;
 
   constructor(topic: string, partitions: number, valueBytes = VALUE_BYTES) {
     this.topic = topic;
     this.#partitions = partitions;
-    this.#valueBytes = valueBytes;
+    this.valueBytes = valueBytes;
   }
 
   get acknowledged(): number {
@@ -27,7 +27,7 @@ export class Ledger {
       number,
       topic: this.topic,
       partition: this.#partitionOf(number),
-      value: `${number} `.padEnd(this.#valueBytes, '.'),
+      value: `${number} `.padEnd(this.valueBytes, '.'),
     };
   }
 

@@ -1,0 +1,113 @@
+import { hash } from 'node:crypto';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Cluster, connect } from '@moldau/client';
+import { expect, onTestFinished, test } from 'vitest';
+import { serverProgram } from '../../packages/cli/src/cluster/server-program.ts';
+import { freePorts } from '../../packages/testing/src/free-ports.ts';
+import { Ledger } from '../chaos/kit/ledger.ts';
+import { NumberedLoad } from '../chaos/kit/numbered-load.ts';
+import { verify } from '../chaos/kit/verify.ts';
+import { journalBytes, journalFiles } from '../kit/journal-files.ts';
+import { until } from '../kit/until.ts';
+import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+import { type NodeProcess, startNode } from './node-process.ts';
+
+if (!hasFormerVersion) console.warn('SKIPPED the downgrades with a journal: this copy has no history');
+
+const PARTITIONS = 12;
+const RECORDS = 240;
+/** Each test starts five or six nodes in turn. */
+const options = { skip: !hasFormerVersion, timeout: 240_000 };
+const today = fileURLToPath(serverProgram());
+
+test('the version before the journal opens a directory after a clean shutdown', options, async () => {
+  const { data, unpack, serve, write, writeToJournal } = await singleNode();
+  const first = await serve(today, writeToJournal);
+  expect(await first.stop()).toEqual([0, null]);
+  expect(journalFiles(data)).toEqual([]);
+
+  const downgraded = await serve(unpack(6), write);
+  expect(await downgraded.stop()).toEqual([0, null]);
+
+  // The older version has rewritten the checkpoints, and the replay must still find each replica.
+  await kill(await serve(today, writeToJournal));
+  const last = await serve(today);
+  expect(last.output).toContain('replayed the journal');
+});
+
+test('older versions reject a directory with a journal until a clean shutdown', options, async () => {
+  const { data, unpack, start, serve, writeToJournal } = await singleNode();
+  await kill(await serve(today, writeToJournal));
+  expect(journalBytes(data)).toBeGreaterThan(0);
+
+  const before = checksums(data);
+  const previous = unpack(6);
+  for (const program of [previous, unpack(4)]) {
+    const rejected = start(program);
+    expect(await rejected.ended).toEqual([1, null]);
+    expect(rejected.output).toContain(
+      'with a journal: start the later version of Moldau that wrote it, and stop that node cleanly',
+    );
+    expect(checksums(data)).toEqual(before);
+  }
+
+  const recovered = await serve(today);
+  expect(recovered.output).toContain('replayed the journal');
+  expect(await recovered.stop()).toEqual([0, null]);
+  await serve(previous);
+});
+
+/** A cluster of one node, whose directory the versions open in turn. */
+async function singleNode() {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-downgrade-'));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const data = join(directory, 'node-1');
+  const [bootstrap, peer, http] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`) as [string, string, string];
+  const listeners = { listeners: `PLAINTEXT://${bootstrap}`, 'peer.listener': peer, 'http.listener': http };
+  const ledger = new Ledger('web', PARTITIONS);
+
+  const unpack = (format: 4 | 6) => unpackFormerVersion(join(directory, `format-${format}`), format);
+  const start = (program: string) => startNode(program, { 'node.id': 1, 'log.dirs': data, ...listeners });
+
+  /** Starts a node, checks that it has every acknowledged record, and runs `work`. The node keeps running. */
+  const serve = async (program: string, work?: (client: Cluster) => Promise<void>) => {
+    const node = start(program);
+    await until(
+      'the node is ready or has exited',
+      () => /taking part/.test(node.output) || node.child.exitCode !== null,
+    );
+    expect(node.child.exitCode, node.output).toBeNull();
+    await using client = await connect({ bootstrap });
+    if (ledger.acknowledged === 0) await client.admin.createTopic({ name: ledger.topic, partitions: PARTITIONS });
+    await verify(client, ledger);
+    await work?.(client);
+    return node;
+  };
+  const write = async (client: Cluster) => {
+    const load = new NumberedLoad(client, ledger, { count: RECORDS });
+    await load.done();
+    expect(load.acknowledged).toBe(RECORDS);
+  };
+  /** A node starts its journal only when the flushes of several logs overlap. */
+  const writeToJournal = async (client: Cluster) => {
+    await until('the node has a journal', () => write(client).then(() => journalBytes(data) > 0));
+    await write(client);
+  };
+  return { data, unpack, start, serve, write, writeToJournal };
+}
+
+async function kill({ child, ended }: NodeProcess): Promise<void> {
+  child.kill('SIGKILL');
+  await ended;
+}
+
+/** Omits the state store, which every version opens to read the identity. */
+function checksums(directory: string): Record<string, string> {
+  const paths = readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && !entry.name.startsWith('state.mdb'))
+    .map((entry) => join(entry.parentPath, entry.name));
+  return Object.fromEntries(paths.map((path) => [path, hash('sha256', readFileSync(path))]));
+}
