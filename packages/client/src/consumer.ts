@@ -11,7 +11,7 @@ import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from './client-parts.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { LeaderCalls } from './cluster/leader-calls.ts';
-import { listOffsets } from './cluster/list-offsets.ts';
+import { listOffsetsWithTopicIds } from './cluster/list-offsets.ts';
 import type { AssignmentOptions } from './consumer/assignment.ts';
 import type { ConsumerEffect, ConsumerInput, PollOptions } from './consumer/consumer-contract.ts';
 import { ConsumerMachine } from './consumer/consumer-machine.ts';
@@ -610,9 +610,9 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const options = { timeoutMs: configuration['default.api.timeout.ms'], signal: this.#closing.signal };
     const readCommitted = configuration['isolation.level'] === 'read_committed';
     try {
-      const [found] = await listOffsets(leaders, [{ topic, partition, at }], readCommitted, options);
+      const [found] = await listOffsetsWithTopicIds(leaders, [{ topic, partition, at }], readCommitted, options);
       if (found?.error !== undefined) throw found.error;
-      this.#host.handle({ type: 'located', ...lookup, offset: found!.offset });
+      this.#host.handle({ type: 'located', ...lookup, offset: found!.offset, topicId: found!.topicId });
       this.#group?.located({ topic, partition });
     } catch (error) {
       if (error instanceof MoldauError) this.#host.handle({ type: 'not-located', ...lookup, error });

@@ -108,7 +108,9 @@ describe('a client', () => {
     const { ListOffsets } = methods.Admin;
     const error = Errors.UNKNOWN_TOPIC_OR_PARTITION;
     const unknownTopic = serveUnary(ListOffsets, ({ partitions: [query] }, _peer, reply) =>
-      reply({ partitions: [{ ...query!, error, offset: -1, timestamp: -1, leaderEpoch: -1 }] }),
+      reply({
+        partitions: [{ ...query!, error, offset: -1, timestamp: -1, leaderEpoch: -1, topicId: Buffer.alloc(0) }],
+      }),
     );
     world.listen('broker-1:9092', new Map([[ListOffsets.path, unknownTopic]]));
     brokers.elect(partition!, 1);

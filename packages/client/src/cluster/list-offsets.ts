@@ -7,15 +7,28 @@ import type { LeaderCallOptions, LeaderCalls } from './leader-calls.ts';
 
 type OffsetSpec = Exclude<StartingPoint, { readonly offset: number }>;
 
-const NOT_FOUND = { offset: -1, timestamp: -1, leaderEpoch: -1 };
+type OffsetQueries = readonly (TopicPartition & { readonly at: OffsetSpec })[];
+
+const NOT_FOUND = { offset: -1, timestamp: -1, leaderEpoch: -1, topicId: Buffer.alloc(0) };
 
 /** Sends ListOffsets to the partitions' leaders. The results are in the order of the queries. */
 export async function listOffsets(
   leaders: LeaderCalls,
-  queries: readonly (TopicPartition & { readonly at: OffsetSpec })[],
+  queries: OffsetQueries,
   readCommitted: boolean,
   options: LeaderCallOptions,
 ): Promise<OffsetResult[]> {
+  const results = await listOffsetsWithTopicIds(leaders, queries, readCommitted, options);
+  return results.map(({ topicId: _, ...result }) => result);
+}
+
+/** Like `listOffsets`, with the id of the topic that each offset belongs to. It is empty if the broker reports none. */
+export async function listOffsetsWithTopicIds(
+  leaders: LeaderCalls,
+  queries: OffsetQueries,
+  readCommitted: boolean,
+  options: LeaderCallOptions,
+): Promise<(OffsetResult & { readonly topicId: Buffer })[]> {
   const now = leaders.wall;
   const toRequest = (leaderQueries: typeof queries) => ({
     readCommitted,

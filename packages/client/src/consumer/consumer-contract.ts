@@ -23,8 +23,16 @@ export type ConsumerInput =
   | { readonly type: 'response'; readonly connection: number; readonly message: messages.client.FetchResponse }
   | { readonly type: 'backpressure' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
-  /** The result of a `locate` effect. The offset is -1 if no record is at or after the timestamp. */
-  | ({ readonly type: 'located'; readonly seek: number; readonly offset: number } & TopicPartition)
+  /**
+   * The result of a `locate` effect. The offset is -1 if no record is at or after the timestamp. `topicId` is empty if
+   * the broker does not report it.
+   */
+  | ({
+      readonly type: 'located';
+      readonly seek: number;
+      readonly offset: number;
+      readonly topicId: Buffer;
+    } & TopicPartition)
   | ({ readonly type: 'not-located'; readonly seek: number; readonly error: MoldauError } & TopicPartition)
   | ({ readonly type: 'seek'; readonly to: StartingPoint } & TopicPartition)
   /** Applies to all partitions if `partitions` is undefined. */

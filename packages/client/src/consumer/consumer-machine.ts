@@ -133,6 +133,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         const reader = this.assignment.get(input);
         if (reader === undefined || reader.seeks !== input.seek) return;
         if (input.type === 'not-located') this.#notLocated(reader, input.error);
+        else if (this.#isOtherTopic(input)) this.#locateAgain(reader);
         else if (input.offset < 0) reader.seek('end');
         else reader.located(input.offset as Offset);
         return;
@@ -226,9 +227,25 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
 
   #locate(reader: PartitionReader): void {
     if (reader.isLocating || reader.isStuck) return;
+    if (reader.locateAt > this.#now) return this.#wakeAt(reader.locateAt);
     reader.isLocating = true;
     const { topic, partition, seeks: seek, pendingReset } = reader;
     this.#effects.push({ type: 'locate', topic, partition, seek, at: pendingReset! });
+  }
+
+  /**
+   * Whether an offset may belong to another topic than the one that the consumer fetches. A lookup goes by name, and a
+   * broker with stale metadata may still have a deleted topic of that name.
+   */
+  #isOtherTopic({ topic, topicId }: { readonly topic: string; readonly topicId: Buffer }): boolean {
+    return topicId.length > 0 && this.#view.topics.get(topic)?.id.equals(topicId) !== true;
+  }
+
+  /** Also refreshes the metadata, because it may be the consumer's that is stale. */
+  #locateAgain(reader: PartitionReader): void {
+    reader.isLocating = false;
+    reader.locateAt = (this.#now + this.#configuration['retry.backoff.ms']) as Instant;
+    this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });
   }
 
   #notLocated(reader: PartitionReader, error: MoldauError): void {

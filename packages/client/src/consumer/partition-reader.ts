@@ -49,6 +49,8 @@ export class PartitionReader implements TopicPartition {
   seeks = 0;
   /** A ListOffsets lookup is in flight. */
   isLocating = false;
+  /** The end of the backoff after a lookup that reached another topic of the same name. */
+  locateAt = 0 as Instant;
   #position = 0 as Offset;
   #fetchOffset = 0 as Offset;
   #lastEpoch = -1;

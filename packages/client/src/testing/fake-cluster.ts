@@ -164,7 +164,8 @@ export class FakeCluster {
     return serveUnary(methods.Admin.ListOffsets, ({ partitions }, _peer, reply) => {
       const responses = partitions.map(({ topic, partition: index, timestamp }) => {
         const partition = this.topics.get(topic)?.partitions[index];
-        const response = { topic, partition: index, error: 0, offset: -1, timestamp: -1, leaderEpoch: 0 };
+        const topicId = this.topics.get(topic)?.id ?? Buffer.alloc(0);
+        const response = { topic, topicId, partition: index, error: 0, offset: -1, timestamp: -1, leaderEpoch: 0 };
         if (partition === undefined) return { ...response, error: Errors.UNKNOWN_TOPIC_OR_PARTITION };
         if (partition.leader !== broker) return { ...response, error: Errors.NOT_LEADER_OR_FOLLOWER };
         if (timestamp === -1) return { ...response, offset: partition.endOffset };

@@ -234,6 +234,8 @@ export interface OffsetAnswer {
   offset: number;
   timestamp: number;
   leaderEpoch: number;
+  /** the topic that had this name at the broker; empty after an error, and from older brokers */
+  topicId: Buffer;
 }
 export const OffsetAnswer = message<OffsetAnswer>('OffsetAnswer', [
   [1, 'topic', 'string'],
@@ -242,6 +244,7 @@ export const OffsetAnswer = message<OffsetAnswer>('OffsetAnswer', [
   [4, 'offset', 'int64'],
   [5, 'timestamp', 'int64'],
   [6, 'leaderEpoch', 'int32'],
+  [7, 'topicId', 'bytes'],
 ]);
 
 export interface ListOffsetsResponse {

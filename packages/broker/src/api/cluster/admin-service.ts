@@ -42,7 +42,7 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
     ...reassignmentMethods(clients),
     ...securityMethods(broker, clients),
     clients.unary(Admin.ListOffsets, (request, client, reply) => {
-      listOffsets(request, client, reply);
+      listOffsets(broker, request, client, reply);
     }),
     clients.unary(Admin.ElectLeaders, (request, client, reply) => {
       const topicPartitions = request.partitions.map(({ topic, partition }) => ({ topic, partitions: [partition] }));
@@ -197,6 +197,7 @@ function configResult(
 }
 
 function listOffsets(
+  { image }: ApiBroker,
   request: messages.client.ListOffsetsRequest,
   client: GrpcClient,
   reply: (response: messages.client.ListOffsetsResponse) => void,
@@ -206,6 +207,8 @@ function listOffsets(
     partitions: [{ partitionIndex: partition, timestamp }],
   }));
   const isolationLevel = request.readCommitted ? 1 : 0;
+  // Read the ids first, so that an offset of a deleted topic never gets the id of its successor.
+  const ids = new Map(topics.map(({ name }) => [name, image.topicNamed(name)?.id ?? ZERO_UUID]));
   client.call('listOffsets', { replicaId: -1, isolationLevel, topics }, (response) => {
     const partitions = response.topics.flatMap(({ name, partitions }) =>
       partitions.map(({ partitionIndex, errorCode, offset, timestamp, leaderEpoch }) => ({
@@ -215,6 +218,7 @@ function listOffsets(
         offset,
         timestamp,
         leaderEpoch,
+        topicId: errorCode === Errors.NONE ? uuidToBytes(ids.get(name)!) : Buffer.alloc(0),
       })),
     );
     reply({ partitions });
