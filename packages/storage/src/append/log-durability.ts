@@ -130,14 +130,12 @@ export class LogDurability implements Flushable, JournalMember {
     const needed = this.#journaledTo === writtenOffset ? this.#journaledFrom : writtenOffset;
     if (needed <= this.flushedOffset || needed <= this.#flushingTo || !isOpen) return;
     const { settings, startOffset } = this.#log;
-    const now = this.#directory.clock.now();
-    this.#unflushedSince ??= now;
     const due =
       settings['log.durability'] === 'fsync' ||
       isDraining ||
       startOffset > this.flushedOffset ||
       writtenOffset - this.flushedOffset >= settings['flush.messages'] ||
-      now - this.#unflushedSince >= settings['flush.ms'] ||
+      this.#isOlderThan(settings['flush.ms']) ||
       this.#hasUnflushedClosedSegment;
     if (due) this.#directory.flusher.request(this);
   }
@@ -189,6 +187,13 @@ export class LogDurability implements Flushable, JournalMember {
     for (const { reject } of this.#waiters ?? []) reject(error);
     this.#waiters = undefined;
     this.withdraw();
+  }
+
+  /** Whether the oldest unflushed batch has reached this age. The clock is not read again for `flush.ms`'s default. */
+  #isOlderThan(ms: number): boolean {
+    const { clock } = this.#directory;
+    this.#unflushedSince ??= clock.now();
+    return ms < Number.MAX_SAFE_INTEGER && clock.now() - this.#unflushedSince >= ms;
   }
 
   get #hasUnflushedClosedSegment(): boolean {

@@ -1,4 +1,4 @@
-import { errorFields, type IoError, type Offset, pushAll, type Timer } from '@moldau/core';
+import { errorFields, type IoError, type Offset, type Timer, type Timestamp } from '@moldau/core';
 import { baseOffset } from '@moldau/records';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles, Sidecars } from '../directory/replica-files.ts';
@@ -11,6 +11,7 @@ import { type DurabilityLog, type DurabilityWriter, LogDurability } from './log-
 
 /** The parts of `Log` that the writer uses. */
 export interface LogWriterHost extends DurabilityLog {
+  readonly isMaterialized: boolean;
   sidecars(): Sidecars;
   /** Resolves when the replica's checkpoint durably records that it has a directory. */
   markMaterialized(): Promise<void>;
@@ -34,6 +35,8 @@ const DISK_FULL_RETRY_MS = 1000;
 /** Appends are rejected while the logs of a directory together have this many bytes queued for the disk. */
 const QUEUED_BYTES_MAX = 256 * 1024 * 1024;
 const OVERLOAD: IoError = { code: 'EBUSY', message: 'the disk cannot keep up with the writes to the log' };
+/** Shared by all idle writers. It is never modified. */
+const NO_CHUNKS: Chunk[] = [];
 const STOPPED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
 
 /**
@@ -54,10 +57,10 @@ export class LogWriter implements DurabilityWriter {
   readonly #directory: LogDirectory;
   readonly #host: LogWriterHost;
   #endOffset: Offset;
-  #queue: Chunk[] = [];
+  #queue = NO_CHUNKS;
   #queuedBytes = 0;
   /** The chunks of the running writev, without those that were truncated meanwhile. */
-  #inFlight: Chunk[] = [];
+  #inFlight = NO_CHUNKS;
   #jobs: Job[] = [];
   /** The `generation` at which the latest reset was requested, and that of the latest reset applied to the files. */
   #reset = -1;
@@ -107,7 +110,9 @@ export class LogWriter implements DurabilityWriter {
   }
 
   write(chunk: Chunk): void {
-    pushAll(this.#queue, partsBySegment(chunk));
+    if (chunk.next - chunk.from > SEGMENT_OFFSETS_MAX) this.#queue = [...this.#queue, ...partsBySegment(chunk)];
+    else if (this.#queue.length === 0) this.#queue = [chunk];
+    else this.#queue.push(chunk);
     this.#countQueued(chunk.bytes.length);
     this.#endOffset = chunk.next;
     this.#advance();
@@ -142,8 +147,8 @@ export class LogWriter implements DurabilityWriter {
    * `persist` is called before and after the files change.
    */
   resetTo(offset: Offset, persist: Work, onDisk: Work): void {
-    this.#queue = [];
-    this.#inFlight = [];
+    this.#queue = NO_CHUNKS;
+    this.#inFlight = NO_CHUNKS;
     const reset = this.generation;
     this.#reset = reset;
     this.truncateTo(offset, async () => {
@@ -222,8 +227,8 @@ export class LogWriter implements DurabilityWriter {
   #drop(error: IoError): void {
     this.#retry?.cancel();
     this.#retry = undefined;
-    this.#queue = [];
-    this.#inFlight = [];
+    this.#queue = NO_CHUNKS;
+    this.#inFlight = NO_CHUNKS;
     this.#countQueued(-this.#queuedBytes);
     for (const { dropped } of this.#jobs.splice(0)) dropped?.(error);
     for (const { reject } of this.#drained.splice(0)) reject(error);
@@ -236,7 +241,7 @@ export class LogWriter implements DurabilityWriter {
 
   #advance(): void {
     if (this.#busy || this.#state === 'stopped' || this.#retry !== undefined) return;
-    const job = this.#jobs.shift();
+    const job = this.#jobs.length === 0 ? undefined : this.#jobs.shift();
     if (job !== undefined) {
       this.#perform(job.work, job);
       return;
@@ -247,13 +252,22 @@ export class LogWriter implements DurabilityWriter {
       return;
     }
     const segment = this.#files.last;
-    if (segment?.hasRoomFor(next.bytes, next.next, 0, this.#host.settings, this.#directory.clock.wall())) {
-      segment.unflushed ??= segment.file.hold();
-      if (segment.unflushed !== undefined) this.#writeTo(segment);
-      else this.#perform(() => openForWrites(segment));
-    } else {
+    const now = this.#directory.clock.wall();
+    if (!segment?.hasRoomFor(next.bytes, next.next, 0, this.#host.settings, now)) {
       this.#perform(() => this.#roll(firstOffset(next)));
+    } else if (this.#files.hasUnfinishedSegment || !this.#host.isMaterialized) {
+      this.#perform(() => this.#repairFailedRoll());
+    } else {
+      segment.unflushed ??= segment.file.hold();
+      if (segment.unflushed !== undefined) this.#writeTo(segment, now);
+      else this.#perform(() => openForWrites(segment));
     }
+  }
+
+  /** Undoes or completes a roll that failed halfway, and that the next write no longer needs. */
+  async #repairFailedRoll(): Promise<void> {
+    await this.#files.removeUnfinishedSegment();
+    await this.#host.markMaterialized();
   }
 
   #perform(work: Work, job?: Job): void {
@@ -282,14 +296,15 @@ export class LogWriter implements DurabilityWriter {
     await this.#host.markMaterialized();
   }
 
-  #writeTo(segment: LogSegment): void {
-    const taken: Chunk[] = [];
-    const now = this.#directory.clock.wall();
-    let bytes = 0;
-    for (const chunk of this.#queue) {
-      if (taken.length === WRITE_BUFFERS_MAX || bytes > WRITE_BYTES_MAX) break;
+  /** Writes the first queued chunk, which must fit, and as many of the following as fit too. */
+  #writeTo(segment: LogSegment, now: Timestamp): void {
+    const queue = this.#queue;
+    const buffers = [queue[0]!.bytes];
+    let bytes = buffers[0]!.length;
+    while (buffers.length < queue.length && buffers.length < WRITE_BUFFERS_MAX && bytes <= WRITE_BYTES_MAX) {
+      const chunk = queue[buffers.length]!;
       if (!segment.hasRoomFor(chunk.bytes, chunk.next, bytes, this.#host.settings, now)) break;
-      taken.push(chunk);
+      buffers.push(chunk.bytes);
       bytes += chunk.bytes.length;
     }
     const noSpace = this.#directory.reserve.take(bytes, this.#host);
@@ -297,22 +312,23 @@ export class LogWriter implements DurabilityWriter {
       this.#perform(() => Promise.reject(noSpace)); // Fail asynchronously, after the append has returned.
       return;
     }
-    this.#queue = this.#queue.slice(taken.length);
-    this.#inFlight = taken;
+    const takesAll = buffers.length === queue.length;
+    this.#queue = takesAll ? NO_CHUNKS : queue.slice(buffers.length);
+    this.#inFlight = takesAll ? queue : queue.slice(0, buffers.length);
     this.#busy = true;
     const { generation } = this;
-    const buffers = taken.map((chunk) => chunk.bytes);
+    const { next } = queue[buffers.length - 1]!;
     segment.unflushed!.writev(buffers, segment.bytes, (error) => {
       this.#busy = false;
       if (error) {
         this.#queue = [...this.#inFlight, ...this.#queue];
-        this.#inFlight = [];
+        this.#inFlight = NO_CHUNKS;
         this.#torn = segment;
         this.#failed(error);
         return;
       }
-      this.#countQueued(-bytesOf(this.#inFlight));
-      this.#inFlight = [];
+      this.#countQueued(generation === this.generation ? -bytes : -bytesOf(this.#inFlight));
+      this.#inFlight = NO_CHUNKS;
       this.unsavedBytes += bytes;
       for (const buffer of buffers) {
         segment.file.verified.add(buffer, segment.bytes, segment.nextOffset);
@@ -320,7 +336,6 @@ export class LogWriter implements DurabilityWriter {
       }
       this.#unblock();
       if (generation === this.generation) {
-        const { next } = taken[taken.length - 1]!;
         this.durability.wrote(segment, buffers, bytes, next);
         this.#wrote(next);
       }

@@ -18,6 +18,7 @@ import { isRetriable } from '../log/is-retriable.ts';
 import { Log } from '../log/log.ts';
 import { newLogState } from '../log/log-state.ts';
 import { RetentionClock } from '../log/retention-clock.ts';
+import { limitProducerHistory } from '../producers/limit-producer-history.ts';
 import { recoverLog } from '../recovery/recover-log.ts';
 import { Scrubber } from '../recovery/scrubber.ts';
 import { inParallel } from './in-parallel.ts';
@@ -35,6 +36,8 @@ export interface LogManagerOptions extends LogDirectoryOptions {
   readonly retentionIntervalMs?: number;
   /** Returns the current `producer.id.expiration.ms`, which can change at runtime. */
   readonly producerExpirationMs?: () => number;
+  /** How many unflushed batches of idempotent producers the logs may remember. Each takes about 100 bytes. */
+  readonly unflushedBatchesMax?: number;
   readonly scrubIntervalMs?: number;
   readonly scrubBytesPerSecondMax?: number;
   /** Returns a cleaner setting's current value, which can change at runtime. If omitted, no log is compacted. */
@@ -210,13 +213,14 @@ export class LogManager {
   delete(log: Log): void {
     if (!this.#logs.delete(log.topicId, log.partition)) return;
     this.#checkpointed.delete(log);
+    log.isDeleting = true;
     const { checkpoints, removals } = this.#directory;
     const { leaving } = this.#directory.replicas;
     const name = sharedName(log);
     const target = this.#directory.retiredPath(this.#directory.replicas.pathOf(log), 'delete');
     const previous = leaving.get(name);
     const left = (async () => {
-      await this.#retryWhileDiskFull(() => checkpoints.flush({ ...log.checkpoint, deleting: true }));
+      await this.#retryWhileDiskFull(() => checkpoints.flush(log.checkpoint));
       await log.closeAndRename(target);
       await this.#retryWhileDiskFull(() => checkpoints.remove(log.checkpoint));
       if (previous !== undefined) await previous; // An earlier deletion of this name may take longer.
@@ -389,6 +393,7 @@ export class LogManager {
     for (const resume of this.#waitingForTick.splice(0)) resume();
     for (const log of this.#logs) log.tick();
     this.#directory.journal?.tick(this.#directory.blocked.size > 0);
+    limitProducerHistory(this.#logs, this.#options.unflushedBatchesMax ?? 250_000);
     this.#scrubber.tick();
     this.#directory.reserve.refresh();
     this.#retentionClock.refresh();

@@ -61,6 +61,8 @@ export class ReplicaFiles {
   #leaving: Promise<void> | undefined;
   /** The directory has been renamed, but perhaps not durably. A retry then repeats only the flush. */
   #moved = false;
+  /** The file that a failed roll may have left. Recovery would take it for the next segment, wherever the log ends. */
+  #unfinished: OpenFile | undefined;
 
   constructor(directory: LogDirectory, { topicId, topicName, partition }: Replica) {
     this.#directory = directory;
@@ -189,10 +191,26 @@ export class ReplicaFiles {
 
   /** Creates a new active segment, whose file survives a crash once this resolves. */
   async addSegment(baseOffset: Offset): Promise<void> {
+    await this.removeUnfinishedSegment();
     const segment = this.newSegment(baseOffset);
+    this.#unfinished = segment.file;
     await segment.file.use(() => this.#directory.files.syncDirectory(this.path));
+    this.#unfinished = undefined;
     if (this.last !== undefined) this.#closed(this.last);
     this.segments.push(segment);
+  }
+
+  get hasUnfinishedSegment(): boolean {
+    return this.#unfinished !== undefined;
+  }
+
+  /** Durably removes the file of a failed roll. It must be gone before the end of the log changes on disk. */
+  async removeUnfinishedSegment(): Promise<void> {
+    if (this.#unfinished === undefined) return;
+    await this.#unfinished.retire();
+    await this.#directory.files.remove(this.#unfinished.path);
+    await this.#directory.files.syncDirectory(this.path);
+    this.#unfinished = undefined;
   }
 
   /**
@@ -333,6 +351,7 @@ export class ReplicaFiles {
     if (!this.exists) return;
     await this.#saving;
     await this.resume();
+    await this.removeUnfinishedSegment();
     const flush = () => files.syncDirectory(this.path);
     // Remove later snapshots first, because a snapshot asserts that the batches below it exist.
     const stale = [...this.#snapshotFiles].filter((snapshot) => snapshot > offset);
@@ -411,6 +430,7 @@ export class ReplicaFiles {
 
   async close(): Promise<void> {
     await this.#saving;
+    await this.#unfinished?.retire();
     for (const segment of this.segments) await this.retireSegment(segment);
   }
 

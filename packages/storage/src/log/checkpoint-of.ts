@@ -3,28 +3,38 @@ import { type CompactionOffsets, NEVER_CLEANED, type ReplicaCheckpoint } from '.
 
 /** The fields of `Log` that go into its checkpoint. */
 interface CheckpointedLog extends Pick<ReplicaCheckpoint, 'topicId' | 'topicName' | 'partition' | 'highWatermark'> {
+  readonly isMaterialized: boolean;
+  readonly isDeleting: boolean;
   readonly flushedOffset: Offset;
   readonly startOffset: Offset;
   readonly cleaned: CompactionOffsets;
   readonly journalTag: number | undefined;
 }
 
+/** The fields that come from parts of the log that may not exist. */
+interface OptionalState {
+  readonly resetting: boolean;
+  readonly swap: ReplicaCheckpoint['swap'];
+  readonly transactionsFrom: Offset | undefined;
+}
+
+/** Each checkpoint replaces the previous one, so it must record all work that is in progress. */
 export function checkpointOf(
   log: CheckpointedLog,
-  materialised: boolean,
-  resetting: boolean,
-  transactionsFrom?: Offset,
+  { resetting, swap, transactionsFrom }: OptionalState,
 ): ReplicaCheckpoint {
   return {
     topicId: log.topicId,
     topicName: log.topicName,
     partition: log.partition,
-    materialised,
+    materialised: log.isMaterialized,
     recoveryPoint: log.flushedOffset,
     highWatermark: log.highWatermark,
     logStartOffset: log.startOffset,
     ...(transactionsFrom !== undefined && { transactionsFrom }),
     resetting,
+    ...(log.isDeleting && { deleting: true }),
+    ...(swap !== undefined && { swap }),
     ...(log.journalTag !== undefined && { journalTag: log.journalTag }),
     ...(log.cleaned !== NEVER_CLEANED && log.cleaned),
   };

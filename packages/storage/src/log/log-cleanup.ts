@@ -43,6 +43,8 @@ export class LogCleanup {
   cleaned: CompactionOffsets = NEVER_CLEANED;
   /** Statistics that the log cleaner maintains. */
   history: CleaningHistory = NOTHING_CLEANED;
+  /** The range of the running swap. Recovery needs it to finish the swap, so every checkpoint must have it. */
+  swapping: OffsetRange | undefined;
   readonly #directory: LogDirectory;
   readonly #files: ReplicaFiles;
   readonly #writer: LogWriter;
@@ -70,6 +72,12 @@ export class LogCleanup {
 
   /** Deletes the segments below the log start offset. Segments that are not flushed yet are left for a later call. */
   deleteBelowStartOffset(): void {
+    // Every write calls this, and there is seldom anything to delete.
+    const first = this.#files.segments[0];
+    if (first !== undefined && first.nextOffset <= this.#log.durableStartOffset) this.#deleteFlushedBelowStartOffset();
+  }
+
+  #deleteFlushedBelowStartOffset(): void {
     const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset) as Offset;
     if (this.#files.countBelow(upTo()) === 0) return;
     this.#writer.run(async () => {
@@ -94,7 +102,7 @@ export class LogCleanup {
       gapsBelow: larger(gapsBelow, cleaned.gapsBelow),
       goneTo: larger(goneTo, cleaned.goneTo),
     };
-    this.#writer.run(() => this.#persistGaps(this.#log.checkpoint));
+    this.#writer.run(() => this.#persistGaps());
   }
 
   /** Rolls the active segment so that the cleaner can compact it. */
@@ -102,9 +110,9 @@ export class LogCleanup {
     this.#writer.rollSegment();
   }
 
-  async #persistGaps(checkpoint: ReplicaCheckpoint): Promise<void> {
+  async #persistGaps(): Promise<void> {
     await this.#directory.beforeGaps();
-    await this.#directory.checkpoints.flush(checkpoint);
+    await this.#directory.checkpoints.flush(this.#log.checkpoint);
   }
 
   async loadTimeIndex(segment: LogSegment): Promise<void> {
@@ -148,10 +156,14 @@ export class LogCleanup {
             gapsBelow: larger(part.gapsBelow, gapsBelow),
             goneTo: larger(part.goneTo, goneTo),
           };
-          return this.#persistGaps({ ...this.#log.checkpoint, swap: range });
+          this.swapping = range;
+          return this.#persistGaps();
         },
         replaced: (range) => this.#log.replaced(range),
-        end: () => this.markCleaned(part.cleanedTo),
+        end: () => {
+          this.swapping = undefined;
+          this.markCleaned(part.cleanedTo);
+        },
       },
     );
     return new Promise((resolve, reject) => {

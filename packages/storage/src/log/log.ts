@@ -63,6 +63,9 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** When the background verification of checksums last began on this log. */
   verifiedAt: Instant | undefined;
   journalTag: number | undefined;
+  /** Whether the checkpoint records that the replica has a directory. */
+  isMaterialized: boolean;
+  isDeleting = false;
   readonly #directory: LogDirectory;
   /** The following parts are created on first use, so that an unused replica takes little memory and has no files. */
   #lazyFiles: ReplicaFiles | undefined;
@@ -78,7 +81,6 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   durableStartOffset: Offset;
   #endOffset: Offset;
   #highWatermark: Offset;
-  #materialised: boolean;
   #failure: IoError | undefined;
   #moved: Promise<void> | undefined;
 
@@ -97,7 +99,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.durableStartOffset = checkpoint.logStartOffset;
     this.#endOffset = endOffset;
     this.#highWatermark = checkpoint.highWatermark;
-    this.#materialised = checkpoint.materialised;
+    this.isMaterialized = checkpoint.materialised;
     if (state.unsavedBytes > 0) this.#writer.unsavedBytes = state.unsavedBytes;
     if (files?.transactionsFrom !== undefined) this.#transactions = new LogTransactions(directory, files, this);
     if (checkpoint.gapsBelow || checkpoint.cleanedTo) this.cleanup.cleaned = compactionOffsetsOf(checkpoint);
@@ -208,7 +210,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   get checkpoint(): ReplicaCheckpoint {
     const transactionsFrom = this.#transactions && this.files.transactionsFrom;
-    return checkpointOf(this, this.#materialised, this.#lazyWriter?.isResetting ?? false, transactionsFrom);
+    const resetting = this.#lazyWriter?.isResetting ?? false;
+    return checkpointOf(this, { resetting, swap: this.#lazyCleanup?.swapping, transactionsFrom });
   }
 
   /**
@@ -360,7 +363,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     try {
       if (!save) return await this.#writer.finish(() => Promise.resolve());
       await this.#writer.drain();
-      if (this.#writer.durability.hasEntries) await this.#writer.durability.flushSegments();
+      if (this.#writer.durability.hasEntries) await this.flushSegments();
       if (this.#writer.unsavedBytes > 0 || this.files.hasNewIndexes) await this.#writer.save();
     } finally {
       this.#writer.stop();
@@ -412,12 +415,16 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** Persists that the replica has a directory, so that recovery notices if the directory is lost (S12). */
   async markMaterialized(): Promise<void> {
-    if (this.#materialised) return;
-    this.#materialised = true;
+    if (this.isMaterialized) return;
+    this.isMaterialized = true;
     await this.#directory.checkpoints.flush(this.checkpoint).catch((error: IoError) => {
-      this.#materialised = false;
+      this.isMaterialized = false;
       throw error;
     });
+  }
+
+  flushSegments(): Promise<void> {
+    return this.#writer.durability.flushSegments();
   }
 
   /**

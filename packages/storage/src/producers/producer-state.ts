@@ -39,6 +39,8 @@ export class ProducerState {
   #producers = NO_PRODUCERS;
   /** No truncation or snapshot is expected below this offset. */
   settledOffset = 0 as Offset;
+  /** Counts the replayed batches. `limitProducerHistory` resets it. */
+  untrimmedBatches = 0;
   #transactions: OpenTransactions | undefined;
 
   get size(): number {
@@ -88,6 +90,7 @@ export class ProducerState {
   replay(batch: Buffer, at: number): void {
     const id = producerIdOf(batch, at);
     if (id < 0) return;
+    this.untrimmedBatches++;
     const batches = this.#producers.get(id);
     const last = batches?.last;
     const next = producerAfter(last, batch, at);
@@ -100,6 +103,11 @@ export class ProducerState {
     }
     batches.push(next);
     batches.trim(this.settledOffset, DUPLICATE_WINDOW);
+  }
+
+  /** Drops the settled batches of all producers. Otherwise only a producer's next batch does that. */
+  trim(): void {
+    for (const batches of this.#producers.values()) batches.trim(this.settledOffset, DUPLICATE_WINDOW);
   }
 
   /** Records that a transaction has started, or that the one that started at offset `open` has ended. */

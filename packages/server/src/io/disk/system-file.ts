@@ -25,18 +25,19 @@ class SystemFile implements FileHandle {
   }
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
-    if (loopWrites.takes(bytesOf(buffers), performance.now())) setImmediate(done, this.#writeSync(buffers, position));
+    const bytes = bytesOf(buffers);
+    const start = performance.now();
+    if (loopWrites.takes(bytes, start)) completeSoon(done, this.#writeSync(buffers, bytes, position, start));
     else this.#writeInPool(buffers, position, done);
   }
 
-  #writeSync(buffers: readonly Uint8Array[], position: number): IoError | null {
-    const start = performance.now();
+  #writeSync(buffers: readonly Uint8Array[], length: number, position: number, start: number): IoError | null {
     try {
-      for (let rest = buffers, at = position; rest.length > 0; ) {
-        const bytes = writevSync(this.#fd, rest as Uint8Array[], at);
-        rest = skipBytes(rest, bytes);
-        at += bytes;
-        if (bytes === 0 && rest.length > 0) return this.#nothingWritten();
+      for (let rest = buffers, written = 0; written < length; ) {
+        const bytes = writevSync(this.#fd, rest as Uint8Array[], position + written);
+        if (bytes === 0) return this.#nothingWritten();
+        written += bytes;
+        if (written < length) rest = skipBytes(rest, bytes);
       }
       return null;
     } catch (error) {
@@ -95,6 +96,21 @@ class SystemFile implements FileHandle {
   close(): Promise<void> {
     return withIoError(closeFile(this.#fd));
   }
+}
+
+/** The callbacks of the successful synchronous writes of this turn. */
+let completed: IoDone[] = [];
+
+/** A request can write to hundreds of partitions, so their callbacks share one `setImmediate`. */
+function completeSoon(done: IoDone, error: IoError | null): void {
+  if (error !== null) setImmediate(done, error);
+  else if (completed.push(done) === 1) setImmediate(completeAll);
+}
+
+function completeAll(): void {
+  const callbacks = completed;
+  completed = [];
+  for (const done of callbacks) done(null);
 }
 
 function bytesOf(buffers: readonly Uint8Array[]): number {
