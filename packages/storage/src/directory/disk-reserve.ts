@@ -23,6 +23,10 @@ export class DiskReserve {
     this.#path = path;
   }
 
+  get availableBytes(): number {
+    return this.#availableBytes;
+  }
+
   /** Reads the free space, which other processes also change. Call it about once a second. */
   refresh(): void {
     if (this.reservedFor === undefined) return;

@@ -323,6 +323,39 @@ describe('a faulty disk', () => {
     expect(machine.warnings).toEqual([expect.stringContaining('journal is corrupt')]);
   });
 
+  test('that corrupts the header of a commit is reported, and the file is kept', async () => {
+    const { machine, manager, write, journalFiles, losePower } = await sharedLogs(2);
+    const position = manager.journalBytes;
+    await write();
+    await write();
+    const [name] = journalFiles();
+    machine.replace(`/data/${name}`, Buffer.from(machine.file(`/data/${name}`)).fill(0, position, position + 12));
+    await machine.run(machine.ports().files.syncDirectory('/data'));
+    expect(await losePower()).toEqual([1, 1]);
+    expect(machine.warnings).toEqual([expect.stringContaining('journal is corrupt')]);
+    expect(machine.names('/data')).toContain(`${name}-stray`);
+  });
+
+  test('that is nearly full is left to the logs', async () => {
+    const { machine, manager, logs, create, write, journalFiles } = await sharedLogs(2);
+    machine.freeBytes = 100_000_000;
+    manager.reserveSpaceFor(create(9));
+    await machine.advance(2000);
+    await write();
+    expect([journalFiles(), flushedOffsets(logs)]).toEqual([[], [2, 2]]);
+  });
+
+  test('that corrupts a log leaves all its flushed batches in the quarantined directory', async () => {
+    const { machine, first, write } = await sharedLogs(2);
+    await write(3);
+    const { bytes } = first;
+    first.tryQuarantine({ code: 'EBADMSG', message: 'the batch is corrupt' }, at(0));
+    await machine.run();
+    machine.crash(() => 'lost');
+    const stray = machine.names('/data').find((name) => name.endsWith('-stray'));
+    expect(machine.file(`/data/${stray}/${FIRST_SEGMENT}`).length).toBe(bytes);
+  });
+
   test('that loses the journal makes the replicas lost if their checkpoints know of its records', async () => {
     const { machine, manager, write, journalFiles } = await sharedLogs(2);
     await write();

@@ -84,6 +84,8 @@ const FILE_BYTES_MIN = 64 * MiB;
 const FILE_BYTES_MAX = 256 * MiB;
 /** Trimming uses few of the flusher's slots, because acknowledgements wait for the others. */
 const TRIM_FLUSHES_MAX = 2;
+/** The journal leaves this much of the disk to the logs, in addition to twice its own size. */
+const FREE_BYTES_MIN = 64 * MiB;
 /** After a failed write, the logs flush their own segments for this long. */
 const SUSPENDED_MS = 5000;
 
@@ -175,7 +177,7 @@ export class Journal {
     if (this.#isStopped || this.#next.builder.bytes + bytes > COMMIT_BYTES_MAX) return false;
     if (this.#members.size >= (this.#options.logsMax ?? 4096) && !this.#members.has(member)) return false;
     // If trimming cannot keep up, the journal stops growing, so that the replay after a crash stays short.
-    if (this.#closed.length > 1) return false;
+    if (this.#closed.length > 1 || this.#host.reserve.availableBytes < FREE_BYTES_MIN) return false;
     return !this.#isSuspended;
   }
 
@@ -267,8 +269,8 @@ export class Journal {
     if (file === undefined) return;
     const byLogs = Math.min(Math.max(this.#members.size * FILE_BYTES_PER_LOG, FILE_BYTES_MIN), FILE_BYTES_MAX);
     const { fileBytes = byLogs, fileMs = 60_000 } = this.#options;
-    if (file.bytes >= fileBytes || this.#host.clock.now() - file.createdAt >= fileMs || this.#isSuspended)
-      this.#closeFile();
+    const isTooLarge = file.bytes >= Math.min(fileBytes, (this.#host.reserve.availableBytes - FREE_BYTES_MIN) / 2);
+    if (isTooLarge || this.#host.clock.now() - file.createdAt >= fileMs || this.#isSuspended) this.#closeFile();
   }
 
   #closeFile(): void {

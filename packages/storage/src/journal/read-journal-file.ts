@@ -10,16 +10,16 @@ import {
 } from './journal-format.ts';
 
 const BLOCK_BYTES = 1024 * 1024;
-const CORRUPT = 'journal is corrupt; if the machine lost power, this node may lack the newest records of some replicas';
 
 /**
  * Yields the entries of each valid commit. A commit starts only after the previous one is flushed, so an invalid commit
- * is a torn write if it is the last, and corruption otherwise. The reader never searches for the next valid header,
- * because a producer could put one into a record.
+ * is a torn write if it is the last. Otherwise it is corrupt, and `onCorruption` is called. Nothing after an invalid
+ * header is replayed, because a producer could put a valid commit into a record.
  */
 export async function* readJournalFile(
   { files, path: directory, logger }: LogDirectory,
   name: string,
+  onCorruption: (position: number) => void,
 ): AsyncGenerator<JournalEntry[]> {
   const path = `${directory}/${name}`;
   const number = journalFileNumber(name)!;
@@ -38,14 +38,25 @@ export async function* readJournalFile(
     for (let position = 0; position < size; ) {
       const bytes = commitBytes(await read(position, COMMIT_HEADER_BYTES), { file: number, position });
       const entries = bytes === undefined ? undefined : entriesOf(await read(position, bytes));
-      const fields = { path, position, bytes: bytes ?? size - position };
+      const rest = size - position;
       if (entries !== undefined) yield entries;
-      else if (size - position > (bytes ?? COMMIT_BYTES_MAX)) logger.error(CORRUPT, fields);
-      else logger.info('journal replay ignored an incomplete write at the end of a file', fields);
+      else if (rest > (bytes ?? COMMIT_BYTES_MAX)) onCorruption(position);
+      else if (bytes === undefined && hasHeader(await read(position, rest), number, position)) onCorruption(position);
+      else logger.info('journal replay ignored an incomplete write at the end of a file', { path, bytes: rest });
       if (bytes === undefined) return;
       position += bytes;
     }
   } finally {
     await file.close();
   }
+}
+
+/** Whether a valid header starts anywhere in these bytes of a file, which begin at `position`. */
+function hasHeader(bytes: Buffer, file: number, position: number): boolean {
+  for (let at = 1; at + COMMIT_HEADER_BYTES <= bytes.length; at++) {
+    const length = bytes.readUInt32BE(at);
+    if (length === 0 || length > COMMIT_BYTES_MAX) continue;
+    if (commitBytes(bytes.subarray(at), { file, position: position + at }) !== undefined) return true;
+  }
+  return false;
 }

@@ -9,6 +9,8 @@ import { readJournalFile } from './read-journal-file.ts';
 
 /** The entries are written and flushed whenever this many bytes of the journal have been read. */
 const WINDOW_BYTES = 64 * 1024 * 1024;
+const CORRUPT =
+  "journal is corrupt; adding '-stray' to its name. If the machine lost power, replicas on this node may lack records or be lost";
 
 /**
  * Writes the journal's entries to their segment files again, flushes those, and removes the journal. Afterward the
@@ -28,8 +30,13 @@ export async function replayJournal(directory: LogDirectory, checkpoints: readon
     pending.clear();
   };
   let [bytes, restoredBytes] = [0, 0];
+  const corrupt = new Set<string>();
   for (const name of names) {
-    for await (const entries of readJournalFile(directory, name)) {
+    const onCorruption = (position: number) => {
+      if (!corrupt.has(name)) logger.error(CORRUPT, { path: `${path}/${name}`, position });
+      corrupt.add(name);
+    };
+    for await (const entries of readJournalFile(directory, name, onCorruption)) {
       for (const entry of entries) {
         bytes += entry.bytes.length;
         const checkpoint = byTag.get(entry.tag);
@@ -42,7 +49,10 @@ export async function replayJournal(directory: LogDirectory, checkpoints: readon
     }
   }
   await restorePending();
-  for (const name of names) await files.remove(`${path}/${name}`);
+  for (const name of names) {
+    if (corrupt.has(name)) await files.rename(`${path}/${name}`, `${path}/${name}-stray`);
+    else await files.remove(`${path}/${name}`);
+  }
   // Recovery truncates segments without changing their tags, so no entry may come back.
   await files.syncDirectory(path);
   logger.info('replayed the journal after an unclean shutdown', { files: names.length, bytes });

@@ -376,7 +376,11 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   closeAndRename(path: string): Promise<void> {
     this.#failure ??= { code: 'ECANCELED', message: 'the log is deleted' };
     this.#lazyReader?.evictAll();
-    this.#moved ??= this.#writer.finish(() => this.files.moveTo(path));
+    this.#moved ??= this.#writer.finish(async () => {
+      // A quarantined directory is kept, and a replay of the journal does not reach it.
+      if (!this.isDeleting && this.#writer.durability.hasEntries) await this.flushSegments();
+      await this.files.moveTo(path);
+    });
     return this.#moved;
   }
 
