@@ -5,6 +5,7 @@ import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
 import { measureConsole, measureConsoleRequests } from './measure-console.ts';
 import { measureFloor } from './measure-floor.ts';
+import { measureFlushMethods } from './measure-flush-methods.ts';
 import { measureGroups } from './measure-groups.ts';
 import { measureHalfOpenConnections } from './measure-half-open-connections.ts';
 import { measureMetrics } from './measure-metrics.ts';
@@ -45,6 +46,7 @@ const {
   'page',
   'crowd',
   'floor',
+  'flush-methods',
 ]);
 
 if (words[0] === 'groups') {
@@ -60,6 +62,8 @@ if (words[0] === 'groups') {
   process.stdout.write(await measureHalfOpenConnections(connections, seconds));
 } else if (words[0] === 'floor') {
   process.stdout.write(await measureFloor());
+} else if (words[0] === 'flush-methods') {
+  process.stdout.write(`${machine()}\n${await measureFlushMethods()}`);
 } else if (words[0] === 'console') {
   process.stdout.write(`${await measureConsole(seconds)}\n`);
 } else if (words[0] === 'console-requests') {
