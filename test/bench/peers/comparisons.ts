@@ -63,7 +63,7 @@ const WARM_UPS = 3;
 /** A warm-up step is half as long as a run, up to this many seconds. */
 const STEP_SECONDS_MAX = 10;
 /** V8 needs far less time than a JVM, so Moldau gets only this part of the required warm-up. */
-const MOLDAU_WARM_UP = 1 / 3;
+const MOLDAU_WARM_UP = 0.5;
 
 /** Compares with the rivals on clusters that stay up and warm between workloads. */
 export function onWarmClusters(
@@ -129,7 +129,6 @@ function warmUpLimits(name: string, cluster: Cluster, warmUp: WarmUp, plan: Plan
 export function betweenClients(measure: Measure): Comparison {
   return async (pool, plan, metrics) => {
     const rival = await Load.platformatic();
-    await pool.clear([MOLDAU]);
     const cluster = await pool.shared(MOLDAU, 1);
     const topics = new LastingTopics(cluster.system);
     const lacking = secondsToWarm(cluster, { own: 0.25, total: 1 }, plan.warmSeconds) / 2;

@@ -31,7 +31,10 @@ const options = commandLine(
     seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
     runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of many-partitions and growth)' },
     warm: { type: 'number', describe: 'least seconds of load before a run of Kafka counts (60; 20 when quick)' },
-    'warm-limit': { type: 'number', describe: 'most further seconds per workload while Kafka gets faster (as --warm)' },
+    'warm-limit': {
+      type: 'number',
+      describe: 'most further seconds per workload while Kafka gets faster (twice --warm)',
+    },
     baseline: { type: 'string', describe: 'compare with the Moldau in this checkout instead of Kafka' },
     'flush-seconds': { type: 'number', default: 60, describe: 'length of a run of durable-flushes' },
     kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
@@ -85,7 +88,7 @@ function chosen(): PeerWorkload[] {
 }
 
 function plan(): Plan {
-  const { partitions, minutes, kafka, flushSeconds, warmLimit = warm } = options;
+  const { partitions, minutes, kafka, flushSeconds, warmLimit = 2 * warm } = options;
   for (const [name, value] of Object.entries({ seconds, minutes, 'flush-seconds': flushSeconds }))
     if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
   for (const [name, value] of Object.entries({ runs, partitions }))
