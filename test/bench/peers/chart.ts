@@ -1,4 +1,5 @@
 import { advantage, type Row } from './row.ts';
+import { warningsOf } from './tables.ts';
 
 const WIDTH = 900;
 const PLOT = { left: 480, right: 825, top: 62 } as const;
@@ -46,7 +47,7 @@ function bar(row: Row, y: number, beginsWorkload: boolean): string {
   const [from, to] = [xOf(Math.min(1, times)), xOf(Math.max(1, times))];
   return [
     beginsWorkload ? line('grid', 12, y - LINE / 2, WIDTH - 12, y - LINE / 2) + text(12, y + 4, row.what) : '',
-    text(PLOT.left - 10, y + 4, row.metric, 'end'),
+    text(PLOT.left - 10, y + 4, warningsOf([row]) === '' ? row.metric : `${row.metric} †`, 'end'),
     `<rect class="${times >= 1 ? 'better' : 'worse'}" x="${from}" y="${y - 7}" width="${(to - from).toFixed(1)}" height="14"/>`,
     line('mark', xOf(advantage(row, moldau.min, kafka.max)), y, xOf(advantage(row, moldau.max, kafka.min)), y),
     text(PLOT.right + 52, y + 4, `${times.toFixed(times < 10 ? 2 : 0)}×`, 'end'),
@@ -54,7 +55,9 @@ function bar(row: Row, y: number, beginsWorkload: boolean): string {
 }
 
 function legend(y: number): string {
-  return line('mark', 12, y, 36, y) + text(44, y + 4, 'from the worst pair of runs to the best');
+  return (
+    line('mark', 12, y, 36, y) + text(44, y + 4, 'from the worst pair of runs to the best; † the table has a warning')
+  );
 }
 
 function xOf(times: number): number {

@@ -14,6 +14,7 @@ interface NamedLoad {
 }
 
 const RATE = 20_000;
+const KEEPS_RATE: Metric = { ...more('throughput', 'records/s'), least: { above: (RATE * RATE_KEPT_MIN) / 100 } };
 
 const NOTES = {
   defaults: 'Moldau flushes each record to disk before it acknowledges it. Kafka acknowledges from the page cache.',
@@ -75,7 +76,7 @@ export function durabilityWorkloads(flushSeconds: number): PeerWorkload[] {
     { ...less('end-to-end p50', 'ms'), least: { below: p50Below } },
     less('end-to-end p99', 'ms'),
     less('CPU per record', 'µs'),
-    more('throughput', 'records/s'),
+    KEEPS_RATE,
   ];
   return [
     {
@@ -120,8 +121,7 @@ function flatOutMetrics(cpu: Ratios, throughput: Ratios): Metric[] {
 }
 
 function fixedRateMetrics(cpu: Ratios, p99: Ratios): Metric[] {
-  const keepsRate = { ...more('throughput', 'records/s'), least: { above: (RATE * RATE_KEPT_MIN) / 100 } };
-  return metricsWith(cpu, keepsRate, p99);
+  return metricsWith(cpu, KEEPS_RATE, p99);
 }
 
 function metricsWith(cpu: Ratios, throughput: Metric, p99: Ratios): Metric[] {
