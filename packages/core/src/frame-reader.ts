@@ -71,13 +71,13 @@ export class FrameReader {
    * Consumes `bytes` bytes of `room`, and calls `take` for each complete frame. After an error, close the connection.
    */
   arrived(bytes: number, take: FrameTaker): FrameError | undefined {
-    if (this.#partial === undefined) return this.#split(sharedBuffer.subarray(0, bytes), take);
+    if (this.#partial === undefined) return this.#split(sharedBuffer, bytes, take);
     this.#length += bytes;
     if (this.#length < this.#partial.length) return undefined;
     const [filled, pooled] = [this.#partial, this.#pooled];
     this.#partial = this.#pooled = undefined;
     const size = filled.readInt32BE(0);
-    if (filled.length < SIZE_BYTES + size || !this.#isValidSize(size)) return this.#split(filled, take);
+    if (filled.length < SIZE_BYTES + size || !this.#isValidSize(size)) return this.#split(filled, filled.length, take);
     if (pooled !== undefined && size > sharedBuffer.length) this.#readBuffer = smallSharedBuffer;
     pooled?.finish();
     take(filled.subarray(SIZE_BYTES), pooled);
@@ -92,27 +92,27 @@ export class FrameReader {
     this.#pooled?.finish();
   }
 
-  #split(bytes: Buffer, take: FrameTaker): FrameError | undefined {
+  #split(bytes: Buffer, length: number, take: FrameTaker): FrameError | undefined {
     this.#readBuffer = sharedBuffer;
     let at = 0;
-    while (at + SIZE_BYTES <= bytes.length) {
+    while (at + SIZE_BYTES <= length) {
       const size = bytes.readInt32BE(at);
-      if (!this.#isValidSize(size)) return { size, start: Buffer.from(bytes.subarray(at, at + 8)) };
+      if (!this.#isValidSize(size)) return { size, start: Buffer.from(bytes.subarray(at, Math.min(at + 8, length))) };
       const end = at + SIZE_BYTES + size;
-      if (end > bytes.length) break;
-      this.#copy(bytes.subarray(at + SIZE_BYTES, end), take);
+      if (end > length) break;
+      this.#copy(bytes, at + SIZE_BYTES, end, take);
       at = end;
     }
-    if (at < bytes.length) this.#startPartial(bytes.subarray(at));
+    if (at < length) this.#startPartial(bytes.subarray(at, length));
     return undefined;
   }
 
-  #copy(whole: Buffer, take: FrameTaker): void {
-    const pooled = this.#memory?.take(whole.length);
-    if (pooled === undefined) return take(Buffer.from(whole));
-    whole.copy(pooled.bytes);
-    pooled.finish();
-    take(pooled.bytes, pooled);
+  #copy(source: Buffer, start: number, end: number, take: FrameTaker): void {
+    const pooled = this.#memory?.take(end - start);
+    const frame = pooled?.bytes ?? Buffer.allocUnsafe(end - start);
+    source.copy(frame, 0, start, end);
+    pooled?.finish();
+    take(frame, pooled);
   }
 
   #startPartial(start: Buffer): void {

@@ -100,8 +100,8 @@ class ReaderSource extends Source {
       `const count = ${length};`,
       nullable ? 'if (count === -1) return null;' : '',
       `r.expectItems(count, ${bytesMin}, ${heavy});`,
-      'const items = [];',
-      `for (let i = 0; i < count; i++) items.push(${this.#value(item)});`,
+      'const items = new Array(count);', // The first `push` would allocate 17 slots, and most arrays have one item.
+      `for (let i = 0; i < count; i++) items[i] = ${this.#value(item)};`,
       'return items;',
     ]);
   }

@@ -30,17 +30,11 @@ import {
 } from './leader/read-partition.ts';
 import type { RejectedBatches } from './leader/rejected-batches.ts';
 import type { FollowerReport } from './leader/replica-progress.ts';
+import { type PartitionEvent, type PartitionWatcher, PartitionWatchers } from './partition-watchers.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
 import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
-
-/** What changed. `log-start`: the smallest log start offset in the ISR may have moved. `log-end`: an append. */
-export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role';
-
-export interface PartitionWatcher {
-  partitionChanged(partition: Partition, change: PartitionEvent): void;
-}
 
 /** What a partition needs from its broker. */
 export interface PartitionHost extends OtherReplicas {
@@ -82,8 +76,7 @@ export class Partition {
   /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
   #leaderNeedsFlush = false;
   readonly #parked = new ParkedAppends();
-  /** Not a Set: in V8, a long-lived Set can keep removed watchers, and their requests, in memory for longer. */
-  readonly #watchers: PartitionWatcher[] = [];
+  readonly #watchers = new PartitionWatchers();
 
   constructor(log: ReplicaLog, host: PartitionHost) {
     this.log = log;
@@ -134,11 +127,10 @@ export class Partition {
   }
 
   watch(watcher: PartitionWatcher): void {
-    this.#watchers.push(watcher);
+    this.#watchers.add(watcher);
   }
   unwatch(watcher: PartitionWatcher): void {
-    const index = this.#watchers.indexOf(watcher);
-    if (index >= 0) this.#watchers.splice(index, 1);
+    this.#watchers.remove(watcher);
   }
 
   // --- producers and consumers
@@ -489,8 +481,7 @@ export class Partition {
   }
 
   #notifyWatchers(change: PartitionEvent): void {
-    // Iterate over a copy, because watchers may unwatch during the call.
-    for (const watcher of this.#watchers.slice()) watcher.partitionChanged(this, change);
+    this.#watchers.notify(this, change);
   }
 }
 

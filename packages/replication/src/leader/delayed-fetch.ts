@@ -1,6 +1,7 @@
 import type { CoalescedTask, DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
 import { Errors, type Instant, type Offset, releaseAll, type TopicId } from '@moldau/core';
-import type { Partition, PartitionEvent, PartitionWatcher } from '../partition.ts';
+import type { Partition } from '../partition.ts';
+import type { PartitionEvent, PartitionWatcher } from '../partition-watchers.ts';
 import { awaitAcknowledged } from './await-acknowledged.ts';
 import type { Leadership } from './leadership.ts';
 import { needsLeadershipCheck, type PartitionFetch, type PartitionRead } from './read-partition.ts';
@@ -70,7 +71,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   #hasLoaded = false;
   #unreadable: Map<Partition, typeof UNREADABLE | typeof CORRUPT> | undefined;
   #isWatching = false;
-  #finished = false;
+  isFinished = false;
 
   constructor(
     request: FetchRequest,
@@ -91,7 +92,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
 
   start(): void {
     this.#read();
-    if (this.#finished || !this.#mayWait) return;
+    if (this.isFinished || !this.#mayWait) return;
     this.#timeout = this.#scheduler.at((this.#scheduler.now() + this.#request.maxWaitMs) as Instant, this);
     this.#isWatching = true;
     for (const partition of this.#partitions) partition?.watch(this);
@@ -99,7 +100,8 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
 
   /** Stops waiting without a response. */
   cancel(): void {
-    this.#finished = true;
+    if (this.isFinished) return;
+    this.isFinished = true;
     if (this.#timeout !== undefined) this.#scheduler.cancel(this.#timeout);
     if (this.#isWatching) for (const partition of this.#partitions) partition?.unwatch(this);
   }
@@ -124,7 +126,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   }
 
   #read(): void {
-    if (this.#finished || this.#loading > 0) return;
+    if (this.isFinished || this.#loading > 0) return;
     const results: PartitionFetchResult[] = [];
     let bytes = 0;
     let promisedBytes = 0;

@@ -1,0 +1,57 @@
+import type { Partition } from './partition.ts';
+
+/** What changed. `log-start`: the smallest log start offset in the ISR may have moved. `log-end`: an append. */
+export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role';
+
+export interface PartitionWatcher {
+  /** A watcher that never watches again may set this before it unwatches. Its removal then needs no search. */
+  readonly isFinished?: boolean;
+  partitionChanged(partition: Partition, change: PartitionEvent): void;
+}
+
+/**
+ * The watchers of one partition, in the order in which they began. There may be thousands, each of which leaves after
+ * one fetch. Not a Set: in V8, a long-lived Set can keep removed watchers, and their requests, in memory for longer.
+ */
+export class PartitionWatchers {
+  /** The first `#length` slots hold the watchers, including those that have finished but are not yet swept out. */
+  #slots: (PartitionWatcher | undefined)[] = [];
+  #length = 0;
+  #finished = 0;
+  /** The number of running notifications. Each reads the array that it began with, so a sweep must not change it. */
+  #notifying = 0;
+
+  add(watcher: PartitionWatcher): void {
+    this.#slots[this.#length++] = watcher;
+  }
+
+  remove(watcher: PartitionWatcher): void {
+    if (!watcher.isFinished) this.#sweep(this.#slots.indexOf(watcher));
+    else if (2 * ++this.#finished >= this.#length) this.#sweep(-1);
+  }
+
+  notify(partition: Partition, change: PartitionEvent): void {
+    const slots = this.#slots;
+    const length = this.#length;
+    this.#notifying++;
+    try {
+      for (let i = 0; i < length; i++) if (!slots[i]!.isFinished) slots[i]!.partitionChanged(partition, change);
+    } finally {
+      this.#notifying--;
+    }
+  }
+
+  /** Removes the finished watchers, and the one at index `removed`. */
+  #sweep(removed: number): void {
+    if (this.#notifying > 0) this.#slots = this.#slots.slice();
+    const slots = this.#slots;
+    let kept = 0;
+    for (let i = 0; i < this.#length; i++) {
+      const watcher = slots[i]!;
+      slots[i] = undefined;
+      if (i !== removed && !watcher.isFinished) slots[kept++] = watcher;
+    }
+    this.#length = kept;
+    this.#finished = 0;
+  }
+}
