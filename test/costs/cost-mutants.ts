@@ -35,6 +35,16 @@ export const costMutants: readonly CostMutant[] = [
     test: /of produce .* in system calls/,
   },
   {
+    name: 'the cache keeps objects for each small batch',
+    edits: [{ file: 'storage/src/read/batch-cache.ts', from: 'growing?.next === from &&', to: 'false &&' }],
+    test: /of small batches .*in objects/,
+  },
+  {
+    name: 'a fetch response does not release its frames',
+    edits: [{ file: 'broker/src/api/records/fetch.ts', from: 'context.releaseWhenSent?.(holds);', to: ';' }],
+    test: /of small batches .*in memory/,
+  },
+  {
     name: 'fetch copies from the cache instead of using sendfile',
     edits: [{ file: 'replication/src/leader/read-partition.ts', from: REGIONS, to: 'if (false)' }],
     test: /of fetch .* in copies/,

@@ -4,7 +4,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { Peer } from '../differential/peer.ts';
 import { CountedCluster, type Resources, type Spent } from './counted-cluster.ts';
 import { CountedTopic } from './counted-topic.ts';
-import type { Counts } from './inside/tally.ts';
+import { EverydayTopic } from './everyday-topic.ts';
+import { type Counts, Tally } from './inside/tally.ts';
 import { type Limits, offLimits } from './limits.ts';
 import { markedValue, marksOf } from './marked-value.ts';
 
@@ -18,6 +19,13 @@ const LARGE = 900 * KiB;
 const ROUNDS = 3;
 /** More partitions than replication sends messages in an idle second. */
 const IDLE = 27;
+
+/** The partitions of a request with many. */
+const MANY = 20;
+/** One record of an everyday size. */
+const RECORD = Buffer.alloc(300);
+/** The rounds over which small requests are averaged. The cache allocates memory for them only now and then. */
+const AVERAGED_ROUNDS = 16;
 
 let nodes: CountedCluster;
 let sdk: Cluster;
@@ -133,6 +141,66 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
     });
   });
 
+  describe('of small batches', () => {
+    test('in a request for one partition', async () => {
+      const { produce, fetch } = await averageRound(1);
+      expectAll([produce], calls, {
+        'socket read': [1, 'the request'],
+        writevSync: [1, 'the batch'],
+        'socket write': [1, 'the response'],
+      });
+      expectAll([produce], allocations, {
+        buffers: [2, 'the request and the response'],
+        views: [3, 'the batch in the request, its copy in the cache, and the response'],
+      });
+      expectAll([fetch], allocations, {
+        buffers: [2, 'the request and the response'],
+        views: [1, 'the response, and in most rounds the batch'],
+      });
+    });
+
+    test('in a request for many partitions', async () => {
+      const { produce, fetch } = await averageRound(MANY);
+      expectAll([produce], calls, {
+        'socket read': [1, 'the request'],
+        writevSync: [MANY, 'one for each segment'],
+        'socket write': [1, 'the response'],
+      });
+      expectAll([fetch], calls, {
+        'socket read': [1, 'the request'],
+        'socket write': [1, 'the response'],
+      });
+      expectAll([produce], allocationsForEach(MANY), {
+        views: [2, 'the batch in the request, and its copy in the cache'],
+      });
+      expectAll([fetch], allocationsForEach(MANY), {}); // one view, unless the batch fills its chunk
+    });
+
+    test('in objects that outlive the request', async () => {
+      const topic = await newEverydayTopic(MANY);
+      const liveAfter = async (requests: number) => {
+        for (let sent = 0; sent < requests; sent++) await topic.produce(RECORD).then(() => topic.fetch());
+        return await nodes.command('liveObjects');
+      };
+      const [before, after] = [await liveAfter(40), await liveAfter(40)];
+      // Truncated, because the cache needs a few objects for every 16 KiB.
+      expectAll(
+        [{ 'objects for each batch': Math.trunc(Math.max(after - before, 0) / (40 * MANY)) }],
+        (counts) => counts,
+        {},
+      );
+    }, 120_000);
+
+    test('in memory, when a consumer reads them from the full cache', async () => {
+      const topic = await newEverydayTopic(3 * MANY); // the frame size of LARGE, with which the pool may be full
+      const value = Buffer.alloc(16 * KiB);
+      const round = () => topic.produce(value).then(() => topic.fetch());
+      for (let sent = 0; sent < 40 * KiB * KiB; sent += 3 * MANY * value.length) await round();
+      const spent = await rounds(Promise.resolve(() => nodes.spentOn(round)));
+      expectAll(spent, ({ memory }) => memory, {}); // the responses have released the frames that they sent
+    }, 120_000);
+  });
+
   test('of idle partitions, in messages, timers and descriptors', async () => {
     await sdk.admin.createTopic({ name: 'few', partitions: 3 }); // each node follows both others
     const few = await idleSecond();
@@ -177,6 +245,14 @@ function expectAll<Round>(rounds: readonly Round[], count: (round: Round) => Cou
 
 const calls = (spent: Spent): Counts => spent.calls;
 
+const allocations = (spent: Spent): Counts => spent.allocations;
+
+/** Allocations for each partition. Truncated, which leaves out those that a request needs only once. */
+function allocationsForEach(partitions: number): (spent: Spent) => Counts {
+  const forEach = ([name, count]: [string, number]) => [name, Math.trunc(count / partitions)];
+  return (spent) => Object.fromEntries(Object.entries(spent.allocations).map(forEach));
+}
+
 /** Omits socket reads, because the kernel decides how a large request is split. */
 const callsButReads = ({ calls: { 'socket read': _, ...others } }: Spent): Counts => others;
 
@@ -190,6 +266,33 @@ function copies(bytes: number): (spent: Spent) => Counts {
 
 function newTopic(replicas: number[]): Promise<CountedTopic> {
   return CountedTopic.create(sdk, peer, `topic-${++topics}`, replicas);
+}
+
+function newEverydayTopic(partitions: number): Promise<EverydayTopic> {
+  return EverydayTopic.create(sdk, peer, `topic-${++topics}`, partitions);
+}
+
+/** The average cost of producing one record to each partition, and of fetching those records. */
+async function averageRound(partitions: number): Promise<{ produce: Spent; fetch: Spent }> {
+  const topic = await newEverydayTopic(partitions);
+  const [produces, fetches]: [Spent[], Spent[]] = [[], []];
+  for (let round = 0; round < AVERAGED_ROUNDS; round++) {
+    produces.push(await nodes.spentOn(() => topic.produce(RECORD)));
+    fetches.push(await nodes.spentOn(() => topic.fetch()));
+  }
+  return { produce: averageOf(produces), fetch: averageOf(fetches) };
+}
+
+/** Averages the calls and allocations. Truncated, which leaves out what happens in only some of the rounds. */
+function averageOf(rounds: readonly Spent[]): Spent {
+  const average = (kind: 'calls' | 'allocations') => {
+    const sums = new Tally();
+    for (const round of rounds) for (const [name, count] of Object.entries(round[kind])) sums.add(name, count);
+    return Object.fromEntries(
+      Object.entries(sums.take()).map(([name, sum]) => [name, Math.trunc(sum / rounds.length)]),
+    );
+  };
+  return { ...rounds[0]!, calls: average('calls'), allocations: average('allocations') };
 }
 
 async function kafkaProduce(bytes: number, replicas: number[]): Promise<Round> {

@@ -13,7 +13,9 @@ export class CountedCluster {
   readonly #ended: Promise<unknown>;
 
   private constructor() {
-    this.#child = fork(new URL('./inside/main.ts', import.meta.url), { execArgv: [] });
+    this.#child = fork(new URL('./inside/main.ts', import.meta.url), {
+      execArgv: ['--disable-warning=ExperimentalWarning'],
+    });
     this.#ended = once(this.#child, 'exit');
   }
 

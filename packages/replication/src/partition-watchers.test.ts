@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Partition } from './partition.ts';
 import { PartitionWatchers } from './partition-watchers.ts';
 
 function watched(count: number, onChange: (id: number) => void = () => {}) {
-  const watchers = new PartitionWatchers();
+  const watchers = new PartitionWatchers<string>();
   let notified: number[] = [];
   let visits = 0;
   const finished = new Set<number>();
@@ -20,7 +19,7 @@ function watched(count: number, onChange: (id: number) => void = () => {}) {
   for (const watcher of all) watchers.add(watcher);
   const notify = () => {
     notified = [];
-    watchers.notify({} as Partition, 'high-watermark');
+    watchers.notify('web-0', 'high-watermark');
     return notified;
   };
   const finish = (id: number) => {

@@ -1,9 +1,7 @@
-import type { Partition } from './partition.ts';
-
 /** What changed. `log-start`: the smallest log start offset in the ISR may have moved. `log-end`: an append. */
 export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role';
 
-export interface PartitionWatcher {
+export interface Watcher<Partition> {
   /** A watcher that never watches again may set this before it unwatches. Its removal then needs no search. */
   readonly isFinished?: boolean;
   partitionChanged(partition: Partition, change: PartitionEvent): void;
@@ -13,19 +11,19 @@ export interface PartitionWatcher {
  * The watchers of one partition, in the order in which they began. There may be thousands, each of which leaves after
  * one fetch. Not a Set: in V8, a long-lived Set can keep removed watchers, and their requests, in memory for longer.
  */
-export class PartitionWatchers {
+export class PartitionWatchers<Partition> {
   /** The first `#length` slots hold the watchers, including those that have finished but are not yet swept out. */
-  #slots: (PartitionWatcher | undefined)[] = [];
+  #slots: (Watcher<Partition> | undefined)[] = [];
   #length = 0;
   #finished = 0;
   /** The number of running notifications. Each reads the array that it began with, so a sweep must not change it. */
   #notifying = 0;
 
-  add(watcher: PartitionWatcher): void {
+  add(watcher: Watcher<Partition>): void {
     this.#slots[this.#length++] = watcher;
   }
 
-  remove(watcher: PartitionWatcher): void {
+  remove(watcher: Watcher<Partition>): void {
     if (!watcher.isFinished) this.#sweep(this.#slots.indexOf(watcher));
     else if (2 * ++this.#finished >= this.#length) this.#sweep(-1);
   }

@@ -30,11 +30,13 @@ import {
 } from './leader/read-partition.ts';
 import type { RejectedBatches } from './leader/rejected-batches.ts';
 import type { FollowerReport } from './leader/replica-progress.ts';
-import { type PartitionEvent, type PartitionWatcher, PartitionWatchers } from './partition-watchers.ts';
+import { type PartitionEvent, PartitionWatchers, type Watcher } from './partition-watchers.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
 import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
+
+export type PartitionWatcher = Watcher<Partition>;
 
 /** What a partition needs from its broker. */
 export interface PartitionHost extends OtherReplicas {
@@ -76,7 +78,7 @@ export class Partition {
   /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
   #leaderNeedsFlush = false;
   readonly #parked = new ParkedAppends();
-  readonly #watchers = new PartitionWatchers();
+  readonly #watchers = new PartitionWatchers<Partition>();
 
   constructor(log: ReplicaLog, host: PartitionHost) {
     this.log = log;

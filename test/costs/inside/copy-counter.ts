@@ -3,6 +3,8 @@ import { intercept } from './intercept.ts';
 import { Tally } from './tally.ts';
 
 const TypedArray = Object.getPrototypeOf(Uint8Array);
+/** Unlike the method of `Buffer`, this one is not counted as an allocation of the node. */
+const subarray: Uint8Array['subarray'] = TypedArray.prototype.subarray;
 /** A checksum or an id may contain the mark by chance, but not this many in a row. */
 const MARKS_MIN = 16;
 
@@ -29,15 +31,15 @@ export class CopyCounter {
     intercept(ArrayBuffer.prototype, 'slice', (call) => this.#copied(Buffer.from(call())).buffer);
     intercept(Buffer.prototype, 'copy', (call, [target, at = 0]) => {
       const bytes = call();
-      this.#copied(target.subarray(at, at + bytes));
+      this.#copied(subarray.call(target, at, at + bytes));
       return bytes;
     });
     intercept(TypedArray.prototype, 'set', (call, [source, at = 0], target) => {
       call();
-      this.#copied(target.subarray(at, at + source.length));
+      this.#copied(subarray.call(target, at, at + source.length));
     });
     intercept(TypedArray.prototype, 'copyWithin', (call, [, start, end], bytes) => {
-      this.#copied(bytes.subarray(start, end));
+      this.#copied(subarray.call(bytes, start, end));
       return call();
     });
   }

@@ -1,6 +1,7 @@
 // Runs three nodes in a separate process, and counts their calls into Node. The test sends commands as IPC messages.
 import { readdirSync, readlinkSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
+import { queryObjects } from 'node:v8';
 import { installEdits } from '../../../packages/simulator/src/mutants/io/install-edits.ts';
 import { costMutants } from '../cost-mutants.ts';
 import { CopyCounter } from './copy-counter.ts';
@@ -25,7 +26,8 @@ const [calls, memory, requests, messages, messageBytes] = [
   new Tally(),
   new Tally(),
 ];
-watchMemory(memory);
+const allocations = new Tally();
+watchMemory(memory, allocations);
 const sockets = await SocketCalls.watch(calls, copies);
 const idle = new IdleDetector(() => sockets.traffic);
 watchFileCalls(calls, copies, idle);
@@ -69,9 +71,16 @@ const commands = {
       calls: calls.take(),
       copies: copies.tally.take(),
       memory: memory.take(),
+      allocations: allocations.take(),
       messages: messages.take(),
       messageBytes: messageBytes.take(),
     };
+  },
+
+  /** Counts the objects that survive a full garbage collection. */
+  async liveObjects() {
+    await idle.reached();
+    return queryObjects(Object, { format: 'count' }) as number;
   },
 
   async resources() {

@@ -1,6 +1,5 @@
 import type { DeadlineScheduler, Instant } from '@moldau/core';
-import type { Partition } from '../partition.ts';
-import type { PartitionWatcher } from '../partition-watchers.ts';
+import type { Partition, PartitionWatcher } from '../partition.ts';
 
 /** The longest wait for the flush. A reader then gets what is committed, so that a stalled disk cannot block it. */
 const TIMEOUT_MS = 2000;

@@ -1,7 +1,6 @@
 import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, type Instant, type Offset } from '@moldau/core';
-import type { Partition } from '../partition.ts';
-import type { PartitionWatcher } from '../partition-watchers.ts';
+import type { Partition, PartitionWatcher } from '../partition.ts';
 
 /** Waits until all in-sync replicas have deleted the records below an offset, the leadership ends, or time runs out. */
 export class DelayedDeletion implements PartitionWatcher, Expiring {

@@ -1,7 +1,7 @@
 import type { CoalescedTask, DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
 import { Errors, type Instant, type Offset, releaseAll, type TopicId } from '@moldau/core';
-import type { Partition } from '../partition.ts';
-import type { PartitionEvent, PartitionWatcher } from '../partition-watchers.ts';
+import type { Partition, PartitionWatcher } from '../partition.ts';
+import type { PartitionEvent } from '../partition-watchers.ts';
 import { awaitAcknowledged } from './await-acknowledged.ts';
 import type { Leadership } from './leadership.ts';
 import { needsLeadershipCheck, type PartitionFetch, type PartitionRead } from './read-partition.ts';

@@ -1,8 +1,7 @@
 import { type ErrorCode, Errors, type Hold, type Instant, type LeaderEpoch, type Offset } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import { durabilityCodes } from '../durability-codes.ts';
-import type { Partition } from '../partition.ts';
-import type { PartitionWatcher } from '../partition-watchers.ts';
+import type { Partition, PartitionWatcher } from '../partition.ts';
 import type { EpochEnd } from '../replica-log.ts';
 import type { FollowerReport } from './replica-progress.ts';
 

@@ -57,18 +57,6 @@ export class Chunk {
     const { start } = takeBatches(this, offset, this.next, 0, false);
     return start === this.length ? undefined : new Chunk(offset, this.next, this.slice(start, this.length));
   }
-
-  /**
-   * Merges this chunk with the next, to save the overhead of tracking small batches one by one. Returns undefined
-   * unless the two are adjacent in memory and small enough.
-   */
-  joinedWith(chunk: Chunk): Chunk | undefined {
-    const { buffer, byteOffset, length } = this.bytes;
-    const isNext = chunk.bytes.buffer === buffer && chunk.bytes.byteOffset === byteOffset + length;
-    const bytes = length + chunk.bytes.length;
-    if (!isNext || chunk.from !== this.next || bytes > JOINED_BYTES_MAX) return undefined;
-    return new Chunk(this.from, chunk.next, Buffer.from(buffer, byteOffset, bytes));
-  }
 }
 
 export interface ServedBatches {
