@@ -110,6 +110,8 @@ export class FakeMachine {
   #pending: (() => void)[] = [];
   #state = new Map<string, unknown>();
   #transactions: { changes: readonly (readonly [string, unknown])[]; flushed: boolean }[] = [];
+  /** The writes that have not completed yet. */
+  readonly #writing = new Set<Change>();
   #incarnation = 0;
   readonly #random: () => number;
 
@@ -195,13 +197,20 @@ export class FakeMachine {
     while (this.#time.step(end));
   }
 
-  /** Simulates a power failure. `survives` decides for each unflushed change and each state store transaction. */
-  crash(survives: () => Survival): void {
+  /** Simulates a crash of the process. Its unflushed changes stay in the page cache, where `crash` can lose them. */
+  killProcess(): void {
     this.#incarnation++;
     this.callsLeft = Number.POSITIVE_INFINITY;
     this.#pending = [];
     this.#onHold.clear();
     this.#time.cancelAll();
+    for (const change of this.#writing) change.done = true;
+    this.#writing.clear();
+  }
+
+  /** Simulates a power failure. `survives` decides for each unflushed change and each state store transaction. */
+  crash(survives: () => Survival): void {
+    this.killProcess();
     const flushed = this.#transactions.findLastIndex((transaction) => transaction.flushed) + 1;
     while (this.#transactions.length > flushed && survives() !== 'kept') this.#transactions.pop();
     this.#state = new Map();
@@ -307,7 +316,10 @@ export class FakeMachine {
         this.#promise('makeDirectory', () => {
           let node = this.#root;
           for (const name of path.split('/').slice(1)) {
-            if (!node.live.has(name)) node.live.set(name, new DiskDirectory());
+            if (!node.live.has(name)) {
+              node.live.set(name, new DiskDirectory());
+              node.flush();
+            }
             node.durable.set(name, node.live.get(name)!);
             node = node.live.get(name) as DiskDirectory;
           }
@@ -363,7 +375,9 @@ export class FakeMachine {
         this.freeBytes -= room;
         const change = file.change(position, whole.subarray(0, room));
         file.modifiedAt = this.clock.wall();
+        this.#writing.add(change);
         this.#later('writev', (error) => {
+          this.#writing.delete(change);
           change.done = true;
           done(error ?? (room < whole.length ? { code: 'ENOSPC', message: 'ENOSPC: no space left on device' } : null));
         });
