@@ -6,6 +6,7 @@ import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
 import { history } from './scenarios/history.ts';
+import { journalDeleted, journalReplayed } from './scenarios/journal-replayed.ts';
 import { leaderKilled } from './scenarios/leader-killed.ts';
 import { leaderPaused } from './scenarios/leader-paused.ts';
 import { leadersMoved } from './scenarios/leaders-moved.ts';
@@ -27,6 +28,8 @@ export const scenarios: readonly Scenario[] = [
   allKilled,
   powerLost,
   powerLostUnflushed,
+  journalReplayed,
+  journalDeleted,
   lastBrokerServes,
   lastBrokerRejects,
   leaderPaused,

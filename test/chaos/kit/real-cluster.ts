@@ -98,6 +98,15 @@ export class RealCluster {
     await this.kill(...this.nodes.map(({ id }) => id));
   }
 
+  /** Like `killAll`, but also succeeds if a node has already exited. */
+  async killRemaining(): Promise<void> {
+    this.#supervisor?.kill('SIGKILL');
+    for (const { id } of this.nodes)
+      await this.kill(id).catch((error: NodeJS.ErrnoException) => {
+        if (error.code !== 'ESRCH') throw error;
+      });
+  }
+
   /** Suspends the process until `resume`. */
   pause(id: number): void {
     process.kill(this.node(id).pid!, 'SIGSTOP');
@@ -143,7 +152,7 @@ export class RealCluster {
   /** Stops all clients and nodes. With `keep`, the directory stays for inspection. */
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
     await Promise.all(this.#clients.map((client) => client.close({ timeoutMs: 0 })));
-    await this.killAll();
+    await this.killRemaining();
     if (!keep) rmSync(this.directory, { recursive: true, force: true });
   }
 

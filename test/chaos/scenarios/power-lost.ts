@@ -1,4 +1,5 @@
 import type { Cluster } from '@moldau/client';
+import { journalBytes } from '../../kit/journal-files.ts';
 import { until } from '../../kit/until.ts';
 import { ForgetfulDisk } from '../kit/forgetful-disk.ts';
 import { Ledger } from '../kit/ledger.ts';
@@ -12,8 +13,13 @@ const PARTITIONS = 6;
 /** The power fails after this minimum of acknowledged records, plus a random number up to `ACKNOWLEDGED_MORE`. */
 const ACKNOWLEDGED_MIN = 2000;
 const ACKNOWLEDGED_MORE = 6000;
+/** A producer with this buffer sends only batches that are small enough for the journal. */
+const SMALL_BUFFER_BYTES = 50_000;
 
-/** All machines repeatedly lose power under load. No acknowledged record may be lost. */
+/**
+ * All machines repeatedly lose power under load. No acknowledged record may be lost. Odd rounds send small batches,
+ * which go to the journal, and even rounds large ones.
+ */
 export const powerLost: Scenario = {
   name: 'power-lost',
   quick: true,
@@ -24,7 +30,7 @@ export const powerLost: Scenario = {
     const ledger = new Ledger('web', PARTITIONS);
     let undone = 0;
     for (let round = 1; round <= context.rounds; round++) {
-      undone += await losePower(machines, ledger);
+      undone += await losePower(machines, ledger, { usesJournal: round % 2 === 1 });
       await verify(client, ledger).catch((error) => {
         throw new Error(`round ${round}: ${error.message}`);
       });
@@ -69,13 +75,20 @@ async function start(context: ScenarioContext, durability: 'fsync' | 'page-cache
 /**
  * Cuts the power at a random moment under load. Resolves to the number of undone writes when all nodes are up again.
  */
-async function losePower({ cluster, disk, client }: Machines, ledger: Ledger): Promise<number> {
-  const load = new NumberedLoad(client, ledger);
+async function losePower(
+  { cluster, disk, client }: Machines,
+  ledger: Ledger,
+  { usesJournal = false } = {},
+): Promise<number> {
+  const load = new NumberedLoad(client, ledger, usesJournal ? { bufferMemory: SMALL_BUFFER_BYTES } : {});
+  const haveJournals = () => cluster.nodes.every(({ dir }) => journalBytes(dir) > 0);
   const enough = ACKNOWLEDGED_MIN + Math.random() * ACKNOWLEDGED_MORE;
   await until(`${enough} records are acknowledged`, () => load.acknowledged >= enough);
+  if (usesJournal) await until('every node uses its journal', haveJournals);
   await cluster.killAll();
   await load.abandon();
   const undone = disk.forget();
+  if (usesJournal && !haveJournals()) throw new Error('a node had no journal when the power failed');
   await cluster.up();
   return undone;
 }
