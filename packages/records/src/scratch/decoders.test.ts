@@ -1,4 +1,4 @@
-// Compares the decoders of the scratch buffer with the libraries. FUZZ_RUNS=100000 runs it for longer.
+// Compares the decoders of the scratch buffer with the libraries. FUZZ_RUNS=10000 runs it for about two minutes.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteReader } from '../byte-reader.ts';

@@ -12,7 +12,6 @@ export const INPUT_BYTES_MAX = 1024 * 1024;
 /** Copies work in steps of 16 bytes, so they may read and write a little beyond their end. */
 const PADDING_BYTES = 64;
 export const INPUT_START = OUTPUT_BYTES_MAX + PADDING_BYTES;
-const BYTEWISE_BYTES_MAX = 64;
 
 /**
  * Decompresses `source` from `start` to `end` into the scratch buffer, and returns the size of the output, which is at
@@ -45,11 +44,17 @@ function copyOver(view: DataView): Copy {
   // Above this size, a call of `copyWithin` is faster than the loop.
   const loopBytesMax = 256;
   return (from, to, length) => {
-    if (length > loopBytesMax || (to - from) >>> 2 === 0) return copyInRuns(from, to, length);
+    if (length > loopBytesMax) return copyInRuns(from, to, length);
+    let distance = (to - from) | 0;
     let done = 0;
+    if (distance >>> 2 === 0) {
+      // A pattern of one to three bytes. After four more bytes, it also repeats at a distance that a word fits into.
+      for (; done < 4; done++) view.setUint8(to + done, view.getUint8(from + done));
+      distance = distance === 3 ? 6 : 4;
+    }
     do {
-      const source = (from + done) | 0;
       const target = (to + done) | 0;
+      const source = (target - distance) | 0;
       view.setInt32(target, view.getInt32(source, true), true);
       view.setInt32((target + 4) | 0, view.getInt32((source + 4) | 0, true), true);
       view.setInt32((target + 8) | 0, view.getInt32((source + 8) | 0, true), true);
@@ -59,13 +64,8 @@ function copyOver(view: DataView): Copy {
   };
 }
 
-/** Handles long copies, and those from less than four bytes back. */
+/** If the ranges overlap, each run doubles the bytes that the next one can read. */
 function copyInRuns(from: number, to: number, length: number): void {
-  if (length <= BYTEWISE_BYTES_MAX) {
-    for (let i = 0; i < length; i++) scratch[to + i] = scratch[from + i]!;
-    return;
-  }
-  // Each run of an overlapping copy doubles the bytes that the next one can read.
   for (let done = 0; done < length; ) {
     const run = Math.min(length - done, Math.abs(to + done - from));
     scratch.copyWithin(to + done, from, from + run);
