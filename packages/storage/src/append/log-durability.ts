@@ -41,6 +41,8 @@ const NONE = -1 as Offset;
  */
 export class LogDurability implements Flushable, JournalMember {
   flushedOffset: Offset;
+  /** Records below this offset are durable without the journal. */
+  segmentsFlushedOffset: Offset;
   /** Whether the journal may have entries with the log's current tag. */
   hasEntries = false;
   readonly #directory: LogDirectory;
@@ -72,6 +74,7 @@ export class LogDurability implements Flushable, JournalMember {
     this.#writer = writer;
     this.#log = log;
     this.flushedOffset = writer.writtenOffset;
+    this.segmentsFlushedOffset = writer.writtenOffset;
   }
 
   /**
@@ -120,6 +123,7 @@ export class LogDurability implements Flushable, JournalMember {
   /** Called when the log is truncated in memory. Flushes and commits that are running no longer count. */
   truncateTo(offset: Offset): void {
     if (this.flushedOffset > offset) this.flushedOffset = offset;
+    if (this.segmentsFlushedOffset > offset) this.segmentsFlushedOffset = offset;
     this.#flushingTo = NONE;
     this.#forgetJournaled();
   }
@@ -165,6 +169,7 @@ export class LogDurability implements Flushable, JournalMember {
       if (error) this.#directory.fail(error);
       else if (isOpen && generation === this.#writer.generation) {
         if (truncations === this.#writer.truncations) this.#release(segments, sizes);
+        this.segmentsFlushedOffset = writtenOffset;
         this.#advanceTo(writtenOffset);
       }
       for (const waiter of waiters) {

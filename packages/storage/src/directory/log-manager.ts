@@ -125,9 +125,9 @@ export class LogManager {
     // makes the checkpoints durable, which a crashed process may have left in the page cache.
     if (checkpoints.length > 0) await flushed(options.state, [[CLEAN_SHUTDOWN, undefined]]);
     await manager.#clearDirectory(checkpoints);
-    await replayJournal(manager.#directory, checkpoints);
+    const replayed = await replayJournal(manager.#directory, checkpoints);
     await options.afterJournalRemoved?.();
-    const tagged = await manager.#directory.checkpoints.withJournalTags(checkpoints);
+    const tagged = await manager.#directory.checkpoints.withJournalTags(replayed);
     await inParallel(tagged, (checkpoint) => manager.#open(checkpoint));
     manager.#names = (await options.files.list(options.path)) ?? [];
     manager.#schedule();
@@ -393,7 +393,7 @@ export class LogManager {
     for (const resume of this.#waitingForTick.splice(0)) resume();
     for (const log of this.#logs) log.tick();
     this.#directory.journal?.tick(this.#directory.blocked.size > 0);
-    limitProducerHistory(this.#logs, this.#options.unflushedBatchesMax ?? 250_000);
+    void limitProducerHistory(this.#logs, this.#options.unflushedBatchesMax ?? 250_000);
     this.#scrubber.tick();
     this.#directory.reserve.refresh();
     this.#retentionClock.refresh();

@@ -42,6 +42,8 @@ export interface ReplicaCheckpoint extends Partial<CompactionOffsets> {
    * Undefined if an older version wrote the entry.
    */
   readonly journalTag?: number;
+  /** Set if records between this offset and the recovery point may be durable only in the journal. */
+  readonly journaledFrom?: Offset;
 }
 
 export interface OffsetRange {
@@ -71,10 +73,7 @@ export class ReplicaCheckpoints {
     for (const { journalTag = 0 } of checkpoints) this.#lastJournalTag = Math.max(this.#lastJournalTag, journalTag);
     if (checkpoints.every(({ journalTag }) => journalTag !== undefined)) return checkpoints;
     const tagged = checkpoints.map((each) => ({ ...each, journalTag: each.journalTag ?? this.newJournalTag() }));
-    await flushed(
-      this.#state,
-      tagged.map((checkpoint) => [keyOf(checkpoint), checkpoint]),
-    );
+    await this.flushAll(tagged);
     return tagged;
   }
 
@@ -90,6 +89,13 @@ export class ReplicaCheckpoints {
   /** Writes a checkpoint and resolves when it is durable. */
   flush(checkpoint: ReplicaCheckpoint): Promise<void> {
     return flushed(this.#state, [[keyOf(checkpoint), checkpoint]]);
+  }
+
+  flushAll(checkpoints: readonly ReplicaCheckpoint[]): Promise<void> {
+    return flushed(
+      this.#state,
+      checkpoints.map((checkpoint) => [keyOf(checkpoint), checkpoint]),
+    );
   }
 
   remove(checkpoint: ReplicaCheckpoint): Promise<void> {

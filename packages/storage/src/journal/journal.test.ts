@@ -127,8 +127,10 @@ describe('the journal is not used', () => {
   });
 
   test('by more logs than may keep a file open', async () => {
-    const { logs, write, losePower } = await sharedLogs(20, { journal: { logsMax: 5 } });
+    const { machine, logs, write, losePower } = await sharedLogs(20, { journal: { logsMax: 5 } });
     await write();
+    await machine.advance(1000);
+    expect(machine.warnings).toEqual([expect.stringContaining('cannot use the journal')]);
     expect(logs.filter((log) => log.segments[0]!.unflushed !== undefined).length).toBe(5);
     expect(new Set(await losePower())).toEqual(new Set([2]));
   });
@@ -334,6 +336,27 @@ describe('a faulty disk', () => {
     expect(await losePower()).toEqual([1, 1]);
     expect(machine.warnings).toEqual([expect.stringContaining('journal is corrupt')]);
     expect(machine.names('/data')).toContain(`${name}-stray`);
+  });
+
+  test('that corrupts a commit costs only the newest records, although checkpoints and snapshots count them', async () => {
+    const { machine, manager, logs, write, journalFiles, losePower } = await sharedLogs(2, {
+      snapshotIntervalBytes: 1,
+    });
+    const position = manager.journalBytes;
+    for (let i = 0; i < 3; i++) {
+      await write();
+      for (const log of logs) log.setHighWatermark(log.endOffset);
+    }
+    manager.checkpoint();
+    await machine.run(flushed(machine.ports().state, []));
+    expect(machine.names('/data/river-0')).toContain('00000000000000000003.snapshot');
+    const path = `/data/${journalFiles()[0]}`;
+    machine.replace(path, Buffer.from(machine.file(path)).fill(0, position, position + 12));
+    await machine.run(machine.ports().files.syncDirectory('/data'));
+    expect([await losePower(), await losePower()]).toEqual([
+      [1, 1],
+      [1, 1],
+    ]);
   });
 
   test('that is nearly full is left to the logs', async () => {

@@ -11,6 +11,7 @@ import {
   type Yield,
 } from '@moldau/core';
 import type { DiskReserve } from '../directory/disk-reserve.ts';
+import { inParallel } from '../directory/in-parallel.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName } from './journal-format.ts';
 
@@ -88,6 +89,7 @@ const TRIM_FLUSHES_MAX = 2;
 const FREE_BYTES_MIN = 64 * MiB;
 /** After a failed write, the logs flush their own segments for this long. */
 const SUSPENDED_MS = 5000;
+const WARNING_INTERVAL_MS = 60_000;
 
 /**
  * Makes small writes to many logs durable with one flush (S14). A log first writes its batches to its segment file, and
@@ -115,6 +117,9 @@ export class Journal {
   #trimming: Promise<void> | undefined;
   #suspendedUntil = Number.NEGATIVE_INFINITY;
   #isStopped = false;
+  /** The limit that last kept a write out of the journal, until it is logged. */
+  #bypassedFor: string | undefined;
+  #warnedAt = Number.NEGATIVE_INFINITY;
 
   constructor(host: JournalHost, options: JournalOptions) {
     this.#host = host;
@@ -152,6 +157,12 @@ export class Journal {
   tick(isScarce: boolean): void {
     const now = this.#host.clock.now();
     if (isScarce) this.#suspendedUntil = now + SUSPENDED_MS;
+    if (this.#bypassedFor !== undefined && now - this.#warnedAt >= WARNING_INTERVAL_MS) {
+      const fields = { reason: this.#bypassedFor };
+      this.#host.logger.warn('some partitions cannot use the journal, and are flushed separately', fields);
+      this.#warnedAt = now;
+    }
+    this.#bypassedFor = undefined;
     if (this.#isBusy) return;
     this.#closeFileIfDue();
     this.#trim();
@@ -175,10 +186,17 @@ export class Journal {
 
   #hasRoom(member: JournalMember, bytes: number): boolean {
     if (this.#isStopped || this.#next.builder.bytes + bytes > COMMIT_BYTES_MAX) return false;
-    if (this.#members.size >= (this.#options.logsMax ?? 4096) && !this.#members.has(member)) return false;
-    // If trimming cannot keep up, the journal stops growing, so that the replay after a crash stays short.
-    if (this.#closed.length > 1 || this.#host.reserve.availableBytes < FREE_BYTES_MIN) return false;
-    return !this.#isSuspended;
+    const limit = this.#limitReached(member);
+    if (limit !== undefined) this.#bypassedFor = limit;
+    return limit === undefined && !this.#isSuspended;
+  }
+
+  #limitReached(member: JournalMember): string | undefined {
+    if (this.#members.size >= (this.#options.logsMax ?? 4096) && !this.#members.has(member))
+      return 'too many partitions are active for the limit on open files; raise ulimit -n';
+    // The journal stops growing, so that the replay after a crash stays short.
+    if (this.#closed.length > 1) return 'the disk flushes segments more slowly than the journal grows';
+    return this.#host.reserve.availableBytes < FREE_BYTES_MIN ? 'the disk is nearly full' : undefined;
   }
 
   get #isSuspended(): boolean {
@@ -301,16 +319,13 @@ export class Journal {
   async #trimOldest(): Promise<void> {
     const file = this.#closed[0]!;
     await closeHandle(file);
-    const members = [...this.#members].values();
-    const flushMembers = async () => {
-      for (const [member, lastFile] of members) {
-        if (!this.#mayTrim) return;
-        // While trimming is allowed, a log stops only because it was deleted or quarantined.
-        await member.flushSegments().catch(() => {});
-        if (lastFile === file && this.#members.get(member) === file) this.#members.delete(member);
-      }
+    const flushMember = async ([member, lastFile]: [JournalMember, JournalFile | 'waiting']) => {
+      if (!this.#mayTrim) return;
+      // While trimming is allowed, a log stops only because it was deleted or quarantined.
+      await member.flushSegments().catch(() => {});
+      if (lastFile === file && this.#members.get(member) === file) this.#members.delete(member);
     };
-    await Promise.all(Array.from({ length: TRIM_FLUSHES_MAX }, flushMembers));
+    await inParallel([...this.#members], flushMember, TRIM_FLUSHES_MAX);
     if (!this.#mayTrim) return;
     await this.#host.files.remove(file.path);
     this.#closed.shift();

@@ -9,18 +9,22 @@ import { readJournalFile } from './read-journal-file.ts';
 
 /** The entries are written and flushed whenever this many bytes of the journal have been read. */
 const WINDOW_BYTES = 64 * 1024 * 1024;
+const SNAPSHOT = /\.(snapshot|producers)$/;
 const CORRUPT =
-  "journal is corrupt; adding '-stray' to its name. If the machine lost power, replicas on this node may lack records or be lost";
+  "journal is corrupt; adding '-stray' to its name. If the machine lost power, replicas on this node may lack their newest records";
 
 /**
  * Writes the journal's entries to their segment files again, flushes those, and removes the journal. Afterward the
  * segments are as if each log had flushed them itself, so the recovery of a log knows nothing of the journal. A crash
- * during the replay is harmless, because each entry has a fixed position.
+ * during the replay is harmless, because each entry has a fixed position. Returns the checkpoints for the recovery.
  */
-export async function replayJournal(directory: LogDirectory, checkpoints: readonly ReplicaCheckpoint[]): Promise<void> {
+export async function replayJournal(
+  directory: LogDirectory,
+  checkpoints: readonly ReplicaCheckpoint[],
+): Promise<readonly ReplicaCheckpoint[]> {
   const { files, path, logger } = directory;
   const names = ((await files.list(path)) ?? []).filter((name) => journalFileNumber(name) !== undefined);
-  if (names.length === 0) return;
+  if (names.length === 0) return checkpoints;
   // The log that is being reset or deleted needs none of its records, and may have lost some of its files already.
   const current = checkpoints.filter(({ resetting, deleting }) => !resetting && !deleting);
   const byTag = new Map(current.map((checkpoint) => [checkpoint.journalTag, checkpoint]));
@@ -49,6 +53,7 @@ export async function replayJournal(directory: LogDirectory, checkpoints: readon
     }
   }
   await restorePending();
+  const recoverable = corrupt.size === 0 ? checkpoints : await withoutJournal(directory, checkpoints);
   for (const name of names) {
     if (corrupt.has(name)) await files.rename(`${path}/${name}`, `${path}/${name}-stray`);
     else await files.remove(`${path}/${name}`);
@@ -56,6 +61,32 @@ export async function replayJournal(directory: LogDirectory, checkpoints: readon
   // Recovery truncates segments without changing their tags, so no entry may come back.
   await files.syncDirectory(path);
   logger.info('replayed the journal after an unclean shutdown', { files: names.length, bytes });
+  return recoverable;
+}
+
+/**
+ * Durably lowers each recovery point to what the segments have flushed, and removes later producer snapshots. Recovery
+ * then keeps whatever it finds above that point. Otherwise one corrupt commit would make all its replicas count as lost.
+ */
+async function withoutJournal(
+  directory: LogDirectory,
+  checkpoints: readonly ReplicaCheckpoint[],
+): Promise<readonly ReplicaCheckpoint[]> {
+  const { files, replicas } = directory;
+  const lowered = checkpoints.map(({ journaledFrom, ...rest }) => ({
+    ...rest,
+    recoveryPoint: journaledFrom ?? rest.recoveryPoint,
+  }));
+  await directory.checkpoints.flushAll(lowered);
+  await inParallel(lowered, async (checkpoint) => {
+    if (await replicas.isOccupied(checkpoint)) return;
+    const path = replicas.pathOf(checkpoint);
+    const isLater = (name: string) => SNAPSHOT.test(name) && Number.parseInt(name, 10) > checkpoint.recoveryPoint;
+    const later = ((await files.list(path)) ?? []).filter(isLater);
+    for (const name of later) await files.remove(`${path}/${name}`);
+    if (later.length > 0) await files.syncDirectory(path);
+  });
+  return lowered;
 }
 
 async function restoreReplica(

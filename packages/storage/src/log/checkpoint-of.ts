@@ -16,12 +16,13 @@ interface OptionalState {
   readonly resetting: boolean;
   readonly swap: ReplicaCheckpoint['swap'];
   readonly transactionsFrom: Offset | undefined;
+  readonly segmentsFlushedOffset: Offset | undefined;
 }
 
 /** Each checkpoint replaces the previous one, so it must record all work that is in progress. */
 export function checkpointOf(
   log: CheckpointedLog,
-  { resetting, swap, transactionsFrom }: OptionalState,
+  { resetting, swap, transactionsFrom, segmentsFlushedOffset = log.flushedOffset }: OptionalState,
 ): ReplicaCheckpoint {
   return {
     topicId: log.topicId,
@@ -36,6 +37,7 @@ export function checkpointOf(
     ...(log.isDeleting && { deleting: true }),
     ...(swap !== undefined && { swap }),
     ...(log.journalTag !== undefined && { journalTag: log.journalTag }),
+    ...(segmentsFlushedOffset < log.flushedOffset && { journaledFrom: segmentsFlushedOffset }),
     ...(log.cleaned !== NEVER_CLEANED && log.cleaned),
   };
 }

@@ -211,7 +211,13 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   get checkpoint(): ReplicaCheckpoint {
     const transactionsFrom = this.#transactions && this.files.transactionsFrom;
     const resetting = this.#lazyWriter?.isResetting ?? false;
-    return checkpointOf(this, { resetting, swap: this.#lazyCleanup?.swapping, transactionsFrom });
+    const segmentsFlushedOffset = this.#lazyWriter?.durability.segmentsFlushedOffset;
+    return checkpointOf(this, {
+      resetting,
+      swap: this.#lazyCleanup?.swapping,
+      transactionsFrom,
+      segmentsFlushedOffset,
+    });
   }
 
   /**

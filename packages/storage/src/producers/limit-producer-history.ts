@@ -1,11 +1,13 @@
+import { inParallel } from '../directory/in-parallel.ts';
 import type { Log } from '../log/log.ts';
 
 /**
  * Bounds the memory of producer state with `log.durability=page-cache`. That state has an entry for each unflushed
  * batch of an idempotent producer, because a snapshot must describe a flushed offset. So if the logs together have more
- * than `batchesMax` such batches, those with at least the average number are flushed. Call it about once a second.
+ * than `batchesMax` such batches, those with at least the average number are flushed. It flushes two logs at a time,
+ * because acknowledgements may wait for the flusher's other slots.
  */
-export function limitProducerHistory(logs: Iterable<Log>, batchesMax: number): void {
+export async function limitProducerHistory(logs: Iterable<Log>, batchesMax: number): Promise<void> {
   const unflushed: Log[] = [];
   let batches = 0;
   for (const log of logs) {
@@ -14,13 +16,11 @@ export function limitProducerHistory(logs: Iterable<Log>, batchesMax: number): v
     batches += log.producers.untrimmedBatches;
   }
   if (batches <= batchesMax) return;
-  for (const log of unflushed) {
-    if (log.producers.untrimmedBatches * unflushed.length < batches) continue;
-    log.producers.untrimmedBatches = 0;
-    // The flush fails only if the log has stopped.
-    log.flushSegments().then(
-      () => log.producers.trim(),
-      () => {},
-    );
-  }
+  const largest = unflushed.filter(({ producers }) => producers.untrimmedBatches * unflushed.length >= batches);
+  for (const { producers } of largest) producers.untrimmedBatches = 0;
+  const flushAndTrim = async (log: Log) => {
+    await log.flushSegments().catch(() => {}); // The flush fails only if the log has stopped.
+    log.producers.trim();
+  };
+  await inParallel(largest, flushAndTrim, 2);
 }
