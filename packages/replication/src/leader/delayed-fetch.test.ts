@@ -1,3 +1,5 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import type { IoError, Offset, TopicId } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
@@ -99,4 +101,23 @@ test('a fetch is coalesced only if all its records have high fan-out, and then u
   expect(fetchNewest(highFanOut, highFanOut)).toEqual(gathered);
   expect(fetchNewest(highFanOut, { isHigh: false, hasRecords: false })).toEqual(gathered);
   expect(fetchNewest(highFanOut, { isHigh: false, hasRecords: true })).toEqual({ waited: false, tookRegions: true });
+});
+
+test('a finished fetch that a partition still lists does not keep its response in memory', async () => {
+  setFlagsFromString('--expose-gc');
+  const collectGarbage: () => void = runInNewContext('gc');
+  const clock = { now: () => 0, wall: () => 0 } as never;
+  const scheduler = new DeadlineScheduler({ clock, timers: { at: () => ({ cancel() {} }) } });
+  const start = () => {
+    const response: PartitionFetchResult[][] = [];
+    const request = { maxWaitMs: 0, minBytes: 1, maxBytes: 1000, partitions: [] };
+    const finished = new DelayedFetch(request, [], SOLE_LEADER, scheduler, 0, (results) => response.push(results));
+    finished.start();
+    expect(response).toEqual([[]]);
+    return { finished, response: new WeakRef(response) };
+  };
+  const { finished, response } = start();
+  await new Promise((resolve) => setImmediate(resolve));
+  collectGarbage();
+  expect([finished.isFinished, response.deref()]).toEqual([true, undefined]);
 });

@@ -58,7 +58,8 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   readonly #partitions: (Partition | undefined)[];
   readonly #broker: EndConfirmer;
   readonly #scheduler: DeadlineScheduler;
-  readonly #done: (results: PartitionFetchResult[]) => void;
+  /** Dropped when the fetch ends, because it references the response, and partitions may list the fetch for longer. */
+  #done: ((results: PartitionFetchResult[]) => void) | undefined;
   readonly #coalescesUntil: Instant;
   #coalescing: 'none' | 'awaited' | 'over' = 'none';
   #timeout: WheelEntry | undefined;
@@ -102,6 +103,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   cancel(): void {
     if (this.isFinished) return;
     this.isFinished = true;
+    this.#done = undefined;
     if (this.#timeout !== undefined) this.#scheduler.cancel(this.#timeout);
     if (this.#isWatching) for (const partition of this.#partitions) partition?.unwatch(this);
   }
@@ -221,12 +223,13 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   }
 
   #respond(results: PartitionFetchResult[], isLeftOver: boolean): void {
+    const done = this.#done;
     this.cancel();
     for (let i = 0; i < results.length && !isLeftOver; i++) {
       const { read } = results[i]!;
       if (hasRecords(read)) this.#partitions[i]!.fanOut.reached(read.next);
     }
-    this.#done(results);
+    done?.(results);
   }
 
   /** Loads records from disk, then reads all partitions again. */
