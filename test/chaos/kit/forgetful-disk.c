@@ -2,8 +2,9 @@
 // each fdatasync covered. After the node is killed, forgetful-disk.ts undoes the pages that were not durable.
 //
 // FORGETFUL_FILES is the path prefix of the directories to track. FORGETFUL_NOTES is the folder of the journals, one
-// file of notes per inode and process. A file named `fail` in it makes the next fdatasync fail with EIO, once. As on a
-// real disk, the affected pages then count as clean, so the following fdatasync succeeds without them.
+// file of notes per inode and process. A file named `fail` in it makes one fdatasync fail with EIO: the next of a
+// file whose name contains the text in `fail`. As on a real disk, the affected pages then count as clean, so the
+// following fdatasync succeeds without them.
 //
 // Writes reach the real file, because LMDB reads through mmap. LMDB writes its meta pages to a descriptor opened with
 // O_DSYNC and never syncs them: such a write is durable when it returns.
@@ -163,10 +164,15 @@ ssize_t pwritev64(int fd, const struct iovec *parts, int count, off_t at) SAME_A
 int ftruncate64(int fd, off_t size) SAME_AS(ftruncate);
 
 // Only one call can remove the file, so only one flush fails.
-static int should_fail(void) {
-  char path[PATH_MAX];
+static int should_fail(int fd) {
+  char path[PATH_MAX], link[40], flushed[PATH_MAX] = "", wanted[NAME_MAX + 1] = "";
   snprintf(path, sizeof path, "%s/fail", getenv("FORGETFUL_NOTES"));
-  return !unlink(path);
+  int request = NEXT(open)(path, O_RDONLY | O_CLOEXEC);
+  if (request < 0) return 0;
+  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+  if (read(request, wanted, NAME_MAX) < 0 || readlink(link, flushed, PATH_MAX - 1) < 0) abort();
+  close(request);
+  return strstr(strrchr(flushed, '/'), wanted) && !unlink(path);
 }
 
 // A flush covers all earlier writes to the file, through any descriptor and by any process.
@@ -177,7 +183,7 @@ static int sync_with(int fd, int (*sync)(int)) {
   pthread_mutex_lock(&notes->lock);
   uint64_t end = notes->end;
   pthread_mutex_unlock(&notes->lock);
-  int result = should_fail() ? EIO : sync(fd) ? errno : 0;
+  int result = should_fail(fd) ? EIO : sync(fd) ? errno : 0;
   mark(notes, result ? FLUSH_FAILED : FLUSHED, end);
   errno = result;
   return result ? -1 : 0;

@@ -66,6 +66,15 @@ describe.skipIf(!hasCompiler)('a simulated power loss', () => {
     expect(pages()).toBe('ab');
   });
 
+  test('fails only the flush of a file with the given name', () => {
+    disk.failNextFlush('.journal');
+    run("write('a', 0)", 'flush()');
+    expect(disk.isFailurePending).toBe(true);
+    disk.failNextFlush('log');
+    run("write('b', 1)", 'fail()');
+    expect(disk.isFailurePending).toBe(false);
+  });
+
   test('loses the pages of a failed flush unless they are rewritten, although the next flush succeeds', () => {
     disk.failNextFlush();
     run("write('a', 0)", "write('b', 1)", 'fail()', "write('c', 2)", "write('a', 0)", 'flush()');

@@ -7,6 +7,7 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -47,9 +48,14 @@ export class ForgetfulDisk {
     };
   }
 
-  /** Makes the next fdatasync fail with EIO. Its pages never become durable unless they are written again. */
-  failNextFlush(): void {
-    writeFileSync(this.#failure, '');
+  /**
+   * Makes the next fdatasync of a file whose name contains `namePart` fail with EIO. Its pages never become durable
+   * unless they are written again.
+   */
+  failNextFlush(namePart = ''): void {
+    // The rename keeps a node from reading the request before it has its text.
+    writeFileSync(`${this.#failure}.new`, namePart);
+    renameSync(`${this.#failure}.new`, this.#failure);
   }
 
   /** Whether no fdatasync has happened since `failNextFlush`. */

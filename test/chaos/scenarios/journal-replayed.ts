@@ -102,11 +102,11 @@ async function createTopic(client: Cluster, name: string, valueBytes?: number): 
   return new Ledger(name, PARTITIONS, valueBytes);
 }
 
-/** Under this load nearly every flush is the journal's. The node halts, and restarts with its page cache intact. */
+/** Fails a flush of the journal. The node halts, and restarts with its page cache intact. */
 async function failFlushUnderLoad({ cluster, disk, client, directory }: Machine, ledger: Ledger): Promise<void> {
   const load = smallBatches(client, ledger);
   await until('the node uses its journal', () => load.acknowledged >= ACKNOWLEDGED_MIN && journalBytes(directory) > 0);
-  disk.failNextFlush();
+  disk.failNextFlush('.journal');
   await until('the node has halted', () => cluster.logOf(1).includes('halted'));
   await cluster.killRemaining();
   await load.abandon();
