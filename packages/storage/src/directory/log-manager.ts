@@ -2,6 +2,7 @@ import {
   type BrokerEpoch,
   errorFields,
   type Instant,
+  type IoDone,
   type IoError,
   type Random,
   ReplicaMap,
@@ -261,7 +262,10 @@ export class LogManager {
         last.logStartOffset === log.startOffset;
       return !same;
     });
-    this.checkpointLogs(moved);
+    // A failed state store accepts no more checkpoints, so the node must not go on as if it did (S2).
+    this.checkpointLogs(moved, (error) => {
+      if (error !== null && !isRetriable(error)) this.#directory.fail(error);
+    });
   }
 
   /**
@@ -367,10 +371,10 @@ export class LogManager {
   }
 
   /** Checkpoints these logs now, in one transaction. */
-  checkpointLogs(logs: readonly Log[]): void {
+  checkpointLogs(logs: readonly Log[], done?: IoDone): void {
     if (this.#directory.failure !== undefined) return;
     const checkpoints = logs.map((log) => log.checkpoint);
-    this.#directory.checkpoints.write(checkpoints);
+    this.#directory.checkpoints.write(checkpoints, done);
     for (const [i, log] of logs.entries()) this.#remember(log, checkpoints[i]!);
   }
 

@@ -1,4 +1,4 @@
-import type { IoError, Offset, StateStore, TopicId } from '@moldau/core';
+import type { IoDone, IoError, Offset, StateStore, TopicId } from '@moldau/core';
 
 /** How far a log has been compacted. Checkpoints of uncompacted logs and of older versions lack these fields. */
 export interface CompactionOffsets {
@@ -82,8 +82,9 @@ export class ReplicaCheckpoints {
   }
 
   /** Writes all checkpoints in one transaction, without waiting for it to be durable. */
-  write(checkpoints: readonly ReplicaCheckpoint[]): void {
-    if (checkpoints.length > 0) this.#state.write(checkpoints.map((checkpoint) => [keyOf(checkpoint), checkpoint]));
+  write(checkpoints: readonly ReplicaCheckpoint[], done?: IoDone): void {
+    const changes = checkpoints.map((checkpoint) => [keyOf(checkpoint), checkpoint] as const);
+    if (changes.length > 0) this.#state.write(changes, done);
   }
 
   /** Writes a checkpoint and resolves when it is durable. */

@@ -85,3 +85,16 @@ test('a replica whose first write met a full disk keeps its records after a rest
   await machine.run(manager.close());
   expect(await rangeOf(machine, await machine.open())).toEqual([0, 3]);
 });
+
+test.each([
+  ['EIO', 'EIO'],
+  ['ENOSPC', undefined],
+])('after a periodic checkpoint fails with %s, the failure of the directory is %s', async (code, failure) => {
+  const machine = new FakeMachine();
+  const manager = await machine.open();
+  appendBatches(createRiver(manager, machine), machine, 1);
+  await machine.run();
+  machine.failures.set('stateFlush', code);
+  await machine.advance(6000);
+  expect([machine.failures.size, manager.failure?.code]).toEqual([0, failure]);
+});
