@@ -125,7 +125,11 @@ function install() {
 /** For nodes started by `moldau server`; packages/cli/src/cluster/v8-flags.ts has the reasons. */
 function heapFlags() {
   const version = modern ? process.versions.node : NODE;
-  const flags = ['--external-memory-accounted-in-global-limit', '--heap-growing-percent=100'];
+  const flags = [
+    '--external-memory-accounted-in-global-limit',
+    '--heap-growing-percent=100',
+    '--no-allocation-site-pretenuring',
+  ];
   return version.startsWith('24.') && spawnSync(node, [...flags, '--version']).status === 0 ? flags.join(' ') : '';
 }
 

@@ -317,8 +317,12 @@ export class Partition {
   logAdvanced(now: Instant): void {
     const role = this.#role;
     if (role.kind !== 'leader') return;
+    const before = role.position(this.#host.nodeId);
     this.#reportSelf(role, now);
-    this.#updateHighWatermark();
+    // A write that must still be flushed cannot move the high watermark.
+    if (this.commitPosition === 'flushedOffset' && before === this.log.flushedOffset)
+      this.#parked.written(this.log.writtenOffset);
+    else this.#updateHighWatermark();
   }
 
   /**

@@ -8,10 +8,15 @@ const YOUNG_GENERATION = '--max-semi-space-size=4';
 
 /**
  * Record batches are buffers outside V8's heap. With these flags they count toward the heap limit, and a full
- * collection runs only when heap and buffers together have doubled. docs/internals/data-path.md has the measured gain.
- * `scripts/bootstrap.js` and `deploy/moldau` pass the same flags.
+ * collection runs only when heap and buffers together have doubled. The last flag keeps the objects of a request in the
+ * young generation after a burst. docs/internals/data-path.md has the measured gains. `scripts/bootstrap.js` and
+ * `deploy/moldau` pass the same flags.
  */
-const FEWER_FULL_COLLECTIONS = ['--external-memory-accounted-in-global-limit', '--heap-growing-percent=100'];
+const FEWER_FULL_COLLECTIONS = [
+  '--external-memory-accounted-in-global-limit',
+  '--heap-growing-percent=100',
+  '--no-allocation-site-pretenuring',
+];
 
 /** Returns the V8 flags for a node. Node.js exits on an unknown flag, so the undocumented ones are tested first. */
 export function v8Flags(node: string = process.execPath, version: string = process.versions.node): string[] {

@@ -1,13 +1,21 @@
 import type { Offset } from '@moldau/core';
 
+/** The entries form a linked list, so that an empty queue has no array that must be loaded from memory. */
+interface Entry<Waiter> {
+  readonly offset: Offset;
+  readonly waiter: Waiter;
+  next: Entry<Waiter> | undefined;
+  previous: Entry<Waiter> | undefined;
+}
+
 /**
  * A queue of waiters ordered by offset. Its size is bounded by the requests in flight: even if the log stalls, `add`
  * drops the waiters at the head that have given up.
  */
 export class OffsetWaiters<Waiter> {
-  #entries: ({ readonly offset: Offset; readonly waiter: Waiter } | undefined)[] = [];
-  /** The index of the first entry. Slots before it are cleared at once, because a waiter may reference megabytes. */
-  #head = 0;
+  #first: Entry<Waiter> | undefined = undefined;
+  #last: Entry<Waiter> | undefined = undefined;
+  #size = 0;
   readonly #gaveUp: (waiter: Waiter) => boolean;
 
   constructor(gaveUp: (waiter: Waiter) => boolean) {
@@ -15,38 +23,41 @@ export class OffsetWaiters<Waiter> {
   }
 
   get size(): number {
-    return this.#entries.length - this.#head;
+    return this.#size;
   }
 
   /** Adds a waiter in offset order. The search starts at the back, because only rare duplicates arrive out of order. */
   add(offset: Offset, waiter: Waiter): void {
-    while (this.size > 0 && this.#gaveUp(this.#entries[this.#head]!.waiter)) this.#dropFirst();
-    let at = this.#entries.length;
-    while (at > this.#head && this.#entries[at - 1]!.offset > offset) at--;
-    if (at === this.#entries.length) this.#entries.push({ offset, waiter });
-    else this.#entries.splice(at, 0, { offset, waiter });
+    while (this.#first !== undefined && this.#gaveUp(this.#first.waiter)) this.#takeFirst();
+    const entry: Entry<Waiter> = { offset, waiter, next: undefined, previous: this.#last };
+    while (entry.previous !== undefined && entry.previous.offset > offset) {
+      entry.next = entry.previous;
+      entry.previous = entry.previous.previous;
+    }
+    if (entry.previous === undefined) this.#first = entry;
+    else entry.previous.next = entry;
+    if (entry.next === undefined) this.#last = entry;
+    else entry.next.previous = entry;
+    this.#size++;
   }
 
   /** Removes and returns the next waiter whose offset `position` has reached, if any. */
   take(position: Offset): Waiter | undefined {
-    const first = this.#entries[this.#head];
-    if (first === undefined || first.offset > position) return undefined;
-    this.#dropFirst();
-    return first.waiter;
+    return this.#first === undefined || this.#first.offset > position ? undefined : this.#takeFirst();
   }
 
   /** Removes and returns all waiters. */
   takeAll(): Waiter[] {
-    const waiters = this.#entries.slice(this.#head).map((entry) => entry!.waiter);
-    this.#entries = [];
-    this.#head = 0;
-    return waiters;
+    return Array.from({ length: this.#size }, () => this.#takeFirst());
   }
 
-  #dropFirst(): void {
-    this.#entries[this.#head++] = undefined;
-    if (this.#head <= 32 || this.#head * 2 <= this.#entries.length) return;
-    this.#entries = this.#entries.slice(this.#head);
-    this.#head = 0;
+  #takeFirst(): Waiter {
+    const entry = this.#first!;
+    this.#first = entry.next;
+    if (entry.next === undefined) this.#last = undefined;
+    else entry.next.previous = undefined;
+    entry.next = undefined; // A dead entry in the old generation would keep its successors alive.
+    this.#size--;
+    return entry.waiter;
   }
 }

@@ -34,9 +34,9 @@ export class ParkedAppends {
    * Passes `outcome` to the waiter when the written offset (acks=1) or the high watermark (acks=all) reaches `offset`.
    */
   park(offset: Offset, acks: 1 | -1, waiter: AppendWaiter, slot: number, outcome: ErrorCode): void {
-    this.#forWritten ??= new OffsetWaiters(isCompleted);
-    this.#forCommitted ??= new OffsetWaiters(isCompleted);
-    (acks === 1 ? this.#forWritten : this.#forCommitted).add(offset, { waiter, slot, outcome });
+    if (acks === 1) this.#forWritten ??= new OffsetWaiters(isCompleted);
+    else this.#forCommitted ??= new OffsetWaiters(isCompleted);
+    (acks === 1 ? this.#forWritten : this.#forCommitted)!.add(offset, { waiter, slot, outcome });
   }
 
   written(offset: Offset): void {

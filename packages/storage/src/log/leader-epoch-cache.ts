@@ -16,14 +16,21 @@ const NONE: readonly EpochStart[] = [];
 
 /** Maps each leader epoch to its start offset in the log (KIP-101). Epochs and offsets both increase. */
 export class LeaderEpochCache {
-  #entries: readonly EpochStart[];
+  #entries = NONE;
+  /** Every append reads this, so it is kept apart from the list. */
+  #latest = NO_EPOCH;
 
   constructor(entries: readonly EpochStart[] = NONE) {
-    this.#entries = entries;
+    this.#replace(entries);
   }
 
   get latest(): LeaderEpoch {
-    return this.#entries.at(-1)?.epoch ?? NO_EPOCH;
+    return this.#latest;
+  }
+
+  #replace(entries: readonly EpochStart[]): void {
+    this.#entries = entries;
+    this.#latest = entries.at(-1)?.epoch ?? NO_EPOCH;
   }
 
   get entries(): readonly EpochStart[] {
@@ -35,7 +42,7 @@ export class LeaderEpochCache {
     if (epoch <= this.latest) return;
     // Drop an epoch that wrote no records, or two epochs would start at the same offset.
     this.truncateFromEnd(startOffset);
-    this.#entries = [...this.#entries, { epoch, startOffset }];
+    this.#replace([...this.#entries, { epoch, startOffset }]);
   }
 
   /** Records the epochs of batches that are appended at `endOffset`. Returns the new log end offset. */
@@ -65,18 +72,18 @@ export class LeaderEpochCache {
 
   truncateFromEnd(endOffset: Offset): void {
     const kept = this.#entries.findLastIndex((entry) => entry.startOffset < endOffset) + 1;
-    if (kept < this.#entries.length) this.#entries = this.#entries.slice(0, kept);
+    if (kept < this.#entries.length) this.#replace(this.#entries.slice(0, kept));
   }
 
   /** Drops entries below the new log start offset. The epoch that contains that offset now starts there. */
   truncateFromStart(startOffset: Offset): void {
     const first = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);
     if (first < 0) return;
-    this.#entries = [{ epoch: this.#entries[first]!.epoch, startOffset }, ...this.#entries.slice(first + 1)];
+    this.#replace([{ epoch: this.#entries[first]!.epoch, startOffset }, ...this.#entries.slice(first + 1)]);
   }
 
   clear(): void {
-    this.#entries = NONE;
+    this.#replace(NONE);
   }
 
   /** Encodes Kafka's `leader-epoch-checkpoint` file: the version, the count, then one line per entry. */
