@@ -253,6 +253,20 @@ test.each([
   expect(found).toEqual(violation);
 });
 
+test.each([
+  { when: 'before', violation: [] },
+  { when: 'never', violation: ['P2 P9 committed is on disk everywhere'] },
+])('a replica may have deleted records only if they were committed: $when', ({ when, violation }) => {
+  const emptied = replica(TWO, [], { endOffset: 2 });
+  Object.assign(emptied.log.log, { startOffset: 2 });
+  const scenario = (notify: Notify<PartitionCheck>) => {
+    if (when === 'before') agreedOn(notify);
+    agreedOn(notify, {}, emptied);
+  };
+  const checks = partitionChecks(() => agreed);
+  expect(violations(checks, scenario)).toEqual(violation);
+});
+
 test('a replica is proposed for the ISR once it has everything committed', () => {
   const propose = (joiner: Replica) => (notify: Notify<PartitionCheck>) => {
     agreedOn(notify);

@@ -10,6 +10,8 @@ import type { PartitionCheck, Replica, Replicas } from './partition-check.ts';
 export class InSyncMeansFlushed implements PartitionCheck {
   readonly name = 'P2 P9 committed is on disk everywhere';
   compared = 0;
+  /** The highest offset that was committed before the present commit. */
+  #committedTo = 0;
   readonly #agreed: () => PartitionRegistration | undefined;
 
   /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
@@ -21,6 +23,8 @@ export class InSyncMeansFlushed implements PartitionCheck {
     const { highWatermark, isr, maximalIsr, minInsyncReplicas, commitPosition } = commit;
     const where = `node ${node} committed partition ${partition.partition} up to ${highWatermark}`;
     if (isr.length < minInsyncReplicas) return `${where} with only [${isr}] in sync, of ${minInsyncReplicas} needed`;
+    const committedBefore = this.#committedTo;
+    this.#committedTo = Math.max(committedBefore, highWatermark);
     const digest = log.markAt(highWatermark)?.digest;
     for (const id of maximalIsr) {
       if (this.#hasLeftSince(commit, id)) continue;
@@ -31,6 +35,9 @@ export class InSyncMeansFlushed implements PartitionCheck {
       const mark = replica?.log.markAt(highWatermark);
       // The replica may have become leader since, and compacted away the batch that ended here.
       if (mark === undefined && replica !== undefined && replica.log.log.gapsBelow >= highWatermark) continue;
+      // A new leader can commit records again that a replica has already deleted, because they were committed before.
+      const startOffset = replica?.log.log.startOffset ?? -1;
+      if (mark === undefined && startOffset >= highWatermark && startOffset <= committedBefore) continue;
       if (mark?.digest !== digest) return `${where}, but node ${id} has other records there`;
     }
     return undefined;
