@@ -1,7 +1,7 @@
 import { defaultConfiguration, type TopicConfiguration, type TopicId } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import type { LogManagerOptions } from '../directory/log-manager.ts';
+import { LogManager, type LogManagerOptions } from '../directory/log-manager.ts';
 import { flushed } from '../directory/replica-checkpoints.ts';
 import type { Log } from '../log/log.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
@@ -294,6 +294,19 @@ describe('a faulty disk', () => {
     expect([first.flushedOffset, manager.failure, journalFiles()]).toEqual([2, undefined, []]);
     machine.freeBytes = Number.POSITIVE_INFINITY;
     expect(await losePower()).toEqual([2, 1]);
+  });
+
+  test('that is too full for the replay delays the start until there is space', async () => {
+    const { machine, write } = await sharedLogs(2);
+    await write(3);
+    machine.crash(() => 'lost');
+    machine.freeBytes = 100;
+    const opening = LogManager.open(machine.ports());
+    await machine.advance(5000);
+    expect(new Set(machine.warnings)).toEqual(new Set([expect.stringContaining('cannot replay the journal')]));
+    machine.freeBytes = Number.POSITIVE_INFINITY;
+    await machine.advance(1000);
+    expect([...(await machine.run(opening)).logs()].map(({ endOffset }) => endOffset)).toEqual([4, 4]);
   });
 
   test('that fails a flush of the journal takes the directory offline', async () => {

@@ -1,7 +1,8 @@
-import type { FileHandle, Offset } from '@moldau/core';
+import { errorFields, type FileHandle, type Instant, type IoError, type Offset } from '@moldau/core';
 import { inParallel } from '../directory/in-parallel.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
+import { isRetriable } from '../log/is-retriable.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { fileName } from '../segment/segment-files.ts';
 import { type JournalEntry, journalFileNumber } from './journal-format.ts';
@@ -9,6 +10,7 @@ import { readJournalFile } from './read-journal-file.ts';
 
 /** The entries are written and flushed whenever this many bytes of the journal have been read. */
 const WINDOW_BYTES = 64 * 1024 * 1024;
+const RETRY_MS = 1000;
 const SNAPSHOT = /\.(snapshot|producers)$/;
 const CORRUPT =
   "journal is corrupt; adding '-stray' to its name. If the machine lost power, replicas on this node may lack their newest records";
@@ -90,10 +92,11 @@ async function withoutJournal(
 }
 
 async function restoreReplica(
-  { files, replicas }: LogDirectory,
+  directory: LogDirectory,
   checkpoint: ReplicaCheckpoint,
   entries: readonly JournalEntry[],
 ): Promise<void> {
+  const { files, replicas } = directory;
   if (await replicas.isOccupied(checkpoint)) return;
   const path = replicas.pathOf(checkpoint);
   const present = new Set(await files.list(path));
@@ -106,7 +109,7 @@ async function restoreReplica(
     if (!present.has(name)) continue;
     const file = await files.open(`${path}/${name}`, 'write');
     try {
-      await restoreSegment(file, own);
+      await restoreSegment(directory, file, own);
     } finally {
       await file.close();
     }
@@ -117,7 +120,11 @@ async function restoreReplica(
  * Rewrites the entries even if the file appears to have them, because the page cache can show data that a failed flush
  * never wrote.
  */
-async function restoreSegment(file: FileHandle, entries: readonly JournalEntry[]): Promise<void> {
+async function restoreSegment(
+  directory: LogDirectory,
+  file: FileHandle,
+  entries: readonly JournalEntry[],
+): Promise<void> {
   let size = await file.size();
   for (let next = 0; next < entries.length; ) {
     const { position } = entries[next]!;
@@ -130,10 +137,25 @@ async function restoreSegment(file: FileHandle, entries: readonly JournalEntry[]
       run.push(entries[next]!.bytes);
       end += entries[next]!.bytes.length;
     }
-    await new Promise<void>((resolve, reject) => {
-      file.writev([Buffer.concat(run)], position, (error) => (error ? reject(error) : resolve()));
-    });
+    await writeWhenThereIsSpace(directory, file, Buffer.concat(run), position);
     size = Math.max(size, end);
   }
   await fdatasync(file);
+}
+
+/** The segments need the space again that they lost with the power, and other files may have taken it (S8). */
+async function writeWhenThereIsSpace(
+  { clock, timers, logger }: LogDirectory,
+  file: FileHandle,
+  bytes: Buffer,
+  position: number,
+): Promise<void> {
+  for (let attempt = 0; ; attempt++) {
+    const error = await new Promise<IoError | null>((resolve) => file.writev([bytes], position, resolve));
+    if (error === null) return;
+    if (!isRetriable(error)) throw error;
+    const fields = { path: file.path, ...errorFields(error) };
+    if (attempt === 0) logger.warn('cannot replay the journal until the disk has space; retrying every second', fields);
+    await new Promise<void>((resolve) => timers.at((clock.now() + RETRY_MS) as Instant, resolve));
+  }
 }
