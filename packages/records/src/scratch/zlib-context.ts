@@ -35,19 +35,22 @@ export class ZlibContext {
     this.#format = format;
   }
 
-  /** Works like a ScratchDecoder. It declines everything if this version of Node fails the self-test. */
-  decode(source: Buffer, start: number, end: number, maxBytes: number): number {
+  /**
+   * Works like a ScratchDecoder, but can write to another `output` of more than `maxBytes`. It declines everything if
+   * this version of Node fails the self-test.
+   */
+  decode(source: Buffer, start: number, end: number, maxBytes: number, output = scratch): number {
     this.#isSupported ??= this.#passesSelfTest();
-    return this.#isSupported ? this.#write(source, start, end, maxBytes) : DECLINED;
+    return this.#isSupported ? this.#write(source, start, end, maxBytes, output) : DECLINED;
   }
 
-  #write(source: Buffer, start: number, end: number, maxBytes: number): number {
+  #write(source: Buffer, start: number, end: number, maxBytes: number, output: Buffer): number {
     // A failure destroys the stream at once, and emits the error later.
     this.#stream ??= this.#format.createStream().on('error', () => {}) as ZlibStream;
     const stream = this.#stream;
     // The context has finished only if it leaves some space unused.
     const space = maxBytes + 1;
-    stream._handle.writeSync(this.#format.finish, source, start, end - start, scratch, 0, space);
+    stream._handle.writeSync(this.#format.finish, source, start, end - start, output, 0, space);
     const unused = stream._writeState[0]!;
     if (stream.destroyed || unused === 0 || stream._writeState[1] !== 0) {
       stream.destroy();
@@ -66,7 +69,7 @@ export class ZlibContext {
     const { length } = SELF_TEST_TEXT;
     const decode = (input: Buffer, maxBytes: number): string | undefined => {
       scratch.fill(0, 0, length);
-      const size = this.#write(input, 0, input.length, maxBytes);
+      const size = this.#write(input, 0, input.length, maxBytes, scratch);
       return size === DECLINED ? undefined : scratch.toString('latin1', 0, size);
     };
     try {

@@ -29,16 +29,16 @@ const BLOCK_HEADER_BYTES = 3;
 const RLE_BLOCK = 1;
 
 /** The ScratchDecoder for gzip. The last four bytes are the size of the last member, which is usually the only one. */
-export function decodeGzip(source: Buffer, start: number, end: number, maxBytes: number): number {
+export function decodeGzip(source: Buffer, start: number, end: number, maxBytes: number, output?: Buffer): number {
   if (end - start < GZIP_BYTES_MIN || source.readUInt32LE(end - 4) > maxBytes) return DECLINED;
-  return gzip.decode(source, start, end, maxBytes);
+  return gzip.decode(source, start, end, maxBytes, output);
 }
 
 /**
  * The ScratchDecoder for exactly one zstd frame. Some versions of Node do not report a truncated frame, and the context
  * would then take the next batch for the rest of it. So the frame's length is checked first.
  */
-export function decodeZstd(source: Buffer, start: number, end: number, maxBytes: number): number {
+export function decodeZstd(source: Buffer, start: number, end: number, maxBytes: number, output?: Buffer): number {
   if (end - start < ZSTD_BYTES_MIN || source.readUInt32LE(start) !== ZSTD_MAGIC) return DECLINED;
   const flags = source[start + 4]!;
   const hasWindow = (flags & ZstdFlag.singleSegment) === 0;
@@ -48,7 +48,7 @@ export function decodeZstd(source: Buffer, start: number, end: number, maxBytes:
   if (sizeBytes === 8 || zstdBlocksEnd(source, sizeAt + sizeBytes, end) + (flags & ZstdFlag.checksum ? 4 : 0) !== end)
     return DECLINED;
   if (sizeBytes === 4 && source.readUInt32LE(sizeAt) > maxBytes) return DECLINED;
-  return zstd.decode(source, start, end, maxBytes);
+  return zstd.decode(source, start, end, maxBytes, output);
 }
 
 /** Returns the position after the last block, which is beyond `end` if the frame is truncated. */
