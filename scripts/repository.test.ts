@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findUnknownInvariants } from './cited-invariants.ts';
 import { writeSnippetProject } from './doc-snippets.ts';
+import { compileDeclarations } from './pack/build-types.ts';
 import { findStrayDependencies } from './package-map.ts';
 import { findUntidy, sourceFiles } from './tidy.ts';
 
@@ -22,6 +23,10 @@ describe('the repository', { timeout: 120_000 }, () => {
 
   test('the console passes the type check for a browser', () => {
     expect(complaints('tsc', '-p', 'packages/console/web')).toBe('');
+  });
+
+  test('the declarations of the published package compile', () => {
+    expect(compileDeclarations().has('client/src/index.d.ts')).toBe(true);
   });
 
   test('the code is formatted and free of warnings', () => {

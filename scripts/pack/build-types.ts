@@ -34,7 +34,8 @@ export function buildTypes(folder: string, entryPoints: readonly string[]): void
   }
 }
 
-function compileDeclarations(): Map<string, string> {
+/** Throws if an exported value has a type that its declaration cannot name, which `tsc --noEmit` does not report. */
+export function compileDeclarations(): Map<string, string> {
   const folder = mkdtempSync(join(tmpdir(), 'moldau-types-'));
   try {
     declareAll(folder);
