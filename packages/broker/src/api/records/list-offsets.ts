@@ -1,4 +1,12 @@
-import { type ErrorCode, Errors, type LeaderEpoch, NO_EPOCH, type Offset, type Timestamp } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  type LeaderEpoch,
+  NO_EPOCH,
+  type Offset,
+  SHORT_STRING_BYTES_MAX,
+  type Timestamp,
+} from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { Partition } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
@@ -79,6 +87,8 @@ function repeatedPartitions({ topics }: RequestOf<'listOffsets'>): ReadonlyMap<s
   const seen = new Map<string, Set<number>>();
   const repeated = new Map<string, Set<number>>();
   for (const { name, partitions } of topics) {
+    // No topic has such a name, and a map of many takes quadratic time.
+    if (name.length > SHORT_STRING_BYTES_MAX) continue;
     const before = seen.get(name) ?? new Set();
     const again = repeated.get(name) ?? new Set();
     for (const { partitionIndex } of partitions) (before.has(partitionIndex) ? again : before).add(partitionIndex);
