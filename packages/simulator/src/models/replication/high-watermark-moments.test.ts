@@ -19,8 +19,8 @@ const mutants: Readonly<Record<Moment, Edit>> = {
   },
   'local flush': {
     file: partition,
-    from: 'this.#reportSelf(role, now);\n    this.#updateHighWatermark();',
-    to: 'this.#reportSelf(role, now);',
+    from: 'this.#parked.written(this.log.writtenOffset);\n    else this.#updateHighWatermark();',
+    to: 'this.#parked.written(this.log.writtenOffset);',
   },
   'follower fetch': {
     file: partition,
