@@ -123,7 +123,9 @@ function registrationOf(request: Request, endOffset: number): BrokerRegistration
   };
 }
 
+/** Groups the lost replicas by topic. A request may have several entries for one topic. */
 function lostPartitions({ lost }: Request): ReadonlyMap<TopicId, ReadonlySet<number>> {
   const known = lost.filter(({ topicId }) => topicId.length === 16);
-  return new Map(known.map(({ topicId, partitions }) => [uuidFromBytes(topicId), new Set(partitions)]));
+  const byTopic = Map.groupBy(known, ({ topicId }): TopicId => uuidFromBytes(topicId));
+  return new Map([...byTopic].map(([id, entries]) => [id, new Set(entries.flatMap(({ partitions }) => partitions))]));
 }

@@ -156,6 +156,15 @@ describe('brokers', () => {
     expect(cluster.partition('web', 1)).toMatchObject({ elr: ids(1), inDoubt: [] });
   });
 
+  test('all corrupt replicas of one topic leave the ELR', () => {
+    const cluster = new ControllerHarness({ 'min.insync.replicas': 2 });
+    cluster.startAll(1, 2);
+    cluster.create('web', { numPartitions: 3, replicationFactor: 2 });
+    cluster.kill(1);
+    cluster.register(1, { after: 'clean', lost: [0, 2] });
+    expect([0, 1, 2].map((partition) => cluster.partition('web', partition).elr)).toEqual([[], ids(1), []]);
+  });
+
   test('no block of producer ids is issued twice, even after a failover', () => {
     const cluster = new ControllerHarness();
     cluster.start(1);

@@ -93,7 +93,8 @@ export class ControllerHarness {
       endpoints: [{ name: 'CLIENT', host: '127.0.0.1', port: 9092, securityProtocol: 'PLAINTEXT' }],
       rack,
       previousBrokerEpoch: after === 'clean' ? (this.#epochs.get(id) ?? -1) : -1,
-      lost: lost.length === 0 ? [] : [{ topicId: uuidToBytes(topicId!), partitions: lost }],
+      // A broker sends one entry for each replica.
+      lost: lost.map((partition) => ({ topicId: uuidToBytes(topicId!), partitions: [partition] })),
       features: [...features],
     });
     if (error !== Errors.NONE) return -1;
