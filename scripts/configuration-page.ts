@@ -33,6 +33,7 @@ const NODE_SUBJECTS: readonly Subject[] = [
   ['Retention', nodeSettingTables.log, /^log\.(?:retention|cleanup|segment\.delete)\./],
   ['Compaction', nodeSettingTables.log, /^log\.cleaner\./],
   ['Replication', nodeSettingTables.replication],
+  ['Balancer', nodeSettingTables.balancer],
   ['Consumer groups', nodeSettingTables.group],
   ['Transactions', nodeSettingTables.group, /transaction|txn/],
   ['TLS', nodeSettingTables.tls, /^ssl\./],

@@ -1,4 +1,5 @@
 import { accessSettings } from './access-settings.ts';
+import { balancerSettings } from './balancer-settings.ts';
 import { consoleSettings } from './console-settings.ts';
 import { groupSettings } from './group-settings.ts';
 import { logSettings } from './log-settings.ts';
@@ -19,6 +20,7 @@ export const nodeSettingTables = {
   console: consoleSettings,
   log: logSettings,
   replication: replicationSettings,
+  balancer: balancerSettings,
   group: groupSettings,
 } as const;
 
@@ -32,5 +34,6 @@ export const nodeSettings = {
   ...consoleSettings,
   ...logSettings,
   ...replicationSettings,
+  ...balancerSettings,
   ...groupSettings,
 } as const satisfies Settings;
