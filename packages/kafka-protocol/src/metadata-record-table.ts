@@ -1,6 +1,23 @@
 import { MessageCodec } from './message-codec.ts';
 import { array, bool, bytes, type Fields, float64, int8, int16, int32, int64, string, uint16, uuid } from './schema.ts';
 
+const nodeGoalsFields = {
+  nodeId: int32(),
+  decommissioning: bool(),
+  dataLossAccepted: bool(),
+  bannedDirectoryIds: array(uuid()),
+  /** At most one entry. */
+  maintenance: array({
+    granted: bool(),
+    requestedAt: int64(),
+    durationMs: int64(),
+    expiresAt: int64(),
+    restartOf: uuid(),
+  }),
+  drained: bool(),
+  voterGoal: int8(),
+};
+
 /**
  * The records of the KRaft metadata log. Names, type IDs and fields match Kafka's, so that Kafka's tools can read the
  * log. Moldau's extensions are tagged fields numbered from 1000, which those tools skip.
@@ -116,6 +133,8 @@ export const metadataRecordTable = {
     requestId: uuid({ tag: 1000 }),
     responseVersion: int16({ tag: 1001 }),
     response: bytes({ tag: 1002 }),
+    /** Each entry replaces all goals of its node. */
+    nodeGoals: array(nodeGoalsFields, { tag: 1010 }),
   }),
   ZkMigrationStateRecord: defineRecord(21, 0, { zkMigrationState: int8() }),
   RemoveUserScramCredentialRecord: defineRecord(22, 0, { name: string(), mechanism: int8() }),

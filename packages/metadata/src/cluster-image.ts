@@ -17,6 +17,7 @@ import { CompletedRequests } from './completed-requests.ts';
 import { ConfigurationImage, ResourceType as Resources, type ResourceType } from './configuration-image.ts';
 import { CredentialImage, credentialFromRecord, mechanismOfRecord } from './credential-image.ts';
 import type { ImageDelta } from './image-delta.ts';
+import { goalsFromRecord, hasAnyGoal, type NodeGoals } from './node-goals.ts';
 import {
   changeFromRecord,
   changePartition,
@@ -56,12 +57,13 @@ export class ClusterImage {
   #acls = new AclIndex();
   #credentials = new CredentialImage();
   #quotas = new QuotaImage();
+  #nodeGoals = new Map<NodeId, NodeGoals>();
 
   /** All records below this offset are applied. */
   get endOffset(): Offset {
     return this.#endOffset;
   }
-  /** The cluster state has not changed since `endOffset` had this value. NoOpRecords do not count as changes. */
+  /** The cluster state has not changed since `endOffset` had this value. NoOpRecords without goals do not count. */
   get unchangedSince(): Offset {
     return this.#unchangedSince;
   }
@@ -98,6 +100,10 @@ export class ClusterImage {
   get quotas(): Omit<QuotaImage, 'set' | 'copy'> {
     return this.#quotas;
   }
+  /** Only the nodes that have a goal. */
+  get nodeGoals(): ReadonlyMap<NodeId, NodeGoals> {
+    return this.#nodeGoals;
+  }
 
   topicNamed(name: string): TopicImage | undefined {
     return this.#topicsByName.get(name);
@@ -126,7 +132,7 @@ export class ClusterImage {
   replay(record: MetadataRecord, at: LogPosition, delta?: ImageDelta): void {
     this.#apply(record, delta);
     this.advance(at);
-    if (record.type !== 'NoOpRecord') this.#unchangedSince = this.#endOffset;
+    if (record.type !== 'NoOpRecord' || record.nodeGoals.length > 0) this.#unchangedSince = this.#endOffset;
   }
 
   /** Skips a record that does not change the cluster: a Raft control record or a metadata transaction marker. */
@@ -164,6 +170,7 @@ export class ClusterImage {
     this.#acls = other.#acls.copy();
     this.#credentials = other.#credentials.copy();
     this.#quotas = other.#quotas.copy();
+    this.#nodeGoals = new Map(other.#nodeGoals);
   }
 
   #apply(record: MetadataRecord, delta: ImageDelta | undefined): void {
@@ -218,6 +225,7 @@ export class ClusterImage {
         break;
       case 'NoOpRecord':
         if (record.requestId !== ZERO_UUID) this.#completedRequests.add(record.requestId, record);
+        for (const entry of record.nodeGoals) this.#setGoals(goalsFromRecord(entry), delta);
         break;
       default:
         this.#applySecurity(record, delta);
@@ -256,6 +264,15 @@ export class ClusterImage {
     if (after === undefined) this.#brokers.delete(id);
     else this.#brokers.set(id, after);
     delta?.noteBroker(id, before, after);
+    const goals = this.#nodeGoals.get(id);
+    const hasReturned = after !== undefined && (after.epoch !== before?.epoch || !after.fenced);
+    if (goals?.dataLossAccepted && hasReturned) this.#setGoals({ ...goals, dataLossAccepted: false }, delta);
+  }
+
+  #setGoals(goals: NodeGoals, delta: ImageDelta | undefined): void {
+    if (hasAnyGoal(goals)) this.#nodeGoals.set(goals.id, goals);
+    else this.#nodeGoals.delete(goals.id);
+    delta?.noteGoals(goals.id);
   }
 
   #changeBroker(

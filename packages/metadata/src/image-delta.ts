@@ -11,6 +11,7 @@ export interface Changed<State> {
 }
 
 const NO_USERS: ReadonlySet<string> = new Set();
+const NO_NODES: ReadonlySet<NodeId> = new Set();
 
 /**
  * The changes to an image since it was last published, so that listeners need not compare images. Several changes to
@@ -22,6 +23,7 @@ export class ImageDelta {
   readonly #partitions = new Map<TopicId, Map<number, Changed<PartitionRegistration>>>();
   readonly #configs = new Map<string, ConfigResource>();
   #credentials: Set<string> | undefined;
+  #nodeGoals: Set<NodeId> | undefined;
   #clusterChanged = false;
 
   get brokers(): ReadonlyMap<NodeId, Changed<BrokerRegistration>> {
@@ -43,6 +45,11 @@ export class ImageDelta {
     return this.#credentials ?? NO_USERS;
   }
 
+  /** The nodes whose goals changed. */
+  get nodeGoals(): ReadonlySet<NodeId> {
+    return this.#nodeGoals ?? NO_NODES;
+  }
+
   /** Every partition that changed, those of created and deleted topics included. */
   *partitions(): Generator<Changed<PartitionRegistration>> {
     for (const partitions of this.#partitions.values()) yield* partitions.values();
@@ -61,6 +68,7 @@ export class ImageDelta {
     for (const [id, { before, after }] of this.#topics) part.noteTopic(id, before, after);
     for (const resource of this.#configs.values()) part.noteConfig(resource);
     for (const user of this.credentials) part.noteCredential(user);
+    for (const id of this.nodeGoals) part.noteGoals(id);
     if (this.#clusterChanged) part.noteCluster();
     let remaining = partitionsMax;
     for (const { before, after } of this.partitions()) {
@@ -112,6 +120,12 @@ export class ImageDelta {
   noteCredential(user: string): void {
     this.#credentials ??= new Set();
     this.#credentials.add(user);
+  }
+
+  noteGoals(id: NodeId): void {
+    this.#nodeGoals ??= new Set();
+    this.#nodeGoals.add(id);
+    this.noteCluster();
   }
 
   noteConfig(resource: ConfigResource): void {

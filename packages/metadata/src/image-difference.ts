@@ -18,6 +18,9 @@ export function imageDifference(before: ClusterImage, after: ClusterImage): Imag
   for (const user of new Set([...before.credentials.users(), ...after.credentials.users()])) {
     if (!isDeepStrictEqual(before.credentials.of(user), after.credentials.of(user))) delta.noteCredential(user);
   }
+  for (const id of new Set([...before.nodeGoals.keys(), ...after.nodeGoals.keys()])) {
+    if (!isDeepStrictEqual(before.nodeGoals.get(id), after.nodeGoals.get(id))) delta.noteGoals(id);
+  }
   delta.noteCluster();
   return delta;
 }

@@ -19,6 +19,20 @@ export { internedNodes } from './interned-nodes.ts';
 export { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
 export { type ImageListener, MetadataLoader } from './metadata-loader.ts';
 export { effectiveMinInsyncReplicas } from './min-insync-replicas.ts';
+export {
+  avoidsLeadership,
+  CORDONED_LOG_DIRS,
+  changeGoals,
+  cordonReason,
+  goalsOf,
+  isBanned,
+  isDataLossAccepted,
+  isDecommissioning,
+  isDrained,
+  isInMaintenance,
+  mayReceiveReplicas,
+} from './node-goal-queries.ts';
+export { goalsToRecord, type Maintenance, type NodeGoals, noGoals } from './node-goals.ts';
 export { nodeSetting } from './node-setting.ts';
 export {
   changeFromRecord,

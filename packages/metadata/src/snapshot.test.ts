@@ -14,6 +14,7 @@ import { expect, test } from 'vitest';
 import { type BrokerRegistration, brokerFromRecord } from './broker-registration.ts';
 import { ClusterImage } from './cluster-image.ts';
 import { imageDifference } from './image-difference.ts';
+import { goalsToRecord, type NodeGoals } from './node-goals.ts';
 import { changeToRecord, type PartitionRegistration, partitionFromRecord } from './partition-registration.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
@@ -47,6 +48,22 @@ const partition: PartitionRegistration = {
   partitionEpoch: 9 as PartitionEpoch,
   adding: nodes(4),
   removing: nodes(5),
+};
+
+const goals: NodeGoals = {
+  id: 7 as NodeId,
+  decommissioning: true,
+  dataLossAccepted: true,
+  bannedDirectoryIds: [uuid('b')],
+  maintenance: {
+    granted: true,
+    requestedAt: 5 as Offset,
+    durationMs: 6,
+    expiresAt: 7 as Timestamp,
+    restartOf: uuid('i'),
+  },
+  drained: true,
+  voterGoal: 'not-a-voter',
 };
 
 const entry = {
@@ -85,6 +102,7 @@ const records: MetadataRecord[] = [
     inControlledShutdown: true,
     logDirs: [uuid('d')],
   }),
+  goalsToRecord(goals),
   metadataRecord('TopicRecord', { name: 'web', topicId }),
   metadataRecord('PartitionRecord', {
     partitionId: 0,
@@ -128,6 +146,7 @@ const whole: Values = {
   endOffset: records.length,
   lastEpoch: 4,
   brokers: new Map([[7, broker]]),
+  nodeGoals: new Map([[7, goals]]),
   topics: new Map([[topicId, { id: topicId, name: 'web', partitions: [partition] }]]),
   features: new Map([['metadata.version', 33]]),
   nextProducerId: 4000 as ProducerId,
@@ -149,6 +168,7 @@ function valuesOf(image: ClusterImage): Values {
   return {
     ...plain,
     ...security,
+    nodeGoals: image.nodeGoals,
     configs: [...configs.entries()],
     completedRequests: [...completedRequests.entries()],
   };

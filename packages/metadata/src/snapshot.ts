@@ -1,5 +1,5 @@
 import { type LeaderEpoch, MoldauError, type Offset, type Timestamp } from '@moldau/core';
-import type { MetadataRecord } from '@moldau/kafka-protocol';
+import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   batchBytes,
   checkBatch,
@@ -13,6 +13,7 @@ import { brokerToRecord } from './broker-registration.ts';
 import { ClusterImage } from './cluster-image.ts';
 import { credentialToRecord } from './credential-image.ts';
 import { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
+import { goalsToRecord } from './node-goals.ts';
 import { partitionToRecord } from './partition-registration.ts';
 
 /** A snapshot covers all records below `endOffset`. `epoch` is the epoch of the last one. */
@@ -27,6 +28,8 @@ const RECORDS_PER_BATCH = 1_000;
 export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord> {
   for (const [name, featureLevel] of image.features) yield { type: 'FeatureLevelRecord', name, featureLevel };
   for (const broker of image.brokers.values()) yield brokerToRecord(broker);
+  // Goals follow the brokers, because a registration withdraws the consent to data loss.
+  for (const goals of image.nodeGoals.values()) yield goalsToRecord(goals);
   for (const topic of image.topics.values()) {
     yield { type: 'TopicRecord', name: topic.name, topicId: topic.id };
     for (const partition of topic.partitions) yield partitionToRecord(partition);
@@ -40,7 +43,7 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
     yield { type: 'ProducerIdsRecord', brokerId: -1, brokerEpoch: -1, nextProducerId: image.nextProducerId };
   }
   for (const [requestId, completed] of image.completedRequests.entries()) {
-    yield { type: 'NoOpRecord', requestId, ...completed };
+    yield metadataRecord('NoOpRecord', { requestId, ...completed });
   }
   for (const [id, entry] of image.acls.entries()) yield { type: 'AccessControlEntryRecord', id, ...entry };
   for (const user of image.credentials.users()) yield* image.credentials.of(user).map(credentialToRecord);

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { MoldauError, ZERO_UUID } from '@moldau/core';
 import { decodeMetadataBatch } from '@moldau/metadata';
 import { formatJsonRecord } from '@moldau/operations';
@@ -66,17 +67,24 @@ function holdsCredential(batch: Buffer): boolean {
   }
 }
 
+const EMPTY_VALUES: readonly unknown[] = [ZERO_UUID, 0, '', false, null, [], Buffer.alloc(0)];
+
 function dumpMetadata(batch: Buffer): string[] {
   return decodeMetadataBatch(batch).map(({ offset, record }) => `  ${offset} ${record.type} ${fieldsOf(record)}`);
 }
 
-/** Most NoOpRecords carry no request id. Their zero UUID is omitted. */
+/** The fields of a NoOpRecord are Moldau's extensions, and a record uses few of them. The others are omitted. */
 function fieldsOf({ type, ...fields }: ReturnType<typeof decodeMetadataBatch>[number]['record']): string {
-  const isEmpty = 'requestId' in fields && fields.requestId === ZERO_UUID;
+  const hasResponse = 'requestId' in fields && fields.requestId !== ZERO_UUID;
+  const isUsed = ([name, value]: [string, unknown]) =>
+    type !== 'NoOpRecord' ||
+    (hasResponse && name.startsWith('response')) ||
+    !EMPTY_VALUES.some((empty) => isDeepStrictEqual(value, empty));
   // Salts and keys are never shown (W14).
   const shown = (bytes: Buffer) => (type === 'UserScramCredentialRecord' ? '(hidden)' : bytes.toString('base64'));
-  const plain = Object.entries(fields).map(([name, value]) => [name, Buffer.isBuffer(value) ? shown(value) : value]);
-  return JSON.stringify(isEmpty ? {} : Object.fromEntries(plain));
+  const used = Object.entries(fields).filter(isUsed);
+  const plain = used.map(([name, value]) => [name, Buffer.isBuffer(value) ? shown(value) : value]);
+  return JSON.stringify(Object.fromEntries(plain));
 }
 
 function dumpRecords(batch: Buffer): string[] {

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type LeaderEpoch, type Offset, type Timestamp, type Uuid, ZERO_UUID } from '@moldau/core';
-import { encodeMetadataBatch } from '@moldau/metadata';
+import { type LeaderEpoch, type NodeId, type Offset, type Timestamp, type Uuid, ZERO_UUID } from '@moldau/core';
+import { encodeMetadataBatch, goalsToRecord, noGoals } from '@moldau/metadata';
 import { encodeBatch, encodeControlBatch } from '@moldau/records';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { dumpOf } from './dump-file.ts';
@@ -68,7 +68,13 @@ test('control records show their type', () => {
 
 test('a metadata record shows its fields, and an empty NoOpRecord shows none', () => {
   const requestId = 'AAECAwQFBgcICQoLDA0ODw' as Uuid;
-  const carriedOut = { type: 'NoOpRecord', requestId, responseVersion: 7, response: Buffer.from('abc') } as const;
+  const carriedOut = {
+    ...goalsToRecord(noGoals(1 as NodeId)),
+    nodeGoals: [],
+    requestId,
+    responseVersion: 7,
+    response: Buffer.from('abc'),
+  };
   const passing = { ...carriedOut, requestId: ZERO_UUID, responseVersion: 0, response: Buffer.alloc(0) };
   const lines = dump(
     '__cluster_metadata-0/00000000000000000000.log',

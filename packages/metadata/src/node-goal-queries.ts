@@ -1,0 +1,61 @@
+import type { NodeId, Uuid } from '@moldau/core';
+import type { MetadataRecord } from '@moldau/kafka-protocol';
+import type { ClusterImage } from './cluster-image.ts';
+import { ResourceType } from './configuration-image.ts';
+import { goalsToRecord, type NodeGoals, noGoals } from './node-goals.ts';
+
+export const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
+
+export function goalsOf(image: ClusterImage, id: NodeId): NodeGoals {
+  return image.nodeGoals.get(id) ?? noGoals(id);
+}
+
+/** The record that changes some goals of a node and keeps the others. A decision may hold only one for each node. */
+export function changeGoals(image: ClusterImage, id: NodeId, change: Partial<Omit<NodeGoals, 'id'>>): MetadataRecord {
+  return goalsToRecord({ ...goalsOf(image, id), ...change });
+}
+
+export function isDecommissioning(image: ClusterImage, id: NodeId): boolean {
+  return image.nodeGoals.get(id)?.decommissioning ?? false;
+}
+
+/** Whether the node was decommissioned with this directory (O3). */
+export function isBanned(image: ClusterImage, id: NodeId, directoryId: Uuid): boolean {
+  return image.nodeGoals.get(id)?.bannedDirectoryIds.includes(directoryId) ?? false;
+}
+
+/** Whether the node holds a grant, and so may stop at any moment. A request that still waits is no grant (O10). */
+export function isInMaintenance(image: ClusterImage, id: NodeId): boolean {
+  return image.nodeGoals.get(id)?.maintenance?.granted ?? false;
+}
+
+/** Whether the balancer must move nothing to the broker. New topics may still be placed on it (O7). */
+export function isDrained(image: ClusterImage, id: NodeId): boolean {
+  return image.nodeGoals.get(id)?.drained ?? false;
+}
+
+/** Whether the last copies on this node may be given up: it has been down ever since an operator consented (O2). */
+export function isDataLossAccepted(image: ClusterImage, id: NodeId): boolean {
+  return isDecommissioning(image, id) && goalsOf(image, id).dataLossAccepted;
+}
+
+/** Why the broker must get no new replicas, with the way to change that, or undefined if it may get them (O1). */
+export function cordonReason(image: ClusterImage, id: NodeId): string | undefined {
+  if (isDecommissioning(image, id))
+    return `broker ${id} is being decommissioned; to keep it, run: moldau node recommission ${id}`;
+  if (!image.features.has('operations.version')) return undefined;
+  // A node has one log directory, so any value cordons the whole broker.
+  const setting = image.configs.of(ResourceType.BROKER, String(id)).get(CORDONED_LOG_DIRS);
+  if (setting === undefined || setting === '') return undefined;
+  return `broker ${id} is cordoned; to give it new replicas, remove its setting ${CORDONED_LOG_DIRS}`;
+}
+
+/** False for a cordoned broker. Whether the broker is registered or fenced is a separate matter. */
+export function mayReceiveReplicas(image: ClusterImage, id: NodeId): boolean {
+  return cordonReason(image, id) === undefined;
+}
+
+/** Whether the node leads a partition, or the quorum, only if no other node can. */
+export function avoidsLeadership(image: ClusterImage, id: NodeId): boolean {
+  return isDecommissioning(image, id) || isInMaintenance(image, id);
+}
