@@ -1,5 +1,19 @@
 import { MessageCodec } from './message-codec.ts';
-import { array, bool, bytes, type Fields, float64, int8, int16, int32, int64, string, uint16, uuid } from './schema.ts';
+import {
+  array,
+  bool,
+  bytes,
+  type Fields,
+  float64,
+  int8,
+  int16,
+  int32,
+  int64,
+  string,
+  struct,
+  uint16,
+  uuid,
+} from './schema.ts';
 
 const nodeGoalsFields = {
   nodeId: int32(),
@@ -135,6 +149,11 @@ export const metadataRecordTable = {
     response: bytes({ tag: 1002 }),
     /** Each entry replaces all goals of its node. */
     nodeGoals: array(nodeGoalsFields, { tag: 1010 }),
+    /** Sets the identity of the metadata quorum (R24). */
+    quorum: struct(
+      { id: string(), firstVoters: int32(), awaitsFounders: bool() },
+      { nullable: true, default: null, tag: 1020 },
+    ),
   }),
   ZkMigrationStateRecord: defineRecord(21, 0, { zkMigrationState: int8() }),
   RemoveUserScramCredentialRecord: defineRecord(22, 0, { name: string(), mechanism: int8() }),
@@ -148,6 +167,9 @@ export const metadataRecordTable = {
     zkMigrationReady: bool(),
     endPoints: array({ name: string(), host: string(), port: uint16(), securityProtocol: int16() }),
     features: array({ name: string(), minSupportedVersion: int16(), maxSupportedVersion: int16() }),
+    directoryId: uuid({ tag: 1000 }),
+    rack: string({ nullable: true, default: null, tag: 1001 }),
+    autoJoin: bool({ tag: 1002 }),
   }),
   ClearElrRecord: defineRecord(28, 0, { topicName: string() }),
   UnregisterControllerRecord: defineRecord(29, 0, { controllerId: int32() }),

@@ -15,6 +15,7 @@ import { AclIndex, type AclSource, entityOf } from '@moldau/security';
 import { type BrokerRegistration, brokerFromRecord } from './broker-registration.ts';
 import { CompletedRequests } from './completed-requests.ts';
 import { ConfigurationImage, ResourceType as Resources, type ResourceType } from './configuration-image.ts';
+import { type ControllerRegistration, controllerFromRecord } from './controller-registration.ts';
 import { CredentialImage, credentialFromRecord, mechanismOfRecord } from './credential-image.ts';
 import type { ImageDelta } from './image-delta.ts';
 import { goalsFromRecord, hasAnyGoal, type NodeGoals } from './node-goals.ts';
@@ -24,6 +25,8 @@ import {
   type PartitionRegistration,
   partitionFromRecord,
 } from './partition-registration.ts';
+import type { QuorumIdentity } from './quorum-identity.ts';
+import type { QuorumVoter } from './quorum-voters.ts';
 import { QuotaImage } from './quota-image.ts';
 import { ReplicaIndex } from './replica-index.ts';
 import type { TopicImage } from './topic-image.ts';
@@ -46,6 +49,9 @@ export class ClusterImage {
   #unchangedSince = 0 as Offset;
   #lastEpoch: LeaderEpoch = NO_EPOCH;
   #brokers = new Map<NodeId, BrokerRegistration>();
+  #controllers = new Map<NodeId, ControllerRegistration>();
+  #voters: readonly QuorumVoter[] | undefined;
+  #quorum: QuorumIdentity | undefined;
   #topics = new Map<TopicId, Topic>();
   #topicsByName = new Map<string, Topic>();
   #topicsByMetricName = new Map<string, Topic>();
@@ -63,7 +69,7 @@ export class ClusterImage {
   get endOffset(): Offset {
     return this.#endOffset;
   }
-  /** The cluster state has not changed since `endOffset` had this value. NoOpRecords without goals do not count. */
+  /** The cluster state has not changed since `endOffset` had this value. Empty NoOpRecords do not count. */
   get unchangedSince(): Offset {
     return this.#unchangedSince;
   }
@@ -73,6 +79,18 @@ export class ClusterImage {
   }
   get brokers(): ReadonlyMap<NodeId, BrokerRegistration> {
     return this.#brokers;
+  }
+  /** The nodes with the controller role. They register only once the cluster has `operations.version`. */
+  get controllers(): ReadonlyMap<NodeId, ControllerRegistration> {
+    return this.#controllers;
+  }
+  /** The voters in the last VotersRecord below `endOffset`, or undefined while the voters are static. */
+  get voters(): readonly QuorumVoter[] | undefined {
+    return this.#voters;
+  }
+  /** Undefined until the cluster has `operations.version`. */
+  get quorum(): QuorumIdentity | undefined {
+    return this.#quorum;
   }
   get topics(): ReadonlyMap<TopicId, TopicImage> {
     return this.#topics;
@@ -132,7 +150,14 @@ export class ClusterImage {
   replay(record: MetadataRecord, at: LogPosition, delta?: ImageDelta): void {
     this.#apply(record, delta);
     this.advance(at);
-    if (record.type !== 'NoOpRecord' || record.nodeGoals.length > 0) this.#unchangedSince = this.#endOffset;
+    const isIdle = record.type === 'NoOpRecord' && record.nodeGoals.length === 0 && record.quorum === null;
+    if (!isIdle) this.#unchangedSince = this.#endOffset;
+  }
+
+  /** Applies a VotersRecord. It is a Raft control record, so the caller advances the image past it. */
+  setVoters(voters: readonly QuorumVoter[], delta?: ImageDelta): void {
+    this.#voters = voters;
+    delta?.noteCluster();
   }
 
   /** Skips a record that does not change the cluster: a Raft control record or a metadata transaction marker. */
@@ -154,6 +179,9 @@ export class ClusterImage {
     this.#unchangedSince = other.#endOffset; // A snapshot does not record when the last change happened.
     this.#lastEpoch = other.#lastEpoch;
     this.#brokers = new Map(other.#brokers);
+    this.#controllers = new Map(other.#controllers);
+    this.#voters = other.#voters;
+    this.#quorum = other.#quorum;
     this.#topics = new Map();
     this.#topicsByName = new Map();
     this.#topicsByMetricName = new Map();
@@ -215,21 +243,29 @@ export class ClusterImage {
         this.#setConfig(record, delta);
         break;
       case 'FeatureLevelRecord':
-        if (record.featureLevel === 0) this.#features.delete(record.name);
-        else this.#features.set(record.name, record.featureLevel);
-        delta?.noteCluster();
+        this.#setFeature(record, delta);
         break;
       case 'ProducerIdsRecord':
         this.#nextProducerId = record.nextProducerId as ProducerId;
         delta?.noteCluster();
         break;
       case 'NoOpRecord':
-        if (record.requestId !== ZERO_UUID) this.#completedRequests.add(record.requestId, record);
-        for (const entry of record.nodeGoals) this.#setGoals(goalsFromRecord(entry), delta);
+        this.#applyExtensions(record, delta);
+        break;
+      case 'RegisterControllerRecord':
+      case 'UnregisterControllerRecord':
+        this.#applyController(record, delta);
         break;
       default:
         this.#applySecurity(record, delta);
     }
+  }
+
+  /** Applies Moldau's own state, which is in the tagged fields of a NoOpRecord. */
+  #applyExtensions(record: MetadataRecordOf<'NoOpRecord'>, delta: ImageDelta | undefined): void {
+    if (record.requestId !== ZERO_UUID) this.#completedRequests.add(record.requestId, record);
+    for (const entry of record.nodeGoals) this.#setGoals(goalsFromRecord(entry), delta);
+    if (record.quorum !== null) this.#setQuorum(record.quorum, delta);
   }
 
   #applySecurity(record: MetadataRecord, delta: ImageDelta | undefined): void {
@@ -273,6 +309,27 @@ export class ClusterImage {
     if (hasAnyGoal(goals)) this.#nodeGoals.set(goals.id, goals);
     else this.#nodeGoals.delete(goals.id);
     delta?.noteGoals(goals.id);
+  }
+
+  #applyController(
+    record: MetadataRecordOf<'RegisterControllerRecord'> | MetadataRecordOf<'UnregisterControllerRecord'>,
+    delta: ImageDelta | undefined,
+  ): void {
+    const id = record.controllerId as NodeId;
+    if (record.type === 'UnregisterControllerRecord') this.#controllers.delete(id);
+    else this.#controllers.set(id, controllerFromRecord(record));
+    delta?.noteCluster();
+  }
+
+  #setFeature({ name, featureLevel }: MetadataRecordOf<'FeatureLevelRecord'>, delta: ImageDelta | undefined): void {
+    if (featureLevel === 0) this.#features.delete(name);
+    else this.#features.set(name, featureLevel);
+    delta?.noteCluster();
+  }
+
+  #setQuorum(quorum: QuorumIdentity, delta: ImageDelta | undefined): void {
+    this.#quorum = quorum;
+    delta?.noteCluster();
   }
 
   #changeBroker(

@@ -9,6 +9,7 @@ export {
 export { ClusterImage, type LogPosition } from './cluster-image.ts';
 export type { CompletedRequest } from './completed-requests.ts';
 export { type ConfigResource, ConfigurationImage, ResourceType } from './configuration-image.ts';
+export { type ControllerRegistration, controllerToRecord } from './controller-registration.ts';
 export { credentialToRecord, type UserCredential } from './credential-image.ts';
 export { type Feature, features, hasSecurityRecords, SECURITY_VERSION } from './features.ts';
 export { groupSetting, groupSettingError } from './group-setting.ts';
@@ -43,8 +44,10 @@ export {
   partitionFromRecord,
   partitionToRecord,
 } from './partition-registration.ts';
-export { peerAddress } from './peer-address.ts';
+export { peerAddress, peerEndpoint } from './peer-address.ts';
 export { quorumClusterId } from './quorum-cluster-id.ts';
+export { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
+export { decodeVotersBatch, encodeVotersBatch, type QuorumVoter } from './quorum-voters.ts';
 export {
   groupSettingOrigins,
   nodeSettingOrigins,

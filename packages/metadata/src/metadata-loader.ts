@@ -5,6 +5,7 @@ import { ClusterImage, type LogPosition } from './cluster-image.ts';
 import { ImageDelta } from './image-delta.ts';
 import { imageDifference } from './image-difference.ts';
 import { decodeMetadataBatch } from './metadata-batch.ts';
+import { decodeVotersBatch } from './quorum-voters.ts';
 import { decodeSnapshot, type SnapshotId } from './snapshot.ts';
 
 /** Called after committed records have been applied to the image. A listener must not retain the image's maps. */
@@ -120,6 +121,8 @@ export class MetadataLoader {
   #loadBatch(batches: Buffer, start: number, delta: ImageDelta): void {
     const epoch = leaderEpochOf(batches, start);
     if (isControl(batches, start)) {
+      const voters = decodeVotersBatch(batches, start);
+      if (voters !== undefined) this.image.setVoters(voters, delta);
       if (this.#transaction === undefined) this.image.advance({ offset: lastOffset(batches, start), epoch });
       return;
     }

@@ -1,9 +1,19 @@
-import type { BrokerRegistration } from './broker-registration.ts';
-
 const PEER_LISTENER = 'PEER';
 
-/** The address of a broker's peer listener, or undefined if the broker is not registered. */
-export function peerAddress(broker: BrokerRegistration | undefined): string | undefined {
-  const peer = broker?.endpoints.find(({ name }) => name === PEER_LISTENER);
+interface Endpoint {
+  readonly name: string;
+  readonly host: string;
+  readonly port: number;
+}
+
+/** The address of a node's peer listener, or undefined if the node is not registered. */
+export function peerAddress(node: { readonly endpoints: readonly Endpoint[] } | undefined): string | undefined {
+  const peer = node?.endpoints.find(({ name }) => name === PEER_LISTENER);
   return peer && `${peer.host}:${peer.port}`;
+}
+
+/** The endpoint for which `peerAddress` returns this address. */
+export function peerEndpoint(address: string): Endpoint {
+  const colon = address.lastIndexOf(':');
+  return { name: PEER_LISTENER, host: address.slice(0, colon), port: Number(address.slice(colon + 1)) };
 }

@@ -13,9 +13,12 @@ import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { type BrokerRegistration, brokerFromRecord } from './broker-registration.ts';
 import { ClusterImage } from './cluster-image.ts';
+import { type ControllerRegistration, controllerToRecord } from './controller-registration.ts';
 import { imageDifference } from './image-difference.ts';
 import { goalsToRecord, type NodeGoals } from './node-goals.ts';
 import { changeToRecord, type PartitionRegistration, partitionFromRecord } from './partition-registration.ts';
+import { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
+import type { QuorumVoter } from './quorum-voters.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
 const nodes = (...ids: number[]) => ids as NodeId[];
@@ -90,7 +93,21 @@ const entity = [
   { entityType: 'user', entityName: 'alice' },
 ];
 
+const controller: ControllerRegistration = {
+  id: 8 as NodeId,
+  directoryId: uuid('e'),
+  incarnationId: uuid('j'),
+  address: '[::1]:9093',
+  rack: 'r2',
+  autoJoin: true,
+  features: [{ name: 'operations.version', min: 0, max: 1 }],
+};
+const quorum: QuorumIdentity = { id: uuid('u'), firstVoters: 4, awaitsFounders: true };
+const voters: QuorumVoter[] = [{ id: 8 as NodeId, directoryId: uuid('e'), address: 'there:9093' }];
+
 const records: MetadataRecord[] = [
+  quorumRecord(quorum),
+  controllerToRecord(controller),
   metadataRecord('RegisterBrokerRecord', {
     brokerId: 7,
     incarnationId: uuid('i'),
@@ -147,6 +164,9 @@ const whole: Values = {
   lastEpoch: 4,
   brokers: new Map([[7, broker]]),
   nodeGoals: new Map([[7, goals]]),
+  controllers: new Map([[8, controller]]),
+  voters,
+  quorum,
   topics: new Map([[topicId, { id: topicId, name: 'web', partitions: [partition] }]]),
   features: new Map([['metadata.version', 33]]),
   nextProducerId: 4000 as ProducerId,
@@ -167,6 +187,9 @@ function valuesOf(image: ClusterImage): Values {
   };
   return {
     ...plain,
+    controllers: image.controllers,
+    voters: image.voters,
+    quorum: image.quorum,
     ...security,
     nodeGoals: image.nodeGoals,
     configs: [...configs.entries()],
@@ -176,6 +199,7 @@ function valuesOf(image: ClusterImage): Values {
 
 test('an image, its copy and its snapshot keep every field of the records', () => {
   const image = fold(records);
+  image.setVoters(voters);
   const id = { endOffset: records.length as Offset, epoch: 4 as LeaderEpoch };
   const restored = decodeSnapshot(Buffer.concat([...encodeSnapshot(image, 1 as Timestamp)]), id);
   expect([valuesOf(image), valuesOf(image.copy()), valuesOf(restored)]).toEqual([whole, whole, whole]);

@@ -11,10 +11,13 @@ import {
 import { entityParts } from '@moldau/security';
 import { brokerToRecord } from './broker-registration.ts';
 import { ClusterImage } from './cluster-image.ts';
+import { controllerToRecord } from './controller-registration.ts';
 import { credentialToRecord } from './credential-image.ts';
 import { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
 import { goalsToRecord } from './node-goals.ts';
 import { partitionToRecord } from './partition-registration.ts';
+import { quorumRecord } from './quorum-identity.ts';
+import { decodeVotersBatch, encodeVotersBatch } from './quorum-voters.ts';
 
 /** A snapshot covers all records below `endOffset`. `epoch` is the epoch of the last one. */
 export interface SnapshotId {
@@ -27,6 +30,8 @@ const RECORDS_PER_BATCH = 1_000;
 /** The shortest sequence of records that reproduces this image. */
 export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord> {
   for (const [name, featureLevel] of image.features) yield { type: 'FeatureLevelRecord', name, featureLevel };
+  if (image.quorum !== undefined) yield quorumRecord(image.quorum);
+  for (const controller of image.controllers.values()) yield controllerToRecord(controller);
   for (const broker of image.brokers.values()) yield brokerToRecord(broker);
   // Goals follow the brokers, because a registration withdraws the consent to data loss.
   for (const goals of image.nodeGoals.values()) yield goalsToRecord(goals);
@@ -68,6 +73,11 @@ export function* encodeSnapshot(image: ClusterImage, timestamp: Timestamp): Gene
     timestamp,
     ...nextPosition(1),
   });
+  if (image.voters !== undefined) {
+    yield encodeControlBatch({ type: 'kraft-version', kRaftVersion: 1, timestamp, ...nextPosition(1) });
+    // The set at the snapshot's end offset. A newer one may still be truncated (R16).
+    yield encodeVotersBatch(image.voters, timestamp, nextPosition(1));
+  }
   let records: MetadataRecord[] = [];
   for (const record of snapshotRecords(image)) {
     records.push(record);
@@ -89,6 +99,8 @@ export function decodeSnapshot(bytes: Buffer, id: SnapshotId): ClusterImage {
       throw new MoldauError('CORRUPT_MESSAGE', `cannot read the metadata snapshot at byte ${at}: ${fault.reason}`);
     if (isControl(bytes, at)) {
       complete = decodeControlRecords(bytes, at).some(({ type }) => type === 'snapshot-footer');
+      const voters = decodeVotersBatch(bytes, at);
+      if (voters !== undefined) image.setVoters(voters);
       continue;
     }
     const epoch = leaderEpochOf(bytes, at);
