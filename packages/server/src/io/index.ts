@@ -1,5 +1,6 @@
 export type { InProcessRegistry } from '@moldau/rpc';
 export { ownToken } from './http/console-token.ts';
+export { PeerAccess } from './net/peer-access.ts';
 export { configurationSources, parseArguments } from './process/configuration-sources.ts';
 export { pinoLogger } from './process/pino-logger.ts';
 export { Server, type ServerOptions } from './server.ts';

@@ -1,0 +1,61 @@
+import type { Cluster } from '@moldau/client';
+import type { Logger } from '@moldau/core';
+import type { PeerAccess } from '@moldau/server/io';
+import { CommandFailure } from '../command-failure.ts';
+import { printNotice } from '../terminal/print.ts';
+import { type ConnectArguments, connectCluster, connectOptions } from './connect-options.ts';
+
+export const asNodeOption = {
+  'as-node': {
+    type: 'string',
+    describe: "Connect to the peer port with the address and credentials in this node's .properties file",
+    group: 'Connection options:',
+  },
+} as const;
+
+/** The options of a command that calls only the `Operations` service. */
+export const operatorOptions = { ...connectOptions, ...asNodeOption } as const;
+
+export interface OperatorArguments extends ConnectArguments {
+  readonly asNode?: string | undefined;
+}
+
+const TIMEOUT_MS = 15_000;
+
+const warnings: Logger = {
+  debug() {},
+  info() {},
+  warn: (message) => printNotice(`warning: ${message}`),
+  error: (message) => printNotice(`warning: ${message}`),
+  child: () => warnings,
+};
+
+/** Reads a node's settings as `moldau server FILE` does. Throws a CommandFailure if they are invalid. */
+export async function openAsNode(file: string): Promise<PeerAccess> {
+  const [{ resolveConfiguration }, { configurationSources, PeerAccess }] = await Promise.all([
+    import('@moldau/core'),
+    import('@moldau/server/io'),
+  ]);
+  try {
+    const { configuration, errors } = resolveConfiguration(configurationSources({ file, sets: [] }, process.env));
+    if (errors.length > 0) throw new CommandFailure('rejected', errors);
+    return await PeerAccess.open(configuration, warnings);
+  } catch (error) {
+    throw error instanceof CommandFailure ? error : new CommandFailure('rejected', (error as Error).message);
+  }
+}
+
+/**
+ * Connects as a client, or with `--as-node` as a node. A peer port serves only the `Operations` service of the SDK, so
+ * the caller must use no other admin methods.
+ */
+export async function connectOperator(args: OperatorArguments): Promise<Cluster> {
+  if (args.asNode === undefined) return connectCluster(args);
+  if ((args.bootstrap ?? args.dir ?? args.user ?? args.config ?? args.commandConfig) !== undefined)
+    throw new CommandFailure(
+      'usage',
+      "--as-node takes the address and credentials from the node's file; omit the other connection options",
+    );
+  const [{ Cluster }, access] = await Promise.all([import('@moldau/client'), openAsNode(args.asNode)]);
+  return new Cluster({ bootstrap: access.knownAddresses, defaultApiTimeoutMs: TIMEOUT_MS }, access, access.close);
+}

@@ -1,0 +1,52 @@
+import type { Configuration, Logger, Metrics, Transport } from '@moldau/core';
+import { NetworkTransport } from '@moldau/rpc/grpc';
+import { nodeListeners, wildcards } from '../../listeners.ts';
+import { openPortSecurity } from '../authentication/open-port-security.ts';
+import { systemClock } from '../process/clock.ts';
+import { systemRandom } from '../process/random.ts';
+import { SystemTimers } from '../process/timers.ts';
+
+const NO_METRICS: Metrics = { count() {}, gauge: () => () => {}, duration() {} };
+
+/** Lets a process other than the node, such as a command, call peer ports with the node's certificate or password. */
+export class PeerAccess {
+  readonly clock = systemClock;
+  readonly timers = new SystemTimers(systemClock);
+  readonly random = systemRandom;
+  readonly configuration: Configuration;
+  /** The peer address of the node itself. */
+  readonly address: string;
+  readonly transport: Transport;
+  readonly close: () => void;
+
+  private constructor(configuration: Configuration, security: Awaited<ReturnType<typeof openPortSecurity>>) {
+    const { peer, advertisedPeer } = nodeListeners(configuration);
+    // A certificate names the advertised host. Without one the bound address is safer, because it is always routable.
+    const { host, port } = security.hasCertificates ? advertisedPeer : peer;
+    const local = wildcards.has(host) ? '127.0.0.1' : host;
+    const transport = new NetworkTransport({ clock: this.clock, timers: this.timers, secure: security.secure });
+    this.configuration = configuration;
+    this.address = `${local.includes(':') ? `[${local}]` : local}:${port}`;
+    this.transport = transport;
+    this.close = () => {
+      transport.close();
+      security.close();
+    };
+  }
+
+  /** Throws StartRefused if the listeners or the security settings are invalid. It opens no port and no directory. */
+  static async open(configuration: Configuration, logger: Logger): Promise<PeerAccess> {
+    const security = await openPortSecurity({ configuration, logger }, nodeListeners(configuration), NO_METRICS);
+    return new PeerAccess(configuration, security);
+  }
+
+  /** The node's own peer address, then those of the other nodes that its settings name. */
+  get knownAddresses(): string[] {
+    const voters = this.configuration['controller.quorum.voters'].map((voter) => voter.replace(/^\d+@/, ''));
+    return [...new Set([this.address, ...voters, ...this.configuration['controller.quorum.bootstrap.servers']])];
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
+}
