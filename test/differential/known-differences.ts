@@ -45,7 +45,6 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
     'with its synonyms':
       'Kafka hides the defaults of log.retention.ms, .minutes and .hours; Moldau has one default and shows it',
     'what is set for all brokers': HASH_ORDER,
-    'an unknown logger of the broker': 'Moldau has no log level per logger',
   },
   describeLogDirs: { 'all partitions of the topic': HASH_ORDER },
   electLeaders: { 'no time': ZERO_TIMEOUT },

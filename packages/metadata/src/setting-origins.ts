@@ -14,7 +14,7 @@ import {
 import { type ConfigurationImage, ResourceType } from './configuration-image.ts';
 
 /** Kafka's config sources (KIP-226). */
-export const Source = { TOPIC: 1, BROKER: 2, CLUSTER: 3, STATIC: 4, DEFAULT: 5, GROUP: 8 } as const;
+export const Source = { TOPIC: 1, BROKER: 2, CLUSTER: 3, STATIC: 4, DEFAULT: 5, BROKER_LOGGER: 6, GROUP: 8 } as const;
 
 /** A config synonym: the value that one source has for a setting, under that source's name for it. */
 export interface Origin {

@@ -23,18 +23,13 @@ async function main(): Promise<void> {
   const resolved = readConfiguration();
   if (resolved === undefined) return;
   const logger = await pinoLogger({
-    level: process.env.MOLDAU_LOG_LEVEL ?? levelOfKafka(process.env.KAFKA_LOG4J_ROOT_LOGLEVEL) ?? 'info',
+    level: resolved.configuration['log.level'],
     pretty: process.stdout.isTTY === true,
   });
   let server: Server | undefined;
   stopOnSignal(() => server, logger);
   for (const note of resolved.notes) logger.warn(note);
   server = await start(resolved.configuration, logger);
-}
-
-/** Kafka's image takes Log4j level names, most of which pino has too. */
-function levelOfKafka(word = ''): string | undefined {
-  return /^(?:trace|debug|info|warn|error|fatal)$/i.test(word) ? word.toLowerCase() : undefined;
 }
 
 /** If the settings are invalid, prints the errors, sets the exit code and returns undefined. */

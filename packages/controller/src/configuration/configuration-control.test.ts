@@ -151,3 +151,24 @@ test("the controller uses its own node's value of unclean.leader.election.enable
   };
   expect([leaderWith('1', 'false'), leaderWith('', 'true'), leaderWith('1', 'true')]).toEqual(ids(-1, -1, 2));
 });
+
+test('the logger root stands for log.level of its broker, and no other logger exists', () => {
+  const cluster = twoBrokers();
+  const alter = (resourceName: string, name: string, value: string | null) => {
+    const configs = [{ name, configOperation: value === null ? 1 : 0, value }];
+    const resources = [{ resourceType: ResourceType.BROKER_LOGGER, resourceName, configs }];
+    return cluster.call('incrementalAlterConfigs', { resources, validateOnly: false }).responses[0]!;
+  };
+  const level = () => cluster.image.configs.of(ResourceType.BROKER, '2').get('log.level');
+  expect(alter('2', 'root', 'DEBUG')).toMatchObject({
+    errorCode: Errors.NONE,
+    resourceType: ResourceType.BROKER_LOGGER,
+  });
+  expect(alter('2', 'kafka.log', 'WARN').errorMessage).toContain('the only logger is root');
+  expect(alter('2', 'root', 'LOUD').errorCode).toBe(Errors.INVALID_REQUEST);
+  expect(alter('', 'root', 'WARN').errorCode).toBe(Errors.INVALID_REQUEST);
+  expect(alter('9', 'root', 'WARN').errorMessage).toContain('not registered');
+  expect(level()).toBe('debug');
+  expect(alter('2', 'root', null).errorCode).toBe(Errors.NONE);
+  expect(level()).toBeUndefined();
+});

@@ -26,6 +26,7 @@ import {
 import { type Decision, respond } from '../decision.ts';
 import { type ApiError, apiError } from '../partitions/assignments.ts';
 import { MIN_ISR, minIsrChange } from '../partitions/min-isr-change.ts';
+import { loggerChanges, storedType } from './broker-loggers.ts';
 import { CompactionLags } from './compaction-lags.ts';
 
 type Incremental = RequestOf<'incrementalAlterConfigs'>;
@@ -47,9 +48,10 @@ export class ConfigurationControl {
   }
 
   incrementalAlterConfigs(request: Incremental): Decision<ResponseInputOf<'incrementalAlterConfigs'>> {
-    return this.#alter(request, (resource, { configs }) => {
+    return this.#alter(request, (resource, { resourceType, configs }) => {
       const changes = new Map<string, string | null>();
       if (hasDuplicateNames(configs)) return DUPLICATE_ERROR;
+      if (resourceType === ResourceType.BROKER_LOGGER) return loggerChanges(resource.name, configs);
       for (const { name, configOperation, value } of configs) {
         const changed = this.#applyOperation(resource, name, configOperation, value);
         if (typeof changed === 'object' && changed !== null) return changed;
@@ -61,7 +63,9 @@ export class ConfigurationControl {
 
   /** Replaces all overrides of each resource. Settings that the request omits revert to their defaults. */
   alterConfigs(request: RequestOf<'alterConfigs'>): Decision<ResponseInputOf<'alterConfigs'>> {
-    return this.#alter(request, (resource, { configs }) => {
+    return this.#alter(request, (resource, { resourceType, configs }) => {
+      if (resourceType === ResourceType.BROKER_LOGGER)
+        return apiError(Errors.INVALID_REQUEST, 'a logger can be changed only with IncrementalAlterConfigs');
       if (hasDuplicateNames(configs)) return DUPLICATE_ERROR;
       if (configs.some(({ value }) => value === null))
         return apiError(Errors.INVALID_REQUEST, 'a setting has no value; omit it to restore its default');
@@ -81,8 +85,8 @@ export class ConfigurationControl {
     const done = new Set<string>();
     const responses = request.resources.map((requested): Result => {
       const { resourceType, resourceName } = requested;
-      const resource = { type: resourceType as ResourceType, name: resourceName };
-      const key = `${resourceType}:${resourceName}`;
+      const resource = { type: storedType(resourceType), name: resourceName };
+      const key = `${resource.type}:${resourceName}`;
       const duplicate = done.has(key) ? DUPLICATE_ERROR : undefined;
       done.add(key);
       const wanted = duplicate ?? this.#validateResource(resource) ?? changesOf(resource, requested);
@@ -93,7 +97,7 @@ export class ConfigurationControl {
         return { errorCode: failure.error, errorMessage: failure.message, resourceType, resourceName };
       const changed = this.#effectiveChanges(resource, changes as Changes);
       for (const [name, value] of changed) {
-        records.push(metadataRecord('ConfigRecord', { resourceType, resourceName, name, value }));
+        records.push(metadataRecord('ConfigRecord', { resourceType: resource.type, resourceName, name, value }));
         if (name === MIN_ISR) minimums.set(resourceName, value);
       }
       return { errorCode: Errors.NONE, errorMessage: null, resourceType, resourceName };

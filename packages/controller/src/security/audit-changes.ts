@@ -26,6 +26,7 @@ const configured: Readonly<Record<number, readonly [kind: string, settings: Sett
   [ResourceType.TOPIC]: ['topic', topicSettings],
   [ResourceType.GROUP]: ['group', groupOwnSettings],
   [ResourceType.BROKER]: ['broker', nodeSettings],
+  [ResourceType.BROKER_LOGGER]: ['broker', { root: nodeSettings['log.level'] }],
 };
 
 /** Indexed by the operation codes of IncrementalAlterConfigs (KIP-339). */

@@ -34,6 +34,8 @@ export function settingsFromEnvironment(
   if (environment.CLUSTER_ID) settings.set('cluster.id', { text: environment.CLUSTER_ID, origin: 'CLUSTER_ID' });
   const jaasFile = jaasFileIn(environment.KAFKA_OPTS);
   if (jaasFile) settings.set(JAAS_FILE, { text: jaasFile, origin: 'KAFKA_OPTS' });
+  const level = logLevel(environment);
+  if (level) settings.set('log.level', level);
   for (const prefix of prefixes) {
     for (const [origin, text] of Object.entries(environment)) {
       if (text === undefined || !origin.startsWith(prefix) || prefixOf(origin) !== prefix) continue;
@@ -61,6 +63,14 @@ function bitnamiClientAuth(environment: Readonly<Record<string, string | undefin
     settings.set(`${listener}ssl.client.auth`, { text, origin });
   }
   return settings;
+}
+
+/** Kafka's image takes Log4j's level names. INFO, which images set by default, and unknown names are ignored. */
+function logLevel(environment: Readonly<Record<string, string | undefined>>): GivenSetting | undefined {
+  const { MOLDAU_LOG_LEVEL: own, KAFKA_LOG4J_ROOT_LOGLEVEL: kafka = '' } = environment;
+  if (own) return { text: own.toLowerCase(), origin: 'MOLDAU_LOG_LEVEL' };
+  const isKnown = /^(?:trace|debug|warn|error|fatal)$/i.test(kafka);
+  return isKnown ? { text: kafka.toLowerCase(), origin: 'KAFKA_LOG4J_ROOT_LOGLEVEL' } : undefined;
 }
 
 function prefixOf(variable: string): string | undefined {

@@ -9,6 +9,8 @@ export const quorumSettings = {
     meaning: 'Roles of this node. A broker stores partitions, and a controller is a member of the metadata quorum.' },
   'cluster.id': { type: 'string', default: null, moldauOnly: true,
     meaning: 'Id of the cluster, 22 characters long. If unset, it is generated when the cluster first starts.' },
+  'log.level': { type: 'enum', default: 'info', allowed: ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], spellings: { off: 'silent' }, scope: 'per-broker', moldauOnly: true,
+    meaning: "Lowest level of the lines that the node logs. Kafka's tools see it as the logger `root` of `broker-loggers`." },
   'add.scram': { type: 'string', default: null, sensitive: true, moldauOnly: true,
     meaning: 'Initial SCRAM users of a new cluster, as SCRAM-SHA-512=[name=alice,password=…] or @FILE. Set it on every controller.' },
   'controller.quorum.voters': { type: 'list', default: [],

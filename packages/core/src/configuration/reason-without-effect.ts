@@ -58,7 +58,7 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'client.passwords',
   ],
   'metrics are at /metrics of http.listener': ['jmx.*'],
-  'MOLDAU_LOG_LEVEL sets the log level': ['log4j.*', 'tools.log4j.*'],
+  'log.level sets the log level': ['log4j.*', 'tools.log4j.*'],
   'Java classes cannot be loaded': [
     'metric.reporters',
     'kafka.metrics.*',

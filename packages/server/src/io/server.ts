@@ -44,6 +44,7 @@ import { RpcServer, type RpcServerOptions } from './net/rpc-server.ts';
 import { byteStreamOf } from './net/socket-stream.ts';
 import { systemClock } from './process/clock.ts';
 import { descriptorLimit } from './process/descriptor-limit.ts';
+import { followLogLevel } from './process/follow-log-level.ts';
 import { ProcessMetrics } from './process/process-metrics.ts';
 import { SystemTimers } from './process/timers.ts';
 import { systemPorts } from './system-ports.ts';
@@ -180,6 +181,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const idleMs = configuration['connections.max.idle.ms'];
   const forRpc = { ...time, frames, logger, metrics };
   undo.push(serve(node, listeners, peerPort(peers, security, shares, logger), secured, forRpc, idleMs, authentication));
+  followLogLevel(logger, node.loader, configuration);
   if (security.hasCertificates) followSettings(security, node);
   transport.serveInProcess(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   warnOfPeerPort(configuration, listeners, logger);

@@ -127,3 +127,13 @@ describe('describeConfigs', () => {
     expect(send(type, name)).toMatchObject({ errorCode, errorMessage: expect.stringMatching(/\w/), configs: [] });
   });
 });
+
+test('the logger root shows log.level under the name that Log4j uses', () => {
+  const BROKER_LOGGER = 8;
+  expect(send(BROKER_LOGGER, '1').configs).toMatchObject([{ name: 'root', value: 'INFO', configSource: 6 }]);
+  set('1', 'log.level', 'debug');
+  cluster.run(5);
+  expect(send(BROKER_LOGGER, '1').configs).toMatchObject([{ name: 'root', value: 'DEBUG' }]);
+  expect(send(BROKER_LOGGER, '1', ['no.such.logger'])).toMatchObject({ errorCode: Errors.NONE, configs: [] });
+  expect(send(BROKER_LOGGER, '2').errorCode).toBe(Errors.INVALID_REQUEST);
+});

@@ -12,6 +12,7 @@ import {
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   groupSettingOrigins,
+  nodeSetting,
   nodeSettingOrigins,
   type Origin,
   ResourceType,
@@ -93,6 +94,7 @@ function entriesOf(
       describe(name, setting, groupSettingOrigins(node, overrides, name), false, request),
     );
   }
+  if (type === ResourceType.BROKER_LOGGER) return loggersOf(broker, resource, request);
   if (type !== ResourceType.BROKER)
     return rejection(Errors.INVALID_REQUEST, 'only the configs of topics, groups and brokers can be described');
   if (resource !== '' && resource !== String(broker.nodeId))
@@ -110,6 +112,26 @@ function entriesOf(
     describe(name, setting, origins, true, request),
   );
   return [...entries.flat(), ...older];
+}
+
+/** Describes Kafka's `broker-loggers` (KIP-412). The only logger is `root`, which shows `log.level` as Log4j names it. */
+function loggersOf(
+  { image, configuration, nodeId }: ApiBroker,
+  resource: string,
+  request: Request,
+): Entry[] | Rejection {
+  if (resource !== String(nodeId))
+    return rejection(
+      Errors.INVALID_REQUEST,
+      `broker ${nodeId} cannot describe the loggers of broker '${resource}'; send the request to that broker`,
+    );
+  const level = nodeSetting(image.configs, configuration, 'log.level');
+  const origin = {
+    name: 'root',
+    value: level === 'silent' ? 'OFF' : level.toUpperCase(),
+    source: Source.BROKER_LOGGER,
+  };
+  return [describe('root', nodeSettings['log.level'], [origin], false, { ...request, includeSynonyms: false })];
 }
 
 /** Returns the per-listener settings that are set, statically or dynamically. */

@@ -10,10 +10,19 @@ export interface LoggerOptions {
 
 /** Log lines are dropped while this many bytes wait to be written. */
 const UNWRITTEN_BYTES_MAX = 1024 * 1024;
+/** How many lines are kept for `moldau doctor --bundle`. */
+const RECENT_LINES = 2000;
+const RECENT_LINE_LENGTH_MAX = 4096;
 
 /** Logs to stdout, as one JSON object per line or as colored text. */
 export async function pinoLogger({ level, pretty }: LoggerOptions): Promise<Logger> {
-  return new PinoLogger(pino({ level, base: null }, pretty ? await prettyLines() : plainLines(1)));
+  const output = new LogOutput(level);
+  const destination = pretty ? await prettyLines() : plainLines(1);
+  const write = (line: string) => {
+    output.remember(line);
+    destination.write(line);
+  };
+  return new PinoLogger(pino({ level: 'debug', base: null }, { write }), output);
 }
 
 /**
@@ -47,36 +56,72 @@ function openTerminal(): number {
   return 1;
 }
 
-class PinoLogger implements Logger {
-  readonly #pino: Pino;
-  #unfiltered: Pino | undefined;
+/** The state that a logger shares with its children. */
+export class LogOutput {
+  readonly #lines: string[] = [];
+  #threshold = 0;
 
-  constructor(logger: Pino) {
+  constructor(level: string) {
+    this.setLevel(level);
+  }
+
+  /** Takes a value of `log.level`. */
+  setLevel(level: string): void {
+    this.#threshold = pino.levels.values[level] ?? Number.POSITIVE_INFINITY;
+  }
+
+  writes(level: 'debug' | 'info' | 'warn' | 'error'): boolean {
+    return pino.levels.values[level]! >= this.#threshold;
+  }
+
+  /** The latest lines as JSON, oldest first. */
+  recentLines(): readonly string[] {
+    return this.#lines.slice(-RECENT_LINES);
+  }
+
+  remember(line: string): void {
+    // A slice would keep the whole line in memory, so a long one is copied.
+    const kept =
+      line.length > RECENT_LINE_LENGTH_MAX ? `${Buffer.from(line.slice(0, RECENT_LINE_LENGTH_MAX))}…\n` : line;
+    if (this.#lines.push(kept) >= RECENT_LINES * 1.25) this.#lines.splice(0, this.#lines.length - RECENT_LINES);
+  }
+}
+
+/** Returns undefined for a logger that an application has passed in. The application then decides what is logged. */
+export function outputOf(logger: Logger): LogOutput | undefined {
+  return logger instanceof PinoLogger ? logger.output : undefined;
+}
+
+class PinoLogger implements Logger {
+  readonly output: LogOutput;
+  readonly #pino: Pino;
+
+  constructor(logger: Pino, output: LogOutput) {
     this.#pino = logger;
+    this.output = output;
   }
 
   debug(message: string, fields?: LogFields): void {
-    this.#pino.debug(fields, message);
+    if (this.output.writes('debug')) this.#pino.debug(fields, message);
   }
 
   info(message: string, fields?: LogFields): void {
-    this.#pino.info(fields, message);
+    if (this.output.writes('info')) this.#pino.info(fields, message);
   }
 
   warn(message: string, fields?: LogFields): void {
-    this.#pino.warn(fields, message);
+    if (this.output.writes('warn')) this.#pino.warn(fields, message);
   }
 
   error(message: string, fields?: LogFields): void {
-    this.#pino.error(fields, message);
+    if (this.output.writes('error')) this.#pino.error(fields, message);
   }
 
   audit(message: string, fields?: LogFields): void {
-    this.#unfiltered ??= this.#pino.child({}, { level: 'info' });
-    this.#unfiltered.info(fields, message);
+    this.#pino.info(fields, message);
   }
 
   child(fields: LogFields): Logger {
-    return new PinoLogger(this.#pino.child(fields));
+    return new PinoLogger(this.#pino.child(fields), this.output);
   }
 }
