@@ -11,7 +11,7 @@ import type {
   Uuid,
 } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
-import type { ClusterImage, ImageDelta } from '@moldau/metadata';
+import { type ClusterImage, type ImageDelta, supportedFeatures } from '@moldau/metadata';
 import type { ReplicaLogs } from '@moldau/replication';
 import { ReplicaManager } from '@moldau/replication';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
@@ -126,7 +126,12 @@ export class Broker implements ApiBroker {
     const { groups, producerIds } = this;
     this.transactions = new Transactions({ ...coordination, nodeId, brokerEpoch, groups, producerIds, transport });
     this.lifecycle = new BrokerLifecycle({
-      identity: { id: nodeId, rack: configuration['broker.rack'] || undefined, ...options },
+      identity: {
+        id: nodeId,
+        rack: configuration['broker.rack'] || undefined,
+        features: supportedFeatures(configuration),
+        ...options,
+      },
       channel: this.controller,
       transport,
       clock,

@@ -1,12 +1,20 @@
 import { type Configuration, type Instant, invariant, NO_LEADER, type Random, type Uuid } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
-import { type ClusterImage, ImageDelta, type LogPosition, type UserCredential } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  ImageDelta,
+  type LogPosition,
+  SECURITY_VERSION,
+  supportedFeatures,
+  type UserCredential,
+} from '@moldau/metadata';
 import type { AuditLog } from '@moldau/security';
 import { BrokerControl } from './brokers/broker-control.ts';
 import { BrokerRegistrationControl } from './brokers/broker-registration-control.ts';
 import { BrokerSessions } from './brokers/broker-sessions.ts';
 import { ConfigurationControl } from './configuration/configuration-control.ts';
 import { bootstrapRecords, updateFeatures } from './configuration/feature-control.ts';
+import { type FeatureGates, featureGates, type VoterFeatures } from './configuration/feature-gate.ts';
 import { type Decision, NO_OUTCOME, type Outcome } from './decision.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
@@ -23,7 +31,6 @@ import { AclControl } from './security/acl-control.ts';
 import { alterUserScramCredentials } from './security/credential-control.ts';
 import { alterClientQuotas } from './security/quota-control.ts';
 import { RequestAuthorizer } from './security/request-authorizer.ts';
-import { SecurityVersion, type VoterLevels } from './security/security-version.ts';
 
 export interface ControllerOptions {
   readonly clusterId: Uuid;
@@ -31,8 +38,8 @@ export interface ControllerOptions {
   readonly random: Pick<Random, 'uuid'>;
   /** The audit log for authorization. It may be omitted only if no client requests are submitted. */
   readonly audit?: AuditLog;
-  /** Returns the `security.version` level that each other voter supports. Omit it when this node is the only voter. */
-  readonly voterLevels?: () => VoterLevels;
+  /** Returns the features that each other voter supports. Omit it when this node is the only voter. */
+  readonly voterFeatures?: () => VoterFeatures;
   /** The SCRAM users that a new cluster starts with. */
   readonly firstUsers?: readonly UserCredential[] | undefined;
 }
@@ -73,6 +80,7 @@ export class QuorumController {
     this.#authorizer = options.audit && new RequestAuthorizer(image, configuration, options.audit);
     this.#sessions = new BrokerSessions(configuration['broker.session.timeout.ms']);
     this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms']);
+    const gates = featureGates(image, configuration, options.voterFeatures ?? (() => new Map()));
     const partitions = new PartitionControl(image, configuration, this.#leaderless);
     const registrations = new BrokerRegistrationControl(image, clusterId, this.#sessions, partitions);
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions);
@@ -97,7 +105,7 @@ export class QuorumController {
     ]);
 
     this.#handlers = {
-      ...clusterHandlers(image, options),
+      ...clusterHandlers(image, options, gates),
       ...topicHandlers(image, options, partitions),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
       registerBroker: (request, at) => registrations.register(request, at),
@@ -175,14 +183,14 @@ export class QuorumController {
 }
 
 /** The handlers that do not involve partitions: bootstrap, features, ACLs, quotas and credentials. */
-function clusterHandlers(image: ClusterImage, options: ControllerOptions) {
-  const { configuration, random, firstUsers, voterLevels = () => new Map() } = options;
-  const security = new SecurityVersion(image, voterLevels);
+function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates: FeatureGates) {
+  const { configuration, random, firstUsers } = options;
+  const security = gates[SECURITY_VERSION];
   const acls = new AclControl(image, configuration, random, security);
   return {
     activate: () =>
       decided({ records: image.features.size === 0 ? bootstrapRecords(configuration, firstUsers) : [], reports: [] }),
-    updateFeatures: (request) => updateFeatures(request, image, security),
+    updateFeatures: (request) => updateFeatures(request, image, supportedFeatures(configuration), gates),
     createAcls: (request) => acls.createAcls(request),
     deleteAcls: (request) => acls.deleteAcls(request),
     alterClientQuotas: (request) => alterClientQuotas(request, image, security),

@@ -1,3 +1,6 @@
+import type { Configuration } from '@moldau/core';
+import type { FeatureRange } from './broker-registration.ts';
+
 /** The levels of a feature that this version supports, and the level that a new cluster starts with. */
 export interface Feature {
   readonly min: number;
@@ -7,11 +10,43 @@ export interface Feature {
   readonly staysUp?: true;
 }
 
-/**
- * Moldau's own feature. Level 1 allows ACLs, credentials and quotas in the metadata log. The controller raises the
- * level when it writes the first such record.
- */
+/** Level 1 allows ACLs, credentials and quotas in the metadata log. */
 export const SECURITY_VERSION = 'security.version';
+/** Level 1 allows voter changes, node goals and the balancer. */
+export const OPERATIONS_VERSION = 'operations.version';
+export const UNSTABLE_FEATURES_SETTING = 'unstable.feature.versions.enable';
+
+interface Gate {
+  /** What older versions cannot read, for error messages. */
+  readonly records: string;
+  /** Completes the sentence "every voter must run when …". */
+  readonly firstUse: string;
+  /** A stopped voter blocks the first use, even if its broker registration announces support. */
+  readonly needsRunningVoters: boolean;
+  /** Nodes support the feature only with `unstable.feature.versions.enable`, and its records may still change. */
+  readonly isUnstable: boolean;
+}
+
+export type GatedFeature = typeof SECURITY_VERSION | typeof OPERATIONS_VERSION;
+
+/**
+ * Moldau's own features, whose metadata records older versions cannot read. The controller raises the level when it
+ * writes the first such record. From then on, a node without the feature gets no metadata and cannot register.
+ */
+export const gatedFeatures: Readonly<Record<GatedFeature, Gate>> = {
+  [SECURITY_VERSION]: {
+    records: 'users, ACLs or quotas',
+    firstUse: 'the first user, ACL or quota is made',
+    needsRunningVoters: false,
+    isUnstable: false,
+  },
+  [OPERATIONS_VERSION]: {
+    records: 'voter changes, node goals or balancer moves',
+    firstUse: `${OPERATIONS_VERSION} is raised`,
+    needsRunningVoters: true,
+    isUnstable: true,
+  },
+};
 
 /**
  * The cluster's features (KIP-584), with Kafka's levels: metadata.version 33 is that of Kafka 4.4.0. Brokers advertise
@@ -19,18 +54,66 @@ export const SECURITY_VERSION = 'security.version';
  * metadata.version is 23, which added eligible leader replicas; without those, a replica that lacks committed records
  * could be elected (P11).
  */
-export const features: Readonly<Record<string, Feature>> = {
+const features: Readonly<Record<string, Feature>> = {
   'eligible.leader.replicas.version': { min: 1, max: 1, first: 1 },
   'group.version': { min: 0, max: 1, first: 1 },
   'kraft.version': { min: 0, max: 1, first: 0, staysUp: true },
   'metadata.version': { min: 23, max: 33, first: 33 },
+  [OPERATIONS_VERSION]: { min: 0, max: 1, first: 1, staysUp: true },
   [SECURITY_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   'share.version': { min: 0, max: 2, first: 0 },
   'streams.version': { min: 0, max: 1, first: 0 },
   'transaction.version': { min: 0, max: 2, first: 2 },
 };
 
+export type NamedFeature = Feature & { readonly name: string };
+type Finalized = { readonly features: ReadonlyMap<string, number> };
+/** The highest level of each feature that a node can read. */
+export type FeatureLevels = readonly Pick<FeatureRange, 'name' | 'max'>[];
+
+const allFeatures = Object.entries(features).map(([name, feature]): NamedFeature => ({ name, ...feature }));
+const stableFeatures = allFeatures.filter(({ name }) => !isGatedFeature(name) || !gatedFeatures[name].isUnstable);
+
+/** The features that a node with this configuration supports and advertises. */
+export function supportedFeatures(
+  configuration: Pick<Configuration, typeof UNSTABLE_FEATURES_SETTING>,
+): readonly NamedFeature[] {
+  return configuration[UNSTABLE_FEATURES_SETTING] ? allFeatures : stableFeatures;
+}
+
+/** The highest level of a feature among a node's levels, or 0 if the node does not know the feature. */
+export function supportedLevel(levels: FeatureLevels, feature: string): number {
+  return levels.find(({ name }) => name === feature)?.max ?? 0;
+}
+
+export function isGatedFeature(name: string): name is GatedFeature {
+  return Object.hasOwn(gatedFeatures, name);
+}
+
+/** A feature that the cluster uses and that a node with these levels cannot read, if there is one. */
+export function unreadableFeature(image: Finalized, levels: FeatureLevels): GatedFeature | undefined {
+  const names = Object.keys(gatedFeatures) as GatedFeature[];
+  return names.find((name) => (image.features.get(name) ?? 0) > supportedLevel(levels, name));
+}
+
+/** Completes a sentence about a node's version with the cause of its rejection and the remedy. */
+export function cannotRead(feature: GatedFeature): string {
+  const { records, isUnstable } = gatedFeatures[feature];
+  const enable = isUnstable ? ` and set ${UNSTABLE_FEATURES_SETTING}=true` : '';
+  return `cannot read the ${records} of this cluster; upgrade it${enable}`;
+}
+
 /** Whether the metadata log may contain ACLs, credentials and quotas, which older versions cannot read. */
-export function hasSecurityRecords(image: { readonly features: ReadonlyMap<string, number> }): boolean {
+export function hasSecurityRecords(image: Finalized): boolean {
   return image.features.has(SECURITY_VERSION);
+}
+
+/** Whether the cluster allows voter changes, node goals and the balancer. */
+export function hasOperations(image: Finalized): boolean {
+  return image.features.has(OPERATIONS_VERSION);
+}
+
+/** Whether this node can take part in voter changes, node goals and the balancer. */
+export function supportsOperations(configuration: Pick<Configuration, typeof UNSTABLE_FEATURES_SETTING>): boolean {
+  return supportedLevel(supportedFeatures(configuration), OPERATIONS_VERSION) > 0;
 }

@@ -4,6 +4,7 @@ export {
   type BrokerRegistration,
   brokerFromRecord,
   brokerToRecord,
+  type FeatureRange,
   type SecurityProtocol,
 } from './broker-registration.ts';
 export { ClusterImage, type LogPosition } from './cluster-image.ts';
@@ -11,7 +12,24 @@ export type { CompletedRequest } from './completed-requests.ts';
 export { type ConfigResource, ConfigurationImage, ResourceType } from './configuration-image.ts';
 export { type ControllerRegistration, controllerToRecord } from './controller-registration.ts';
 export { credentialToRecord, type UserCredential } from './credential-image.ts';
-export { type Feature, features, hasSecurityRecords, SECURITY_VERSION } from './features.ts';
+export {
+  cannotRead,
+  type Feature,
+  type FeatureLevels,
+  type GatedFeature,
+  gatedFeatures,
+  hasOperations,
+  hasSecurityRecords,
+  isGatedFeature,
+  type NamedFeature,
+  OPERATIONS_VERSION,
+  SECURITY_VERSION,
+  supportedFeatures,
+  supportedLevel,
+  supportsOperations,
+  UNSTABLE_FEATURES_SETTING,
+  unreadableFeature,
+} from './features.ts';
 export { groupSetting, groupSettingError } from './group-setting.ts';
 export { imageContents } from './image-contents.ts';
 export { type Changed, ImageDelta } from './image-delta.ts';

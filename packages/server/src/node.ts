@@ -28,7 +28,7 @@ import {
 } from './node-identity.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
-import { NodeVersions } from './quorum/node-versions.ts';
+import { NodeVersions, ownLevels } from './quorum/node-versions.ts';
 import { QuorumChannelCounts } from './quorum/quorum-channel-counts.ts';
 import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
@@ -137,8 +137,8 @@ export class MoldauNode {
     this.quorumChannel = parts.quorumChannel;
     this.stats = new ClusterStats({ ...parts, ...options, nodeId: parts.identity.nodeId }, ports);
     this.#ports = ports;
-    const versions = new NodeVersions(this.loader.image, ports.logger, (id, level) =>
-      this.controller?.announced(id, level),
+    const versions = new NodeVersions(this.loader.image, ports.logger, (id, levels) =>
+      this.controller?.announced(id, levels),
     );
     this.peerServices = new Map([
       this.stats.peerService(),
@@ -319,7 +319,14 @@ function openQuorum(
 ): QuorumReplica {
   const { transport, clock, timers, random, logger, halt, state } = ports;
   const addresses = new Map(voters.map(({ id, address }) => [id, address]));
-  const calls = new QuorumTransport({ transport, clock, timers, counts, addressOf: (id) => addresses.get(id) });
+  const calls = new QuorumTransport({
+    transport,
+    clock,
+    timers,
+    counts,
+    levels: ownLevels(configuration),
+    addressOf: (id) => addresses.get(id),
+  });
   return new QuorumReplica(
     {
       ...identity,

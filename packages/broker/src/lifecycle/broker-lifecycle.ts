@@ -16,7 +16,7 @@ import {
   uuidFromBytes,
   uuidToBytes,
 } from '@moldau/core';
-import { features } from '@moldau/metadata';
+import type { FeatureRange } from '@moldau/metadata';
 import type { FlushedPosition } from '@moldau/replication';
 import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import type { ActiveController } from './controller-call.ts';
@@ -49,6 +49,7 @@ export interface BrokerIdentity {
   readonly directoryId: Uuid;
   readonly endpoints: readonly { name: string; host: string; port: number; securityProtocol: string }[];
   readonly rack: string | undefined;
+  readonly features: readonly FeatureRange[];
   /** The broker epoch recorded by the last shutdown; undefined if that shutdown was unclean. */
   readonly cleanShutdownEpoch: BrokerEpoch | undefined;
   /** The replicas that were found missing or corrupt at startup. */
@@ -177,7 +178,7 @@ export class BrokerLifecycle {
       directoryId: uuidToBytes(identity.directoryId),
       endpoints: identity.endpoints.map((endpoint) => messages.peer.Endpoint.create(endpoint)),
       rack: identity.rack ?? '',
-      features: Object.entries(features).map(([name, { min, max }]) => ({ name, min, max })),
+      features: identity.features.map(({ name, min, max }) => ({ name, min, max })),
       // A broker that registers again without a restart still has all its data, except for the replicas in `lost`.
       previousBrokerEpoch: this.cleanShutdownEpoch ?? -1,
       lost: lost.map((replica) =>

@@ -8,11 +8,16 @@ import {
   uuidFromBytes,
 } from '@moldau/core';
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { type BrokerRegistration, brokerToRecord, type ClusterImage, hasSecurityRecords } from '@moldau/metadata';
+import {
+  type BrokerRegistration,
+  brokerToRecord,
+  type ClusterImage,
+  cannotRead,
+  unreadableFeature,
+} from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { type Decision, join, respond } from '../decision.ts';
 import type { PartitionControl } from '../partitions/partition-control.ts';
-import { readsSecurityRecords } from '../security/security-version.ts';
 import type { BrokerSessions } from './broker-sessions.ts';
 
 type Request = messages.peer.RegisterBrokerRequest;
@@ -51,11 +56,9 @@ export class BrokerRegistrationControl {
       );
     if (request.incarnationId.length !== 16 || request.directoryId.length !== 16 || request.brokerId < 0)
       return reject(Errors.INVALID_REQUEST, 'the broker id, incarnation id or directory id is missing or invalid');
-    if (hasSecurityRecords(this.#image) && !readsSecurityRecords(request))
-      return reject(
-        Errors.UNSUPPORTED_VERSION,
-        `the version of broker ${request.brokerId} cannot read the users, ACLs or quotas of this cluster; upgrade it`,
-      );
+    const unreadable = unreadableFeature(this.#image, request.features);
+    if (unreadable !== undefined)
+      return reject(Errors.UNSUPPORTED_VERSION, `the version of broker ${request.brokerId} ${cannotRead(unreadable)}`);
 
     const id = request.brokerId as NodeId;
     const previous = this.#image.brokers.get(id);

@@ -3,13 +3,15 @@ import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInput
 import {
   type ClusterImage,
   credentialToRecord,
-  features,
+  isGatedFeature,
+  type NamedFeature,
   ResourceType,
   SECURITY_VERSION,
+  supportedFeatures,
   type UserCredential,
 } from '@moldau/metadata';
 import { type Decision, respond } from '../decision.ts';
-import { type SecurityVersion, securityLevelRecord } from '../security/security-version.ts';
+import { type FeatureGates, levelRecord } from './feature-gate.ts';
 
 type Update = RequestOf<'updateFeatures'>['featureUpdates'][number];
 
@@ -25,16 +27,16 @@ export function bootstrapRecords(
   configuration: Configuration,
   users: readonly UserCredential[] = [],
 ): MetadataRecord[] {
-  const levels = Object.entries(features).filter(([, { first }]) => first > 0);
+  const levels = supportedFeatures(configuration).filter(({ first }) => first > 0);
   return [
-    ...levels.map(([name, { first }]) => metadataRecord('FeatureLevelRecord', { name, featureLevel: first })),
+    ...levels.map(({ name, first }) => metadataRecord('FeatureLevelRecord', { name, featureLevel: first })),
     metadataRecord('ConfigRecord', {
       resourceType: ResourceType.BROKER,
       resourceName: '',
       name: 'min.insync.replicas',
       value: String(configuration['min.insync.replicas']),
     }),
-    ...(users.length === 0 ? [] : [securityLevelRecord(), ...users.map(credentialToRecord)]),
+    ...(users.length === 0 ? [] : [levelRecord(SECURITY_VERSION), ...users.map(credentialToRecord)]),
   ];
 }
 
@@ -42,13 +44,16 @@ export function bootstrapRecords(
 export function updateFeatures(
   request: RequestOf<'updateFeatures'>,
   image: ClusterImage,
-  security: SecurityVersion,
+  supported: readonly NamedFeature[],
+  gates: FeatureGates,
 ): Decision<ResponseInputOf<'updateFeatures'>> {
   const results = request.featureUpdates.map((update) => {
-    const isSecurity = update.feature === SECURITY_VERSION && update.maxVersionLevel > 0;
+    const gate = isGatedFeature(update.feature) && update.maxVersionLevel > 0 ? gates[update.feature] : undefined;
+    const feature = supported.find(({ name }) => name === update.feature);
     const failure =
-      validateUpdate(update, image.features.get(update.feature) ?? 0) ??
-      (isSecurity ? security.unsupportedReason() : undefined);
+      feature === undefined
+        ? (gate?.unsupportedReason() ?? 'no such feature')
+        : (validateUpdate(update, feature, image.features.get(update.feature) ?? 0) ?? gate?.unsupportedReason());
     const errorCode = failure === undefined ? Errors.NONE : Errors.INVALID_UPDATE_VERSION;
     return {
       feature: update.feature,
@@ -70,10 +75,11 @@ export function updateFeatures(
 }
 
 /** Returns why the feature cannot move from its current level to the requested one, or undefined if it can. */
-function validateUpdate({ feature, maxVersionLevel: level, allowDowngrade, upgradeType }: Update, current: number) {
-  const supported = Object.hasOwn(features, feature) ? features[feature] : undefined;
-  if (supported === undefined) return 'no such feature';
-  const { min, max, staysUp } = supported;
+function validateUpdate(
+  { maxVersionLevel: level, allowDowngrade, upgradeType }: Update,
+  { min, max, staysUp }: NamedFeature,
+  current: number,
+): string | undefined {
   if (level < min || level > max) return `levels ${min} to ${max} are supported, not ${level}`;
   if (!Object.values<number>(UpgradeType).includes(upgradeType))
     return 'the upgrade type must be an upgrade, a safe downgrade or an unsafe downgrade';

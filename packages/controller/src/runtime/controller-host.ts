@@ -1,12 +1,12 @@
 import type { Configuration, LeaderEpoch, Metrics, NodeId, Random, Transport, Uuid } from '@moldau/core';
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { encodeMetadataBatch, type MetadataLoader, type UserCredential } from '@moldau/metadata';
+import { encodeMetadataBatch, type FeatureLevels, type MetadataLoader, type UserCredential } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
 import type { AuditLog } from '@moldau/security';
 import { PeerPings } from '../brokers/peer-pings.ts';
+import type { VoterFeatures } from '../configuration/feature-gate.ts';
 import { QuorumController } from '../quorum-controller.ts';
 import { RequestAuthorizer } from '../security/request-authorizer.ts';
-import type { VoterLevels } from '../security/security-version.ts';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
 import type { CallName, ControllerCalls, ControllerInput, Requester, StreamHeartbeat } from './controller-calls.ts';
 import { describeQuorum } from './describe-quorum.ts';
@@ -47,8 +47,8 @@ export class ControllerHost {
   #pendingRequests: ((active: ActiveController | undefined) => void)[] = [];
   #active: ActiveController | undefined;
   #pastUncleanElections = 0;
-  /** The `security.version` level that each node has announced in this epoch. */
-  readonly #announced = new Map<NodeId, number>();
+  /** The feature levels that each node has announced in this epoch. */
+  readonly #announced = new Map<NodeId, FeatureLevels>();
 
   constructor(options: ControllerHostOptions, ports: ControllerHostPorts) {
     this.#options = options;
@@ -110,9 +110,9 @@ export class ControllerHost {
     if (broker?.epoch === brokerEpoch) this.#pings.send(broker);
   }
 
-  /** Called for every metadata fetch, with the `security.version` level that the fetching node supports. */
-  announced(id: NodeId, level: number): void {
-    if (this.#epoch !== undefined) this.#announced.set(id, level);
+  /** Called for every metadata fetch, with the feature levels that the fetching node supports. */
+  announced(id: NodeId, levels: FeatureLevels): void {
+    if (this.#epoch !== undefined) this.#announced.set(id, levels);
   }
 
   /**
@@ -152,10 +152,10 @@ export class ControllerHost {
       if (offset === undefined) return;
       image.advance({ offset, epoch });
     }
-    const voterLevels = () => this.#voterLevels();
+    const voterFeatures = () => this.#voterFeatures();
     const machine = new QuorumController(
       image,
-      { ...this.#options, audit: this.audit, random, voterLevels },
+      { ...this.#options, audit: this.audit, random, voterFeatures },
       clock.now(),
     );
     this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#deactivate());
@@ -164,7 +164,7 @@ export class ControllerHost {
     for (const submit of this.#pendingRequests.splice(0)) submit(this.#active);
   }
 
-  #voterLevels(): VoterLevels {
+  #voterFeatures(): VoterFeatures {
     const others = this.#ports.replica.status().voters.filter(({ id }) => id !== this.#options.nodeId);
     return new Map(others.map(({ id }) => [id, this.#announced.get(id)]));
   }

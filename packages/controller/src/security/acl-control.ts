@@ -2,8 +2,8 @@ import { type Configuration, Errors, type Random, type Uuid } from '@moldau/core
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { entryFault, entryKey, filterFault, filterOfRequest, NO_AUTHORIZER } from '@moldau/security';
+import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, errorResult, respond, SUCCESS } from '../decision.ts';
-import type { SecurityVersion } from './security-version.ts';
 
 /** The maximum number of ACLs per request, so that no decision blocks the controller for long. */
 const ENTRIES_MAX = 10_000;
@@ -12,15 +12,10 @@ const ENTRIES_MAX = 10_000;
 export class AclControl {
   readonly #image: ClusterImage;
   readonly #random: Pick<Random, 'uuid'>;
-  readonly #version: SecurityVersion;
+  readonly #version: FeatureGate;
   readonly #disabled: ReturnType<typeof errorResult> | undefined;
 
-  constructor(
-    image: ClusterImage,
-    configuration: Configuration,
-    random: Pick<Random, 'uuid'>,
-    version: SecurityVersion,
-  ) {
+  constructor(image: ClusterImage, configuration: Configuration, random: Pick<Random, 'uuid'>, version: FeatureGate) {
     this.#image = image;
     this.#random = random;
     this.#version = version;

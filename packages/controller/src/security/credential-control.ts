@@ -2,8 +2,8 @@ import { Errors, pushAll } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, credentialToRecord } from '@moldau/metadata';
 import { credentialFault, scramCredential, scramMechanismOf } from '@moldau/security';
+import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, errorResult, type Result, respond, SUCCESS } from '../decision.ts';
-import type { SecurityVersion } from './security-version.ts';
 
 type Request = RequestOf<'alterUserScramCredentials'>;
 type Upsertion = Request['upsertions'][number];
@@ -15,7 +15,7 @@ type Change = Upsertion | Request['deletions'][number];
 export function alterUserScramCredentials(
   { deletions, upsertions }: Request,
   image: ClusterImage,
-  version: SecurityVersion,
+  version: FeatureGate,
 ): Decision<ResponseInputOf<'alterUserScramCredentials'>> {
   const requestError = errorResult(Errors.UNSUPPORTED_VERSION, version.unsupportedReason());
   const records: MetadataRecord[] = [];

@@ -2,8 +2,8 @@ import { Errors, pushAll } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { entityFault, entityKey, entityOf, entityParts, entityText, limitFault } from '@moldau/security';
+import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, errorResult, respond, SUCCESS } from '../decision.ts';
-import type { SecurityVersion } from './security-version.ts';
 
 type Entry = RequestOf<'alterClientQuotas'>['entries'][number];
 
@@ -11,7 +11,7 @@ type Entry = RequestOf<'alterClientQuotas'>['entries'][number];
 export function alterClientQuotas(
   request: RequestOf<'alterClientQuotas'>,
   image: ClusterImage,
-  version: SecurityVersion,
+  version: FeatureGate,
 ): Decision<ResponseInputOf<'alterClientQuotas'>> {
   const requestError = errorResult(Errors.UNSUPPORTED_VERSION, version.unsupportedReason());
   const records: MetadataRecord[] = [];

@@ -1,6 +1,6 @@
-import { Errors, type NodeId, Secret } from '@moldau/core';
+import { defaultConfiguration, Errors, type NodeId, Secret } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
-import { features, SECURITY_VERSION } from '@moldau/metadata';
+import { SECURITY_VERSION, supportedFeatures } from '@moldau/metadata';
 import {
   AclResource,
   ANY_ACL,
@@ -15,7 +15,7 @@ import {
 import { describe, expect, test } from 'vitest';
 import { ControllerHarness } from '../testing/controller-harness.ts';
 
-const today = { features: Object.entries(features).map(([name, { min, max }]) => ({ name, min, max })) };
+const today = { features: supportedFeatures(defaultConfiguration()) };
 const older = { features: today.features.filter(({ name }) => name !== SECURITY_VERSION) };
 
 const reading = {
@@ -86,11 +86,11 @@ describe('nothing is written that a node could not read', () => {
   test("a voter's level comes from its fetches, and until then from its broker registration", () => {
     const cluster = new SecurityHarness();
     cluster.start(2, today);
-    cluster.voters.set(2 as NodeId, 0).set(3 as NodeId, undefined);
+    cluster.voters.set(2 as NodeId, [{ name: SECURITY_VERSION, max: 0 }]).set(3 as NodeId, undefined);
     expect(cluster.allow({})[0]!.errorMessage).toContain('an earlier version on node 2 ');
     cluster.voters.set(2 as NodeId, undefined);
     expect(cluster.allow({})[0]!.errorMessage).toContain('has not heard from node 3:');
-    cluster.voters.set(3 as NodeId, 1);
+    cluster.voters.set(3 as NodeId, [{ name: SECURITY_VERSION, max: 1 }]);
     expect(codes(cluster.allow({}))).toEqual([0]);
     cluster.voters.set(3 as NodeId, undefined);
     cluster.failOver();

@@ -11,7 +11,13 @@ import {
   uuidToBytes,
 } from '@moldau/core';
 import type { MetadataRecord, RequestInputOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import { ClusterImage, type PartitionRegistration } from '@moldau/metadata';
+import {
+  ClusterImage,
+  type FeatureLevels,
+  OPERATIONS_VERSION,
+  type PartitionRegistration,
+  supportedFeatures,
+} from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { AuditLog } from '@moldau/security';
 import { silentLogger } from '@moldau/test-kit';
@@ -28,7 +34,7 @@ export interface Start {
   readonly rack?: string;
   /** The partitions of the only topic whose local replica is corrupt. */
   readonly lost?: number[];
-  /** The feature ranges that the broker supports. */
+  /** The feature ranges that the broker supports. By default it has `operations.version` if the controller has. */
   readonly features?: readonly messages.peer.FeatureRange[];
 }
 
@@ -36,14 +42,14 @@ export interface Start {
 export class ControllerHarness {
   readonly log: MetadataRecord[] = [];
   readonly reports: Report[] = [];
-  readonly configuration: Configuration;
+  configuration: Configuration;
   controller: QuorumController;
   now = 1_000 as Instant;
   #uuids = 0;
   /** Brokers that send heartbeats but do not respond to pings. */
   readonly unreachable = new Set<number>();
-  /** The `security.version` levels that the other voters have announced. */
-  readonly voters = new Map<NodeId, number | undefined>();
+  /** The feature levels that the other voters have announced. */
+  readonly voters = new Map<NodeId, FeatureLevels | undefined>();
   readonly #disks = new Map<number, Uuid>();
   readonly #epochs = new Map<number, number>();
 
@@ -79,10 +85,16 @@ export class ControllerHarness {
     this.controller = this.#activate(this.image.copy());
   }
 
+  /** Activates a new controller with these settings changed, as after an upgrade. */
+  upgrade(settings: Partial<Configuration>): void {
+    this.configuration = { ...this.configuration, ...settings };
+    this.failOver();
+  }
+
   /**
    * Registers a new incarnation, which stays fenced until it sends a heartbeat. Returns its epoch, or -1 if rejected.
    */
-  register(id: number, { after = 'crash', rack = '', lost = [], features = [] }: Start = {}): number {
+  register(id: number, { after = 'crash', rack = '', lost = [], features }: Start = {}): number {
     if (after === 'new-disk' || !this.#disks.has(id)) this.#disks.set(id, this.#uuid());
     const topicId = [...this.image.topics.keys()][0];
     const { error, brokerEpoch } = this.call('registerBroker', {
@@ -95,7 +107,9 @@ export class ControllerHarness {
       previousBrokerEpoch: after === 'clean' ? (this.#epochs.get(id) ?? -1) : -1,
       // A broker sends one entry for each replica.
       lost: lost.map((partition) => ({ topicId: uuidToBytes(topicId!), partitions: [partition] })),
-      features: [...features],
+      features: [
+        ...(features ?? supportedFeatures(this.configuration).filter(({ name }) => name === OPERATIONS_VERSION)),
+      ],
     });
     if (error !== Errors.NONE) return -1;
     this.#epochs.set(id, brokerEpoch);
@@ -187,7 +201,7 @@ export class ControllerHarness {
     const random = { uuid: () => this.#uuid() };
     const clock = { now: () => this.now, wall: () => 0 as Timestamp };
     const audit = new AuditLog('denied', { logger: silentLogger, clock });
-    const options = { clusterId, configuration: this.configuration, random, audit, voterLevels: () => this.voters };
+    const options = { clusterId, configuration: this.configuration, random, audit, voterFeatures: () => this.voters };
     this.controller = new QuorumController(image, options, this.now);
     this.call('activate', undefined);
     return this.controller;

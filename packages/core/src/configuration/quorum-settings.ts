@@ -35,6 +35,8 @@ export const quorumSettings = {
     meaning: 'Maximum bytes of the metadata log per fetch.' },
   'controller.quorum.fetch.snapshot.max.bytes': { type: 'int', default: MiB, min: 1,
     meaning: 'Maximum bytes of a metadata snapshot per fetch.' },
+  'unstable.feature.versions.enable': { type: 'boolean', default: false,
+    meaning: 'Whether this node supports features that are still in development. Use it only in test clusters: later versions may not open the data that such a node writes.' },
   'broker.heartbeat.interval.ms': { type: 'int', default: 500, min: 1,
     meaning: "Interval between a broker's heartbeats to the controller." },
   'broker.session.timeout.ms': { type: 'int', default: 3 * SECOND, min: 1,

@@ -787,6 +787,16 @@ export const EndQuorumEpochResponse = message<EndQuorumEpochResponse>('EndQuorum
   [3, 'leaderId', 'int32'],
 ]);
 
+export interface FeatureLevel {
+  name: string;
+  /** the highest level that the node can read */
+  max: number;
+}
+export const FeatureLevel = message<FeatureLevel>('FeatureLevel', [
+  [1, 'name', 'string'],
+  [2, 'max', 'int32'],
+]);
+
 export interface QuorumFetchRequest {
   clusterId: string;
   epoch: number;
@@ -802,6 +812,8 @@ export interface QuorumFetchRequest {
   maxBytes: number;
   /** the highest level that the replica can read; 0: no user, ACL or quota records */
   securityVersion: number;
+  /** the same for Moldau's other features */
+  features: FeatureLevel[];
 }
 export const QuorumFetchRequest = message<QuorumFetchRequest>('QuorumFetchRequest', [
   [1, 'clusterId', 'string'],
@@ -814,6 +826,7 @@ export const QuorumFetchRequest = message<QuorumFetchRequest>('QuorumFetchReques
   [8, 'maxWaitMs', 'int32'],
   [9, 'maxBytes', 'int32'],
   [10, 'securityVersion', 'int32'],
+  [20, 'features', FeatureLevel, 'repeated'],
 ]);
 
 export interface EpochEnd {

@@ -1,37 +1,53 @@
-import type { Logger, NodeId } from '@moldau/core';
-import { type ClusterImage, features, hasSecurityRecords, SECURITY_VERSION } from '@moldau/metadata';
+import type { Configuration, Logger, NodeId } from '@moldau/core';
+import {
+  type ClusterImage,
+  cannotRead,
+  type FeatureLevels,
+  isGatedFeature,
+  SECURITY_VERSION,
+  supportedFeatures,
+  supportedLevel,
+  unreadableFeature,
+} from '@moldau/metadata';
+import type { messages } from '@moldau/rpc';
 
-/**
- * The highest feature level for security records (users, ACLs, quotas) that this node can read. It is sent in each
- * metadata fetch.
- */
-export const OWN_SECURITY_VERSION = features[SECURITY_VERSION]!.max;
+/** The fields of a metadata fetch that name the highest feature levels which its sender can read. */
+export type AnnouncedLevels = Pick<messages.peer.QuorumFetchRequest, 'securityVersion' | 'features'>;
 
-/** Keeps metadata with users, ACLs or quotas from nodes of older versions, which would halt at such a record. */
+/** The levels that this node sends in each metadata fetch. Released versions read `security.version` from its own field. */
+export function ownLevels(configuration: Configuration): AnnouncedLevels {
+  const gated = supportedFeatures(configuration).filter(({ name }) => isGatedFeature(name));
+  return {
+    securityVersion: supportedLevel(gated, SECURITY_VERSION),
+    features: gated.filter(({ name }) => name !== SECURITY_VERSION).map(({ name, max }) => ({ name, max })),
+  };
+}
+
+/** Keeps the metadata log from nodes whose version would halt at one of its records, or ignore it. */
 export class NodeVersions {
   readonly #image: ClusterImage;
   readonly #logger: Logger;
-  readonly #announced: (id: NodeId, level: number) => void;
+  readonly #announced: (id: NodeId, levels: FeatureLevels) => void;
   /** The rejected nodes, so that each is logged once. */
   readonly #rejected = new Set<NodeId>();
 
-  constructor(image: ClusterImage, logger: Logger, announced: (id: NodeId, level: number) => void) {
+  constructor(image: ClusterImage, logger: Logger, announced: (id: NodeId, levels: FeatureLevels) => void) {
     this.#image = image;
     this.#logger = logger;
     this.#announced = announced;
   }
 
-  /** Whether a node that fetches with this security version may receive the metadata. */
-  admits(id: NodeId, level: number): boolean {
-    this.#announced(id, level);
-    if (level > 0 || !hasSecurityRecords(this.#image)) {
+  /** Whether a node that fetches with these levels may receive the metadata. */
+  admits(id: NodeId, { securityVersion, features }: AnnouncedLevels): boolean {
+    const levels = [{ name: SECURITY_VERSION, max: securityVersion }, ...features];
+    this.#announced(id, levels);
+    const unreadable = unreadableFeature(this.#image, levels);
+    if (unreadable === undefined) {
       this.#rejected.delete(id);
       return true;
     }
     if (!this.#rejected.has(id))
-      this.#logger.warn(
-        `node ${id} gets no metadata: its version cannot read the users, ACLs or quotas of this cluster; upgrade it`,
-      );
+      this.#logger.warn(`node ${id} gets no metadata: its version ${cannotRead(unreadable)}`);
     this.#rejected.add(id);
     return false;
   }

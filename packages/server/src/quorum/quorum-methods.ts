@@ -1,11 +1,11 @@
 import { type Uuid, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RaftRequest, RaftResponse, ResponseTo } from '@moldau/raft';
 import { type Method, methods } from '@moldau/rpc';
-import { OWN_SECURITY_VERSION } from './node-versions.ts';
+import type { AnnouncedLevels } from './node-versions.ts';
 
 /**
  * Raft's messages have the fields of quorum.proto. On the wire, directory ids are bytes, and a fetch carries the
- * security version.
+ * sender's feature levels.
  */
 interface QuorumMethod {
   // biome-ignore lint/suspicious/noExplicitAny: one table over five methods; the functions below keep the types
@@ -28,11 +28,11 @@ export function quorumMethod(type: RaftRequest['type']): Method<any, any> {
   return table[type].method;
 }
 
-export function requestToWire(request: RaftRequest): object {
+export function requestToWire(request: RaftRequest, levels: AnnouncedLevels): object {
   const field = table[request.type].directoryField;
   if (field === undefined) return request;
   const fields = request as unknown as Record<string, unknown>;
-  return { ...request, [field]: uuidToBytes(fields[field] as Uuid), securityVersion: OWN_SECURITY_VERSION };
+  return { ...request, [field]: uuidToBytes(fields[field] as Uuid), ...levels };
 }
 
 export function requestFromWire(type: RaftRequest['type'], message: Record<string, unknown>): RaftRequest {

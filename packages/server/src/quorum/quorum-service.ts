@@ -12,8 +12,7 @@ export function quorumService(
   return quorumRequests.map((type) => {
     const method = quorumMethod(type);
     const acceptor = serveUnary(method, (message, _peer, reply) => {
-      if (type === 'fetch' && !versions.admits(message.replicaId, message.securityVersion))
-        reply(rejectedFetch(quorum));
+      if (type === 'fetch' && !versions.admits(message.replicaId, message)) reply(rejectedFetch(quorum));
       else quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
     });
     return [method.path, acceptor];

@@ -1,6 +1,7 @@
 import type { Clock, NodeId, Timers, Transport } from '@moldau/core';
 import type { RaftRequest, RaftResponse, RaftTransport } from '@moldau/raft';
 import { call } from '@moldau/rpc';
+import type { AnnouncedLevels } from './node-versions.ts';
 import type { QuorumChannelCounts } from './quorum-channel-counts.ts';
 import { quorumMethod, requestToWire, responseFromWire } from './quorum-methods.ts';
 
@@ -11,6 +12,7 @@ export interface QuorumTransportOptions {
   /** Returns the peer address of a voter. */
   readonly addressOf: (id: NodeId) => string | undefined;
   readonly counts: QuorumChannelCounts;
+  readonly levels: AnnouncedLevels;
 }
 
 /** The request timeout, in addition to the time that a fetch may wait at the leader. */
@@ -30,7 +32,7 @@ export class QuorumTransport implements RaftTransport {
   }
 
   send(nodeId: NodeId, request: RaftRequest, done: (response: RaftResponse | undefined) => void): void {
-    const { transport, clock, timers, addressOf } = this.#options;
+    const { transport, clock, timers, addressOf, levels } = this.#options;
     const address = addressOf(nodeId);
     if (address === undefined) {
       timers.at(clock.now(), () => done(undefined));
@@ -39,11 +41,18 @@ export class QuorumTransport implements RaftTransport {
     const timeoutMs = RESPONSE_TIMEOUT_MS + (request.type === 'fetch' ? request.maxWaitMs : 0);
     const deadline = clock.now() + timeoutMs;
     const method = this.#options.counts.counting(quorumMethod(request.type));
-    call(transport, address, method, requestToWire(request), { timeoutMs, clock, timers }, (error, response) => {
-      // A call that fails before its deadline has lost its connection, so the peer may be dead.
-      const broken = (error?.kind === 'unreachable' || error?.kind === 'unavailable') && clock.now() < deadline;
-      done(error === undefined ? responseFromWire(request, response as object) : undefined);
-      if (broken) for (const listener of this.#listeners) listener(nodeId);
-    });
+    call(
+      transport,
+      address,
+      method,
+      requestToWire(request, levels),
+      { timeoutMs, clock, timers },
+      (error, response) => {
+        // A call that fails before its deadline has lost its connection, so the peer may be dead.
+        const broken = (error?.kind === 'unreachable' || error?.kind === 'unavailable') && clock.now() < deadline;
+        done(error === undefined ? responseFromWire(request, response as object) : undefined);
+        if (broken) for (const listener of this.#listeners) listener(nodeId);
+      },
+    );
   }
 }

@@ -1,14 +1,8 @@
 import { type ErrorCode, Errors } from '@moldau/core';
 import { apis, type RequestOf } from '@moldau/kafka-protocol';
-import { features } from '@moldau/metadata';
+import { supportedFeatures } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-
-const supportedFeatures = Object.entries(features).map(([name, { min, max }]) => ({
-  name,
-  minVersion: min,
-  maxVersion: max,
-}));
 
 /** The first ApiVersions version that may list a feature whose minimum level is 0. Older clients fail on one. */
 const LEVEL_0_SINCE = 4;
@@ -32,7 +26,9 @@ export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandl
         minVersion: name === 'produce' ? 0 : versions.min,
         maxVersion: versions.max,
       })),
-      supportedFeatures: supportedFeatures.filter(({ minVersion }) => minVersion > 0 || apiVersion >= LEVEL_0_SINCE),
+      supportedFeatures: supportedFeatures(broker.configuration)
+        .filter(({ min }) => min > 0 || apiVersion >= LEVEL_0_SINCE)
+        .map(({ name, min, max }) => ({ name, minVersion: min, maxVersion: max })),
       finalizedFeaturesEpoch: broker.image.endOffset,
       finalizedFeatures: [...broker.image.features].map(([name, level]) => ({
         name,

@@ -1,0 +1,85 @@
+import type { Configuration, NodeId } from '@moldau/core';
+import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
+import {
+  type ClusterImage,
+  type FeatureLevels,
+  type GatedFeature,
+  gatedFeatures,
+  supportedFeatures,
+  supportedLevel,
+  UNSTABLE_FEATURES_SETTING,
+} from '@moldau/metadata';
+import { NO_OUTCOME, type Outcome } from '../decision.ts';
+
+/** The features that each other voter has announced to this leader. They are undefined until the voter fetches. */
+export type VoterFeatures = ReadonlyMap<NodeId, FeatureLevels | undefined>;
+
+/**
+ * Guards the first metadata record of a feature. An older node stops at an unknown record, or ignores it, so that
+ * record is written only after every broker and voter has announced support. The level is raised together with it.
+ */
+export class FeatureGate {
+  readonly #feature: GatedFeature;
+  readonly #image: ClusterImage;
+  readonly #isSupportedHere: boolean;
+  readonly #voters: () => VoterFeatures;
+
+  constructor(feature: GatedFeature, image: ClusterImage, configuration: Configuration, voters: () => VoterFeatures) {
+    this.#feature = feature;
+    this.#image = image;
+    this.#isSupportedHere = supportedLevel(supportedFeatures(configuration), feature) > 0;
+    this.#voters = voters;
+  }
+
+  /** Whether the cluster has raised the level. */
+  get isOpen(): boolean {
+    return this.#image.features.has(this.#feature);
+  }
+
+  /** Returns why the feature's records cannot be written yet, or undefined if they can. */
+  unsupportedReason(): string | undefined {
+    if (this.isOpen) return undefined;
+    const { records, firstUse, needsRunningVoters, isUnstable } = gatedFeatures[this.#feature];
+    const enable = `set ${UNSTABLE_FEATURES_SETTING}=true on every node`;
+    if (!this.#isSupportedHere) return `the feature ${this.#feature} is unstable: to try it, ${enable}`;
+    const { brokers } = this.#image;
+    const voters = [...this.#voters()];
+    const announced = [...voters, ...[...brokers.values()].map(({ id, features }) => [id, features] as const)];
+    const old = announced.filter(([, features]) => features && supportedLevel(features, this.#feature) === 0);
+    if (old.length > 0)
+      return `an earlier version on ${nodes(old)} cannot read ${records}: upgrade first${isUnstable ? ` and ${enable}` : ''}, or unregister a broker that is gone for good`;
+    const silent = voters.filter(([id, features]) => !features && (needsRunningVoters || !brokers.has(id)));
+    return silent.length === 0
+      ? undefined
+      : `the controller has not heard from ${nodes(silent)}: every voter must run when ${firstUse}`;
+  }
+
+  /** Wraps the records in an outcome, raising the level first if needed. Check `unsupportedReason` before. */
+  outcome(records: readonly MetadataRecord[]): Outcome {
+    if (records.length === 0) return NO_OUTCOME;
+    return { records: this.isOpen ? records : [levelRecord(this.#feature), ...records], reports: [] };
+  }
+}
+
+/** One gate for each of Moldau's own features. */
+export type FeatureGates = Readonly<Record<GatedFeature, FeatureGate>>;
+
+export function featureGates(
+  image: ClusterImage,
+  configuration: Configuration,
+  voters: () => VoterFeatures,
+): FeatureGates {
+  const names = Object.keys(gatedFeatures) as GatedFeature[];
+  const gates = names.map((name) => [name, new FeatureGate(name, image, configuration, voters)]);
+  return Object.fromEntries(gates) as FeatureGates;
+}
+
+/** The record that raises a feature to level 1. */
+export function levelRecord(name: GatedFeature): MetadataRecord {
+  return metadataRecord('FeatureLevelRecord', { name, featureLevel: 1 });
+}
+
+function nodes(entries: readonly (readonly [NodeId, unknown])[]): string {
+  const ids = [...new Set(entries.map(([id]) => id))].toSorted((a, b) => a - b);
+  return `${ids.length === 1 ? 'node' : 'nodes'} ${ids.join(', ')}`;
+}
