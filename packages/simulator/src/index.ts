@@ -1,6 +1,7 @@
 export { GroupMember, type MemberPorts } from './client/group/group-member.ts';
 export { Workload, type WorkloadOptions } from './client/workload.ts';
-export { type ClusterOptions, ClusterWorld } from './cluster/cluster-world.ts';
+export { ClusterWorld } from './cluster/cluster-world.ts';
+export type { ClusterOptions } from './cluster/node-options.ts';
 export { ClientHistory, type HistoryCheck } from './history/client-history.ts';
 export { GroupHistory } from './history/group-history.ts';
 export { historyChecks } from './history/history-checks.ts';

@@ -1,21 +1,7 @@
-import {
-  type Configuration,
-  defaultConfiguration,
-  type Identity,
-  NO_LEADER,
-  type NodeId,
-  type Ports,
-  type Services,
-  type StreamAcceptor,
-  type TopicId,
-  type Uuid,
-} from '@moldau/core';
-import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
-import { methods } from '@moldau/rpc';
-import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
-import { ACL_USERS } from '../checks/acl-history.ts';
+import { NO_LEADER, type NodeId, type Ports } from '@moldau/core';
+import { type ClusterImage, effectiveMinInsyncReplicas } from '@moldau/metadata';
+import { MoldauNode, RegionTraffic } from '@moldau/server';
 import { ClusterMonitor } from '../checks/cluster-monitor.ts';
-import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import { INPUT_TOPIC } from '../client/pipeline/pipeline-names.ts';
@@ -25,49 +11,19 @@ import type { Incarnation } from '../kernel/incarnation.ts';
 import { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedMachine } from '../machine/simulated-machine.ts';
-import { SimulatedLane } from '../network/simulated-lane.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
-import { KAFKA_METHOD, kafkaMethodFor, SimulatedSocket } from '../network/simulated-socket.ts';
+import { notAtRest } from './at-rest.ts';
+import { clientServices } from './client-services.ts';
 import type { ClusterMember, RunningNode } from './cluster-member.ts';
+import { CLIENT_PORT, type ClusterOptions, nodeOptions, PEER_PORT, rolesOf } from './node-options.ts';
 
-export const CLIENT_PORT = 9092;
-const PEER_PORT = 9093;
 /**
  * The downtime for a disk replacement. It outlasts any election or leadership that relies on the node's old messages.
  */
 const NEW_DISK_MS = 5000;
 /** How often a rolling restart checks whether the previous node is back. */
 const POLL_MS = 200;
-/**
- * The partitions that a broker updates per event loop turn. It is low, so that most metadata changes take several
- * turns.
- */
-const PARTITIONS_PER_TURN = 2;
-const CLUSTER = 'moldau-simulation-0000' as Uuid;
 const LED_TOPICS = { partition: CHECKED_TOPIC, input: INPUT_TOPIC, transactions: '__transaction_state' };
-
-export interface ClusterOptions {
-  readonly nodes: number;
-  /** The number of voters in the metadata quorum. They are the nodes with the lowest ids. */
-  readonly voters: number;
-  /** Whether the voters are dedicated controllers. */
-  readonly separateRoles?: boolean;
-  /** The settings of all nodes. */
-  readonly settings: Partial<Configuration>;
-  /** The size limit of one fetch of metadata records or of a snapshot. The default exceeds any simulated log. */
-  readonly metadataPartBytes?: number;
-  /** The size of a node's batch cache. The default exceeds any simulated log. */
-  readonly cacheBytesMax?: number;
-  /**
-   * The smallest read that is served as a region (a file range for `sendfile`). The default is too large for
-   * simulations.
-   */
-  readonly regionBytesMin?: number;
-  /** The limits of a node's journal. With the defaults a simulated node would never trim it, or bypass it. */
-  readonly journal?: NodeOptions['journal'];
-  /** The id of the node that has no `sendfile`, and must copy file regions through memory. */
-  readonly withoutSendfile?: number;
-}
 
 /** A cluster of complete nodes on simulated machines, composed as in the server's `main.ts`. */
 export class ClusterWorld implements FaultContext {
@@ -104,7 +60,7 @@ export class ClusterWorld implements FaultContext {
     const { members, monitor } = this;
     this.diskPolicy = new DiskFaultPolicy({
       members,
-      isAtRest: () => this.#notAtRest() === undefined,
+      isAtRest: () => notAtRest(this.members) === undefined,
       get image() {
         return monitor.image;
       },
@@ -139,7 +95,7 @@ export class ClusterWorld implements FaultContext {
   }
 
   get brokerIds(): NodeId[] {
-    return this.members.map(({ id }) => id).filter((id) => this.#rolesOf(id).includes('broker'));
+    return this.members.map(({ id }) => id).filter((id) => rolesOf(id, this.#options).includes('broker'));
   }
 
   /** The client addresses of the brokers. */
@@ -246,7 +202,7 @@ export class ClusterWorld implements FaultContext {
 
   /** Describes a node or replica that is down, behind or corrupt. Undefined if the whole cluster has caught up. */
   get waitsFor(): string | undefined {
-    return this.#notAtRest() ?? this.diskPolicy.unrepaired;
+    return notAtRest(this.members) ?? this.diskPolicy.unrepaired;
   }
 
   /**
@@ -265,42 +221,10 @@ export class ClusterWorld implements FaultContext {
     );
   }
 
-  #notAtRest(): string | undefined {
-    const nodes = this.members.map(({ running }) => (running?.incarnation.alive ? running.node : undefined));
-    for (const [index, node] of nodes.entries()) {
-      if (node === undefined) return `node ${index + 1} is not running`;
-      if (node.broker !== undefined && node.broker.state !== 'active')
-        return `node ${index + 1} is ${node.broker.state}`;
-    }
-    const applied = nodes.map((node) => node!.loader.loadedOffset);
-    if (new Set(applied).size > 1) return `nodes have applied metadata up to ${applied}`;
-    const { image } = nodes[0]!.loader;
-    for (const { id, name, partitions } of image.topics.values())
-      for (const partition of partitions) {
-        const { leader, isr, elr } = partition;
-        // Skip a partition whose only replica was lost with a replaced disk. That must never happen to CHECKED_TOPIC.
-        if (name !== CHECKED_TOPIC && leader === NO_LEADER && isr.length + elr.length === 0) continue;
-        const reason = this.#partitionNotAtRest(id, partition);
-        if (reason !== undefined) return `${name} ${reason}: ${JSON.stringify(partition)}`;
-      }
-    return undefined;
-  }
-
-  #partitionNotAtRest(topicId: TopicId, { partition, leader, isr, replicas, adding, removing }: PartitionRegistration) {
-    if (leader === NO_LEADER) return 'has no leader';
-    if (adding.length + removing.length > 0) return `is being reassigned (adding ${adding}, removing ${removing})`;
-    if (isr.length < replicas.length) return `has only ${isr} of ${replicas} in sync`;
-    const ends = replicas.flatMap((id) => {
-      const replica = this.members[id - 1]!.running!.node.broker?.replicas.partition(topicId, partition);
-      return replica && [replica.log.endOffset, replica.log[replica.commitPosition], replica.highWatermark];
-    });
-    return new Set(ends).size > 1 ? `has replicas at ${ends}` : undefined;
-  }
-
   async #run(member: ClusterMember, ports: Ports, incarnation: Incarnation): Promise<void> {
     incarnation.frames = ports.frames;
     const transport = this.monitor.observeVotes(ports.transport, member.id);
-    const node = await MoldauNode.start(this.#nodeOptions(member), { ...ports, transport });
+    const node = await MoldauNode.start(nodeOptions(member, this.members, this.#options), { ...ports, transport });
     if (!incarnation.alive) return;
     this.network.listen(incarnation, PEER_PORT, node.peerServices);
     this.network.listen(
@@ -311,68 +235,10 @@ export class ClusterWorld implements FaultContext {
     member.running = { node, incarnation };
     this.monitor.started(member, member.running, member.id <= this.#options.voters);
   }
-
-  #rolesOf(id: NodeId): ('broker' | 'controller')[] {
-    const { voters, separateRoles } = this.#options;
-    if (id > voters) return ['broker'];
-    return separateRoles ? ['controller'] : ['broker', 'controller'];
-  }
-
-  #nodeOptions({ id, machine }: ClusterMember): NodeOptions {
-    const { voters, settings, metadataPartBytes, cacheBytesMax, regionBytesMin, journal } = this.#options;
-    const endpoint = { host: machine.name, securityProtocol: 'PLAINTEXT' };
-    return {
-      configuration: defaultConfiguration({
-        'node.id': id,
-        'process.roles': this.#rolesOf(id),
-        ...settings,
-      }),
-      clusterId: CLUSTER,
-      directory: LOG_DIRECTORY,
-      voters: this.members
-        .slice(0, voters)
-        .map((member) => ({ id: member.id, address: `${member.machine.name}:${PEER_PORT}` })),
-      endpoints: [
-        { ...endpoint, name: 'PLAINTEXT', port: CLIENT_PORT },
-        { ...endpoint, name: 'PEER', port: PEER_PORT },
-      ],
-      partitionsPerTurn: PARTITIONS_PER_TURN,
-      metadataPartBytes,
-      cacheBytesMax,
-      regionBytesMin,
-      journal,
-    };
-  }
 }
 
 function isActive(running: RunningNode | undefined): boolean {
   if (!running?.incarnation.alive) return false;
   const { broker } = running.node;
   return broker === undefined || broker.state === 'active';
-}
-
-/**
- * Serves Moldau's RPCs and the Kafka protocol on one port. Two of every three fetch streams simulate a lane, the
- * alternative to gRPC that can send file regions with `sendfile`.
- */
-function clientServices(node: MoldauNode, localAddress: string, regions: RegionTraffic): Services {
-  const acceptKafka =
-    (identity?: Identity): StreamAcceptor =>
-    (stream, { address: remoteAddress }) =>
-      node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress, identity }, regions), 'PLAINTEXT');
-  const authenticated = Object.entries(ACL_USERS).map(
-    ([user, identity]) => [kafkaMethodFor(user), acceptKafka(identity)] as const,
-  );
-  const services = node.clientServices('PLAINTEXT');
-  const { path } = methods.Data.Fetch;
-  const fetch = services.get(path);
-  let streams = 0;
-  const acceptFetch: StreamAcceptor = (stream, peer) =>
-    fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions), peer);
-  return new Map([
-    ...services,
-    ...(fetch ? [[path, acceptFetch] as const] : []),
-    [KAFKA_METHOD, acceptKafka()],
-    ...authenticated,
-  ]);
 }

@@ -4,7 +4,7 @@ import type { KeyedOptions } from '../client/compaction-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
 import type { TransactionOptions } from '../client/transaction/transaction-workload.ts';
 import type { WorkloadOptions } from '../client/workload.ts';
-import type { ClusterOptions } from '../cluster/cluster-world.ts';
+import type { ClusterOptions } from '../cluster/node-options.ts';
 import { drawFaultOptions, type FaultOptions } from '../faults/fault-plan.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 

@@ -1,0 +1,32 @@
+import type { Identity, Services, StreamAcceptor } from '@moldau/core';
+import { methods } from '@moldau/rpc';
+import type { MoldauNode, RegionTraffic } from '@moldau/server';
+import { ACL_USERS } from '../checks/acl-history.ts';
+import { SimulatedLane } from '../network/simulated-lane.ts';
+import { KAFKA_METHOD, kafkaMethodFor, SimulatedSocket } from '../network/simulated-socket.ts';
+
+/**
+ * Serves Moldau's RPCs and the Kafka protocol on one port. Two of every three fetch streams simulate a lane, the
+ * alternative to gRPC that can send file regions with `sendfile`.
+ */
+export function clientServices(node: MoldauNode, localAddress: string, regions: RegionTraffic): Services {
+  const acceptKafka =
+    (identity?: Identity): StreamAcceptor =>
+    (stream, { address: remoteAddress }) =>
+      node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress, identity }, regions), 'PLAINTEXT');
+  const authenticated = Object.entries(ACL_USERS).map(
+    ([user, identity]) => [kafkaMethodFor(user), acceptKafka(identity)] as const,
+  );
+  const services = node.clientServices('PLAINTEXT');
+  const { path } = methods.Data.Fetch;
+  const fetch = services.get(path);
+  let streams = 0;
+  const acceptFetch: StreamAcceptor = (stream, peer) =>
+    fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions), peer);
+  return new Map([
+    ...services,
+    ...(fetch ? [[path, acceptFetch] as const] : []),
+    [KAFKA_METHOD, acceptKafka()],
+    ...authenticated,
+  ]);
+}
