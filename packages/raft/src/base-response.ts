@@ -8,6 +8,7 @@ interface QuorumView {
   readonly highWatermark: Offset;
   readonly log: RaftLogView;
   readonly hasCaughtUp: boolean;
+  readonly responseFields: Pick<RaftResponse, 'quorumId' | 'leaderAddress'>;
 }
 
 /** A response with an error, or an empty success. Every response carries the sender's epoch and leader. */
@@ -16,7 +17,8 @@ export function baseResponse<Request extends RaftRequest>(
   request: Request,
   error: ErrorCode = Errors.NONE,
 ): ResponseTo<Request> {
-  return { ...shape(quorum, request), error, epoch: quorum.epoch, leaderId: quorum.leader } as ResponseTo<Request>;
+  const { epoch, leader: leaderId, responseFields } = quorum;
+  return { ...shape(quorum, request), error, epoch, leaderId, ...responseFields } as ResponseTo<Request>;
 }
 
 type Shape<Response> = Response extends RaftResponse ? Omit<Response, 'error' | 'epoch' | 'leaderId'> : never;

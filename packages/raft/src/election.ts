@@ -3,15 +3,21 @@ import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
 import type { Ballot, Candidate, Prospective } from './role.ts';
 import { becomeCandidate, becomeLeader, retryElectionLater } from './transition.ts';
+import { querySeeds } from './unattached.ts';
 
 /** Drives one round of voting. A pre-vote and a real election follow the same steps. */
 export function pollElection(quorum: QuorumState, role: Prospective | Candidate, now: Instant): void {
-  const { voters, nodeId } = quorum.settings;
+  const { voters } = quorum;
+  const { nodeId } = quorum.settings;
   if (!role.requested) {
     role.requested = true;
-    for (const voter of voters.except(nodeId)) quorum.send(voter, voteRequest(quorum, voter, role.name));
+    for (const voter of quorum.otherVoters) quorum.send(voter, voteRequest(quorum, voter, role.name));
+    // All the voters that this node knows may be gone, and another node may know the leader (R22).
+    if (role.name === 'prospective' && !quorum.isOnlyVoter) querySeeds(quorum);
   }
-  if (role.name === 'prospective' || quorum.isVoteFlushed) grant(role, nodeId, !quorum.hasCaughtUp);
+  // A removed node does not count its own vote (R19).
+  const countsItself = quorum.isVoter && (role.name === 'prospective' || quorum.isVoteFlushed);
+  if (countsItself) grant(quorum, role, nodeId, !quorum.hasCaughtUp);
 
   const votes = role.granted.size + role.provisional.size;
   if (role.granted.size >= voters.majority || votes >= votesNeeded(quorum)) {
@@ -30,16 +36,17 @@ export function pollElection(quorum: QuorumState, role: Prospective | Candidate,
  * disk. If the candidate's log is empty, so are those of its voters: the cluster is new, and a majority is enough.
  * Otherwise the votes must include an intact voter from every majority that may have committed a record (R13).
  */
-function votesNeeded({ log, settings: { voters } }: QuorumState): number {
+function votesNeeded({ log, voters }: QuorumState): number {
   return log.endOffset === 0 ? voters.majority : voters.cautiousMajority;
 }
 
-function grant(ballot: Ballot, voter: NodeId, provisional: boolean): void {
-  (provisional ? ballot.provisional : ballot.granted).add(voter);
+/** A voter that is identified by its key still has its disk, so its vote is never provisional. */
+function grant({ voters }: QuorumState, ballot: Ballot, voter: NodeId, provisional: boolean): void {
+  (provisional && !voters.isKeyed ? ballot.provisional : ballot.granted).add(voter);
 }
 
 function voteRequest(quorum: QuorumState, voterId: NodeId, role: 'prospective' | 'candidate'): RaftRequest {
-  const { clusterId, nodeId, directoryId } = quorum.settings;
+  const { clusterId, nodeId, directoryId, membership } = quorum.settings;
   return {
     type: 'vote',
     clusterId,
@@ -50,6 +57,10 @@ function voteRequest(quorum: QuorumState, voterId: NodeId, role: 'prospective' |
     lastEpochEndOffset: quorum.log.endOffset,
     preVote: role === 'prospective',
     voterId,
+    ...(membership && {
+      voterDirectoryId: quorum.voters.get(voterId)?.directoryId,
+      candidateAddress: membership.address,
+    }),
   };
 }
 
@@ -63,6 +74,9 @@ export function handleVoteResponse(
 ): void {
   if (request.type !== 'vote' || request.epoch !== quorum.epoch) return;
   if (request.preVote !== (role.name === 'prospective')) return;
-  if (response?.type === 'vote' && response.granted) grant(role, from, response.provisional);
+  // The request may be from an earlier pre-vote, before the voter set changed.
+  const voter = quorum.voters.get(from);
+  if (voter === undefined || voter.directoryId !== request.voterDirectoryId) return;
+  if (response?.type === 'vote' && response.granted) grant(quorum, role, from, response.provisional);
   else role.rejected.add(from);
 }

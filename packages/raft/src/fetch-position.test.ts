@@ -1,6 +1,7 @@
 import { type LeaderEpoch, NO_EPOCH, type Offset } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
 import { fetchPosition, truncationPoint } from './fetch-position.ts';
+import { VoterHistory } from './membership/voter-history.ts';
 import type { SnapshotId } from './messages.ts';
 import type { RaftLogView } from './raft-log.ts';
 
@@ -15,6 +16,7 @@ function log(epochs: readonly number[], snapshot?: { endOffset: number; epoch: n
     flushedOffset: endOffset,
     committedOffset: startOffset,
     lastEpoch: (epochs.at(-1) ?? before) as LeaderEpoch,
+    voterHistory: new VoterHistory(),
     latestSnapshot: snapshot as SnapshotId | undefined,
     endOffsetForEpoch(epoch) {
       const held = [before, ...epochs].filter((each) => each <= epoch);

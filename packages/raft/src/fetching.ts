@@ -13,7 +13,7 @@ export function fetchRequest(
   quorum: QuorumState,
   limits: { readonly maxWaitMs: number; readonly maxBytes: number },
 ): QuorumFetchRequest {
-  const { clusterId, nodeId, directoryId } = quorum.settings;
+  const { clusterId, nodeId, directoryId, membership } = quorum.settings;
   return {
     type: 'fetch',
     clusterId,
@@ -24,5 +24,6 @@ export function fetchRequest(
     lastFetchedEpoch: quorum.log.lastEpoch,
     highWatermark: quorum.highWatermark,
     ...limits,
+    ...(membership && { replicaAddress: membership.address, acceptsVoterRecords: membership.acceptsVoterRecords() }),
   };
 }

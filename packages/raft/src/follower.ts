@@ -42,12 +42,13 @@ function nextFetch(quorum: QuorumState, role: Follower): RaftRequest {
 }
 
 function nextPart(quorum: QuorumState, copy: SnapshotCopy): FetchSnapshotRequest {
-  const { clusterId, nodeId, partBytesMax = PART_BYTES_MAX } = quorum.settings;
+  const { clusterId, nodeId, directoryId, membership, partBytesMax = PART_BYTES_MAX } = quorum.settings;
   return {
     type: 'fetchSnapshot',
     clusterId,
     epoch: quorum.epoch,
     replicaId: nodeId,
+    ...(membership && { replicaDirectoryId: directoryId }),
     snapshot: copy.id,
     position: copy.position,
     maxBytes: partBytesMax,
@@ -93,7 +94,7 @@ export function suspectLeader(quorum: QuorumState, role: Follower, now: Instant)
 }
 
 export function abandonLeader(quorum: QuorumState, now: Instant): void {
-  if (quorum.isVoter) becomeProspective(quorum, now);
+  if (quorum.mayStartElection) becomeProspective(quorum, now);
   else becomeUnattached(quorum, now, undefined, { ...quorum.vote, leader: NO_LEADER });
 }
 

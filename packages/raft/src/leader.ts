@@ -2,15 +2,20 @@ import { type Instant, NO_OFFSET, type Offset } from '@moldau/core';
 import { baseResponse } from './base-response.ts';
 import { fetchPosition } from './fetch-position.ts';
 import { committedOffset } from './high-watermark.ts';
-import type { FetchSnapshotRequest, QuorumFetchRequest } from './messages.ts';
+import { beginQuorumEpoch, pingIfDue } from './membership/ping.ts';
+import { keyText } from './membership/voter-set.ts';
+import { type FetchSnapshotRequest, isSent, type QuorumFetchRequest } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
-import { type Leader, NEVER, type ReplicaProgress } from './role.ts';
+import { progressOfNode, progressOfVoter, recordFetch, releaseFetch } from './replica-progress.ts';
+import { resign } from './resigned.ts';
+import { type Leader, NEVER } from './role.ts';
 
 /** An observer that stops fetching is forgotten after this time, as in Kafka. */
 const OBSERVER_SESSION_MS = 300_000;
 const WAIT_MS_MAX = 5_000;
 
 export function pollLeader(quorum: QuorumState, role: Leader, now: Instant): void {
+  if (role.voters !== quorum.voters) adoptVoters(quorum, role, now);
   const committed = committedOffset(flushedByVoters(quorum, role), role.epochStart);
   if (committed !== undefined) {
     quorum.raiseHighWatermark(committed);
@@ -21,31 +26,38 @@ export function pollLeader(quorum: QuorumState, role: Leader, now: Instant): voi
     role.waiting.delete(replica);
     serve(quorum, role, call, request);
   }
-  if (now >= role.announceAt) announceEpoch(quorum, role, now);
+  // A removed leader leads until its removal is committed (R19).
+  if (!quorum.isVoter && quorum.isVoterSetCommitted) resign(quorum, role, now);
+  else if (now >= role.announceAt) announceEpoch(quorum, role, now);
+}
+
+/** Moves the check-quorum deadline to the new voter set. A leader that was alone had none. */
+function adoptVoters(quorum: QuorumState, role: Leader, now: Instant): void {
+  role.voters = quorum.voters;
+  role.expiresAt = Math.min(role.expiresAt, now + quorum.settings.fetchTimeoutMs) as Instant;
+  role.expiresAt = majorityExpiresAt(quorum, role);
 }
 
 /** The flushed offset of each voter. The leader's own log also counts only as far as it is flushed. */
-function flushedByVoters({ settings, log }: QuorumState, { replicas }: Leader): Offset[] {
-  const { voters, nodeId } = settings;
-  return voters.ids.map((id) => {
-    if (id === nodeId) return log.flushedOffset;
-    const replica = replicas.get(id);
-    return replica !== undefined && voters.has(id, replica.directoryId) ? replica.logEndOffset : NO_OFFSET;
-  });
+function flushedByVoters(quorum: QuorumState, role: Leader): Offset[] {
+  const { voters, log } = quorum;
+  return voters.ids.map((id) =>
+    quorum.isSelf(voters, id) ? log.flushedOffset : (progressOfVoter(role, voters, id)?.logEndOffset ?? NO_OFFSET),
+  );
 }
 
 /** Sends BeginQuorumEpoch to the voters that have not fetched recently. */
 function announceEpoch(quorum: QuorumState, role: Leader, now: Instant): void {
-  const { clusterId, nodeId, voters, fetchTimeoutMs } = quorum.settings;
-  const interval = fetchTimeoutMs / 2;
+  const { voters } = quorum;
+  const interval = quorum.settings.fetchTimeoutMs / 2;
   role.announceAt = (now + interval) as Instant;
-  for (const voter of voters.except(nodeId)) {
-    const lastFetch = role.replicas.get(voter)?.lastFetch;
+  for (const voter of quorum.otherVoters) {
+    const lastFetch = progressOfVoter(role, voters, voter)?.lastFetch;
     if (lastFetch !== undefined && now - lastFetch < interval) continue;
-    quorum.send(voter, { type: 'beginQuorumEpoch', clusterId, epoch: quorum.epoch, leaderId: nodeId });
+    quorum.send(voter, beginQuorumEpoch(quorum, voters.get(voter)?.directoryId));
   }
-  for (const [id, { lastFetch }] of role.replicas) {
-    if (!voters.ids.includes(id) && now - lastFetch > OBSERVER_SESSION_MS) role.replicas.delete(id);
+  for (const [key, { id, directoryId, lastFetch }] of role.replicas) {
+    if (!voters.has(id, directoryId) && now - lastFetch > OBSERVER_SESSION_MS) role.replicas.delete(key);
   }
 }
 
@@ -58,62 +70,38 @@ export function handleFetch(
 ): void {
   const matches = fetchPosition(quorum.log, request.fetchOffset, request.lastFetchedEpoch).kind === 'matches';
   const replica = recordFetch(quorum, role, request, matches ? request.fetchOffset : NO_OFFSET, now);
+  role.expiresAt = majorityExpiresAt(quorum, role);
   if (request.highWatermark > replica.applied) {
     replica.applied = request.highWatermark;
     quorum.emit({ type: 'applied', node: request.replicaId, offset: replica.applied });
   }
-  const previous = role.waiting.get(request.replicaId);
-  if (previous !== undefined) quorum.reply(previous.call, baseResponse(quorum, previous.request));
+  pingIfDue(quorum, replica, now);
+  const key = fetcherOf(request);
+  releaseFetch(quorum, role, key);
   // The fetch is only queued here, so that `pollLeader` first updates the high watermark and then responds. The wait is
   // capped: a voter with a longer fetch timeout would otherwise fetch so rarely that this leader resigns.
   const until = (now + Math.min(request.maxWaitMs, quorum.settings.fetchTimeoutMs / 2, WAIT_MS_MAX)) as Instant;
-  role.waiting.set(request.replicaId, { call, request, until });
+  role.waiting.set(key, { call, request, until });
 }
 
-/** Records a fetch. `logEndOffset` is NO_OFFSET unless the replica's log is a prefix of the leader's. */
-function recordFetch(
-  quorum: QuorumState,
-  role: Leader,
-  request: QuorumFetchRequest,
-  logEndOffset: Offset,
-  now: Instant,
-): ReplicaProgress {
-  let replica = role.replicas.get(request.replicaId);
-  // A new directory id means a new disk, so the replica's previous progress no longer counts.
-  if (replica?.directoryId !== request.replicaDirectoryId) {
-    replica = {
-      directoryId: request.replicaDirectoryId,
-      logEndOffset: NO_OFFSET,
-      lastFetch: now,
-      lastCaughtUp: undefined,
-      leaderEndOffset: quorum.log.endOffset,
-      applied: 0 as Offset,
-      sentHighWatermark: 0 as Offset,
-    };
-    role.replicas.set(request.replicaId, replica);
-  }
-  const { endOffset } = quorum.log;
-  if (logEndOffset >= endOffset) replica.lastCaughtUp = now;
-  else if (logEndOffset >= replica.leaderEndOffset) replica.lastCaughtUp = replica.lastFetch;
-  // Fetches may be reordered, but a replica's flushed offset never decreases within an epoch.
-  if (logEndOffset > replica.logEndOffset) replica.logEndOffset = logEndOffset;
-  replica.leaderEndOffset = endOffset;
-  replica.lastFetch = now;
-  role.expiresAt = majorityExpiresAt(quorum, role);
-  return replica;
+function fetcherOf({ replicaId, replicaDirectoryId }: QuorumFetchRequest): string {
+  return keyText(replicaId, replicaDirectoryId);
 }
 
 /** When the leader must resign unless more fetches arrive: one fetch timeout after it last heard from a majority. */
-function majorityExpiresAt({ settings }: QuorumState, role: Leader): Instant {
-  const { voters, nodeId, fetchTimeoutMs } = settings;
-  if (voters.majority === 1) return NEVER;
-  const contacts = voters.except(nodeId).map((id) => role.replicas.get(id)?.lastFetch ?? Number.NEGATIVE_INFINITY);
-  const decisive = contacts.sort((a, b) => b - a)[voters.majority - 2] ?? Number.NEGATIVE_INFINITY;
-  return Math.max(role.expiresAt, decisive + fetchTimeoutMs) as Instant;
+function majorityExpiresAt(quorum: QuorumState, role: Leader): Instant {
+  const { voters, settings } = quorum;
+  if (quorum.isOnlyVoter) return NEVER;
+  const needed = quorum.isVoter ? voters.majority - 1 : voters.majority;
+  const contacts = quorum.otherVoters.map(
+    (id) => progressOfVoter(role, voters, id)?.lastFetch ?? Number.NEGATIVE_INFINITY,
+  );
+  const decisive = contacts.sort((a, b) => b - a)[needed - 1] ?? Number.NEGATIVE_INFINITY;
+  return Math.max(role.expiresAt, decisive + settings.fetchTimeoutMs) as Instant;
 }
 
 function hasUpdate({ log, highWatermark }: QuorumState, role: Leader, request: QuorumFetchRequest): boolean {
-  const sentHighWatermark = role.replicas.get(request.replicaId)?.sentHighWatermark ?? 0;
+  const sentHighWatermark = role.replicas.get(fetcherOf(request))?.sentHighWatermark ?? 0;
   const sameLog = request.fetchOffset === log.endOffset && request.lastFetchedEpoch === log.lastEpoch;
   return !sameLog || highWatermark > Math.max(request.highWatermark, sentHighWatermark);
 }
@@ -126,7 +114,7 @@ function serve(quorum: QuorumState, role: Leader, call: number, request: QuorumF
   } else if (position.kind === 'behind') {
     quorum.reply(call, { ...response, snapshot: position.snapshot });
   } else {
-    const replica = role.replicas.get(request.replicaId);
+    const replica = role.replicas.get(fetcherOf(request));
     if (replica !== undefined) replica.sentHighWatermark = quorum.highWatermark;
     const isEmpty = request.maxBytes === 0 || request.fetchOffset === quorum.log.endOffset;
     if (isEmpty) quorum.reply(call, response);
@@ -141,7 +129,10 @@ export function handleFetchSnapshot(
   request: FetchSnapshotRequest,
   now: Instant,
 ): void {
-  const replica = role.replicas.get(request.replicaId);
+  const { replicaId, replicaDirectoryId } = request;
+  const replica = isSent(replicaDirectoryId)
+    ? role.replicas.get(keyText(replicaId, replicaDirectoryId))
+    : progressOfNode(role, replicaId);
   if (replica !== undefined) {
     replica.lastFetch = now;
     role.expiresAt = majorityExpiresAt(quorum, role);

@@ -1,7 +1,7 @@
 // The five Raft RPCs as plain data, with the fields of protos/moldau/peer/v1/quorum.proto. `type` names the method. See
 // KIP-595 (pull-based Raft), KIP-630 (snapshots), KIP-996 (pre-vote) and KIP-1166 (high watermark).
 
-import type { ErrorCode, LeaderEpoch, NodeId, Offset, Uuid } from '@moldau/core';
+import { type ErrorCode, type LeaderEpoch, type NodeId, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
 
 export type RaftRequest =
   | VoteRequest
@@ -32,14 +32,26 @@ export interface SnapshotId {
   readonly epoch: LeaderEpoch;
 }
 
+/** Whether an optional directory id is present. The wire format has ZERO_UUID for an absent one. */
+export function isSent(directoryId: Uuid | undefined): directoryId is Uuid {
+  return directoryId !== undefined && directoryId !== ZERO_UUID;
+}
+
+/** Only nodes that support voter changes send the optional fields of the messages. An empty string means absent. */
+interface BaseMessage {
+  /** Identifies the history of the sender's log (R24). */
+  readonly quorumId?: string | undefined;
+}
+
 /** Every response carries the sender's epoch and the leader of that epoch, or NO_LEADER if it knows none. */
-interface BaseResponse {
+interface BaseResponse extends BaseMessage {
   readonly error: ErrorCode;
   readonly epoch: LeaderEpoch;
   readonly leaderId: NodeId;
+  readonly leaderAddress?: string | undefined;
 }
 
-export interface VoteRequest {
+export interface VoteRequest extends BaseMessage {
   readonly type: 'vote';
   readonly clusterId: Uuid;
   /** The candidate's epoch. A pre-vote carries the sender's current epoch, which it bumps only if it can win. */
@@ -50,6 +62,9 @@ export interface VoteRequest {
   readonly lastEpochEndOffset: Offset;
   readonly preVote: boolean;
   readonly voterId: NodeId;
+  /** Absent if the candidate's voter set is static. */
+  readonly voterDirectoryId?: Uuid | undefined;
+  readonly candidateAddress?: string | undefined;
 }
 
 export interface VoteResponse extends BaseResponse {
@@ -59,18 +74,21 @@ export interface VoteResponse extends BaseResponse {
   readonly provisional: boolean;
 }
 
-export interface BeginQuorumEpochRequest {
+export interface BeginQuorumEpochRequest extends BaseMessage {
   readonly type: 'beginQuorumEpoch';
   readonly clusterId: Uuid;
   readonly epoch: LeaderEpoch;
   readonly leaderId: NodeId;
+  readonly leaderAddress?: string | undefined;
+  /** If present, a node with another directory responds with INVALID_VOTER_KEY. */
+  readonly voterDirectoryId?: Uuid | undefined;
 }
 
 export interface BeginQuorumEpochResponse extends BaseResponse {
   readonly type: 'beginQuorumEpoch';
 }
 
-export interface EndQuorumEpochRequest {
+export interface EndQuorumEpochRequest extends BaseMessage {
   readonly type: 'endQuorumEpoch';
   readonly clusterId: Uuid;
   readonly epoch: LeaderEpoch;
@@ -83,7 +101,7 @@ export interface EndQuorumEpochResponse extends BaseResponse {
   readonly type: 'endQuorumEpoch';
 }
 
-export interface QuorumFetchRequest {
+export interface QuorumFetchRequest extends BaseMessage {
   readonly type: 'fetch';
   readonly clusterId: Uuid;
   readonly epoch: LeaderEpoch;
@@ -97,6 +115,10 @@ export interface QuorumFetchRequest {
   readonly highWatermark: Offset;
   readonly maxWaitMs: number;
   readonly maxBytes: number;
+  /** The replica's peer address, if it can be a voter. */
+  readonly replicaAddress?: string | undefined;
+  /** No older version can run on the replica's directory any more (R26). */
+  readonly acceptsVoterRecords?: boolean | undefined;
 }
 
 export interface QuorumFetchResponse extends BaseResponse {
@@ -111,11 +133,12 @@ export interface QuorumFetchResponse extends BaseResponse {
   readonly snapshot?: SnapshotId | undefined;
 }
 
-export interface FetchSnapshotRequest {
+export interface FetchSnapshotRequest extends BaseMessage {
   readonly type: 'fetchSnapshot';
   readonly clusterId: Uuid;
   readonly epoch: LeaderEpoch;
   readonly replicaId: NodeId;
+  readonly replicaDirectoryId?: Uuid | undefined;
   readonly snapshot: SnapshotId;
   readonly position: number;
   readonly maxBytes: number;

@@ -1,16 +1,19 @@
 import type { Clock, Halt, LeaderEpoch, Logger, NodeId, Offset, Random, Timers, Uuid } from '@moldau/core';
+import type { Voter } from './membership/voter-set.ts';
 import type { SnapshotId } from './messages.ts';
 import type { RaftLog } from './raft-log.ts';
 import type { RaftTransport } from './raft-transport.ts';
 import type { VoteStore } from './vote-store.ts';
-import type { Voter } from './voter-set.ts';
 
 export interface QuorumOptions {
   readonly nodeId: NodeId;
   /** Identifies the directory that contains this node's metadata log. */
   readonly directoryId: Uuid;
   readonly clusterId: Uuid;
-  /** A node that is not listed is an observer: it fetches, but neither votes nor counts toward a majority. */
+  /**
+   * The voters until the log contains a VotersRecord. A node that is not a voter is an observer: it fetches, but does
+   * not count toward a majority. The list is empty on a node that joins a quorum whose log records its voters.
+   */
   readonly voters: readonly Voter[];
   /** `controller.quorum.election.timeout.ms` */
   readonly electionTimeoutMs: number;
@@ -20,6 +23,30 @@ export interface QuorumOptions {
   readonly electionBackoffMaxMs: number;
   /** The size limit of one Fetch or FetchSnapshot response. The default suits a slow link. */
   readonly partBytesMax?: number | undefined;
+  /** Without it the node supports only a static quorum, and its messages have no optional fields. */
+  readonly membership?: MembershipOptions | undefined;
+  /**
+   * The node neither starts an election nor grants a vote until its log reaches this epoch. After a recovery, a survivor
+   * still has the former voter set until then.
+   */
+  readonly observesUntilEpoch?: LeaderEpoch | undefined;
+}
+
+/** What a node needs to take part in a quorum whose voters can change (KIP-853). */
+export interface MembershipOptions {
+  /** This node's peer address. A node without one cannot become a voter. */
+  readonly address?: string | undefined;
+  /** The addresses to query for the leader, in addition to the voters (R22). */
+  seeds(): readonly string[];
+  /** The durable id of this node's history (R24). Undefined until a migration gives an older cluster one. */
+  quorumId(): Uuid | undefined;
+  /** Whether the directory is durably marked, so that no older version can run on it (R26). */
+  acceptsVoterRecords(): boolean;
+  /**
+   * False if the node has joined a history that already has records. It then starts no election while its log is empty,
+   * because that could begin a second history under the same quorum id.
+   */
+  readonly mayFound?: boolean | undefined;
 }
 
 export interface QuorumPorts {

@@ -1,14 +1,23 @@
 import { Errors, type IoDone, invariant, type LeaderEpoch, MachineHost, type NodeId, type Offset } from '@moldau/core';
 import { fetchPosition } from './fetch-position.ts';
+import { ForeignNodes } from './membership/foreign-nodes.ts';
+import {
+  checkVoterChange,
+  rejectChange,
+  type VoterChange,
+  type VoterChangeCheck,
+  type VoterChangeRejection,
+} from './membership/voter-change.ts';
+import { VoterSet } from './membership/voter-set.ts';
 import type { FetchSnapshotRequest, RaftRequest, RaftResponse, SnapshotId } from './messages.ts';
 import { QuorumActivity } from './quorum-activity.ts';
 import type { QuorumListener, QuorumOptions, QuorumPorts } from './quorum-ports.ts';
-import { type QuorumStatus, quorumStatus } from './quorum-status.ts';
+import { type OwnStatus, ownStatus, type QuorumStatus, quorumStatus } from './quorum-status.ts';
 import type { Outgoing, RaftEffect, RaftInput } from './raft-effect.ts';
 import type { RaftLog } from './raft-log.ts';
 import { RaftNode } from './raft-node.ts';
+import { progressOfNode } from './replica-progress.ts';
 import { SnapshotCopier, writeChunks } from './snapshot-copier.ts';
-import { VoterSet } from './voter-set.ts';
 
 type Reply = (response: RaftResponse) => void;
 type EffectOf<Type extends RaftEffect['type']> = Extract<RaftEffect, { type: Type }>;
@@ -32,8 +41,7 @@ export class QuorumReplica {
   #applied: Offset | undefined;
   /** Why the last fetched records were rejected. A repeated reason is not logged again. */
   #rejected: string | undefined;
-  /** Nodes that responded with INCONSISTENT_CLUSTER_ID. */
-  readonly #foreignNodes = new Set<NodeId>();
+  readonly #foreignNodes: ForeignNodes;
   #closed = false;
 
   constructor(options: QuorumOptions, ports: QuorumPorts) {
@@ -44,6 +52,7 @@ export class QuorumReplica {
     this.#node = new RaftNode({ ...options, voters: new VoterSet(options.voters) }, log, votes.read(), random);
     this.#host = new MachineHost<RaftInput, RaftEffect>(this.#node, ports, (effect) => this.#perform(effect));
     this.activity = new QuorumActivity(this.#node.state, ports.clock);
+    this.#foreignNodes = new ForeignNodes(this.#node.state, ports.logger);
     this.#copier = new SnapshotCopier(log);
     log.onFlushed(() => this.#host.handle({ type: 'logAdvanced' }));
     transport.onBroken((node) => this.#host.handle({ type: 'broken', node }));
@@ -69,9 +78,12 @@ export class QuorumReplica {
     this.#host.close();
   }
 
-  /** Resigns the leadership immediately. Has no effect if this node is not the leader. */
-  resign(): void {
-    this.#host.handle({ type: 'resign' });
+  /**
+   * Resigns the leadership immediately, and names the `avoided` voters last as its successors. Has no effect if this node
+   * is not the leader.
+   */
+  resign(avoided: readonly NodeId[] = []): void {
+    this.#host.handle({ type: 'resign', avoided });
   }
 
   /**
@@ -88,12 +100,43 @@ export class QuorumReplica {
     return last;
   }
 
+  /** The newest voter set in the log, committed or not. Without one, the set that the node was started with. */
+  voters(): VoterSet {
+    return this.#node.state.voters;
+  }
+
+  /** Returns the set that `appendVoterChange` would append now, or why it would not. */
+  checkVoterChange(change: VoterChange, unavailable: readonly NodeId[] = []): VoterChangeCheck {
+    return checkVoterChange(this.#node.state, change, unavailable, this.#ports.clock.now());
+  }
+
+  /**
+   * Appends a VotersRecord if the change is safe. The new set applies at once. It is committed when `onCommitted` reports
+   * an offset above `offset`, and a leader that it removes then resigns.
+   */
+  appendVoterChange(
+    epoch: LeaderEpoch,
+    change: VoterChange,
+    unavailable: readonly NodeId[] = [],
+  ): { readonly voters: VoterSet; readonly offset: Offset } | VoterChangeRejection {
+    if (epoch !== this.#node.state.epoch || this.#closed)
+      return rejectChange('not-leader', `this node does not lead epoch ${epoch} of the metadata quorum`);
+    const checked = this.checkVoterChange(change, unavailable);
+    if ('problem' in checked) return checked;
+    const first = this.#ports.log.endOffset;
+    const offset = this.#ports.log.appendVoters(epoch, checked.voters);
+    this.activity.appended(first);
+    this.#host.handle({ type: 'logAdvanced' });
+    return { voters: checked.voters, offset };
+  }
+
   /**
    * Handles a request from another node. `reply` is called once, possibly much later, because a fetch is a long poll.
    */
   handle(request: RaftRequest, reply: Reply): void {
     const call = this.#nextCall++;
     this.#calls.set(call, reply);
+    this.#foreignNodes.noteRequest(request);
     this.#host.handle({ type: 'request', call, request });
   }
 
@@ -111,17 +154,17 @@ export class QuorumReplica {
     const { role, highWatermark } = this.#node.state;
     if (role.name !== 'leader') return 0 as Offset;
     if (nodeId === this.#nodeId) return this.#atMostApplied(highWatermark);
-    return role.replicas.get(nodeId)?.applied ?? (0 as Offset);
+    return progressOfNode(role, nodeId)?.applied ?? (0 as Offset);
   }
 
   status(): QuorumStatus {
-    return quorumStatus(this.#node.state, this.#ports.clock.now());
+    const { state } = this.#node;
+    const status = quorumStatus(state, this.#ports.clock.now());
+    return state.settings.membership === undefined ? status : { ...status, foreignNodes: this.#foreignNodes.all };
   }
 
-  /** This replica's own state, which `status` omits. */
-  own(): { readonly isVoter: boolean; readonly votedFor: NodeId; readonly logEndOffset: Offset } {
-    const { isVoter, vote, log } = this.#node.state;
-    return { isVoter, votedFor: vote.votedFor, logEndOffset: log.endOffset };
+  own(): OwnStatus {
+    return ownStatus(this.#node.state);
   }
 
   /**
@@ -186,23 +229,16 @@ export class QuorumReplica {
       this.#reply(outgoing.call, outgoing.response);
       return;
     }
-    const { to, request } = outgoing;
+    const { to, request, address } = outgoing;
     // A fetch's `highWatermark` reports what this node has applied. It is set only now, because the listeners may have
     // applied more since the request was built.
     const stamped =
       request.type === 'fetch' ? { ...request, highWatermark: this.#atMostApplied(request.highWatermark) } : request;
-    this.#ports.transport.send(to, stamped, (response) => {
-      if (response?.error === Errors.INCONSISTENT_CLUSTER_ID) this.#warnOfForeignNode(to);
+    const done = (response: RaftResponse | undefined) => {
+      if (response !== undefined) this.#foreignNodes.noteResponse(to, address, response);
       this.#host.handle({ type: 'response', from: to, request, response });
-    });
-  }
-
-  #warnOfForeignNode(node: NodeId): void {
-    if (this.#foreignNodes.has(node)) return;
-    this.#foreignNodes.add(node);
-    const hint =
-      'to put both nodes in one cluster, set the same cluster.id on both and empty the data directory of the newer one';
-    this.#ports.logger.warn(`node ${node} belongs to another cluster; ${hint}`);
+    };
+    this.#ports.transport.send(to, stamped, done, address);
   }
 
   #reply(call: number, response: RaftResponse): void {

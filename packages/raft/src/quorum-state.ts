@@ -7,25 +7,21 @@ import {
   type Offset,
   pushAll,
   type Random,
-  type Uuid,
 } from '@moldau/core';
 import { baseResponse } from './base-response.ts';
+import { PeerAddresses } from './membership/peer-addresses.ts';
+import { quorumIdField } from './membership/quorum-id.ts';
+import type { VoterSet } from './membership/voter-set.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
+import type { QuorumOptions } from './quorum-ports.ts';
 import type { Outgoing, RaftEffect } from './raft-effect.ts';
 import type { RaftLogView } from './raft-log.ts';
 import { checkTransition, NEVER, type Role } from './role.ts';
 import type { QuorumVote } from './vote-store.ts';
-import type { VoterSet } from './voter-set.ts';
 
-export interface QuorumSettings {
-  readonly nodeId: NodeId;
-  readonly directoryId: Uuid;
-  readonly clusterId: Uuid;
+export interface QuorumSettings extends Omit<QuorumOptions, 'voters'> {
+  /** Applies until the log contains a VotersRecord. Use `QuorumState.voters` for the current set. */
   readonly voters: VoterSet;
-  readonly electionTimeoutMs: number;
-  readonly fetchTimeoutMs: number;
-  readonly electionBackoffMaxMs: number;
-  readonly partBytesMax?: number | undefined;
 }
 
 /**
@@ -35,6 +31,7 @@ export interface QuorumSettings {
 export class QuorumState {
   readonly settings: QuorumSettings;
   readonly log: RaftLogView;
+  readonly addresses: PeerAddresses = new PeerAddresses(this);
   readonly #random: Pick<Random, 'next'>;
 
   #role: Role;
@@ -80,8 +77,59 @@ export class QuorumState {
     return this.#role.name === 'leader' ? this.settings.nodeId : this.#vote.leader;
   }
 
+  /** The newest voter set in the log, whether or not it is committed (R16). */
+  get voters(): VoterSet {
+    return this.log.voterHistory.latest?.voters ?? this.settings.voters;
+  }
+
+  /** Whether this node knows that the newest voter set is committed. */
+  get isVoterSetCommitted(): boolean {
+    const { voterHistory, committedOffset } = this.log;
+    const { latest } = voterHistory;
+    return latest === undefined || latest.offset < Math.max(this.#highWatermark, committedOffset);
+  }
+
   get isVoter(): boolean {
-    return this.settings.voters.has(this.settings.nodeId, this.settings.directoryId);
+    return this.isSelf(this.voters, this.settings.nodeId);
+  }
+
+  get isOnlyVoter(): boolean {
+    return this.voters.ids.length === 1 && this.isVoter;
+  }
+
+  get otherVoters(): NodeId[] {
+    return this.voters.except(this.settings.nodeId);
+  }
+
+  /** Whether voter `id` of that set is this replica. */
+  isSelf(voters: VoterSet, id: NodeId): boolean {
+    return id === this.settings.nodeId && voters.has(id, this.settings.directoryId);
+  }
+
+  /**
+   * Whether this node is a voter, or does not know yet that its removal is committed. A removed node may have the only
+   * log that can win an election (R19).
+   */
+  get mayLead(): boolean {
+    if (this.isVoter) return true;
+    const { previous } = this.log.voterHistory;
+    return previous !== undefined && !this.isVoterSetCommitted && this.isSelf(previous, this.settings.nodeId);
+  }
+
+  get mayStartElection(): boolean {
+    const wouldFoundAgain = this.log.endOffset === 0 && this.settings.membership?.mayFound === false;
+    return this.mayLead && !wouldFoundAgain && !this.awaitsRecovery;
+  }
+
+  /** Whether the log still lacks the voter set of a recovery that this node takes part in. */
+  get awaitsRecovery(): boolean {
+    return this.log.lastEpoch < (this.settings.observesUntilEpoch ?? NO_EPOCH);
+  }
+
+  /** The optional fields of every response. */
+  get responseFields(): Pick<RaftResponse, 'quorumId' | 'leaderAddress'> {
+    if (this.settings.membership === undefined) return {};
+    return { ...quorumIdField(this), leaderAddress: this.addresses.ofLeader };
   }
 
   get highWatermark(): Offset {
@@ -146,8 +194,9 @@ export class QuorumState {
     this.#effects.push(effect);
   }
 
-  send(to: NodeId, request: RaftRequest): void {
-    this.#outbox.push({ type: 'send', to, request });
+  /** Stamps the request in place, because roles match a response to its request by identity. */
+  send(to: NodeId, request: RaftRequest, address = this.addresses.of(to)): void {
+    this.#outbox.push({ type: 'send', to, request: Object.assign(request, quorumIdField(this)), address });
   }
 
   reply(call: number, response: RaftResponse): void {

@@ -35,14 +35,15 @@ export type RaftInput =
    * A snapshot part has been written. After the last part the snapshot is durable. 0 bytes means that the write failed.
    */
   | { readonly type: 'snapshotStored'; readonly copy: SnapshotCopy; readonly bytes: number }
-  | { readonly type: 'resign' };
+  /** The `avoided` voters become the least preferred successors. */
+  | { readonly type: 'resign'; readonly avoided?: readonly NodeId[] };
 
 /**
  * A message to another node. Holding it back until the vote is on disk is safe, because it only states a vote or a
  * flushed offset for one epoch, and that statement stays true.
  */
 export type Outgoing =
-  | { readonly type: 'send'; readonly to: NodeId; readonly request: RaftRequest }
+  | { readonly type: 'send'; readonly to: NodeId; readonly request: RaftRequest; readonly address?: string | undefined }
   | { readonly type: 'reply'; readonly call: number; readonly response: RaftResponse };
 
 /** Work that the host must perform, in order, before the next input. */

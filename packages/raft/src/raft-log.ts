@@ -1,4 +1,6 @@
 import type { IoDone, IoError, LeaderEpoch, NodeId, Offset } from '@moldau/core';
+import type { VoterHistory } from './membership/voter-history.ts';
+import type { VoterSet } from './membership/voter-set.ts';
 import type { EpochEnd, SnapshotId } from './messages.ts';
 
 /** The offsets and epochs on which Raft bases its decisions. They are available without I/O. */
@@ -24,6 +26,8 @@ export interface RaftLogView {
   endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd;
   /** The newest finished snapshot. */
   readonly latestSnapshot: SnapshotId | undefined;
+  /** The voter sets of the snapshot and of all later records, committed or not. It is complete from the start (R16). */
+  readonly voterHistory: VoterHistory;
 }
 
 /**
@@ -40,6 +44,8 @@ export interface RaftLog extends RaftLogView {
     voters: readonly NodeId[],
     grantingVoters: readonly NodeId[],
   ): Offset;
+  /** Leader only: appends a VotersRecord. Returns the last offset of its batch. */
+  appendVoters(epoch: LeaderEpoch, voters: VoterSet): Offset;
   /**
    * Appends the leader's batches unchanged, starting at `endOffset`. If they are invalid (a bad checksum or a gap),
    * appends nothing and returns the reason.

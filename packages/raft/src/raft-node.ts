@@ -12,7 +12,15 @@ import {
 } from './follower.ts';
 import { handleFetch, handleFetchSnapshot, pollLeader } from './leader.ts';
 import { learnEpoch } from './learn-epoch.ts';
-import type { BeginQuorumEpochRequest, EndQuorumEpochRequest, RaftRequest, RaftResponse } from './messages.ts';
+import { handlePingResponse } from './membership/ping.ts';
+import { historyMismatch } from './membership/quorum-id.ts';
+import {
+  type BeginQuorumEpochRequest,
+  type EndQuorumEpochRequest,
+  isSent,
+  type RaftRequest,
+  type RaftResponse,
+} from './messages.ts';
 import { type QuorumSettings, QuorumState } from './quorum-state.ts';
 import type { RaftEffect, RaftInput } from './raft-effect.ts';
 import type { RaftLogView } from './raft-log.ts';
@@ -51,8 +59,11 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
     stored: QuorumVote | undefined,
     random: Pick<Random, 'next'>,
   ) {
-    const fresh = { epoch: 0 as LeaderEpoch, votedFor: NO_LEADER, leader: NO_LEADER };
-    this.state = new QuorumState(settings, log, stored ?? fresh, random);
+    // A recovery appends its voter set in a new epoch, without an election.
+    const epoch = Math.max(0, log.lastEpoch) as LeaderEpoch;
+    const isCurrent = stored !== undefined && stored.epoch >= epoch;
+    const vote = isCurrent ? stored : { epoch, votedFor: NO_LEADER, leader: NO_LEADER };
+    this.state = new QuorumState(settings, log, vote, random);
   }
 
   handle(input: RaftInput, now: Instant): void {
@@ -106,7 +117,7 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
         if (role.name === 'follower') snapshotStored(state, role, input.copy, input.bytes, now);
         break;
       case 'resign':
-        if (role.name === 'leader') resign(state, role, now);
+        if (role.name === 'leader') resign(state, role, now, input.avoided);
         break;
       case 'logAdvanced': // Nothing to do here: `handle` polls the role after every input.
     }
@@ -127,13 +138,17 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
   #respond(call: number, request: RaftRequest, now: Instant): RaftResponse | undefined {
     const { state } = this;
     if (request.clusterId !== state.settings.clusterId) {
-      return baseResponse(state, request, Errors.INCONSISTENT_CLUSTER_ID);
+      const { quorumId: _, ...response } = baseResponse(state, request, Errors.INCONSISTENT_CLUSTER_ID);
+      return response;
     }
+    const mismatch = historyMismatch(state, request.quorumId);
+    if (mismatch !== undefined) return baseResponse(state, request, mismatch);
+    noteSenderAddress(state, request);
     if (request.type === 'vote') return vote(state, request, now);
     if (request.epoch < state.epoch) return baseResponse(state, request, Errors.FENCED_LEADER_EPOCH);
     if (request.type === 'beginQuorumEpoch' || request.type === 'endQuorumEpoch') {
       handleQuorumEpoch(state, request, now);
-      return baseResponse(state, request);
+      return baseResponse(state, request, isForOtherKey(state, request) ? Errors.INVALID_VOTER_KEY : Errors.NONE);
     }
     const { role } = state;
     if (role.name === 'unattached') voterAppeared(role, request.replicaId, now);
@@ -144,11 +159,19 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
     return undefined;
   }
 
-  #response({ from, request, response }: Extract<RaftInput, { type: 'response' }>, now: Instant): void {
+  #response({ from, request, response: received }: Extract<RaftInput, { type: 'response' }>, now: Instant): void {
+    const { addresses } = this.state;
+    // A node with another history counts as unreachable (R24).
+    const response = received && historyMismatch(this.state, received.quorumId) === undefined ? received : undefined;
     // Ignore the epochs of another cluster that now listens at the peer's address.
-    if (response !== undefined && response.error !== Errors.INCONSISTENT_CLUSTER_ID)
+    if (response !== undefined && response.error !== Errors.INCONSISTENT_CLUSTER_ID) {
       learnEpoch(this.state, response.epoch, response.leaderId, now);
+      addresses.heardOfLeader(response.epoch, response.leaderId, response.leaderAddress);
+    }
     const { role } = this.state;
+    const isAwaited = request.type === 'vote' || (role.name === 'follower' && role.inFlight === request);
+    if (isAwaited && (response === undefined || response.error === Errors.INVALID_VOTER_KEY)) addresses.notFound(from);
+    if (role.name === 'leader') handlePingResponse(role, from, request, response, now);
     if (role.name === 'follower') handleFollowerResponse(this.state, role, request, response, now);
     if (role.name === 'unattached') handleUnattachedResponse(role, from, request, response, now);
     if (role.name === 'prospective' || role.name === 'candidate') {
@@ -198,6 +221,20 @@ function handleQuorumEpoch(
   } else if (role.name === 'prospective' && state.leader === request.leaderId) {
     becomeFollower(state, request.leaderId, now);
   }
+  if (request.type === 'beginQuorumEpoch')
+    state.addresses.heardOfLeader(request.epoch, request.leaderId, request.leaderAddress);
+}
+
+function isForOtherKey({ settings }: QuorumState, request: BeginQuorumEpochRequest | EndQuorumEpochRequest): boolean {
+  if (request.type !== 'beginQuorumEpoch') return false;
+  return isSent(request.voterDirectoryId) && request.voterDirectoryId !== settings.directoryId;
+}
+
+function noteSenderAddress({ addresses }: QuorumState, request: RaftRequest): void {
+  if (request.type === 'vote')
+    addresses.heardFrom(request.candidateId, request.candidateDirectoryId, request.candidateAddress);
+  if (request.type === 'fetch')
+    addresses.heardFrom(request.replicaId, request.replicaDirectoryId, request.replicaAddress);
 }
 
 /** When the role must next be polled, apart from its timeout. */

@@ -1,17 +1,19 @@
 import type { Instant, NodeId } from '@moldau/core';
 import type { EndQuorumEpochRequest } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
+import { progressOfVoter } from './replica-progress.ts';
 import type { Follower, Leader } from './role.ts';
 import { becomeResigned } from './transition.ts';
 
 /** The delay between the elections of consecutive preferred successors. */
 const SUCCESSOR_STAGGER_MS = 50;
 
-/** Resigns immediately and sends EndQuorumEpoch, which lists the most up-to-date voters first. */
-export function resign(quorum: QuorumState, role: Leader, now: Instant): void {
-  const { clusterId, nodeId, voters } = quorum.settings;
-  const position = (id: NodeId) => role.replicas.get(id)?.logEndOffset ?? -1;
-  const preferredSuccessors = voters.except(nodeId).sort((a, b) => position(b) - position(a));
+/** Resigns immediately and sends EndQuorumEpoch, which lists the most up-to-date voters first and `avoided` last. */
+export function resign(quorum: QuorumState, role: Leader, now: Instant, avoided: readonly NodeId[] = []): void {
+  const { clusterId, nodeId } = quorum.settings;
+  const position = (id: NodeId) => progressOfVoter(role, quorum.voters, id)?.logEndOffset ?? -1;
+  const penalty = (id: NodeId) => (avoided.includes(id) ? 1 : 0);
+  const preferredSuccessors = quorum.otherVoters.sort((a, b) => penalty(a) - penalty(b) || position(b) - position(a));
   becomeResigned(quorum, now);
   for (const voter of preferredSuccessors) {
     const { epoch } = quorum;

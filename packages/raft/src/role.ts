@@ -1,5 +1,6 @@
 import type { Instant, LeaderEpoch, NodeId, Offset, Uuid } from '@moldau/core';
 import { invariant } from '@moldau/core';
+import type { VoterSet } from './membership/voter-set.ts';
 import type { QuorumFetchRequest, RaftRequest, SnapshotId } from './messages.ts';
 
 /** A deadline that never comes. */
@@ -12,7 +13,7 @@ export const NEVER = Number.POSITIVE_INFINITY as Instant;
 export type Role = Unattached | Follower | Prospective | Candidate | Leader | Resigned;
 export type RoleName = Role['name'];
 
-/** Knows no leader. Queries the voters in turn and, if it is a voter itself, starts an election on timeout. */
+/** Knows no leader. Queries the voters and seeds in turn and, if it is a voter itself, starts an election on timeout. */
 export interface Unattached {
   readonly name: 'unattached';
   expiresAt: Instant;
@@ -76,15 +77,19 @@ export interface Leader {
   expiresAt: Instant;
   /** Offset of the leader-change record, the first of this epoch. */
   readonly epochStart: Offset;
-  readonly replicas: Map<NodeId, ReplicaProgress>;
-  /** The fetches in a long poll, at most one per replica. */
-  readonly waiting: Map<NodeId, WaitingFetch>;
+  /** The set that `expiresAt` was computed for. */
+  voters: VoterSet;
+  /** By `keyText`. */
+  readonly replicas: Map<string, ReplicaProgress>;
+  /** The fetches in a long poll, at most one per replica, by `keyText`. */
+  readonly waiting: Map<string, WaitingFetch>;
   /** When to announce the epoch again to voters that do not fetch. */
   announceAt: Instant;
 }
 
 /** What the leader knows of one voter or observer. */
 export interface ReplicaProgress {
+  readonly id: NodeId;
   readonly directoryId: Uuid;
   /** Up to this offset, the replica's log is flushed and matches the leader's. */
   logEndOffset: Offset;
@@ -98,6 +103,14 @@ export interface ReplicaProgress {
   applied: Offset;
   /** The high watermark last sent to the replica. A waiting fetch returns early only for a higher one. */
   sentHighWatermark: Offset;
+  /** These two are from the last fetch. */
+  acceptsVoterRecords: boolean;
+  address: string | undefined;
+  /** The ping in flight to `address`, and when the last one was sent. */
+  ping: RaftRequest | undefined;
+  lastPing: Instant | undefined;
+  /** When the last ping succeeded. Undefined if it failed. */
+  lastReached: Instant | undefined;
 }
 
 export interface WaitingFetch {

@@ -19,13 +19,13 @@ const BACKOFF_MIN_MS = 20;
  * working leader, and a restarted cluster recovers quickly.
  */
 export function becomeStarted(quorum: QuorumState, now: Instant): void {
-  const { voters, nodeId } = quorum.settings;
-  const alone = voters.ids.length === 1;
-  const delayMs = alone ? 0 : FIRST_ELECTION_MS + STAGGER_MS * voters.rank(nodeId);
-  const electionAt = quorum.isVoter ? ((now + delayMs) as Instant) : NEVER;
-  const awaited = new Set(voters.rank(nodeId) === 0 ? voters.except(nodeId) : []);
+  const { voters, mayStartElection } = quorum;
+  const rank = quorum.isVoter ? voters.rank(quorum.settings.nodeId) : voters.ids.length;
+  const delayMs = quorum.isOnlyVoter ? 0 : FIRST_ELECTION_MS + STAGGER_MS * rank;
+  const electionAt = mayStartElection ? ((now + delayMs) as Instant) : NEVER;
+  const awaited = new Set(rank === 0 && mayStartElection ? quorum.otherVoters : []);
   if (quorum.vote.leader === NO_LEADER) becomeUnattached(quorum, now, electionAt, undefined, awaited);
-  else becomeFollower(quorum, quorum.vote.leader, now, quorum.isVoter ? electionAt : undefined);
+  else becomeFollower(quorum, quorum.vote.leader, now, mayStartElection ? electionAt : undefined);
 }
 
 /** Looks for a leader. A voter starts an election at `expiresAt`. */
@@ -36,15 +36,15 @@ export function becomeUnattached(
   vote = quorum.vote,
   awaited = new Set<NodeId>(),
 ): void {
-  const { nodeId, voters } = quorum.settings;
+  const { nodeId } = quorum.settings;
   quorum.become(
     {
       name: 'unattached',
-      expiresAt: quorum.isVoter ? expiresAt : NEVER,
+      expiresAt: quorum.mayStartElection ? expiresAt : NEVER,
       inFlight: undefined,
       fetchAt: now,
       // Each node begins with a different voter, so that they do not all query the same one.
-      nextVoter: nodeId % Math.max(1, voters.ids.length),
+      nextVoter: nodeId % Math.max(1, quorum.voters.ids.length),
       awaited,
     },
     vote,
@@ -101,12 +101,14 @@ export function becomeCandidate(quorum: QuorumState, now: Instant): void {
 }
 
 export function becomeLeader(quorum: QuorumState, granting: readonly NodeId[], now: Instant): void {
-  const { voters, fetchTimeoutMs } = quorum.settings;
-  const replicas = new Map<NodeId, ReplicaProgress>();
+  const { voters } = quorum;
+  const { fetchTimeoutMs } = quorum.settings;
+  const replicas = new Map<string, ReplicaProgress>();
   quorum.become({
     name: 'leader',
-    expiresAt: voters.majority === 1 ? NEVER : ((now + fetchTimeoutMs) as Instant),
+    expiresAt: quorum.isOnlyVoter ? NEVER : ((now + fetchTimeoutMs) as Instant),
     epochStart: quorum.log.endOffset,
+    voters,
     replicas,
     waiting: new Map(),
     announceAt: now,

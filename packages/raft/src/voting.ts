@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, type Instant, NO_LEADER } from '@moldau/core';
 import { baseResponse } from './base-response.ts';
 import { learnEpoch } from './learn-epoch.ts';
-import type { VoteRequest, VoteResponse } from './messages.ts';
+import { isSent, type VoteRequest, type VoteResponse } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
 import { becomeUnattached } from './transition.ts';
 
@@ -22,10 +22,17 @@ export function vote(quorum: QuorumState, request: VoteRequest, now: Instant): V
   return { ...baseResponse(quorum, request), granted };
 }
 
+/**
+ * A request that names this node's key is valid whatever this node's voter set says, because the candidate may have a
+ * newer one (R18). The voters of a static quorum must agree on the set.
+ */
 function invalid(quorum: QuorumState, request: VoteRequest): ErrorCode | undefined {
-  const { voters, nodeId } = quorum.settings;
-  if (request.voterId !== nodeId || !quorum.isVoter) return Errors.INVALID_VOTER_KEY;
-  if (!voters.has(request.candidateId, request.candidateDirectoryId)) return Errors.INCONSISTENT_VOTER_SET;
+  const { nodeId, directoryId } = quorum.settings;
+  const isKeyed = isSent(request.voterDirectoryId);
+  const isAddressee = isKeyed ? request.voterDirectoryId === directoryId : quorum.isVoter;
+  if (request.voterId !== nodeId || !isAddressee || quorum.awaitsRecovery) return Errors.INVALID_VOTER_KEY;
+  if (!isKeyed && !quorum.voters.has(request.candidateId, request.candidateDirectoryId))
+    return Errors.INCONSISTENT_VOTER_SET;
   return request.epoch < quorum.epoch ? Errors.FENCED_LEADER_EPOCH : undefined;
 }
 

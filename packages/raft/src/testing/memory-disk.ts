@@ -10,12 +10,13 @@ export interface Entry {
   readonly digest: number;
 }
 
-/** A snapshot of a log of numbers is its digest. */
+/** A snapshot of a log of numbers is its digest, and the value of its last VotersRecord or 0. */
 export interface Snapshot extends SnapshotId {
   readonly digest: number;
+  readonly voters: number;
 }
 
-export const EMPTY: Snapshot = { endOffset: 0 as Offset, epoch: NO_EPOCH, digest: 0 };
+export const EMPTY: Snapshot = { endOffset: 0 as Offset, epoch: NO_EPOCH, digest: 0, voters: 0 };
 
 /** The state of one node that survives a crash. */
 export class MemoryDisk {

@@ -1,5 +1,7 @@
 import { type IoDone, type IoError, type LeaderEpoch, NO_EPOCH, type NodeId, type Offset } from '@moldau/core';
 import type { SeededRandom, VirtualTime } from '@moldau/test-kit';
+import { VoterHistory } from '../membership/voter-history.ts';
+import type { VoterSet } from '../membership/voter-set.ts';
 import type { EpochEnd, SnapshotId } from '../messages.ts';
 import type { RaftLog, SnapshotWriter } from '../raft-log.ts';
 import { EMPTY, type Entry, type MemoryDisk, type Snapshot } from './memory-disk.ts';
@@ -10,10 +12,32 @@ const SNAPSHOT_BYTES = 16;
 /** Smaller than a snapshot, so that copying one takes several calls. */
 const SNAPSHOT_PART_BYTES = 6;
 
+/** The value of a VotersRecord is this number minus the set's index in `voterSets`. */
+const FIRST_VOTERS_VALUE = -1_000;
+const voterSets: VoterSet[] = [];
+
+function valueOfVoters(voters: VoterSet | undefined): number {
+  if (voters === undefined) return 0;
+  if (!voterSets.includes(voters)) voterSets.push(voters);
+  return FIRST_VOTERS_VALUE - voterSets.indexOf(voters);
+}
+
+function votersOf(value: number): VoterSet | undefined {
+  return value > FIRST_VOTERS_VALUE ? undefined : voterSets[FIRST_VOTERS_VALUE - value];
+}
+
+function encodeSnapshot({ digest, voters }: Pick<Snapshot, 'digest' | 'voters'>): Buffer {
+  const bytes = Buffer.alloc(SNAPSHOT_BYTES);
+  bytes.writeInt32LE(digest, 0);
+  bytes.writeInt32LE(voters, 4);
+  return bytes;
+}
+
 /**
  * A log of numbers that flushes after a random delay and loses unflushed records in a crash. Each batch is one record.
  */
 export class MemoryRaftLog implements RaftLog, LogView {
+  readonly voterHistory = new VoterHistory();
   readonly #disk: MemoryDisk;
   readonly #time: VirtualTime;
   readonly #random: SeededRandom;
@@ -34,6 +58,18 @@ export class MemoryRaftLog implements RaftLog, LogView {
     this.#base = disk.base;
     this.#entries = [...disk.entries];
     this.#flushed = this.endOffset;
+    this.voterHistory.resetTo(this.startOffset, votersOf(this.#base.voters));
+    for (const [index, { value }] of this.#entries.entries()) this.#noteVoters(this.startOffset + index, value);
+  }
+
+  #noteVoters(offset: number, value: number): void {
+    const voters = votersOf(value);
+    if (voters !== undefined) this.voterHistory.add(offset as Offset, voters);
+  }
+
+  /** The content of a snapshot that ends at `end`. */
+  snapshotBytes(end: Offset): Buffer {
+    return encodeSnapshot({ digest: this.digest(end), voters: valueOfVoters(this.voterHistory.at(end)) });
   }
 
   get startOffset(): Offset {
@@ -95,6 +131,10 @@ export class MemoryRaftLog implements RaftLog, LogView {
     return this.#append(epoch, -1 - leaderId);
   }
 
+  appendVoters(epoch: LeaderEpoch, voters: VoterSet): Offset {
+    return this.#append(epoch, valueOfVoters(voters));
+  }
+
   appendFetched(batches: Buffer): undefined {
     for (let at = 0; at < batches.length; at += RECORD_BYTES) {
       this.#append(batches.readInt32LE(at) as LeaderEpoch, batches.readInt32LE(at + 4));
@@ -102,6 +142,7 @@ export class MemoryRaftLog implements RaftLog, LogView {
   }
 
   #append(epoch: LeaderEpoch, value: number): Offset {
+    this.#noteVoters(this.endOffset, value);
     const mixed = Math.imul(this.digest(this.endOffset) ^ epoch, 0x85ebca6b) ^ value;
     this.#entries.push({ epoch, value, digest: Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35) });
     this.#flush();
@@ -128,6 +169,7 @@ export class MemoryRaftLog implements RaftLog, LogView {
   truncateTo(offset: Offset): void {
     this.#resurrectable ??= this.#entries.slice();
     this.#entries.length = offset - this.startOffset;
+    this.voterHistory.truncateTo(offset);
     this.#flushed = Math.min(this.#flushed, offset) as Offset;
     this.#generation++;
   }
@@ -162,8 +204,7 @@ export class MemoryRaftLog implements RaftLog, LogView {
     const snapshot = this.#disk.snapshots.find(({ endOffset }) => endOffset === id.endOffset);
     this.#later(() => {
       if (snapshot === undefined) return done({ code: 'ENOENT', message: 'no such snapshot' });
-      const bytes = Buffer.alloc(SNAPSHOT_BYTES);
-      bytes.writeInt32LE(snapshot.digest, 0);
+      const bytes = encodeSnapshot(snapshot);
       done(null, { size: bytes.length, bytes: bytes.subarray(position, position + SNAPSHOT_PART_BYTES) });
     });
   }
@@ -177,7 +218,8 @@ export class MemoryRaftLog implements RaftLog, LogView {
       },
       finish: (done) =>
         this.#later(() => {
-          this.#disk.snapshots.push({ ...id, digest: Buffer.concat(parts).readInt32LE(0) });
+          const bytes = Buffer.concat(parts);
+          this.#disk.snapshots.push({ ...id, digest: bytes.readInt32LE(0), voters: bytes.readInt32LE(4) });
           this.#disk.snapshots.sort((a, b) => a.endOffset - b.endOffset);
           done(null);
         }),
@@ -187,6 +229,7 @@ export class MemoryRaftLog implements RaftLog, LogView {
 
   resetToSnapshot(id: SnapshotId): void {
     this.#startFrom(id);
+    this.voterHistory.resetTo(id.endOffset, votersOf(this.#base.voters));
     this.#entries = [];
     this.#flushed = this.endOffset;
     this.#generation++;

@@ -218,8 +218,7 @@ export class HarnessNode implements NodeView {
   takeSnapshot(): void {
     const endOffset = this.highWatermark;
     if (this.replica === undefined || endOffset <= (this.log.snapshotOffset ?? 0)) return;
-    const bytes = Buffer.alloc(16);
-    bytes.writeInt32LE(this.log.digest(endOffset));
+    const bytes = this.log.snapshotBytes(endOffset);
     this.replica.writeSnapshot({ endOffset, epoch: this.log.epochBefore(endOffset) }, [bytes], () => {});
   }
 

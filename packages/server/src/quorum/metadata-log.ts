@@ -10,7 +10,14 @@ import {
   type Offset,
   ZERO_UUID,
 } from '@moldau/core';
-import type { EpochEnd, RaftLog, SnapshotId, SnapshotWriter } from '@moldau/raft';
+import {
+  type EpochEnd,
+  type RaftLog,
+  type SnapshotId,
+  type SnapshotWriter,
+  VoterHistory,
+  type VoterSet,
+} from '@moldau/raft';
 import { decodeControlRecord, encodeControlBatch, isControl } from '@moldau/records';
 import type { Log } from '@moldau/storage';
 import type { SnapshotFiles } from './snapshot-files.ts';
@@ -25,6 +32,7 @@ const DISPLAY_BYTES = 8 * 1024;
 
 /** The Raft log: an ordinary Log named `__cluster_metadata-0`, with snapshots in the same directory. */
 export class MetadataLog implements RaftLog {
+  readonly voterHistory = new VoterHistory();
   readonly #log: Log;
   readonly #snapshots: SnapshotFiles;
   readonly #clock: Clock;
@@ -108,6 +116,10 @@ export class MetadataLog implements RaftLog {
       timestamp: this.#clock.wall(),
     });
     return this.appendBatch(batch, epoch);
+  }
+
+  appendVoters(_epoch: LeaderEpoch, _voters: VoterSet): Offset {
+    throw new Error('the metadata log of a static quorum cannot record voters');
   }
 
   appendFetched(batches: Buffer): string | undefined {

@@ -119,7 +119,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
       id: this.#id,
       role: withoutTime(role),
       leads: role.name === 'leader' ? epoch : undefined,
-      waiting: role.name === 'leader' ? [...role.waiting.keys()] : [],
+      waiting: role.name === 'leader' ? [...role.waiting.values()].map(({ request }) => request.replicaId) : [],
       epoch,
       vote,
       highWatermark,

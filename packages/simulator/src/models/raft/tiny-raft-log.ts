@@ -1,5 +1,5 @@
 import { type LeaderEpoch, NO_EPOCH, type Offset } from '@moldau/core';
-import type { RaftLogView } from '@moldau/raft';
+import { type RaftLogView, VoterHistory } from '@moldau/raft';
 
 /** One record. The value 0 marks the start of an epoch. */
 export interface RaftRecord {
@@ -11,6 +11,7 @@ export interface RaftRecord {
 export class TinyRaftLog implements RaftLogView {
   readonly startOffset = 0 as Offset;
   readonly latestSnapshot = undefined;
+  readonly voterHistory = new VoterHistory();
   records: readonly RaftRecord[];
   flushedOffset: Offset;
   /** The records as of the last flush. A power loss also undoes an unflushed truncation. */
