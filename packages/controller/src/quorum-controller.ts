@@ -24,6 +24,7 @@ import { PartitionControl } from './partitions/partition-control.ts';
 import { alterPartitionReassignments, listPartitionReassignments } from './partitions/reassignment-control.ts';
 import { TopicControl } from './partitions/topic-control.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
+import { type RecoveryPlan, recoveryOutcome } from './recovery/recovery-control.ts';
 import type { AdminName, CallName, ControllerCalls, ControllerInput, Requester } from './runtime/controller-calls.ts';
 import { PeriodicWork, RepeatingTask } from './runtime/periodic-work.ts';
 import { RequestDeduplicator } from './runtime/request-deduplicator.ts';
@@ -42,6 +43,8 @@ export interface ControllerOptions {
   readonly voterFeatures?: () => VoterFeatures;
   /** The SCRAM users that a new cluster starts with. */
   readonly firstUsers?: readonly UserCredential[] | undefined;
+  /** Set on the node whose log a recovery has chosen. The first activation carries it out. */
+  readonly recovery?: RecoveryPlan | undefined;
 }
 
 type Handlers = {
@@ -189,7 +192,12 @@ function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates:
   const acls = new AclControl(image, configuration, random, security);
   return {
     activate: () =>
-      decided({ records: image.features.size === 0 ? bootstrapRecords(configuration, firstUsers) : [], reports: [] }),
+      decided(
+        recoveryOutcome(image, options.recovery) ?? {
+          records: image.features.size === 0 ? bootstrapRecords(configuration, firstUsers) : [],
+          reports: [],
+        },
+      ),
     updateFeatures: (request) => updateFeatures(request, image, supportedFeatures(configuration), gates),
     createAcls: (request) => acls.createAcls(request),
     deleteAcls: (request) => acls.deleteAcls(request),

@@ -32,6 +32,16 @@ const nodeGoalsFields = {
   voterGoal: int8(),
 };
 
+const recoveryFields = {
+  quorumId: string(),
+  time: int64(),
+  chosen: int32(),
+  lost: array(int32()),
+  suspect: int32(),
+  unclean: int32(),
+  withoutCopy: int32(),
+};
+
 /**
  * The records of the KRaft metadata log. Names, type IDs and fields match Kafka's, so that Kafka's tools can read the
  * log. Moldau's extensions are tagged fields numbered from 1000, which those tools skip.
@@ -154,6 +164,8 @@ export const metadataRecordTable = {
       { id: string(), firstVoters: int32(), awaitsFounders: bool() },
       { nullable: true, default: null, tag: 1020 },
     ),
+    /** Reports a recovery of the metadata quorum. */
+    recovery: struct(recoveryFields, { nullable: true, default: null, tag: 1030 }),
   }),
   ZkMigrationStateRecord: defineRecord(21, 0, { zkMigrationState: int8() }),
   RemoveUserScramCredentialRecord: defineRecord(22, 0, { name: string(), mechanism: int8() }),

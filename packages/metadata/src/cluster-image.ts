@@ -28,6 +28,7 @@ import {
 import type { QuorumIdentity } from './quorum-identity.ts';
 import type { QuorumVoter } from './quorum-voters.ts';
 import { QuotaImage } from './quota-image.ts';
+import type { RecoveryReport } from './recovery-report.ts';
 import { ReplicaIndex } from './replica-index.ts';
 import type { TopicImage } from './topic-image.ts';
 import { metricName } from './topic-names.ts';
@@ -52,6 +53,7 @@ export class ClusterImage {
   #controllers = new Map<NodeId, ControllerRegistration>();
   #voters: readonly QuorumVoter[] | undefined;
   #quorum: QuorumIdentity | undefined;
+  #recovery: RecoveryReport | undefined;
   #topics = new Map<TopicId, Topic>();
   #topicsByName = new Map<string, Topic>();
   #topicsByMetricName = new Map<string, Topic>();
@@ -91,6 +93,10 @@ export class ClusterImage {
   /** Undefined until the cluster has `operations.version`. */
   get quorum(): QuorumIdentity | undefined {
     return this.#quorum;
+  }
+  /** The latest recovery of the metadata quorum, if there was one. */
+  get recovery(): RecoveryReport | undefined {
+    return this.#recovery;
   }
   get topics(): ReadonlyMap<TopicId, TopicImage> {
     return this.#topics;
@@ -182,6 +188,7 @@ export class ClusterImage {
     this.#controllers = new Map(other.#controllers);
     this.#voters = other.#voters;
     this.#quorum = other.#quorum;
+    this.#recovery = other.#recovery;
     this.#topics = new Map();
     this.#topicsByName = new Map();
     this.#topicsByMetricName = new Map();
@@ -266,6 +273,7 @@ export class ClusterImage {
     if (record.requestId !== ZERO_UUID) this.#completedRequests.add(record.requestId, record);
     for (const entry of record.nodeGoals) this.#setGoals(goalsFromRecord(entry), delta);
     if (record.quorum !== null) this.#setQuorum(record.quorum, delta);
+    if (record.recovery !== null) this.#recovery = record.recovery;
   }
 
   #applySecurity(record: MetadataRecord, delta: ImageDelta | undefined): void {

@@ -18,7 +18,11 @@ export function imageContents(image: ClusterImage): Set<string> {
   const security = [...image.acls.entries(), ...quotas, ...credentials];
   const all = [...topics, ...partitions, ...settings, ...others, ...security, { nextProducerId: image.nextProducerId }];
   const quorum = [...image.controllers.values(), ...(image.voters ?? []), ...(image.quorum ? [image.quorum] : [])];
-  return new Set([...all, ...quorum, ...image.nodeGoals.values()].map((one) => JSON.stringify(one, inOrder)));
+  return new Set(
+    [...all, ...quorum, ...(image.recovery ? [image.recovery] : []), ...image.nodeGoals.values()].map((one) =>
+      JSON.stringify(one, inOrder),
+    ),
+  );
 }
 
 /** A JSON replacer that sorts object keys. */

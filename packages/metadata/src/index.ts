@@ -66,6 +66,7 @@ export { peerAddress, peerEndpoint } from './peer-address.ts';
 export { quorumClusterId } from './quorum-cluster-id.ts';
 export { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
 export { decodeVotersBatch, encodeVotersBatch, type QuorumVoter } from './quorum-voters.ts';
+export { type RecoveryReport, recoveryRecord } from './recovery-report.ts';
 export {
   groupSettingOrigins,
   nodeSettingOrigins,

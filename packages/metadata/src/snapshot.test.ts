@@ -105,6 +105,15 @@ const controller: ControllerRegistration = {
 const quorum: QuorumIdentity = { id: uuid('u'), firstVoters: 4, awaitsFounders: true };
 const voters: QuorumVoter[] = [{ id: 8 as NodeId, directoryId: uuid('e'), address: 'there:9093' }];
 
+const recovery = {
+  quorumId: uuid('w'),
+  time: 2 ** 41,
+  chosen: 7,
+  lost: [2, 3],
+  suspect: 4,
+  unclean: 5,
+  withoutCopy: 6,
+};
 const records: MetadataRecord[] = [
   quorumRecord(quorum),
   controllerToRecord(controller),
@@ -138,6 +147,7 @@ const records: MetadataRecord[] = [
   }),
   metadataRecord('ConfigRecord', { resourceType: 2, resourceName: 'web', name: 'retention.ms', value: '5' }),
   metadataRecord('FeatureLevelRecord', { name: 'metadata.version', featureLevel: 33 }),
+  metadataRecord('NoOpRecord', { recovery }),
   metadataRecord('ProducerIdsRecord', { brokerId: 7, nextProducerId: 4000 }),
   metadataRecord('NoOpRecord', { requestId: uuid('q'), responseVersion: 2, response: Buffer.from('done') }),
   metadataRecord('AccessControlEntryRecord', { id: uuid('g'), ...entry }),
@@ -167,6 +177,7 @@ const whole: Values = {
   controllers: new Map([[8, controller]]),
   voters,
   quorum,
+  recovery,
   topics: new Map([[topicId, { id: topicId, name: 'web', partitions: [partition] }]]),
   features: new Map([['metadata.version', 33]]),
   nextProducerId: 4000 as ProducerId,
@@ -190,6 +201,7 @@ function valuesOf(image: ClusterImage): Values {
     controllers: image.controllers,
     voters: image.voters,
     quorum: image.quorum,
+    recovery: image.recovery,
     ...security,
     nodeGoals: image.nodeGoals,
     configs: [...configs.entries()],

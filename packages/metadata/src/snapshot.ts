@@ -18,6 +18,7 @@ import { goalsToRecord } from './node-goals.ts';
 import { partitionToRecord } from './partition-registration.ts';
 import { quorumRecord } from './quorum-identity.ts';
 import { decodeVotersBatch, encodeVotersBatch } from './quorum-voters.ts';
+import { recoveryRecord } from './recovery-report.ts';
 
 /** A snapshot covers all records below `endOffset`. `epoch` is the epoch of the last one. */
 export interface SnapshotId {
@@ -31,6 +32,7 @@ const RECORDS_PER_BATCH = 1_000;
 export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord> {
   for (const [name, featureLevel] of image.features) yield { type: 'FeatureLevelRecord', name, featureLevel };
   if (image.quorum !== undefined) yield quorumRecord(image.quorum);
+  if (image.recovery !== undefined) yield recoveryRecord(image.recovery);
   for (const controller of image.controllers.values()) yield controllerToRecord(controller);
   for (const broker of image.brokers.values()) yield brokerToRecord(broker);
   // Goals follow the brokers, because a registration withdraws the consent to data loss.

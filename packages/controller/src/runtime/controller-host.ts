@@ -6,6 +6,7 @@ import type { AuditLog } from '@moldau/security';
 import { PeerPings } from '../brokers/peer-pings.ts';
 import type { VoterFeatures } from '../configuration/feature-gate.ts';
 import { QuorumController } from '../quorum-controller.ts';
+import type { RecoveryPlan } from '../recovery/recovery-control.ts';
 import { RequestAuthorizer } from '../security/request-authorizer.ts';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
 import type { CallName, ControllerCalls, ControllerInput, Requester, StreamHeartbeat } from './controller-calls.ts';
@@ -17,6 +18,8 @@ export interface ControllerHostOptions {
   readonly configuration: Configuration;
   /** The SCRAM users that a new cluster starts with. */
   readonly firstUsers?: readonly UserCredential[] | undefined;
+  /** Set on the node whose log a recovery has chosen. */
+  readonly recovery?: RecoveryPlan | undefined;
 }
 
 export interface ControllerHostPorts extends ActiveControllerPorts {

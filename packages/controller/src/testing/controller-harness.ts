@@ -23,6 +23,7 @@ import { AuditLog } from '@moldau/security';
 import { silentLogger } from '@moldau/test-kit';
 import type { Report } from '../decision.ts';
 import { QuorumController } from '../quorum-controller.ts';
+import type { RecoveryPlan } from '../recovery/recovery-control.ts';
 import type { CallName, ControllerCalls, Requester } from '../runtime/controller-calls.ts';
 
 const clusterId = 'Y2x1c3Rlci1pZC0xMjM0NQ' as Uuid;
@@ -45,6 +46,8 @@ export class ControllerHarness {
   configuration: Configuration;
   controller: QuorumController;
   now = 1_000 as Instant;
+  /** The plan that the next activation carries out. */
+  recovery: RecoveryPlan | undefined;
   #uuids = 0;
   /** Brokers that send heartbeats but do not respond to pings. */
   readonly unreachable = new Set<number>();
@@ -202,7 +205,7 @@ export class ControllerHarness {
     const clock = { now: () => this.now, wall: () => 0 as Timestamp };
     const audit = new AuditLog('denied', { logger: silentLogger, clock });
     const options = { clusterId, configuration: this.configuration, random, audit, voterFeatures: () => this.voters };
-    this.controller = new QuorumController(image, options, this.now);
+    this.controller = new QuorumController(image, { ...options, recovery: this.recovery }, this.now);
     this.call('activate', undefined);
     return this.controller;
   }
