@@ -135,7 +135,7 @@ describe('the voters of a directory', () => {
   test('may move, and come in any order', async () => {
     const state = emptyState();
     const first = await nodeIdentity(state, random, wanted(1, three), '/data');
-    expect(await nodeIdentity(state, random, wanted(1, ['3@c:1', '2@elsewhere:9093', '1@a:9093']), '/data')).toBe(
+    expect(await nodeIdentity(state, random, wanted(1, ['3@c:1', '2@elsewhere:9093', '1@a:9093']), '/data')).toEqual(
       first,
     );
   });

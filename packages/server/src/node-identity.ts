@@ -1,18 +1,27 @@
 import { type NodeId, type Random, StartRefused, type StateStore, type Uuid } from '@moldau/core';
 import { hasSecurityRecords, type MetadataLoader, quorumClusterId } from '@moldau/metadata';
 
-/** The node and cluster that a directory belongs to. It is written at the first start and never changes. */
+/** The node and cluster that a directory belongs to. It is written at the first start. */
 export interface NodeIdentity {
   readonly clusterId: Uuid;
   readonly nodeId: NodeId;
   /** Identifies the disk: a replacement has another id (KIP-858). */
   readonly directoryId: Uuid;
   /**
-   * The ids of the quorum's voters. Their addresses may change, but not their ids. Missing if an older version wrote
-   * this.
+   * The ids of the static voters, which vote until the metadata log holds a voter set. Their addresses may change, but
+   * not their ids. Empty if the node joined a running cluster, and missing if an older version wrote this.
    */
   readonly voters?: readonly NodeId[];
+  /** Identifies the history of the metadata log (R24). A cluster of an older version gets one when it is migrated. */
+  readonly quorumId?: Uuid;
+  /** Set once the cluster is known to be at this level of `operations.version`, where its log decides who votes. */
+  readonly operationsVersion?: 1;
+  /** Set if this node founded its cluster alone: how many nodes must vote before a broker is unfenced. */
+  readonly firstVoters?: number;
 }
+
+/** The parts of an identity that a migration, a recovery or a restore may change. */
+export type IdentityChange = Partial<Pick<NodeIdentity, 'quorumId' | 'operationsVersion' | 'directoryId'>>;
 
 export interface ConfiguredIdentity {
   readonly nodeId: NodeId;
@@ -38,10 +47,15 @@ const SECURED = ' with users, ACLs or quotas, which need a later version of Mold
  * added to the voters, which they compare and print.
  */
 const JOURNALED = ' with a journal: start the later version of Moldau that wrote it, and stop that node cleanly';
+/**
+ * Blocks a downgrade to versions that know neither quorum ids nor changing voters (R26). It replaces the voters, and is
+ * appended to the node id in the manner of SECURED. It has no digits, which those versions would take for voter ids.
+ */
+const DYNAMIC = ' with a quorum id and changing voters, which need a later version of Moldau';
 
 /** While a journal may exist, older versions see an identity that they reject, and `actual` holds the real one. */
-interface StoredIdentity extends NodeIdentity {
-  readonly actual?: NodeIdentity;
+interface StoredIdentity extends MarkedIdentity {
+  readonly actual?: MarkedIdentity;
 }
 
 /**
@@ -63,15 +77,30 @@ export async function nodeIdentity(
         `cluster ${stored.clusterId}, not of cluster ${clusterId}`);
     const hint = 'give this node a directory of its own (log.dirs), or its previous id';
     if (foreign) throw new StartRefused(`${directory} holds the data of ${foreign}`, hint);
-    if (stored.voters !== undefined) checkSameVoters(stored.voters, voters, directory);
+    if (stored.voters !== undefined && hasStaticVoters(stored)) checkSameVoters(stored.voters, voters, directory);
     return stored;
   }
-  return await store(state, {
+  return await storeIdentity(state, {
     nodeId,
     clusterId: clusterId ?? (configured.addresses.length === 0 ? random.uuid() : quorumClusterId(configured.addresses)),
     directoryId: random.uuid(),
     voters,
   });
+}
+
+/** Whether the settings name the voters. Otherwise the node learns them from the metadata log or from the leader. */
+export function hasStaticVoters({ operationsVersion, voters }: NodeIdentity): boolean {
+  return operationsVersion === undefined && voters?.length !== 0;
+}
+
+/** Whether only a node that supports `operations.version` may open the directory. */
+export function needsOperations(identity: NodeIdentity): boolean {
+  return !hasStaticVoters(identity) || identity.quorumId !== undefined;
+}
+
+/** Returns the rows for `StateStore.write` that change the identity, and block a downgrade if the result needs that. */
+export function identityChange(state: StateStore, change: IdentityChange): [string, unknown][] {
+  return changeTo(withMarks({ ...storedIdentity(state)!, ...change }, read(state)!.nodeId), hasJournalMark(state));
 }
 
 /**
@@ -86,7 +115,7 @@ export async function storeVoters(
   directory: string,
 ): Promise<NodeIdentity> {
   checkSameVoters(known, voters, directory);
-  return await store(state, { ...identity, voters });
+  return await storeIdentity(state, { ...identity, voters });
 }
 
 /**
@@ -138,7 +167,7 @@ function hasJournalMark(state: StateStore): boolean {
 }
 
 /** The identity without the mark for the journal. Its node id may have a suffix. */
-function read(state: StateStore): NodeIdentity | undefined {
+function read(state: StateStore): MarkedIdentity | undefined {
   const stored = state.get(KEY) as StoredIdentity | undefined;
   return stored?.actual ?? stored;
 }
@@ -147,11 +176,12 @@ export function isFirstStart(state: StateStore): boolean {
   return state.get(KEY) === undefined;
 }
 
-function storedIdentity(state: StateStore): NodeIdentity | undefined {
+/** Returns the identity without its marks, or undefined before the first start. It may not be durable yet. */
+export function storedIdentity(state: StateStore): NodeIdentity | undefined {
   const stored = read(state);
-  return stored === undefined || typeof stored.nodeId === 'number'
-    ? stored
-    : { ...stored, nodeId: idIn(stored.nodeId) };
+  if (stored === undefined) return undefined;
+  const { staticVoters, ...rest } = stored;
+  return { ...rest, nodeId: idIn(stored.nodeId), ...(staticVoters && { voters: staticVoters }) } as NodeIdentity;
 }
 
 /** Parses the stored node id, with or without a suffix that blocks downgrades. */
@@ -159,12 +189,25 @@ function idIn(stored: unknown): NodeId {
   return Number.parseInt(String(stored), 10) as NodeId;
 }
 
-async function store(state: StateStore, identity: NodeIdentity): Promise<NodeIdentity> {
-  await write(state, identity);
+/** Stores the identity of a directory that has none yet, durably. */
+export async function storeIdentity(state: StateStore, identity: NodeIdentity): Promise<NodeIdentity> {
+  await write(state, withMarks(identity, identity.nodeId));
   return identity;
 }
 
-type MarkedIdentity = Omit<NodeIdentity, 'nodeId'> & { readonly nodeId: unknown };
+/** An identity as it is stored. With the mark DYNAMIC, `staticVoters` holds the real `voters`. */
+interface MarkedIdentity extends Omit<NodeIdentity, 'nodeId' | 'voters'> {
+  readonly nodeId: unknown;
+  readonly voters?: readonly unknown[];
+  readonly staticVoters?: readonly NodeId[];
+}
+
+/** `markedId` is the stored node id, with the marks that it has so far. */
+function withMarks(identity: NodeIdentity, markedId: unknown): MarkedIdentity {
+  if (!needsOperations(identity)) return { ...identity, nodeId: markedId };
+  const { nodeId, voters = [] } = identity;
+  return { ...identity, nodeId: [`${nodeId}${DYNAMIC}`], voters: [DYNAMIC.trim()], staticVoters: voters };
+}
 
 function write(state: StateStore, identity: MarkedIdentity, hasJournal = hasJournalMark(state)): Promise<void> {
   return new Promise((resolve, reject) => {

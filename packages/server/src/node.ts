@@ -17,6 +17,8 @@ import { QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type JournalOptions, type Log, LogManager } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
+import { describeMember, discoveryService } from './founding/discovery-service.ts';
+import { LiveIdentity } from './live-identity.ts';
 import {
   markCompactedLogs,
   markJournal,
@@ -100,6 +102,10 @@ const METADATA_LOG_SETTINGS = new Map([
   ['segment.bytes', String(1 << 30)],
 ]);
 
+type Parts = Pick<
+  MoldauNode,
+  'identity' | 'liveIdentity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader' | 'metadataLog'
+>;
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
 /**
@@ -107,11 +113,16 @@ type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
  * `Ports`, so the simulator runs this same class.
  */
 export class MoldauNode {
+  /** The identity at the start. `liveIdentity` has the parts that may change. */
   readonly identity: NodeIdentity;
+  readonly liveIdentity: LiveIdentity;
   readonly logs: LogManager;
   readonly quorum: QuorumReplica;
   readonly loader: MetadataLoader;
-  readonly metadataLog: Pick<MetadataLog, 'startOffset' | 'readBatches'>;
+  readonly metadataLog: Pick<
+    MetadataLog,
+    'startOffset' | 'endOffset' | 'lastEpoch' | 'committedOffset' | 'readBatches'
+  >;
   readonly broker: Broker | undefined;
   readonly controller: ControllerHost | undefined;
   readonly access: Access;
@@ -121,12 +132,9 @@ export class MoldauNode {
   readonly peerServices: Services;
   readonly #ports: Ports;
 
-  private constructor(
-    parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader' | 'metadataLog'> & Roles,
-    ports: Ports,
-    options: NodeOptions,
-  ) {
+  private constructor(parts: Parts & Roles, ports: Ports, options: NodeOptions) {
     this.identity = parts.identity;
+    this.liveIdentity = parts.liveIdentity;
     this.logs = parts.logs;
     this.quorum = parts.quorum;
     this.loader = parts.loader;
@@ -142,6 +150,7 @@ export class MoldauNode {
     );
     this.peerServices = new Map([
       this.stats.peerService(),
+      discoveryService(() => describeMember(this, options)),
       ...quorumService(this.quorum, versions),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
@@ -158,33 +167,9 @@ export class MoldauNode {
     const configured = { nodeId, clusterId, voters, addresses: configuration['controller.quorum.voters'] };
     const identity = await nodeIdentity(ports.state, ports.random, configured, directory);
     const settings = resolveTopicConfiguration(configuration, METADATA_LOG_SETTINGS);
-    const { files, state, frames, clock, timers, logger, metrics, pause } = ports;
+    const { files, state, clock, timers, metrics } = ports;
     const loader = new MetadataLoader(options.partitionsPerTurn);
-    const logs = await LogManager.open({
-      path: directory,
-      files,
-      state,
-      frames,
-      cacheBytesMax: options.cacheBytesMax,
-      idleFilesMax: options.idleFilesMax,
-      clock,
-      timers,
-      logger,
-      metrics,
-      pause,
-      random: ports.random,
-      settings,
-      checkpointIntervalMs: configuration['replica.high.watermark.checkpoint.interval.ms'],
-      retentionIntervalMs: configuration['log.retention.check.interval.ms'],
-      producerExpirationMs: () => nodeSetting(loader.image.configs, configuration, 'producer.id.expiration.ms'),
-      scrubIntervalMs: configuration['log.scrub.interval.ms'],
-      scrubBytesPerSecondMax: configuration['log.scrub.io.max.bytes.per.second'],
-      regionBytesMin: configuration['log.regions.enable'] ? (options.regionBytesMin ?? REGION_BYTES_MIN) : undefined,
-      beforeGaps: () => markCompactedLogs(state),
-      journal: configuration['log.journal.enable'] && { ...options.journal, beforeFirstFile: () => markJournal(state) },
-      afterJournalRemoved: () => unmarkJournal(state),
-      cleanerSetting: (name) => nodeSetting(loader.image.configs, configuration, name),
-    });
+    const logs = await openLogs(options, settings, loader, ports);
     const metadata = await openMetadata(logs, settings, { isVoter: voters.includes(nodeId) });
     logs.reserveSpaceFor(metadata);
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
@@ -195,13 +180,14 @@ export class MoldauNode {
     const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, checkpoint };
     const follower = new MetadataFollower(following);
     markSecurityRecords(state, loader);
+    const liveIdentity = new LiveIdentity(loader, ports);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
     const quorum = openQuorum(options, identity, log, quorumChannel, ports);
     follower.follow(quorum);
     const roles = openRoles(options, { identity, logs, quorum, loader }, ports);
     const node = new MoldauNode(
-      { identity, logs, quorum, quorumChannel, loader, metadataLog: log, ...roles },
+      { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, ...roles },
       ports,
       options,
     );
@@ -269,6 +255,41 @@ export class MoldauNode {
     this.controller?.close();
     this.quorum.close();
   }
+}
+
+function openLogs(
+  options: NodeOptions,
+  settings: TopicConfiguration,
+  loader: MetadataLoader,
+  ports: Ports,
+): Promise<LogManager> {
+  const { configuration } = options;
+  const { files, state, frames, clock, timers, logger, metrics, pause } = ports;
+  return LogManager.open({
+    path: options.directory,
+    files,
+    state,
+    frames,
+    cacheBytesMax: options.cacheBytesMax,
+    idleFilesMax: options.idleFilesMax,
+    clock,
+    timers,
+    logger,
+    metrics,
+    pause,
+    random: ports.random,
+    settings,
+    checkpointIntervalMs: configuration['replica.high.watermark.checkpoint.interval.ms'],
+    retentionIntervalMs: configuration['log.retention.check.interval.ms'],
+    producerExpirationMs: () => nodeSetting(loader.image.configs, configuration, 'producer.id.expiration.ms'),
+    scrubIntervalMs: configuration['log.scrub.interval.ms'],
+    scrubBytesPerSecondMax: configuration['log.scrub.io.max.bytes.per.second'],
+    regionBytesMin: configuration['log.regions.enable'] ? (options.regionBytesMin ?? REGION_BYTES_MIN) : undefined,
+    beforeGaps: () => markCompactedLogs(state),
+    journal: configuration['log.journal.enable'] && { ...options.journal, beforeFirstFile: () => markJournal(state) },
+    afterJournalRemoved: () => unmarkJournal(state),
+    cleanerSetting: (name) => nodeSetting(loader.image.configs, configuration, name),
+  });
 }
 
 /**

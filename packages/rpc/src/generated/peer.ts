@@ -473,6 +473,92 @@ export const ForwardResponse = message<ForwardResponse>('ForwardResponse', [
   [3, 'response', 'bytes'],
 ]);
 
+export interface DiscoverRequest {
+  /** the sender has just started or founded a cluster, so a waiting node should query its seeds again */
+  hasNews: boolean;
+}
+export const DiscoverRequest = message<DiscoverRequest>('DiscoverRequest', [
+  [1, 'hasNews', 'bool'],
+]);
+
+export interface DiscoveredVoter {
+  id: number;
+  /** empty while the voters are static */
+  directoryId: string;
+  /** empty: not known */
+  address: string;
+}
+export const DiscoveredVoter = message<DiscoveredVoter>('DiscoveredVoter', [
+  [1, 'id', 'int32'],
+  [2, 'directoryId', 'string'],
+  [3, 'address', 'string'],
+]);
+
+/** Ids are 22 characters of base64url, and empty if the node has none. */
+export interface DiscoverResponse {
+  /** false: the directory is empty, and the node belongs to no cluster yet */
+  isMember: boolean;
+  /** -1: the controller has yet to assign one */
+  nodeId: number;
+  directoryId: string;
+  /** broker, controller */
+  roles: string[];
+  /** as the node advertises it */
+  peerAddress: string;
+  /** whether the node can run at level 1 of operations.version */
+  supportsOperations: boolean;
+  /** of an empty node: the id that its settings name or imply */
+  clusterId: string;
+  /** identifies the history of the metadata log (R24) */
+  quorumId: string;
+  /** the level that the node's directory is marked for */
+  operationsVersion: number;
+  epoch: number;
+  /** -1: not known. The leader that a follower names may have failed since. */
+  leaderId: number;
+  leaderAddress: string;
+  /** the newest set that the node knows */
+  voters: DiscoveredVoter[];
+  logEndOffset: number;
+  /** epoch of the last record; -1: none */
+  lastEpoch: number;
+  /** the highest offset that the node knows as committed */
+  highWatermark: number;
+  /** of an empty node: its founder list, sorted */
+  founders: string[];
+  /** the node knows of metadata that exists or existed, which a majority must not replace */
+  hasSeenCluster: boolean;
+  /** the node is a controller that becomes a voter by itself */
+  joinsQuorum: boolean;
+  /** the call arrived at a client port, so only peer_address is set */
+  isClientPort: boolean;
+  /** the call came from another machine */
+  isCallerRemote: boolean;
+}
+export const DiscoverResponse = message<DiscoverResponse>('DiscoverResponse', [
+  [1, 'isMember', 'bool'],
+  [2, 'nodeId', 'int32'],
+  [3, 'directoryId', 'string'],
+  [4, 'roles', 'string', 'repeated'],
+  [5, 'peerAddress', 'string'],
+  [6, 'supportsOperations', 'bool'],
+  [7, 'clusterId', 'string'],
+  [8, 'quorumId', 'string'],
+  [9, 'operationsVersion', 'int32'],
+  [10, 'epoch', 'int32'],
+  [11, 'leaderId', 'int32'],
+  [12, 'leaderAddress', 'string'],
+  [13, 'voters', DiscoveredVoter, 'repeated'],
+  [14, 'logEndOffset', 'int64'],
+  [15, 'lastEpoch', 'int32'],
+  [16, 'highWatermark', 'int64'],
+  [17, 'founders', 'string', 'repeated'],
+  [18, 'hasSeenCluster', 'bool'],
+  [19, 'joinsQuorum', 'bool'],
+  [20, 'isClientPort', 'bool'],
+  [21, 'isCallerRemote', 'bool'],
+]);
+
 export interface NodeFiguresRequest {
   /** the topics whose traffic and size are requested */
   topics: string[];
@@ -1185,6 +1271,15 @@ export const Controller = {
   Forward: method('/moldau.peer.v1.Controller/Forward', 'unary', ForwardRequest, ForwardResponse),
   /** Like Forward, but executed at most once per request_id, even across a controller failover. */
   ForwardOnce: method('/moldau.peer.v1.Controller/ForwardOnce', 'unary', ForwardRequest, ForwardResponse),
+};
+
+/**
+ * Lets a node or a tool find out which cluster another node belongs to. It works without a quorum, and also while the
+ * node waits to found or join a cluster.
+ */
+export const Discovery = {
+  /** Returns the identity of the receiving node and what it knows of the metadata quorum. */
+  Discover: method('/moldau.peer.v1.Discovery/Discover', 'unary', DiscoverRequest, DiscoverResponse),
 };
 
 /**
