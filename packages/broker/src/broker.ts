@@ -22,6 +22,8 @@ import { apiHandlers } from './api/api-handlers.ts';
 import { ClientTraffic } from './api/client-traffic.ts';
 import { adminService } from './api/cluster/admin-service.ts';
 import { DeletedTopics } from './api/cluster/deleted-topics.ts';
+import { OperationsRelay } from './api/cluster/operations-relay.ts';
+import { operationsService } from './api/cluster/operations-service.ts';
 import { groupsService } from './api/groups/groups-service.ts';
 import { membershipService } from './api/groups/membership-service.ts';
 import { dataService } from './api/records/data-service.ts';
@@ -91,6 +93,7 @@ export class Broker implements ApiBroker {
   readonly producerIds: ProducerIds;
   readonly transactions: Transactions;
   readonly lifecycle: BrokerLifecycle;
+  readonly #operations: OperationsRelay;
   readonly #pipeline: RequestPipeline;
   readonly #connections: ClientConnections;
   readonly #grpcClients = new Set<GrpcClient>();
@@ -117,6 +120,7 @@ export class Broker implements ApiBroker {
     this.fetchSessions = new FetchSessions(configuration['max.incremental.fetch.session.cache.slots'], random);
     const activeController = () => quorum.activeController();
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
+    this.#operations = new OperationsRelay(this.controller, ports);
     const { scheduler, requestScheduler } = this;
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
@@ -239,6 +243,7 @@ export class Broker implements ApiBroker {
     return [
       ...dataService(clients),
       ...adminService(this, clients),
+      ...operationsService(this, this.#operations, clients),
       ...groupsService(this, clients),
       ...membershipService(this, clients),
       ...transactionsService(clients),

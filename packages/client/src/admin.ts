@@ -37,6 +37,15 @@ import type {
   ListGroupsOptions,
   NewGroupOffset,
 } from './admin/group-contract.ts';
+import { NodeAdmin } from './admin/node-admin.ts';
+import type {
+  DecommissionOptions,
+  DecommissionPlan,
+  DescribeNodesOptions,
+  MaintenanceOptions,
+  MaintenanceResult,
+  NodesDescription,
+} from './admin/node-contract.ts';
 import type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 import { SecurityAdmin } from './admin/security-admin.ts';
 import type {
@@ -72,6 +81,7 @@ export class Admin {
   readonly #groups: GroupAdmin;
   readonly #transactions: TransactionAdmin;
   readonly #security: SecurityAdmin;
+  readonly #nodes: NodeAdmin;
 
   /** @internal */
   constructor(parts: AdminParts) {
@@ -80,6 +90,7 @@ export class Admin {
     this.#groups = new GroupAdmin(parts);
     this.#transactions = new TransactionAdmin(parts);
     this.#security = new SecurityAdmin(parts);
+    this.#nodes = new NodeAdmin(parts);
   }
 
   /**
@@ -171,6 +182,37 @@ export class Admin {
   /** Returns the reassignments in progress, in no particular order. */
   listPartitionReassignments(options: CallOptions = {}): Promise<Reassignment[]> {
     return this.#cluster.listPartitionReassignments(options);
+  }
+
+  /**
+   * Returns all brokers and controllers, with their goals and whether each can be restarted safely.
+   * @throws `UNSUPPORTED_VERSION` without `unstable.feature.versions.enable`, as do the other methods for nodes.
+   */
+  describeNodes(options: DescribeNodesOptions = {}): Promise<NodesDescription> {
+    return this.#nodes.describeNodes(options);
+  }
+
+  /**
+   * Starts to remove nodes for good, and resolves without waiting. {@link Admin.describeNodes} shows the progress.
+   * @throws `POLICY_VIOLATION` if too few brokers, voters or copies would remain. Then no node is affected.
+   */
+  decommissionNodes(ids: readonly number[], options: DecommissionOptions = {}): Promise<DecommissionPlan> {
+    return this.#nodes.decommissionNodes(ids, options);
+  }
+
+  /** Cancels the decommission of nodes, or admits decommissioned ones again. Returns the ids of those that changed. */
+  recommissionNodes(ids: readonly number[], options: CallOptions = {}): Promise<number[]> {
+    return this.#nodes.recommissionNodes(ids, options);
+  }
+
+  /** Requests permission to stop a node. A request that is not granted at once waits in the controller. */
+  requestMaintenance(id: number, options: MaintenanceOptions = {}): Promise<MaintenanceResult> {
+    return this.#nodes.requestMaintenance(id, options);
+  }
+
+  /** Ends the maintenance of a node, or withdraws its request. A node without either is not an error. */
+  endMaintenance(id: number, options: CallOptions = {}): Promise<void> {
+    return this.#nodes.endMaintenance(id, options);
   }
 
   /** Lists the consumer groups, sorted by id. If a coordinator is unavailable, the call rejects rather than omit groups. */

@@ -21,6 +21,7 @@ export type {
 } from './admin/admin-contract.ts';
 export type * from './admin/cluster-contract.ts';
 export type * from './admin/group-contract.ts';
+export type * from './admin/node-contract.ts';
 export type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 export type * from './admin/security-contract.ts';
 export type * from './admin/transaction-contract.ts';

@@ -1,9 +1,19 @@
-import { type Configuration, type Instant, invariant, NO_LEADER, type Random, type Uuid } from '@moldau/core';
+import {
+  type Configuration,
+  type Instant,
+  invariant,
+  NO_LEADER,
+  type Offset,
+  type Random,
+  type Timestamp,
+  type Uuid,
+} from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
   ImageDelta,
   type LogPosition,
+  OPERATIONS_VERSION,
   SECURITY_VERSION,
   supportedFeatures,
   type UserCredential,
@@ -16,6 +26,8 @@ import { ConfigurationControl } from './configuration/configuration-control.ts';
 import { bootstrapRecords, updateFeatures } from './configuration/feature-control.ts';
 import { type FeatureGates, featureGates, type VoterFeatures } from './configuration/feature-gate.ts';
 import { type Decision, NO_OUTCOME, type Outcome } from './decision.ts';
+import type { QuorumProgress } from './nodes/cluster-nodes.ts';
+import { NodeControl } from './nodes/node-control.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
 import { LeaderlessPartitions } from './partitions/leaderless-partitions.ts';
@@ -26,6 +38,7 @@ import { TopicControl } from './partitions/topic-control.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
 import { type RecoveryPlan, recoveryOutcome } from './recovery/recovery-control.ts';
 import type { AdminName, CallName, ControllerCalls, ControllerInput, Requester } from './runtime/controller-calls.ts';
+import { operatorHandler } from './runtime/operator-handler.ts';
 import { PeriodicWork, RepeatingTask } from './runtime/periodic-work.ts';
 import { RequestDeduplicator } from './runtime/request-deduplicator.ts';
 import { AclControl } from './security/acl-control.ts';
@@ -41,6 +54,9 @@ export interface ControllerOptions {
   readonly audit?: AuditLog;
   /** Returns the features that each other voter supports. Omit it when this node is the only voter. */
   readonly voterFeatures?: () => VoterFeatures;
+  /** The progress of the quorum, and the wall clock. They may be omitted only if no node goals are submitted. */
+  readonly quorumProgress?: () => QuorumProgress;
+  readonly wall?: () => Timestamp;
   /** The SCRAM users that a new cluster starts with. */
   readonly firstUsers?: readonly UserCredential[] | undefined;
   /** Set on the node whose log a recovery has chosen. The first activation carries it out. */
@@ -88,6 +104,7 @@ export class QuorumController {
     const registrations = new BrokerRegistrationControl(image, clusterId, this.#sessions, partitions);
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions);
     const configs = new ConfigurationControl(image, configuration);
+    const nodes = nodeControl(image, options, this.#sessions, gates, now);
 
     const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask((now + ms) as Instant, ms, work);
     this.#electionRetry = every(configuration['unclean.leader.election.interval.ms'], (at) =>
@@ -103,6 +120,7 @@ export class QuorumController {
         run: (at) => partitions.retry(this.#leaderless.takeExpired(at), at),
       },
       this.#electionRetry,
+      nodes,
       ...(configuration['auto.leader.rebalance.enable'] ? [rebalance] : []),
       ...(configuration['metadata.max.idle.interval.ms'] > 0 ? [this.#idle] : []),
     ]);
@@ -110,6 +128,8 @@ export class QuorumController {
     this.#handlers = {
       ...clusterHandlers(image, options, gates),
       ...topicHandlers(image, options, partitions),
+      operate: operatorHandler(configuration, this.#authorizer, { ...nodes.operatorHandlers }),
+      requestRestart: (request, at) => nodes.requestRestart(request, at),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
       registerBroker: (request, at) => registrations.register(request, at),
       heartbeat: (request, at) => brokers.heartbeat(request, at),
@@ -141,7 +161,9 @@ export class QuorumController {
     const decideOn = (allowed: typeof request) => this.#handlers[type](allowed, now, requester);
     // A retried request is not authorized again, because its first attempt may have deleted the ACL that allowed it.
     const decide = () =>
-      requester === undefined ? decideOn(request) : this.#authorizeAndDecide(type, request, requester, decideOn);
+      requester === undefined || type === 'operate'
+        ? decideOn(request)
+        : this.#authorizeAndDecide(type, request, requester, decideOn);
     const decision = requestId === undefined ? decide() : this.#deduplicator.once(type as AdminName, requestId, decide);
     if (decision.records.length > 0) this.#idle.postpone(now);
     return decision;
@@ -204,6 +226,23 @@ function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates:
     alterClientQuotas: (request) => alterClientQuotas(request, image, security),
     alterUserScramCredentials: (request) => alterUserScramCredentials(request, image, security),
   } satisfies Partial<Handlers>;
+}
+
+function nodeControl(
+  image: ClusterImage,
+  { configuration, clusterId, quorumProgress, wall }: ControllerOptions,
+  sessions: BrokerSessions,
+  gates: FeatureGates,
+  activatedAt: Instant,
+): NodeControl {
+  return new NodeControl({
+    ...{ image, configuration, clusterId, sessions, activatedAt },
+    gate: gates[OPERATIONS_VERSION],
+    quorum: quorumProgress ?? (() => ({ leader: NO_LEADER, highWatermark: 0 as Offset, voters: [], observers: [] })),
+    wall: wall ?? (() => 0 as Timestamp),
+    quorumSize: () => 3,
+    diskShortage: () => undefined,
+  });
 }
 
 /** The handlers whose partitions count against `controller_mutation_rate`. */

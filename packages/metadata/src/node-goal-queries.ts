@@ -2,6 +2,7 @@ import type { NodeId, Uuid } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import type { ClusterImage } from './cluster-image.ts';
 import { ResourceType } from './configuration-image.ts';
+import { hasOperations } from './features.ts';
 import { goalsToRecord, type NodeGoals, noGoals } from './node-goals.ts';
 
 export const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
@@ -43,7 +44,7 @@ export function isDataLossAccepted(image: ClusterImage, id: NodeId): boolean {
 export function cordonReason(image: ClusterImage, id: NodeId): string | undefined {
   if (isDecommissioning(image, id))
     return `broker ${id} is being decommissioned; to keep it, run: moldau node recommission ${id}`;
-  if (!image.features.has('operations.version')) return undefined;
+  if (!hasOperations(image)) return undefined;
   // A node has one log directory, so any value cordons the whole broker.
   const setting = image.configs.of(ResourceType.BROKER, String(id)).get(CORDONED_LOG_DIRS);
   if (setting === undefined || setting === '') return undefined;

@@ -74,6 +74,7 @@ export type LifecycleState = 'registering' | 'fenced' | 'active' | 'leaving' | '
 
 const REGISTRATION_TIMEOUT_MS = 3000;
 const RETRY_MS = 100;
+const BANNED_RETRY_MS = 1000;
 /** Kafka logs this text when it is ready. Testcontainers and other tools wait for it, so this broker logs it too. */
 const KAFKA_READY_MESSAGE = 'Transitioning from RECOVERY to RUNNING';
 
@@ -188,6 +189,7 @@ export class BrokerLifecycle {
         }),
       ),
     });
+    let wasBanned = false;
     const attempt = () => {
       this.#registration = channel.call(
         methods.Controller.RegisterBroker,
@@ -195,11 +197,14 @@ export class BrokerLifecycle {
         { timeoutMs: REGISTRATION_TIMEOUT_MS },
         (error, response) => {
           if (error !== undefined || response!.error !== Errors.NONE) {
-            if (response)
+            // A decommissioned node stays up and keeps trying, so that a recommission needs no restart.
+            const isBanned = response?.error === Errors.POLICY_VIOLATION;
+            if (response && !(isBanned && wasBanned))
               logger.warn(
                 `the controller rejected the broker registration: ${response.message || errorInfo(response.error).meaning}`,
               );
-            this.#timer = this.#after(RETRY_MS, attempt);
+            wasBanned ||= isBanned;
+            this.#timer = this.#after(isBanned ? BANNED_RETRY_MS : RETRY_MS, attempt);
             return;
           }
           this.#epoch = response!.brokerEpoch as BrokerEpoch;

@@ -13,6 +13,7 @@ import {
   brokerToRecord,
   type ClusterImage,
   cannotRead,
+  isBanned,
   unreadableFeature,
 } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
@@ -61,6 +62,11 @@ export class BrokerRegistrationControl {
       return reject(Errors.UNSUPPORTED_VERSION, `the version of broker ${request.brokerId} ${cannotRead(unreadable)}`);
 
     const id = request.brokerId as NodeId;
+    if (isBanned(this.#image, id, uuidFromBytes(request.directoryId)))
+      return reject(
+        Errors.POLICY_VIOLATION,
+        `node ${id} was decommissioned; stop it, or admit it again with: moldau node recommission ${id}`,
+      );
     const previous = this.#image.brokers.get(id);
     // This is a retry after a lost response. The existing registration remains valid.
     if (previous?.incarnationId === uuidFromBytes(request.incarnationId))

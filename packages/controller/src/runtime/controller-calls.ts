@@ -1,6 +1,6 @@
 import type { BrokerEpoch, NodeId, Offset, Uuid } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { messages } from '@moldau/rpc';
+import type { messages, methods } from '@moldau/rpc';
 import type { AccessSubject, AuthorizerOptions } from '@moldau/security';
 
 interface Call<Request, Response> {
@@ -30,6 +30,18 @@ type AdminCalls = { readonly [Name in AdminName]: Call<RequestOf<Name>, Response
 /** A heartbeat and the id of the stream it arrived on. Stream ids are unique within this process. */
 export type StreamHeartbeat = messages.peer.HeartbeatRequest & { readonly stream: number };
 
+/** A decoded call of `moldau.client.v1.Operations`. */
+export interface OperatorCall {
+  readonly name: keyof typeof methods.Operations;
+  readonly request: object;
+}
+
+/** The fields that every response of that service has. */
+export interface OperatorResult {
+  readonly error: number;
+  readonly message: string;
+}
+
 /** Every input of the controller, with its response type. */
 export interface ControllerCalls extends AdminCalls {
   /** The first input after activation. It writes the bootstrap records if the cluster is new. */
@@ -43,6 +55,9 @@ export interface ControllerCalls extends AdminCalls {
   readonly brokerReached: Call<{ readonly nodeId: NodeId; readonly brokerEpoch: BrokerEpoch }, undefined>;
   /** A broker's metadata fetch has reported how far it has applied the log. */
   readonly applied: Call<{ readonly nodeId: NodeId; readonly offset: Offset }, undefined>;
+  /** A call of `moldau.client.v1.Operations`. Its handler authorizes the requester. */
+  readonly operate: Call<OperatorCall, OperatorResult>;
+  readonly requestRestart: Call<messages.peer.RestartRequest, messages.peer.RestartResponse>;
   readonly alterPartition: Call<messages.peer.AlterPartitionRequest, messages.peer.AlterPartitionResponse>;
   readonly allocateProducerIds: Call<
     messages.peer.AllocateProducerIdsRequest,

@@ -156,9 +156,10 @@ export class ControllerHost {
       image.advance({ offset, epoch });
     }
     const voterFeatures = () => this.#voterFeatures();
+    const quorumProgress = () => replica.status();
     const machine = new QuorumController(
       image,
-      { ...this.#options, audit: this.audit, random, voterFeatures },
+      { ...this.#options, audit: this.audit, random, voterFeatures, quorumProgress, wall: () => clock.wall() },
       clock.now(),
     );
     this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#deactivate());

@@ -1,8 +1,9 @@
 import { Errors, type Services } from '@moldau/core';
-import { messages, methods, serveStream, serveUnary } from '@moldau/rpc';
+import { type Method, messages, methods, serveStream, serveUnary } from '@moldau/rpc';
 import type { CallName, ControllerCalls } from './controller-calls.ts';
 import type { ControllerHost } from './controller-host.ts';
 import { forward } from './forward.ts';
+import { operate } from './operate.ts';
 
 const { peer } = messages;
 
@@ -23,27 +24,22 @@ export function controllerServices(host: ControllerHost): Services {
       reply({ ...result, leaderId: host.leader });
     });
   };
+  const unary = <Name extends CallName, Response extends { error: number; leaderId: number }>(
+    method: Method<ControllerCalls[Name]['request'], Response>,
+    type: Name,
+  ) => {
+    const empty = method.response.decode(Buffer.alloc(0));
+    const serve = serveUnary(method, (request, _, reply) => submit(type, request, reply as never, empty));
+    return [method.path, serve] as const;
+  };
   let streams = 0;
 
   return new Map([
-    [
-      Controller.RegisterBroker.path,
-      serveUnary(Controller.RegisterBroker, (request, _, reply) =>
-        submit('registerBroker', request, reply, peer.RegisterBrokerResponse.create()),
-      ),
-    ],
-    [
-      Controller.AlterPartition.path,
-      serveUnary(Controller.AlterPartition, (request, _, reply) =>
-        submit('alterPartition', request, reply, peer.AlterPartitionResponse.create()),
-      ),
-    ],
-    [
-      Controller.AllocateProducerIds.path,
-      serveUnary(Controller.AllocateProducerIds, (request, _, reply) =>
-        submit('allocateProducerIds', request, reply, peer.AllocateProducerIdsResponse.create()),
-      ),
-    ],
+    unary(Controller.RegisterBroker, 'registerBroker'),
+    unary(Controller.AlterPartition, 'alterPartition'),
+    unary(Controller.AllocateProducerIds, 'allocateProducerIds'),
+    unary(Controller.RequestRestart, 'requestRestart'),
+    [Controller.Operate.path, serveUnary(Controller.Operate, (request, _, reply) => operate(host, request, reply))],
     ...[Controller.Forward, Controller.ForwardOnce].map(
       (method) => [method.path, serveUnary(method, (request, _, reply) => forward(host, request, reply))] as const,
     ),

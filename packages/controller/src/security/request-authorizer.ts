@@ -7,7 +7,7 @@ import {
   type ForwardedName,
   imageAuthorizer,
 } from '@moldau/metadata';
-import { Access, type AuditLog } from '@moldau/security';
+import { Access, AclResource, type AuditLog, CLUSTER_NAME } from '@moldau/security';
 import { type Decision, respond } from '../decision.ts';
 import type { AdminName, Requester } from '../runtime/controller-calls.ts';
 
@@ -53,6 +53,12 @@ export class RequestAuthorizer {
       : this.#accessFor(requester).forRequest(requester, apis[name].name);
     const environment = { image: this.#image, configuration: this.#configuration, version: requester.apiVersion };
     return authorizer && controllerRules[name](request, { authorizer, ...environment });
+  }
+
+  /** Authorizes one operation on the cluster. Returns the error message if it is denied. */
+  checkCluster(requester: Requester, request: string, operation: number): string | undefined {
+    if (requester.isClustersOwn) return undefined;
+    return this.#accessFor(requester).check(requester, request, operation, AclResource.CLUSTER, CLUSTER_NAME);
   }
 
   /**

@@ -5,10 +5,12 @@ import {
   Errors,
   type Instant,
   type LeaderEpoch,
+  NO_LEADER,
   type NodeId,
   type Timestamp,
   type Uuid,
   uuidToBytes,
+  ZERO_UUID,
 } from '@moldau/core';
 import type { MetadataRecord, RequestInputOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import {
@@ -22,6 +24,7 @@ import { messages } from '@moldau/rpc';
 import { AuditLog } from '@moldau/security';
 import { silentLogger } from '@moldau/test-kit';
 import type { Report } from '../decision.ts';
+import type { QuorumProgress } from '../nodes/cluster-nodes.ts';
 import { QuorumController } from '../quorum-controller.ts';
 import type { RecoveryPlan } from '../recovery/recovery-control.ts';
 import type { CallName, ControllerCalls, Requester } from '../runtime/controller-calls.ts';
@@ -53,6 +56,11 @@ export class ControllerHarness {
   readonly unreachable = new Set<number>();
   /** The feature levels that the other voters have announced. */
   readonly voters = new Map<NodeId, FeatureLevels | undefined>();
+  /** The voters that node goals see. The first leads the quorum, and those in `silentVoters` do not fetch. */
+  voterIds: number[] = [];
+  readonly silentVoters = new Set<number>();
+  /** How far the wall clock is ahead of `now`. */
+  clockSkewMs = 0;
   readonly #disks = new Map<number, Uuid>();
   readonly #epochs = new Map<number, number>();
 
@@ -205,9 +213,22 @@ export class ControllerHarness {
     const clock = { now: () => this.now, wall: () => 0 as Timestamp };
     const audit = new AuditLog('denied', { logger: silentLogger, clock });
     const options = { clusterId, configuration: this.configuration, random, audit, voterFeatures: () => this.voters };
-    this.controller = new QuorumController(image, { ...options, recovery: this.recovery }, this.now);
+    const nodeGoals = {
+      quorumProgress: () => this.#quorumProgress(),
+      wall: () => (this.now + this.clockSkewMs) as Timestamp,
+    };
+    this.controller = new QuorumController(image, { ...options, ...nodeGoals, recovery: this.recovery }, this.now);
     this.call('activate', undefined);
     return this.controller;
+  }
+
+  #quorumProgress(): QuorumProgress {
+    const highWatermark = this.image.endOffset;
+    const voters = (this.voterIds as NodeId[]).map((id) => {
+      const at = this.silentVoters.has(id) ? undefined : this.now;
+      return { id, directoryId: ZERO_UUID, logEndOffset: highWatermark, lastFetch: at, lastCaughtUp: at };
+    });
+    return { leader: voters[0]?.id ?? NO_LEADER, highWatermark, voters, observers: [] };
   }
 
   #uuid(): Uuid {

@@ -1528,6 +1528,212 @@ export const CommittedResponse = message<CommittedResponse>('CommittedResponse',
   [2, 'offsets', CommittedOffset, 'repeated'],
 ]);
 
+export interface DescribeNodesRequest {
+  /** also queries each running node for its version, uptime and disk */
+  withDetails: boolean;
+}
+export const DescribeNodesRequest = message<DescribeNodesRequest>('DescribeNodesRequest', [
+  [1, 'withDetails', 'bool'],
+]);
+
+export interface DecommissionState {
+  /** a sentence */
+  waitsFor: string;
+  /** it cannot finish unless an operator acts or a node returns */
+  isBlocked: boolean;
+  dataLossAccepted: boolean;
+}
+export const DecommissionState = message<DecommissionState>('DecommissionState', [
+  [1, 'waitsFor', 'string'],
+  [2, 'isBlocked', 'bool'],
+  [3, 'dataLossAccepted', 'bool'],
+]);
+
+export interface MaintenanceState {
+  granted: boolean;
+  /** it ends when the node has restarted and caught up */
+  isForRestart: boolean;
+  /** the node leads nothing that another node could lead */
+  hasHandedOver: boolean;
+  expiresAtMs: number;
+}
+export const MaintenanceState = message<MaintenanceState>('MaintenanceState', [
+  [1, 'granted', 'bool'],
+  [2, 'isForRestart', 'bool'],
+  [3, 'hasHandedOver', 'bool'],
+  [4, 'expiresAtMs', 'int64'],
+]);
+
+export interface RestartSafety {
+  /** why stopping the node now is not safe; empty: it is safe */
+  blockers: string[];
+  /** what every restart of the node interrupts */
+  warnings: string[];
+}
+export const RestartSafety = message<RestartSafety>('RestartSafety', [
+  [1, 'blockers', 'string', 'repeated'],
+  [2, 'warnings', 'string', 'repeated'],
+]);
+
+export interface NodeState {
+  id: number;
+  /** empty: unknown */
+  peerAddress: string;
+  rack: string;
+  /** broker, controller */
+  roles: string[];
+  /** leader, voter, standby or observer */
+  quorumRole: string;
+  /** active, catching-up, shutting-down, down or decommissioned */
+  state: string;
+  /** changes with each start; empty: unknown */
+  incarnationId: string;
+  replicas: number;
+  leaders: number;
+  cordoned: boolean;
+  drained: boolean;
+  /** set while one is under way */
+  decommission?: DecommissionState | undefined;
+  /** set while it is requested or granted */
+  maintenance?: MaintenanceState | undefined;
+  restart?: RestartSafety | undefined;
+  /** with_details; empty: unknown */
+  version: string;
+  /** with_details; -1: unknown */
+  uptimeMs: number;
+  /** with_details; -1: unknown */
+  diskTotalBytes: number;
+  /** with_details; -1: unknown */
+  diskUsableBytes: number;
+}
+export const NodeState = message<NodeState>('NodeState', [
+  [1, 'id', 'int32'],
+  [2, 'peerAddress', 'string'],
+  [3, 'rack', 'string'],
+  [4, 'roles', 'string', 'repeated'],
+  [5, 'quorumRole', 'string'],
+  [6, 'state', 'string'],
+  [7, 'incarnationId', 'string'],
+  [8, 'replicas', 'int32'],
+  [9, 'leaders', 'int32'],
+  [10, 'cordoned', 'bool'],
+  [11, 'drained', 'bool'],
+  [12, 'decommission', DecommissionState],
+  [13, 'maintenance', MaintenanceState],
+  [14, 'restart', RestartSafety],
+  [15, 'version', 'string'],
+  [16, 'uptimeMs', 'int64'],
+  [17, 'diskTotalBytes', 'int64'],
+  [18, 'diskUsableBytes', 'int64'],
+]);
+
+export interface DescribeNodesResponse {
+  error: number;
+  message: string;
+  clusterId: string;
+  /** sorted by id */
+  nodes: NodeState[];
+}
+export const DescribeNodesResponse = message<DescribeNodesResponse>('DescribeNodesResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'clusterId', 'string'],
+  [4, 'nodes', NodeState, 'repeated'],
+]);
+
+export interface DecommissionNodesRequest {
+  nodeIds: number[];
+  /** node_ids are the nodes that stay */
+  allExcept: boolean;
+  validateOnly: boolean;
+  /** The nodes whose last copies may be given up. It has no effect on a node that is running. */
+  acceptDataLossOf: number[];
+  /** with validate_only: assumes the consent for all the nodes that are down */
+  acceptDataLoss: boolean;
+}
+export const DecommissionNodesRequest = message<DecommissionNodesRequest>('DecommissionNodesRequest', [
+  [1, 'nodeIds', 'int32', 'repeated'],
+  [2, 'allExcept', 'bool'],
+  [3, 'validateOnly', 'bool'],
+  [4, 'acceptDataLossOf', 'int32', 'repeated'],
+  [5, 'acceptDataLoss', 'bool'],
+]);
+
+export interface DecommissionedNode {
+  id: number;
+  isDown: boolean;
+  isVoter: boolean;
+  replicas: number;
+  /** partitions, as topic-partition, that no remaining node can lead without losing records */
+  lastCopies: string[];
+}
+export const DecommissionedNode = message<DecommissionedNode>('DecommissionedNode', [
+  [1, 'id', 'int32'],
+  [2, 'isDown', 'bool'],
+  [3, 'isVoter', 'bool'],
+  [4, 'replicas', 'int32'],
+  [5, 'lastCopies', 'string', 'repeated'],
+]);
+
+export interface DecommissionNodesResponse {
+  error: number;
+  message: string;
+  nodes: DecommissionedNode[];
+  warnings: string[];
+}
+export const DecommissionNodesResponse = message<DecommissionNodesResponse>('DecommissionNodesResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'nodes', DecommissionedNode, 'repeated'],
+  [4, 'warnings', 'string', 'repeated'],
+]);
+
+export interface RecommissionNodesRequest {
+  nodeIds: number[];
+}
+export const RecommissionNodesRequest = message<RecommissionNodesRequest>('RecommissionNodesRequest', [
+  [1, 'nodeIds', 'int32', 'repeated'],
+]);
+
+export interface RecommissionNodesResponse {
+  error: number;
+  message: string;
+  /** the nodes that were drained, decommissioned or being decommissioned */
+  changed: number[];
+}
+export const RecommissionNodesResponse = message<RecommissionNodesResponse>('RecommissionNodesResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'changed', 'int32', 'repeated'],
+]);
+
+export interface AlterMaintenanceRequest {
+  nodeId: number;
+  end: boolean;
+  /** 0: one hour, or balancer.node.lost.ms with is_for_restart */
+  durationMs: number;
+  isForRestart: boolean;
+}
+export const AlterMaintenanceRequest = message<AlterMaintenanceRequest>('AlterMaintenanceRequest', [
+  [1, 'nodeId', 'int32'],
+  [2, 'end', 'bool'],
+  [3, 'durationMs', 'int64'],
+  [4, 'isForRestart', 'bool'],
+]);
+
+export interface AlterMaintenanceResponse {
+  error: number;
+  message: string;
+  granted: boolean;
+  restart?: RestartSafety | undefined;
+}
+export const AlterMaintenanceResponse = message<AlterMaintenanceResponse>('AlterMaintenanceResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'granted', 'bool'],
+  [4, 'restart', RestartSafety],
+]);
+
 export interface AuthenticateRequest {
   /** in the first message: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER */
   mechanism: string;
@@ -1838,6 +2044,22 @@ export const Membership = {
   Member: method('/moldau.client.v1.Membership/Member', 'stream', MemberRequest, MemberResponse),
   /** Returns the group's committed offsets. */
   Committed: method('/moldau.client.v1.Membership/Committed', 'unary', CommittedRequest, CommittedResponse),
+};
+
+/**
+ * States goals for the cluster, and reports the progress towards them. Any broker relays a call to the active controller.
+ * A method whose name begins with Describe needs Describe on the cluster, and the others need Alter. Every call is
+ * idempotent. The service is unstable, and needs unstable.feature.versions.enable.
+ */
+export const Operations = {
+  /** Lists all brokers and controllers, with their goals and whether they can be restarted safely. */
+  DescribeNodes: method('/moldau.client.v1.Operations/DescribeNodes', 'unary', DescribeNodesRequest, DescribeNodesResponse),
+  /** Starts to remove nodes for good, and responds immediately. It applies to all the nodes or to none. */
+  DecommissionNodes: method('/moldau.client.v1.Operations/DecommissionNodes', 'unary', DecommissionNodesRequest, DecommissionNodesResponse),
+  /** Cancels a decommission, or admits a decommissioned node again. */
+  RecommissionNodes: method('/moldau.client.v1.Operations/RecommissionNodes', 'unary', RecommissionNodesRequest, RecommissionNodesResponse),
+  /** Requests or ends the maintenance of a node, and responds immediately. The request waits until stopping is safe. */
+  AlterMaintenance: method('/moldau.client.v1.Operations/AlterMaintenance', 'unary', AlterMaintenanceRequest, AlterMaintenanceResponse),
 };
 
 /**

@@ -473,6 +473,71 @@ export const ForwardResponse = message<ForwardResponse>('ForwardResponse', [
   [3, 'response', 'bytes'],
 ]);
 
+export interface OperateRequest {
+  /** such as DescribeNodes */
+  method: string;
+  request: Buffer;
+  principal: string;
+  roles: string[];
+  clientHost: string;
+  /** the caller authenticated as a node, and needs no permission */
+  isClustersOwn: boolean;
+  authorizer?: BrokerAuthorizer | undefined;
+}
+export const OperateRequest = message<OperateRequest>('OperateRequest', [
+  [1, 'method', 'string'],
+  [2, 'request', 'bytes'],
+  [3, 'principal', 'string'],
+  [4, 'roles', 'string', 'repeated'],
+  [5, 'clientHost', 'string'],
+  [6, 'isClustersOwn', 'bool'],
+  [7, 'authorizer', BrokerAuthorizer],
+]);
+
+export interface OperateResponse {
+  /** set if the method did not run */
+  error: number;
+  leaderId: number;
+  message: string;
+  response: Buffer;
+}
+export const OperateResponse = message<OperateResponse>('OperateResponse', [
+  [1, 'error', 'int32'],
+  [2, 'leaderId', 'int32'],
+  [3, 'message', 'string'],
+  [4, 'response', 'bytes'],
+]);
+
+export interface RestartRequest {
+  nodeId: number;
+  /** -1: the node is no registered broker */
+  brokerEpoch: number;
+  checkOnly: boolean;
+}
+export const RestartRequest = message<RestartRequest>('RestartRequest', [
+  [1, 'nodeId', 'int32'],
+  [2, 'brokerEpoch', 'int64'],
+  [3, 'checkOnly', 'bool'],
+]);
+
+export interface RestartResponse {
+  error: number;
+  leaderId: number;
+  mayStop: boolean;
+  /** the node leads nothing that the controller will still move */
+  hasHandedOver: boolean;
+  blockers: string[];
+  warnings: string[];
+}
+export const RestartResponse = message<RestartResponse>('RestartResponse', [
+  [1, 'error', 'int32'],
+  [2, 'leaderId', 'int32'],
+  [3, 'mayStop', 'bool'],
+  [4, 'hasHandedOver', 'bool'],
+  [5, 'blockers', 'string', 'repeated'],
+  [6, 'warnings', 'string', 'repeated'],
+]);
+
 export interface DiscoverRequest {
   /** the sender has just started or founded a cluster, so a waiting node should query its seeds again */
   hasNews: boolean;
@@ -1271,6 +1336,10 @@ export const Controller = {
   Forward: method('/moldau.peer.v1.Controller/Forward', 'unary', ForwardRequest, ForwardResponse),
   /** Like Forward, but executed at most once per request_id, even across a controller failover. */
   ForwardOnce: method('/moldau.peer.v1.Controller/ForwardOnce', 'unary', ForwardRequest, ForwardResponse),
+  /** A call of moldau.client.v1.Operations, on behalf of its principal. */
+  Operate: method('/moldau.peer.v1.Controller/Operate', 'unary', OperateRequest, OperateResponse),
+  /** Checks whether a node may stop now, or requests the grant for that (O10). */
+  RequestRestart: method('/moldau.peer.v1.Controller/RequestRestart', 'unary', RestartRequest, RestartResponse),
 };
 
 /**

@@ -1,0 +1,81 @@
+import { checkOptions } from '@moldau/core';
+import { methods } from '@moldau/rpc';
+import { type CallOptions, callOptions } from './admin-contract.ts';
+import type { AdminParts } from './admin-parts.ts';
+import { callOperation } from './call-operation.ts';
+import type {
+  DecommissionOptions,
+  DecommissionPlan,
+  DescribeNodesOptions,
+  MaintenanceOptions,
+  MaintenanceResult,
+  NodesDescription,
+  RestartSafety,
+} from './node-contract.ts';
+
+const { DescribeNodes, DecommissionNodes, RecommissionNodes, AlterMaintenance } = methods.Operations;
+
+const SAFE: RestartSafety = { blockers: [], warnings: [] };
+
+/** Implements the methods of `Admin` for nodes. */
+export class NodeAdmin {
+  readonly #parts: AdminParts;
+
+  constructor(parts: AdminParts) {
+    this.#parts = parts;
+  }
+
+  async describeNodes(options: DescribeNodesOptions): Promise<NodesDescription> {
+    checkOptions(options, { ...callOptions, details: true });
+    const request = { withDetails: options.details ?? false };
+    const { clusterId, nodes } = await callOperation(this.#parts, DescribeNodes, request, options);
+    return {
+      clusterId,
+      nodes: nodes.map((node) => ({
+        decommission: undefined,
+        maintenance: undefined,
+        ...node,
+        restart: node.restart ?? SAFE,
+      })),
+    };
+  }
+
+  async decommissionNodes(nodeIds: readonly number[], options: DecommissionOptions): Promise<DecommissionPlan> {
+    checkOptions(options, { ...callOptions, validateOnly: true, allExcept: true, acceptDataLoss: true });
+    const { validateOnly = false, allExcept = false, acceptDataLoss = false } = options;
+    const send = async (validateOnly: boolean, acceptDataLossOf: readonly number[]) => {
+      const request = { nodeIds, allExcept, validateOnly, acceptDataLoss, acceptDataLossOf };
+      const { nodes, warnings } = await callOperation(this.#parts, DecommissionNodes, request, options);
+      return { nodes, warnings };
+    };
+    if (validateOnly || !acceptDataLoss) return send(validateOnly, []);
+    // The consent names the nodes that are down now, so that a retry cannot extend it to one that fails later.
+    const preview = await send(true, []);
+    const down = preview.nodes.filter(({ isDown }) => isDown).map(({ id }) => id);
+    const { nodes, warnings } = await send(false, down);
+    return { nodes, warnings: [...new Set([...preview.warnings, ...warnings])] };
+  }
+
+  async recommissionNodes(nodeIds: readonly number[], options: CallOptions): Promise<number[]> {
+    checkOptions(options, callOptions);
+    return (await callOperation(this.#parts, RecommissionNodes, { nodeIds }, options)).changed;
+  }
+
+  async requestMaintenance(nodeId: number, options: MaintenanceOptions): Promise<MaintenanceResult> {
+    checkOptions(options, { ...callOptions, durationMs: true, forRestart: true });
+    const request = {
+      nodeId,
+      end: false,
+      durationMs: options.durationMs ?? 0,
+      isForRestart: options.forRestart ?? false,
+    };
+    const { granted, restart = SAFE } = await callOperation(this.#parts, AlterMaintenance, request, options);
+    return { granted, ...restart };
+  }
+
+  async endMaintenance(nodeId: number, options: CallOptions): Promise<void> {
+    checkOptions(options, callOptions);
+    const request = { nodeId, end: true, durationMs: 0, isForRestart: false };
+    await callOperation(this.#parts, AlterMaintenance, request, options);
+  }
+}

@@ -1,0 +1,78 @@
+import { NO_LEADER, type NodeId } from '@moldau/core';
+import {
+  type ClusterImage,
+  goalsOf,
+  isDecommissioning,
+  isDrained,
+  mayReceiveReplicas,
+  type PartitionRegistration,
+} from '@moldau/metadata';
+import type { ClusterNodes } from './cluster-nodes.ts';
+import { counted, nodeList, partitionList } from './node-sentences.ts';
+
+/** The nodes that are being decommissioned, and those of `ids`. */
+export function leavingNodes(image: ClusterImage, ids: readonly NodeId[] = []): Set<NodeId> {
+  return new Set([...ids, ...[...image.nodeGoals.keys()].filter((id) => isDecommissioning(image, id))]);
+}
+
+/** Why the remaining brokers cannot take over the replicas of `ids`, or undefined if they can. */
+export function brokerShortage(
+  nodes: ClusterNodes,
+  ids: readonly NodeId[],
+  leaving: ReadonlySet<NodeId>,
+): string | undefined {
+  const { image } = nodes;
+  if (!ids.some((id) => image.brokers.has(id) || image.loadOf(id).replicas > 0)) return undefined;
+  const remaining = [...image.brokers.keys()].filter((id) => !leaving.has(id));
+  if (remaining.length === 0) return 'no broker would remain; add a broker first';
+  const targets = remaining.filter(
+    (id) => nodes.isActiveBroker(id) && mayReceiveReplicas(image, id) && !isDrained(image, id),
+  );
+  const factorOf = ({ replicas, removing }: PartitionRegistration) => replicas.length - removing.length;
+  const hostsOf = ({ replicas }: PartitionRegistration) =>
+    new Set([...targets, ...replicas.filter((id) => !leaving.has(id))]).size;
+  // An earlier decommission may rely on one of these nodes as its target, so its partitions count too.
+  const partitions = new Set([...leaving].flatMap((id) => [...image.partitionsOn(id)]));
+  const short = [...partitions].filter((partition) => factorOf(partition) > hostsOf(partition));
+  if (short.length === 0) return undefined;
+  const unusable = remaining.filter((id) => !targets.includes(id));
+  const note = unusable.length === 0 ? '' : ` (down, cordoned or drained: ${nodeList(unusable)})`;
+  return (
+    `too few brokers would remain for ${partitionList(image, short)}: replication factor ${factorOf(short[0]!)} exceeds ` +
+    `the ${counted(hostsOf(short[0]!), 'usable broker')}${note}; add a broker, or lower the factor with moldau reassign topic`
+  );
+}
+
+/** Why the metadata quorum cannot spare `ids`, or undefined if it can. `size` is the number of voters wanted. */
+export function voterShortage(
+  nodes: ClusterNodes,
+  ids: readonly NodeId[],
+  leaving: ReadonlySet<NodeId>,
+  size: number,
+): string | undefined {
+  const { image, voterIds } = nodes;
+  // A standby counts too, because it may be the successor on which an earlier decommission relies.
+  const affectsQuorum = voterIds.some((id) => leaving.has(id));
+  if (!affectsQuorum || !ids.some((id) => nodes.isVoter(id) || image.controllers.has(id))) return undefined;
+  const standbys = [...image.controllers.values()].filter(({ id, autoJoin }) => {
+    const { voterGoal } = goalsOf(image, id);
+    return nodes.isRunning(id) && (voterGoal === undefined ? autoJoin : voterGoal === 'voter');
+  });
+  const remaining = [...new Set([...voterIds, ...standbys.map(({ id }) => id)])].filter((id) => !leaving.has(id));
+  if (remaining.length === 0)
+    return 'no voter would remain in the metadata quorum; first start another controller with moldau server --join';
+  if (remaining.length >= 3 || voterIds.length < 3 || size < 3) return undefined;
+  return `only ${nodeList(remaining)} would remain for the metadata quorum, but controller.quorum.size is ${size}; first start another controller with moldau server --join, or set controller.quorum.size to 1`;
+}
+
+/** The leaderless partitions whose committed records only this node, and other leaving nodes, are known to have (O2). */
+export function lastCopiesOn(image: ClusterImage, id: NodeId, leaving: ReadonlySet<NodeId>): PartitionRegistration[] {
+  return [...image.partitionsOn(id)].filter(({ leader, elr, lastKnownElr }) => {
+    const holders = elr.length > 0 ? elr : lastKnownElr;
+    return leader === NO_LEADER && holders.includes(id) && holders.every((holder) => leaving.has(holder));
+  });
+}
+
+export function lastCopyProblem(image: ClusterImage, id: NodeId, partitions: readonly PartitionRegistration[]): string {
+  return `node ${id} is down and has the last complete copy of ${partitionList(image, partitions)}; start it again, or give up those records with --accept-data-loss`;
+}

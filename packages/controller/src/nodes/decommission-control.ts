@@ -1,0 +1,178 @@
+import { Errors, type NodeId, type Uuid } from '@moldau/core';
+import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
+import {
+  type ClusterImage,
+  changeGoals,
+  goalsOf,
+  goalsToRecord,
+  isDataLossAccepted,
+  isDecommissioning,
+  noGoals,
+} from '@moldau/metadata';
+import { messages } from '@moldau/rpc';
+import type { FeatureGate } from '../configuration/feature-gate.ts';
+import { type Decision, NO_OUTCOME, type Outcome, type Report, respond } from '../decision.ts';
+import type { ClusterNodes } from './cluster-nodes.ts';
+import { brokerShortage, lastCopiesOn, lastCopyProblem, leavingNodes, voterShortage } from './decommission-checks.ts';
+import { counted, nodeList, partitionName } from './node-sentences.ts';
+
+type Request = messages.client.DecommissionNodesRequest;
+const { DecommissionNodesResponse, RecommissionNodesResponse } = messages.client;
+
+export interface DecommissionOptions {
+  readonly image: ClusterImage;
+  readonly gate: FeatureGate;
+  /** The number of voters that the cluster wants. */
+  readonly quorumSize: () => number;
+  /** Why the disks of the other brokers cannot take the replicas of these nodes, or undefined if they can. */
+  readonly diskShortage: (leaving: ReadonlySet<NodeId>) => string | undefined;
+}
+
+/**
+ * Starts, cancels and finishes decommissions. In between, the balancer moves the replicas and the voter reconciler
+ * removes the vote.
+ */
+export class DecommissionControl {
+  readonly #options: DecommissionOptions;
+  readonly #image: ClusterImage;
+
+  constructor(options: DecommissionOptions) {
+    this.#options = options;
+    this.#image = options.image;
+  }
+
+  decommission(request: Request, nodes: ClusterNodes): Decision<messages.client.DecommissionNodesResponse> {
+    const image = this.#image;
+    const reject = (error: number, message: string) => respond(DecommissionNodesResponse.create({ error, message }));
+    const named = [...new Set(request.nodeIds)] as NodeId[];
+    if (named.length === 0) return reject(Errors.INVALID_REQUEST, 'the request names no node');
+    const unknown = named.filter((id) => !nodes.isMember(id) && !image.nodeGoals.has(id));
+    if (unknown.length > 0 && !request.allExcept) return reject(Errors.RESOURCE_NOT_FOUND, nodes.unknown(unknown[0]!));
+    const wanted = request.allExcept ? nodes.ids().filter((id) => !named.includes(id)) : named;
+    const ids = wanted.filter((id) => nodes.isMember(id));
+    const leaving = leavingNodes(image, ids);
+    const offered = request.validateOnly && request.acceptDataLoss ? ids : request.acceptDataLossOf;
+    const undecided = ids.find((id) => offered.includes(id) && !nodes.isRunning(id) && !nodes.isDown(id));
+    if (undecided !== undefined)
+      return reject(
+        Errors.LEADER_NOT_AVAILABLE,
+        `the new controller does not know yet whether node ${undecided} is down`,
+      );
+    // The consent never binds a node that may be running, because the operator decided on what is lost now (O2).
+    const consenting = ids.filter((id) => offered.includes(id) && nodes.isDown(id));
+    const starting = ids.filter((id) => !isDecommissioning(image, id));
+    const problem = this.#problemWith(nodes, starting, leaving, consenting);
+    if (problem !== undefined)
+      return reject(Errors.POLICY_VIOLATION, `cannot decommission ${nodeList(starting)}: ${problem}`);
+    const changed = ids.filter(
+      (id) => starting.includes(id) || (consenting.includes(id) && !isDataLossAccepted(image, id)),
+    );
+    const unsupported = changed.length === 0 ? undefined : this.#options.gate.unsupportedReason();
+    if (unsupported !== undefined) return reject(Errors.UNSUPPORTED_VERSION, unsupported);
+
+    const running = ids.filter((id) => offered.includes(id) && !consenting.includes(id));
+    const response = DecommissionNodesResponse.create({
+      nodes: ids.map((id) => previewOf(nodes, id, leaving)),
+      warnings: [
+        ...unknown.map((id) => `node ${id} is to stay, but it is not in the cluster`),
+        ...running.map((id) => `node ${id} is running, so --accept-data-loss does not apply to it`),
+      ],
+    });
+    return respond(response, request.validateOnly ? NO_OUTCOME : this.#start(changed, consenting));
+  }
+
+  recommission(
+    { nodeIds }: messages.client.RecommissionNodesRequest,
+    nodes: ClusterNodes,
+  ): Decision<messages.client.RecommissionNodesResponse> {
+    const image = this.#image;
+    const ids = [...new Set(nodeIds)] as NodeId[];
+    const unknown = ids.find((id) => !nodes.isMember(id) && !image.nodeGoals.has(id));
+    if (unknown !== undefined)
+      return respond(
+        RecommissionNodesResponse.create({ error: Errors.RESOURCE_NOT_FOUND, message: nodes.unknown(unknown) }),
+      );
+    const changed = ids.filter((id) => {
+      const { decommissioning, drained, bannedDirectoryIds } = goalsOf(image, id);
+      return decommissioning || drained || bannedDirectoryIds.length > 0;
+    });
+    const lifted = { decommissioning: false, dataLossAccepted: false, drained: false, bannedDirectoryIds: [] };
+    return respond(RecommissionNodesResponse.create({ changed }), {
+      records: changed.map((id) => changeGoals(image, id, lifted)),
+      reports: changed.map((id) => report('node recommissioned', id)),
+    });
+  }
+
+  /** Unregisters and bans one node that has neither a replica nor a vote (O1, O3). */
+  step(nodes: ClusterNodes): Outcome {
+    const image = this.#image;
+    // The removal of the vote precedes these records in the log, so they cannot be committed without it.
+    const id = [...leavingNodes(image)].find((id) => image.loadOf(id).replicas === 0 && !nodes.isVoter(id));
+    if (id === undefined) return NO_OUTCOME;
+    const [broker, controller] = [image.brokers.get(id), image.controllers.get(id)];
+    const records: MetadataRecord[] = [];
+    const banned = new Set<Uuid>([...goalsOf(image, id).bannedDirectoryIds, ...(broker?.directoryIds ?? [])]);
+    if (broker) records.push(metadataRecord('UnregisterBrokerRecord', { brokerId: id, brokerEpoch: broker.epoch }));
+    if (controller) records.push(metadataRecord('UnregisterControllerRecord', { controllerId: id }));
+    if (controller) banned.add(controller.directoryId);
+    records.push(goalsToRecord({ ...noGoals(id), bannedDirectoryIds: [...banned] }));
+    return { records, reports: [report('node decommissioned: it can be stopped and its data deleted', id)] };
+  }
+
+  /** What the decommission of this node waits for. */
+  progress(nodes: ClusterNodes, id: NodeId): messages.client.DecommissionState {
+    const image = this.#image;
+    const leaving = leavingNodes(image);
+    const dataLossAccepted = isDataLossAccepted(image, id);
+    const obstacle = this.#problemWith(nodes, [id], leaving, dataLossAccepted ? [id] : []);
+    const { replicas } = image.loadOf(id);
+    const steps = [
+      ...(replicas > 0 ? [`${counted(replicas, 'replica')} must still move`] : []),
+      ...(nodes.isVoter(id) ? ['its vote must still be removed'] : []),
+    ];
+    const waitsFor = obstacle ?? (steps.join(', and ') || 'it is about to be unregistered');
+    return { waitsFor, isBlocked: obstacle !== undefined, dataLossAccepted };
+  }
+
+  #problemWith(
+    nodes: ClusterNodes,
+    ids: readonly NodeId[],
+    leaving: ReadonlySet<NodeId>,
+    consenting: readonly NodeId[],
+  ): string | undefined {
+    if (ids.length === 0) return undefined;
+    const { quorumSize, diskShortage } = this.#options;
+    const shortage = voterShortage(nodes, ids, leaving, quorumSize()) ?? brokerShortage(nodes, ids, leaving);
+    if (shortage !== undefined) return shortage;
+    for (const id of ids.filter((id) => !consenting.includes(id) && !nodes.isActiveBroker(id))) {
+      const lastCopies = lastCopiesOn(this.#image, id, leaving);
+      if (lastCopies.length > 0) return lastCopyProblem(this.#image, id, lastCopies);
+    }
+    return diskShortage(leaving);
+  }
+
+  #start(ids: readonly NodeId[], consenting: readonly NodeId[]): Outcome {
+    const goalOf = (id: NodeId) => ({ decommissioning: true, dataLossAccepted: consenting.includes(id) });
+    const { records } = this.#options.gate.outcome(ids.map((id) => changeGoals(this.#image, id, goalOf(id))));
+    const reportOf = (id: NodeId): Report =>
+      consenting.includes(id)
+        ? { ...report('decommission started: records that only this node has will be lost', id), level: 'warn' }
+        : report('decommission started', id);
+    return { records, reports: ids.map(reportOf) };
+  }
+}
+
+function previewOf(nodes: ClusterNodes, id: NodeId, leaving: ReadonlySet<NodeId>): messages.client.DecommissionedNode {
+  const { image } = nodes;
+  return {
+    id,
+    isDown: nodes.isDown(id),
+    isVoter: nodes.isVoter(id),
+    replicas: image.loadOf(id).replicas,
+    lastCopies: lastCopiesOn(image, id, leaving).map((partition) => partitionName(image, partition)),
+  };
+}
+
+function report(message: string, node: NodeId): Report {
+  return { type: 'report', level: 'info', message, fields: { node } };
+}

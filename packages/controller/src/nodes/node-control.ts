@@ -1,0 +1,72 @@
+import type { Instant, Uuid } from '@moldau/core';
+import { isDecommissioning } from '@moldau/metadata';
+import { messages } from '@moldau/rpc';
+import { type Decision, type Outcome, respond } from '../decision.ts';
+import type { OperatorHandlers } from '../runtime/operator-handler.ts';
+import type { PeriodicTask } from '../runtime/periodic-work.ts';
+import { ClusterNodes, type ClusterNodesOptions } from './cluster-nodes.ts';
+import { DecommissionControl, type DecommissionOptions } from './decommission-control.ts';
+import { describeNode } from './describe-node.ts';
+import { MaintenanceControl, type MaintenanceOptions } from './maintenance-control.ts';
+
+/** The interval at which goals are checked. The progress of voters is in no record, so no replay announces it. */
+const CHECK_MS = 200;
+
+export interface NodeControlOptions extends ClusterNodesOptions, DecommissionOptions, MaintenanceOptions {
+  readonly clusterId: Uuid;
+}
+
+/** Takes the goals that operators have for nodes, and works towards them. Without such a goal it sets no timer. */
+export class NodeControl implements PeriodicTask {
+  readonly #options: NodeControlOptions;
+  readonly #decommissions: DecommissionControl;
+  readonly #maintenance: MaintenanceControl;
+  #nextCheck: Instant;
+
+  readonly operatorHandlers = {
+    DescribeNodes: (_, now) => respond(this.#describe(now)),
+    DecommissionNodes: (request, now) => this.#decommissions.decommission(request, this.#nodes(now)),
+    RecommissionNodes: (request, now) => this.#decommissions.recommission(request, this.#nodes(now)),
+    AlterMaintenance: (request, now) => this.#maintenance.alter(request, this.#nodes(now), now),
+  } satisfies Partial<OperatorHandlers>;
+
+  constructor(options: NodeControlOptions) {
+    this.#options = options;
+    this.#decommissions = new DecommissionControl(options);
+    this.#maintenance = new MaintenanceControl(options);
+    this.#nextCheck = options.activatedAt;
+  }
+
+  requestRestart(request: messages.peer.RestartRequest, now: Instant): Decision<messages.peer.RestartResponse> {
+    return this.#maintenance.restart(request, this.#nodes(now), now);
+  }
+
+  due(): Instant | undefined {
+    for (const { decommissioning, maintenance } of this.#options.image.nodeGoals.values())
+      if (decommissioning || maintenance !== undefined) return this.#nextCheck;
+    return undefined;
+  }
+
+  run(now: Instant): Outcome {
+    const nodes = this.#nodes(now);
+    const finished = this.#decommissions.step(nodes);
+    const outcome = finished.records.length > 0 ? finished : this.#maintenance.step(nodes, now);
+    this.#nextCheck = (outcome.records.length > 0 ? now : now + CHECK_MS) as Instant;
+    return outcome;
+  }
+
+  #describe(now: Instant): messages.client.DescribeNodesResponse {
+    const { image, clusterId } = this.#options;
+    const nodes = this.#nodes(now);
+    const described = nodes.ids().map((id) => ({
+      ...describeNode(nodes, id),
+      decommission: isDecommissioning(image, id) ? this.#decommissions.progress(nodes, id) : undefined,
+      restart: this.#maintenance.safetyOf(nodes, id, now),
+    }));
+    return messages.client.DescribeNodesResponse.create({ clusterId, nodes: described });
+  }
+
+  #nodes(now: Instant): ClusterNodes {
+    return new ClusterNodes(this.#options, now);
+  }
+}

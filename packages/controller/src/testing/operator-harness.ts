@@ -1,0 +1,69 @@
+import type { Configuration, NodeId } from '@moldau/core';
+import { goalsOf, type NodeGoals, supportedFeatures } from '@moldau/metadata';
+import { type messages, methods } from '@moldau/rpc';
+import type { Requester } from '../runtime/controller-calls.ts';
+import type { OperationName, OperationRequest, OperationResponse } from '../runtime/operator-handler.ts';
+import { ControllerHarness, type Start } from './controller-harness.ts';
+
+const ENABLED = { 'unstable.feature.versions.enable': true } as const;
+
+/** A controller at `operations.version` 1, with brokers that keep sending heartbeats until they are crashed. */
+export class OperatorHarness extends ControllerHarness {
+  readonly #running = new Set<number>();
+
+  constructor(brokers: readonly number[], configuration: Partial<Configuration> = {}) {
+    super({ ...ENABLED, 'min.insync.replicas': 2, ...configuration });
+    for (const id of brokers) this.start(id);
+  }
+
+  override register(id: number, start: Start = {}): number {
+    return super.register(id, { features: supportedFeatures(ENABLED), ...start });
+  }
+
+  override start(id: number, start: Start = {}): void {
+    super.start(id, start);
+    this.#running.add(id);
+    this.silentVoters.delete(id);
+  }
+
+  crash(id: number): void {
+    this.#running.delete(id);
+    this.silentVoters.add(id);
+    this.kill(id);
+  }
+
+  /** Advances the clock, with heartbeats from the running brokers. */
+  run(ms: number): void {
+    for (let left = ms; left > 0; left -= 250) {
+      for (const id of this.#running) this.heartbeat(id);
+      this.advance(Math.min(left, 250));
+    }
+  }
+
+  assign(name: string, ...brokerIds: number[]): void {
+    this.create(name, { numPartitions: -1, replicationFactor: -1, assignments: [{ partitionIndex: 0, brokerIds }] });
+  }
+
+  operate<Name extends OperationName>(
+    name: Name,
+    fields: Partial<OperationRequest<Name>> = {},
+    requester?: Requester,
+  ): OperationResponse<Name> {
+    const request = { ...methods.Operations[name].request.decode(Buffer.alloc(0)), ...fields };
+    return this.call('operate', { name, request }, requester) as OperationResponse<Name>;
+  }
+
+  /** Sends the request of a node that received SIGTERM. */
+  requestRestart(nodeId: number, fields: Partial<messages.peer.RestartRequest> = {}): messages.peer.RestartResponse {
+    const brokerEpoch = this.image.brokers.get(nodeId as NodeId)?.epoch ?? -1;
+    return this.call('requestRestart', { nodeId, brokerEpoch, checkOnly: false, ...fields });
+  }
+
+  goals(id: number): NodeGoals {
+    return goalsOf(this.image, id as NodeId);
+  }
+
+  node(id: number): messages.client.NodeState | undefined {
+    return this.operate('DescribeNodes').nodes.find((node) => node.id === id);
+  }
+}
