@@ -8,8 +8,7 @@ import type { InspectedLog } from './observed-log.ts';
 import type { Replica } from './partition/partition-check.ts';
 import { PartitionMonitor } from './partition/partition-monitor.ts';
 import { observeVoteRequests } from './quorum/observe-votes.ts';
-import type { QuorumMember } from './quorum/quorum-check.ts';
-import { QuorumMonitor } from './quorum/quorum-monitor.ts';
+import { type MonitoredMember, QuorumMonitor } from './quorum/quorum-monitor.ts';
 import { storedBatches } from './stored-batches.ts';
 
 const METADATA = { id: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, directory: '__cluster_metadata-0' };
@@ -18,7 +17,7 @@ interface MonitoredNode {
   readonly member: ClusterMember;
   readonly running: RunningNode;
   readonly metadata: InspectedLog;
-  readonly quorum: QuorumMember;
+  readonly quorum: MonitoredMember;
   /** The replicas in the order in which the node last listed them. This saves a lookup per replica and event. */
   readonly replicas: MonitoredReplica[];
 }
@@ -61,11 +60,16 @@ export class ClusterMonitor {
   }
 
   /** Registers a node that has just started, before any event reaches it. */
-  started(member: ClusterMember, running: RunningNode, voter: boolean): void {
+  started(member: ClusterMember, running: RunningNode): void {
     const { node, incarnation } = running;
     const metadata = new LogView(node.logs.get(METADATA.id, 0)!);
     const stored = storedBatches(member.machine.disk, METADATA.directory);
-    const quorum = this.#quorum.join(member.id, voter, metadata, stored, node.quorum);
+    const quorum = this.#quorum.join(
+      { id: member.id, directoryId: node.identity.directoryId },
+      metadata,
+      stored,
+      node.quorum,
+    );
     node.quorum.subscribe(this.#quorum.listener(quorum));
     this.#image.join(node);
     for (const previous of this.#incarnations.keys()) if (!previous.alive) this.#incarnations.delete(previous);

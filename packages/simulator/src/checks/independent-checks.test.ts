@@ -1,6 +1,7 @@
 // Each scenario violates one invariant, and exactly one check must report it. This shows that no check is redundant.
 import type { LeaderEpoch, NodeId, Offset, PartitionEpoch, ProducerId, Timestamp } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
+import { VoterSet } from '@moldau/raft';
 import { encodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { Commit } from './partition/commit.ts';
@@ -22,6 +23,7 @@ interface LogChanges {
 }
 
 const [ONE, TWO, THREE] = [1 as NodeId, 2 as NodeId, 3 as NodeId];
+const voters = new VoterSet([ONE, TWO, THREE].map((id) => ({ id })));
 const A: Batch = [1, 'a'];
 const B: Batch = [1, 'b'];
 const C: Batch = [2, 'c'];
@@ -68,7 +70,14 @@ function violations<Check extends { readonly name: string }>(
 
 function member(id: NodeId, batches: readonly Batch[], leads?: number, changes?: LogChanges): QuorumMember {
   const highWatermark = batches.length as Offset;
-  return { id, voter: true, log: logOf(batches, changes), highWatermark, leads } as unknown as QuorumMember;
+  return {
+    id,
+    quorum: { voters: () => voters },
+    lastVoters: voters,
+    log: logOf(batches, changes),
+    highWatermark,
+    leads,
+  } as unknown as QuorumMember;
 }
 
 const epoch = (value: number) => value as LeaderEpoch;
@@ -90,14 +99,14 @@ const quorumScenarios: Readonly<Record<string, (notify: Notify<QuorumCheck>) => 
     for (const id of [ONE, TWO]) notify((check) => check.elected?.(member(id, [A], 1), epoch(1)));
   },
   'R2 one vote per epoch'(notify) {
-    for (const candidate of [ONE, TWO]) notify((check) => check.voted?.(THREE, epoch(1), candidate));
+    for (const candidate of [ONE, TWO]) notify((check) => check.voted?.({ id: THREE }, epoch(1), candidate));
   },
   'R3 the stored epoch never decreases'(notify) {
     for (const stored of [5, 4]) notify((check) => check.started?.(member(ONE, []), stored));
   },
   'R12 only elections that can be won begin'(notify) {
     notify((check) => check.preVoted?.(TWO, epoch(1), ONE));
-    notify((check) => check.requestsVotes?.(ONE, epoch(2), 5));
+    notify((check) => check.requestsVotes?.(ONE, epoch(2), [1, 2, 3, 4, 5] as NodeId[]));
   },
   'R5 leaders have everything committed'(notify) {
     committed(notify);

@@ -47,6 +47,14 @@ export class Digests {
     this.#batches?.set(`${epoch} ${endOffset}`, Buffer.from(batches.subarray(at, at + batchBytes(batches, at))));
   }
 
+  /** Copies the selected digests of a history that this one continues. */
+  inherit(former: Digests, selects: (epoch: LeaderEpoch, endOffset: Offset) => boolean): void {
+    for (const [key, digest] of former.#known) {
+      const [epoch, endOffset] = key.split(' ').map(Number);
+      if (!this.#known.has(key) && selects(epoch as LeaderEpoch, endOffset as Offset)) this.#known.set(key, digest);
+    }
+  }
+
   batchAt({ epoch, endOffset }: Mark): Buffer | undefined {
     return this.#batches?.get(`${epoch} ${endOffset}`);
   }

@@ -233,7 +233,7 @@ export class ClusterWorld implements FaultContext {
       clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, this.regions),
     );
     member.running = { node, incarnation };
-    this.monitor.started(member, member.running, member.id <= this.#options.voters);
+    this.monitor.started(member, member.running);
   }
 }
 

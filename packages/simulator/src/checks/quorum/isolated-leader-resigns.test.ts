@@ -6,9 +6,14 @@ import type { QuorumMember } from './quorum-check.ts';
 /** Returns the first violation of a leader of three voters whose followers last fetched at time 0. */
 function firstViolation(awakeAt: readonly number[]): string | undefined {
   let now = 0;
-  const voters = () => [1, 2, 3].map((id) => ({ id: id as NodeId, lastFetch: (id === 1 ? now : 0) as Instant }));
-  const quorum = { status: () => ({ role: 'leader', epoch: 4, voters: voters() }) };
-  const leader = { id: 1, quorum } as unknown as QuorumMember;
+  const voters = () =>
+    [1, 2, 3].map((id) => ({
+      id: id as NodeId,
+      directoryId: `disk ${id}`,
+      lastFetch: (id === 1 ? now : 0) as Instant,
+    }));
+  const quorum = { status: () => ({ role: 'leader', epoch: 4, voters: voters(), observers: [] }) };
+  const leader = { id: 1, directoryId: 'disk 1', quorum } as unknown as QuorumMember;
   const check = new IsolatedLeaderResigns();
   for (now of awakeAt) {
     // The check samples only some events.

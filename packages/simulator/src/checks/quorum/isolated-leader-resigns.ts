@@ -23,9 +23,10 @@ export class IsolatedLeaderResigns implements QuorumCheck {
   leading(member: QuorumMember): string | undefined {
     // Events are at most about a millisecond apart, so sampling is precise enough.
     if (this.#calls++ % EVENTS_SKIPPED > 0) return undefined;
-    const { role, epoch, voters } = member.quorum.status();
+    const { role, epoch, voters, observers } = member.quorum.status();
     if (role !== 'leader') return undefined;
-    const now = voters.find(({ id }) => id === member.id)!.lastFetch!;
+    // A leader that has removed itself is listed as an observer.
+    const now = [...voters, ...observers].find(({ directoryId }) => directoryId === member.directoryId)!.lastFetch!;
     const reachable = voters.filter(({ lastFetch }) => lastFetch !== undefined && now - lastFetch <= FETCH_TIMEOUT_MS);
     const previous = this.#alone.get(member);
     const before = previous?.epoch === epoch ? previous : { ms: 0, at: now };

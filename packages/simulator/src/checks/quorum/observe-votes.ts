@@ -1,11 +1,12 @@
-import type { LeaderEpoch, MessageStream, NodeId, Transport } from '@moldau/core';
+import { type LeaderEpoch, type MessageStream, type NodeId, type Transport, uuidFromBytes } from '@moldau/core';
+import type { Voter } from '@moldau/raft';
 import { methods } from '@moldau/rpc';
 
 /** Receives the Vote requests of a candidate and the votes that it is granted. */
 export interface Election {
   requestsVotes(epoch: LeaderEpoch): void;
   preVoted(voter: NodeId, epoch: LeaderEpoch): void;
-  voted(voter: NodeId, epoch: LeaderEpoch): void;
+  voted(voter: Voter, epoch: LeaderEpoch): void;
 }
 
 /** Wraps the transport of a candidate, and reports its Vote requests and responses to `election`. */
@@ -31,11 +32,7 @@ function observeVotes(stream: MessageStream, election: Election): MessageStream 
     receive(handler) {
       stream.receive({
         message(bytes) {
-          if (voteRequest !== undefined && response.decode(bytes).granted)
-            election[voteRequest.preVote ? 'preVoted' : 'voted'](
-              voteRequest.voterId as NodeId,
-              voteRequest.epoch as LeaderEpoch,
-            );
+          if (voteRequest !== undefined && response.decode(bytes).granted) reportGrant(voteRequest, election);
           handler.message(bytes);
         },
         ended: () => handler.ended?.(),
@@ -48,4 +45,18 @@ function observeVotes(stream: MessageStream, election: Election): MessageStream 
     pause: () => stream.pause(),
     resume: () => stream.resume(),
   };
+}
+
+interface GrantedRequest {
+  readonly epoch: number;
+  readonly preVote: boolean;
+  readonly voterId: number;
+  readonly voterDirectoryId?: Uint8Array;
+}
+
+function reportGrant({ epoch, preVote, voterId, voterDirectoryId }: GrantedRequest, election: Election): void {
+  const id = voterId as NodeId;
+  const directoryId = voterDirectoryId?.length ? uuidFromBytes(voterDirectoryId) : undefined;
+  if (preVote) election.preVoted(id, epoch as LeaderEpoch);
+  else election.voted({ id, directoryId }, epoch as LeaderEpoch);
 }

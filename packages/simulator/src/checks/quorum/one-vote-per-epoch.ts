@@ -1,4 +1,5 @@
 import type { LeaderEpoch, NodeId } from '@moldau/core';
+import type { Voter } from '@moldau/raft';
 import type { QuorumCheck } from './quorum-check.ts';
 
 /** R2: a voter votes for one candidate in each epoch, even across restarts. */
@@ -7,9 +8,9 @@ export class OneVotePerEpoch implements QuorumCheck {
   compared = 0;
   readonly #votes = new Map<string, NodeId>();
 
-  voted(voter: NodeId, epoch: LeaderEpoch, candidate: NodeId): string | undefined {
+  voted({ id: voter, directoryId }: Voter, epoch: LeaderEpoch, candidate: NodeId): string | undefined {
     this.compared++;
-    const key = `${voter} ${epoch}`;
+    const key = `${voter} ${directoryId} ${epoch}`;
     const earlier = this.#votes.get(key) ?? candidate;
     this.#votes.set(key, candidate);
     if (earlier === candidate) return undefined;

@@ -1,86 +1,113 @@
-import type { NodeId, Offset } from '@moldau/core';
-import type { QuorumListener } from '@moldau/raft';
-import { Digests, type InspectedLog, ObservedLog } from '../observed-log.ts';
-import { ViolationError } from '../violation.ts';
+import type { LeaderEpoch, NodeId, Offset } from '@moldau/core';
+import { type QuorumListener, quorumIdOrigin, type VoterKey } from '@moldau/raft';
+import { type InspectedLog, ObservedLog } from '../observed-log.ts';
 import type { Election } from './observe-votes.ts';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
-import { quorumChecks } from './quorum-checks.ts';
+import { historyName, QuorumHistory } from './quorum-history.ts';
+
+/** A member with the history that its quorum id named when it started. */
+export interface MonitoredMember extends QuorumMember {
+  readonly history: QuorumHistory;
+}
 
 /** Runs the checks of the metadata quorum as its members change. A violation ends the run immediately. */
 export class QuorumMonitor {
-  readonly checks = quorumChecks();
-  /** The checks that run after every event of a leader. They are filtered once to keep that path cheap. */
-  readonly #whileLeading = this.checks.filter(({ leading }) => leading !== undefined);
   /** The number of leaders after the first. */
   elections = -1;
-  readonly #digests = new Digests();
+  readonly #histories = new Map<string, QuorumHistory>();
   /** The latest incarnation of each node. */
-  readonly #members = new Map<NodeId, QuorumMember>();
+  readonly #members = new Map<NodeId, MonitoredMember>();
+
+  get checks(): QuorumCheck[] {
+    return [...this.#histories.values()].flatMap(({ checks }) => checks);
+  }
 
   /** Registers a new incarnation with the batches that are on its disk, before any event reaches it. */
-  join(id: NodeId, voter: boolean, log: InspectedLog, stored: Buffer, quorum: QuorumMember['quorum']): QuorumMember {
+  join(
+    { id, directoryId }: VoterKey,
+    log: InspectedLog,
+    stored: Buffer,
+    quorum: QuorumMember['quorum'],
+  ): MonitoredMember {
+    const { epoch, quorumId } = quorum.status();
+    const history = this.#histories.get(historyName(quorumId)) ?? new QuorumHistory();
+    this.#histories.set(historyName(quorumId), history);
     const previous = this.#members.get(id);
     if (previous !== undefined) previous.leads = undefined;
-    const observed = new ObservedLog(log, this.#digests, stored);
-    const member: QuorumMember = { id, voter, log: observed, quorum, highWatermark: 0 as Offset, leads: undefined };
+    const isRecovered = quorumId !== undefined && quorumIdOrigin(quorumId) === 'recovery';
+    if (isRecovered && previous !== undefined && previous.history !== history)
+      history.digests.inherit(previous.history.digests, precedesRecovery(log));
+    const member: MonitoredMember = {
+      id,
+      directoryId,
+      history,
+      log: new ObservedLog(log, history.digests, stored),
+      quorum,
+      highWatermark: 0 as Offset,
+      leads: undefined,
+      lastVoters: quorum.voters(),
+    };
     this.#members.set(id, member);
-    this.#notify((check) => check.started?.(member, quorum.status().epoch));
-    this.#notify((check) => check.changed?.(member));
+    history.add(member);
+    history.notify((check) => check.started?.(member, epoch));
+    history.notify((check) => check.changed?.(member));
     return member;
   }
 
-  listener(member: QuorumMember): QuorumListener {
+  listener(member: MonitoredMember): QuorumListener {
+    const { history } = member;
     return {
       onLeader: (epoch) => {
         this.elections++;
         member.leads = epoch;
-        this.#notify((check) => check.changed?.(member));
-        this.#notify((check) => check.elected?.(member, epoch));
+        member.lastVoters = member.quorum.voters();
+        history.notify((check) => check.changed?.(member));
+        history.notify((check) => check.elected?.(member, epoch));
       },
       onFollower: () => {
         member.leads = undefined;
       },
       onCommitted: (highWatermark) => {
         const before = member.highWatermark;
-        this.#notify((check) => check.changed?.(member));
+        history.notify((check) => check.changed?.(member));
         member.highWatermark = highWatermark;
-        const members = [...this.#members.values()];
-        this.#notify((check) => check.committed?.(member, before, members));
+        history.notify((check) => check.committed?.(member, before, history.members));
+        member.lastVoters = member.quorum.voters();
       },
     };
   }
 
   /** Returns the listener for the Vote requests and responses of a candidate. */
   electionOf(candidate: NodeId): Election {
+    const notify = (call: (check: QuorumCheck, member: QuorumMember) => string | undefined) => {
+      const member = this.#members.get(candidate);
+      member?.history.notify((check) => call(check, member));
+    };
     return {
-      preVoted: (voter, epoch) => this.#notify((check) => check.preVoted?.(voter, epoch, candidate)),
-      requestsVotes: (epoch) => {
-        const voters = [...this.#members.values()].filter(({ voter }) => voter).length;
-        this.#notify((check) => check.requestsVotes?.(candidate, epoch, voters));
-      },
-      voted: (voter, epoch) => this.#notify((check) => check.voted?.(voter, epoch, candidate)),
+      preVoted: (voter, epoch) => notify((check) => check.preVoted?.(voter, epoch, candidate)),
+      requestsVotes: (epoch) =>
+        notify((check, { quorum }) => check.requestsVotes?.(candidate, epoch, quorum.voters().ids)),
+      voted: (voter, epoch) => notify((check) => check.voted?.(voter, epoch, candidate)),
     };
   }
 
   /** Records that a node's disk was replaced by an empty one. */
   replaced(id: NodeId): void {
-    this.#notify((check) => check.replaced?.(id));
+    for (const history of this.#histories.values()) history.notify((check) => check.replaced?.(id));
   }
 
   /** Must be called after every event of the member. */
-  inspect(member: QuorumMember): void {
-    if (member.log.isBehind) this.#notify((check) => check.changed?.(member));
-    if (member.leads === undefined) return;
-    for (const check of this.#whileLeading) {
-      const what = check.leading!(member);
-      if (what !== undefined) throw new ViolationError({ check: check.name, what });
-    }
+  inspect(member: MonitoredMember): void {
+    if (member.log.isBehind) member.history.notify((check) => check.changed?.(member));
+    if (member.leads !== undefined) member.history.inspectLeader(member);
   }
+}
 
-  #notify(call: (check: QuorumCheck) => string | undefined): void {
-    for (const check of this.checks) {
-      const what = call(check);
-      if (what !== undefined) throw new ViolationError({ check: check.name, what });
-    }
-  }
+/**
+ * Selects the batches of the former history that a survivor's log may continue. Its last batch may already be the
+ * recovery's own, whose epoch and offset the lost nodes can also have used.
+ */
+function precedesRecovery(log: InspectedLog): (epoch: LeaderEpoch, endOffset: Offset) => boolean {
+  const last = log.endOffsetForEpoch(Number.MAX_SAFE_INTEGER as LeaderEpoch).epoch;
+  return (epoch, endOffset) => endOffset <= log.startOffset || (epoch <= last && endOffset < log.endOffset);
 }

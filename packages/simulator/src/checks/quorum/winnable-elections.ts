@@ -15,11 +15,12 @@ export class WinnableElections implements QuorumCheck {
     } else if (known.epoch === epoch) known.voters.add(voter); // a late response for an earlier epoch is ignored
   }
 
-  requestsVotes(candidate: NodeId, epoch: LeaderEpoch, voters: number): string | undefined {
+  requestsVotes(candidate: NodeId, epoch: LeaderEpoch, voters: readonly NodeId[]): string | undefined {
     this.compared++;
     const preVotes = this.#preVotes.get(candidate);
-    const count = preVotes !== undefined && preVotes.epoch < epoch ? preVotes.voters.size : 1;
-    if (count * 2 > voters) return undefined;
-    return `node ${candidate} requests votes in epoch ${epoch} with only ${count} of ${voters} pre-votes`;
+    const granted = preVotes !== undefined && preVotes.epoch < epoch ? preVotes.voters : new Set([candidate]);
+    const count = voters.filter((voter) => granted.has(voter)).length;
+    if (count * 2 > voters.length) return undefined;
+    return `node ${candidate} requests votes in epoch ${epoch} with only ${count} of ${voters.length} pre-votes`;
   }
 }
