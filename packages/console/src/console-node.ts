@@ -52,7 +52,7 @@ export interface ConsoleNode {
   /** The `--dir` of the `moldau up` command that created this node, if any. */
   readonly clusterDirectory: string | undefined;
   readonly image: ClusterImage;
-  readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
+  voters(): readonly { readonly id: NodeId; readonly address: string }[];
   /** The leader of the metadata quorum, or -1 if there is none. */
   leader(): number;
   /** Whether the node has caught up since it started, so that its metadata image is not stale. */

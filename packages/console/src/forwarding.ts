@@ -35,7 +35,7 @@ export const peersOf = perNode((node: ConsoleNode): Transport => {
 
 /** Returns the peer address of a broker or voter. */
 export function addressOf({ image, voters }: ConsoleNode, id: number): string | undefined {
-  return peerAddress(image.brokers.get(id as NodeId)) ?? voters.find((voter) => voter.id === id)?.address;
+  return peerAddress(image.brokers.get(id as NodeId)) ?? voters().find((voter) => voter.id === id)?.address;
 }
 
 /** Returns a transport that wraps each SDK stream in `Broker.Forward`, so that the broker authorizes it as the user. */

@@ -19,6 +19,7 @@ import {
   type UserCredential,
 } from '@moldau/metadata';
 import type { AuditLog } from '@moldau/security';
+import { assignNodeId } from './brokers/assign-node-id.ts';
 import { BrokerControl } from './brokers/broker-control.ts';
 import { BrokerRegistrationControl } from './brokers/broker-registration-control.ts';
 import { BrokerSessions } from './brokers/broker-sessions.ts';
@@ -220,6 +221,10 @@ function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates:
           reports: [],
         },
       ),
+    assignNodeId: (request) => {
+      const voters = [configuration['node.id'], ...(options.voterFeatures?.().keys() ?? [])];
+      return assignNodeId(request, { clusterId: options.clusterId, image, gate: gates[OPERATIONS_VERSION], voters });
+    },
     updateFeatures: (request) => updateFeatures(request, image, supportedFeatures(configuration), gates),
     createAcls: (request) => acls.createAcls(request),
     deleteAcls: (request) => acls.deleteAcls(request),

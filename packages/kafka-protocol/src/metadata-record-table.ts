@@ -166,6 +166,8 @@ export const metadataRecordTable = {
     ),
     /** Reports a recovery of the metadata quorum. */
     recovery: struct(recoveryFields, { nullable: true, default: null, tag: 1030 }),
+    /** Reserves a node id, so that it is never assigned to another directory. */
+    usedNodeId: struct({ nodeId: int32(), directoryId: uuid() }, { nullable: true, default: null, tag: 1040 }),
   }),
   ZkMigrationStateRecord: defineRecord(21, 0, { zkMigrationState: int8() }),
   RemoveUserScramCredentialRecord: defineRecord(22, 0, { name: string(), mechanism: int8() }),

@@ -8,6 +8,7 @@ import {
   type Offset,
   type ProducerId,
   type TopicId,
+  type Uuid,
   ZERO_UUID,
 } from '@moldau/core';
 import type { MetadataRecord, MetadataRecordOf } from '@moldau/kafka-protocol';
@@ -17,6 +18,7 @@ import { CompletedRequests } from './completed-requests.ts';
 import { ConfigurationImage, ResourceType as Resources, type ResourceType } from './configuration-image.ts';
 import { type ControllerRegistration, controllerFromRecord } from './controller-registration.ts';
 import { CredentialImage, credentialFromRecord, mechanismOfRecord } from './credential-image.ts';
+import { hasOperations } from './features.ts';
 import type { ImageDelta } from './image-delta.ts';
 import { goalsFromRecord, hasAnyGoal, type NodeGoals } from './node-goals.ts';
 import {
@@ -54,6 +56,7 @@ export class ClusterImage {
   #voters: readonly QuorumVoter[] | undefined;
   #quorum: QuorumIdentity | undefined;
   #recovery: RecoveryReport | undefined;
+  #usedNodeIds = new Map<NodeId, Uuid>();
   #topics = new Map<TopicId, Topic>();
   #topicsByName = new Map<string, Topic>();
   #topicsByMetricName = new Map<string, Topic>();
@@ -97,6 +100,10 @@ export class ClusterImage {
   /** The latest recovery of the metadata quorum, if there was one. */
   get recovery(): RecoveryReport | undefined {
     return this.#recovery;
+  }
+  /** The ids that were assigned, with their directories, and the unregistered ones, with ZERO_UUID. Empty at level 0. */
+  get usedNodeIds(): ReadonlyMap<NodeId, Uuid> {
+    return this.#usedNodeIds;
   }
   get topics(): ReadonlyMap<TopicId, TopicImage> {
     return this.#topics;
@@ -156,7 +163,11 @@ export class ClusterImage {
   replay(record: MetadataRecord, at: LogPosition, delta?: ImageDelta): void {
     this.#apply(record, delta);
     this.advance(at);
-    const isIdle = record.type === 'NoOpRecord' && record.nodeGoals.length === 0 && record.quorum === null;
+    const isIdle =
+      record.type === 'NoOpRecord' &&
+      record.nodeGoals.length === 0 &&
+      record.quorum === null &&
+      record.usedNodeId === null;
     if (!isIdle) this.#unchangedSince = this.#endOffset;
   }
 
@@ -189,6 +200,7 @@ export class ClusterImage {
     this.#voters = other.#voters;
     this.#quorum = other.#quorum;
     this.#recovery = other.#recovery;
+    this.#usedNodeIds = new Map(other.#usedNodeIds);
     this.#topics = new Map();
     this.#topicsByName = new Map();
     this.#topicsByMetricName = new Map();
@@ -215,6 +227,7 @@ export class ClusterImage {
         break;
       case 'UnregisterBrokerRecord':
         this.#setBroker(record.brokerId as NodeId, undefined, delta);
+        this.#retireId(record.brokerId as NodeId);
         break;
       case 'BrokerRegistrationChangeRecord':
         this.#changeBroker(record.brokerId, record.brokerEpoch, delta, {
@@ -274,6 +287,12 @@ export class ClusterImage {
     for (const entry of record.nodeGoals) this.#setGoals(goalsFromRecord(entry), delta);
     if (record.quorum !== null) this.#setQuorum(record.quorum, delta);
     if (record.recovery !== null) this.#recovery = record.recovery;
+    if (record.usedNodeId !== null)
+      this.#usedNodeIds.set(record.usedNodeId.nodeId as NodeId, record.usedNodeId.directoryId);
+  }
+
+  #retireId(id: NodeId): void {
+    if (hasOperations(this) && !this.#usedNodeIds.has(id)) this.#usedNodeIds.set(id, ZERO_UUID);
   }
 
   #applySecurity(record: MetadataRecord, delta: ImageDelta | undefined): void {
@@ -326,6 +345,7 @@ export class ClusterImage {
     const id = record.controllerId as NodeId;
     if (record.type === 'UnregisterControllerRecord') this.#controllers.delete(id);
     else this.#controllers.set(id, controllerFromRecord(record));
+    if (!this.#controllers.has(id)) this.#retireId(id);
     delta?.noteCluster();
   }
 

@@ -9,7 +9,12 @@ export function imageContents(image: ClusterImage): Set<string> {
   const topics = Array.from(image.topics.values(), ({ id, name }) => ({ id, name }));
   const partitions = [...image.topics.values()].flatMap((topic) => topic.partitions);
   const settings = Array.from(image.configs.entries(), ({ resource, settings }) => [resource, [...settings].sort()]);
-  const others = [...image.brokers.values(), ...image.features, ...image.completedRequests.entries()];
+  const others = [
+    ...image.brokers.values(),
+    ...image.features,
+    ...image.usedNodeIds,
+    ...image.completedRequests.entries(),
+  ];
   const quotas = Array.from(image.quotas.entries(), ({ entity, limits }) => [entity, [...limits].sort()]);
   // Credentials are hashed, because callers print the strings that differ (W14).
   const credentials = image.credentials.users().map((user) => {

@@ -78,3 +78,4 @@ export {
 export { decodeSnapshot, encodeSnapshot, type SnapshotId, snapshotRecords } from './snapshot.ts';
 export type { TopicImage } from './topic-image.ts';
 export { isInternalTopic, metricName, topicNameError } from './topic-names.ts';
+export { usedNodeIdRecord } from './used-node-ids.ts';

@@ -20,6 +20,7 @@ import { changeToRecord, type PartitionRegistration, partitionFromRecord } from 
 import { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
 import type { QuorumVoter } from './quorum-voters.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
+import { usedNodeIdRecord } from './used-node-ids.ts';
 
 const nodes = (...ids: number[]) => ids as NodeId[];
 const uuid = (letter: string) => letter.repeat(21).concat('A') as Uuid;
@@ -115,6 +116,7 @@ const recovery = {
   withoutCopy: 6,
 };
 const records: MetadataRecord[] = [
+  usedNodeIdRecord(9 as NodeId, uuid('w')),
   quorumRecord(quorum),
   controllerToRecord(controller),
   metadataRecord('RegisterBrokerRecord', {
@@ -178,6 +180,7 @@ const whole: Values = {
   voters,
   quorum,
   recovery,
+  usedNodeIds: new Map([[9, uuid('w')]]),
   topics: new Map([[topicId, { id: topicId, name: 'web', partitions: [partition] }]]),
   features: new Map([['metadata.version', 33]]),
   nextProducerId: 4000 as ProducerId,
@@ -202,6 +205,7 @@ function valuesOf(image: ClusterImage): Values {
     voters: image.voters,
     quorum: image.quorum,
     recovery: image.recovery,
+    usedNodeIds: image.usedNodeIds,
     ...security,
     nodeGoals: image.nodeGoals,
     configs: [...configs.entries()],

@@ -19,6 +19,7 @@ import { partitionToRecord } from './partition-registration.ts';
 import { quorumRecord } from './quorum-identity.ts';
 import { decodeVotersBatch, encodeVotersBatch } from './quorum-voters.ts';
 import { recoveryRecord } from './recovery-report.ts';
+import { usedNodeIdRecord } from './used-node-ids.ts';
 
 /** A snapshot covers all records below `endOffset`. `epoch` is the epoch of the last one. */
 export interface SnapshotId {
@@ -33,6 +34,7 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
   for (const [name, featureLevel] of image.features) yield { type: 'FeatureLevelRecord', name, featureLevel };
   if (image.quorum !== undefined) yield quorumRecord(image.quorum);
   if (image.recovery !== undefined) yield recoveryRecord(image.recovery);
+  for (const [id, directoryId] of image.usedNodeIds) yield usedNodeIdRecord(id, directoryId);
   for (const controller of image.controllers.values()) yield controllerToRecord(controller);
   for (const broker of image.brokers.values()) yield brokerToRecord(broker);
   // Goals follow the brokers, because a registration withdraws the consent to data loss.

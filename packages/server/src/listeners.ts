@@ -10,6 +10,7 @@ import {
   StartRefused,
   securityProtocolNamed,
 } from '@moldau/core';
+import { supportsOperations, UNSTABLE_FEATURES_SETTING } from '@moldau/metadata';
 
 export interface HostAndPort {
   /** An empty host means every interface, or in an advertised address the host by which the client connected. */
@@ -183,14 +184,18 @@ function advertisedPeer(
  * one. `others` holds the bootstrap controllers other than this node.
  */
 export function checkVotersConfigured(configuration: Configuration, others: readonly string[]): void {
+  if (supportsOperations(configuration))
+    for (const seed of configuration['controller.quorum.bootstrap.servers'])
+      parseAddress('controller.quorum.bootstrap.servers', seed);
   if (configuration['controller.quorum.voters'].length > 0) return;
   const roles: readonly string[] = configuration['process.roles'];
   const hint = 'name the voters in controller.quorum.voters=1@host:port,…';
+  if (others.length > 0 && supportsOperations(configuration)) return;
   if (others.length > 0)
     throw invalid(
       'controller.quorum.bootstrap.servers',
       `names other nodes (${others.join(', ')}), but no voters`,
-      hint,
+      `${hint}, or set ${UNSTABLE_FEATURES_SETTING}=true on all nodes to join by seeds`,
     );
   if (!roles.includes('controller'))
     throw invalid('process.roles', 'is broker, which needs controllers elsewhere, but none are configured', hint);
@@ -207,6 +212,8 @@ export function quorumVoters(configuration: Configuration, self: Voter): Voter[]
   if (voters.length === 0) return [self];
   if (new Set(voters.map(({ id }) => id)).size < voters.length)
     throw invalid('controller.quorum.voters', 'names a node twice', 'give every node an id of its own');
+  // Where voters can change, the list names only the founders. Others join them, and a founder may give up its role.
+  if (supportsOperations(configuration)) return voters;
   const roles: readonly string[] = configuration['process.roles'];
   const [isVoter, isController] = [voters.some(({ id }) => id === self.id), roles.includes('controller')];
   if (isController && !isVoter)

@@ -4,30 +4,37 @@ import {
   type ByteStream,
   type Configuration,
   NO_LEADER,
-  type NodeId,
   type Ports,
   resolveTopicConfiguration,
   type Services,
   type TopicConfiguration,
   type TopicId,
-  type Uuid,
 } from '@moldau/core';
-import { imageAuthorizer, MetadataLoader, nodeSetting, type UserCredential } from '@moldau/metadata';
-import { QuorumReplica } from '@moldau/raft';
+import { imageAuthorizer, MetadataLoader, nodeSetting, supportsOperations } from '@moldau/metadata';
+import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
-import { type JournalOptions, type Log, LogManager } from '@moldau/storage';
+import { type Log, LogManager } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
-import { describeMember, discoveryService } from './founding/discovery-service.ts';
+import { clientPortDiscovery, describeMember, discoveryService } from './founding/discovery-service.ts';
+import { type Established, establishIdentity, foundOrJoin } from './founding/establish-identity.ts';
+import {
+  knownVoters,
+  logOutdatedVoterList,
+  mayBeVoter,
+  quorumMembership,
+  staticVoterIds,
+} from './founding/quorum-membership.ts';
+import { checkLoneNodeSeeds, SeedWatch } from './founding/seed-watch.ts';
 import { LiveIdentity } from './live-identity.ts';
 import {
   markCompactedLogs,
   markJournal,
   markSecurityRecords,
   type NodeIdentity,
-  nodeIdentity,
   storeVoters,
   unmarkJournal,
 } from './node-identity.ts';
+import type { NodeOptions } from './node-options.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
 import { NodeVersions, ownLevels } from './quorum/node-versions.ts';
@@ -37,54 +44,8 @@ import { QuorumTransport } from './quorum/quorum-transport.ts';
 import { SnapshotFiles } from './quorum/snapshot-files.ts';
 import { VoteTable } from './quorum/vote-table.ts';
 import { ClusterStats } from './stats/cluster-stats.ts';
-import type { ProcessStats } from './stats/node-stats.ts';
 import { waitForShutdowns } from './wait-for-shutdowns.ts';
 import { watchService } from './watch/watch-service.ts';
-
-export interface NodeEndpoint {
-  /** The listener name. `PEER` is the listener for other nodes. */
-  readonly name: string;
-  /** If it is empty, the broker advertises the host by which each client connected. */
-  readonly host: string;
-  readonly port: number;
-  readonly securityProtocol: string;
-}
-
-export interface NodeOptions {
-  readonly configuration: Configuration;
-  /** By default the id stored in the directory, or a new one. */
-  readonly clusterId?: Uuid | undefined;
-  /** Absolute path of this node's only log directory. */
-  readonly directory: string;
-  /** The voters of the metadata quorum, with their peer addresses. */
-  readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
-  /** The listeners that the broker advertises. */
-  readonly endpoints: readonly NodeEndpoint[];
-  /** Returns the stats of the process. A simulated node has none. */
-  readonly processStats?: () => ProcessStats;
-  /** The initial SCRAM users of a new cluster. */
-  readonly firstUsers?: readonly UserCredential[];
-  /**
-   * How many changed partitions are published per event-loop iteration. The simulator lowers it, because it has few.
-   */
-  readonly partitionsPerTurn?: number;
-  /**
-   * The size limit of one Raft Fetch or FetchSnapshot response. The simulator lowers it, because it has little
-   * metadata.
-   */
-  readonly metadataPartBytes?: number | undefined;
-  /** The size limit of the cache of record batches. The simulator lowers it, because it has few records. */
-  readonly cacheBytesMax?: number | undefined;
-  /** How many segment files may stay open while unused. It depends on the process's limit on file descriptors. */
-  readonly idleFilesMax?: number | undefined;
-  /**
-   * The smallest read that is sent straight from its file instead of copied. The simulator lowers it, because it has
-   * small records.
-   */
-  readonly regionBytesMin?: number | undefined;
-  /** The limits of the journal. The simulator lowers them, because it has few logs and small records. */
-  readonly journal?: JournalOptions | undefined;
-}
 
 /** Below this size a copy is cheaper than a separate `sendfile` call. */
 const REGION_BYTES_MIN = 32 * 1024;
@@ -113,6 +74,8 @@ type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
  * `Ports`, so the simulator runs this same class.
  */
 export class MoldauNode {
+  /** The settings, with the node id that the cluster may have assigned. */
+  readonly configuration: Configuration;
   /** The identity at the start. `liveIdentity` has the parts that may change. */
   readonly identity: NodeIdentity;
   readonly liveIdentity: LiveIdentity;
@@ -130,9 +93,14 @@ export class MoldauNode {
   readonly stats: ClusterStats;
   /** The services of the peer port. */
   readonly peerServices: Services;
+  readonly #options: Established;
+  readonly #seedWatch: SeedWatch;
   readonly #ports: Ports;
 
-  private constructor(parts: Parts & Roles, ports: Ports, options: NodeOptions) {
+  private constructor(parts: Parts & Roles, ports: Ports, options: Established) {
+    this.configuration = options.configuration;
+    this.#options = options;
+    this.#seedWatch = new SeedWatch(options, parts.quorum, ports);
     this.identity = parts.identity;
     this.liveIdentity = parts.liveIdentity;
     this.logs = parts.logs;
@@ -143,7 +111,10 @@ export class MoldauNode {
     this.controller = parts.controller;
     this.access = parts.access;
     this.quorumChannel = parts.quorumChannel;
-    this.stats = new ClusterStats({ ...parts, ...options, nodeId: parts.identity.nodeId }, ports);
+    this.stats = new ClusterStats(
+      { ...parts, ...options, nodeId: parts.identity.nodeId, voters: () => this.voters },
+      ports,
+    );
     this.#ports = ports;
     const versions = new NodeVersions(this.loader.image, ports.logger, (id, levels) =>
       this.controller?.announced(id, levels),
@@ -159,22 +130,23 @@ export class MoldauNode {
     ]);
   }
 
-  /** Opens and recovers the directory, then joins the cluster. Throws a MoldauError if that fails. */
-  static async start(options: NodeOptions, ports: Ports): Promise<MoldauNode> {
-    const { configuration, clusterId, directory } = options;
-    const nodeId = configuration['node.id'] as NodeId;
-    const voters = options.voters.map(({ id }) => id);
-    const configured = { nodeId, clusterId, voters, addresses: configuration['controller.quorum.voters'] };
-    const identity = await nodeIdentity(ports.state, ports.random, configured, directory);
+  /**
+   * Opens and recovers the directory, then joins the cluster. Throws if that fails. An empty node that supports
+   * `operations.version` waits here until it may found a cluster or has found one to join.
+   */
+  static async start(given: NodeOptions, ports: Ports): Promise<MoldauNode> {
+    const stored = await establishIdentity(given, ports);
+    const { configuration, directory } = stored;
     const settings = resolveTopicConfiguration(configuration, METADATA_LOG_SETTINGS);
     const { files, state, clock, timers, metrics } = ports;
-    const loader = new MetadataLoader(options.partitionsPerTurn);
-    const logs = await openLogs(options, settings, loader, ports);
-    const metadata = await openMetadata(logs, settings, { isVoter: voters.includes(nodeId) });
+    const loader = new MetadataLoader(given.partitionsPerTurn);
+    const logs = await openLogs(stored, settings, loader, ports);
+    const metadata = await openMetadata(logs, settings, { isVoter: mayBeVoter(stored) });
     logs.reserveSpaceFor(metadata);
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
     const log = new MetadataLog(metadata, snapshots, clock, ports.halt);
-    if (identity.voters === undefined) await adoptVoters(options, identity, log, logs, ports);
+    const options = await closingOnError(logs, () => settleIdentity(given, stored, log, logs, ports));
+    const { identity } = options;
     const snapshotBytes = configuration['metadata.log.max.record.bytes.between.snapshots'];
     const checkpoint = () => logs.checkpointLogs([metadata]);
     const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, checkpoint };
@@ -183,7 +155,15 @@ export class MoldauNode {
     const liveIdentity = new LiveIdentity(loader, ports);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
-    const quorum = openQuorum(options, identity, log, quorumChannel, ports);
+    const quorum = openQuorum(
+      options,
+      quorumMembership(options, liveIdentity, loader.image),
+      log,
+      quorumChannel,
+      ports,
+    );
+    await closingOnError(logs, () => checkLoneNodeSeeds(options, quorum, ports));
+    logOutdatedVoterList(options, quorum, ports.logger);
     follower.follow(quorum);
     const roles = openRoles(options, { identity, logs, quorum, loader }, ports);
     const node = new MoldauNode(
@@ -198,6 +178,11 @@ export class MoldauNode {
     return node;
   }
 
+  /** The newest voters that this node knows, with their peer addresses. */
+  get voters(): NodeOptions['voters'] {
+    return knownVoters(this.#options, this.quorum);
+  }
+
   get audit(): AuditLog {
     return this.access.audit;
   }
@@ -210,7 +195,7 @@ export class MoldauNode {
 
   /** Returns the gRPC services of a client listener. */
   clientServices(listener: string): Services {
-    return new Map(this.broker?.clientServices(listener));
+    return new Map([...(this.broker?.clientServices(listener) ?? []), clientPortDiscovery(this.#options)]);
   }
 
   /** Serves a Kafka protocol connection of a client listener. */
@@ -250,6 +235,7 @@ export class MoldauNode {
   }
 
   #closeRoles(): void {
+    this.#seedWatch.close();
     this.loader.close();
     this.broker?.close();
     this.controller?.close();
@@ -311,19 +297,10 @@ async function openMetadata(
   }
 }
 
-/** Adds the voter ids to the identity in a directory that was created by an older version, which did not store them. */
-async function adoptVoters(
-  { voters, directory }: NodeOptions,
-  identity: NodeIdentity,
-  log: MetadataLog,
-  logs: LogManager,
-  { state }: Ports,
-): Promise<void> {
-  const ids = voters.map(({ id }) => id);
-  const { leader = NO_LEADER, votedFor = NO_LEADER } = new VoteTable(state).read() ?? {};
-  const known = (await log.latestVoters()) ?? new Set([...ids, leader, votedFor].filter((id) => id !== NO_LEADER));
+/** Runs a step of the start that may fail. A failed start does not count as an unclean shutdown. */
+async function closingOnError<Result>(logs: LogManager, step: () => Promise<Result>): Promise<Result> {
   try {
-    await storeVoters(state, identity, [...known], ids, directory);
+    return await step();
   } catch (error) {
     const { cleanShutdownEpoch } = logs;
     await logs.close(cleanShutdownEpoch === undefined ? {} : { brokerEpoch: cleanShutdownEpoch });
@@ -331,13 +308,37 @@ async function adoptVoters(
   }
 }
 
+/**
+ * Completes the identity from the metadata log. A directory of an older version gets its voter ids. A node that has
+ * never received a record looks for its cluster again, unless it is the founder.
+ */
+async function settleIdentity(
+  given: NodeOptions,
+  stored: Established,
+  log: MetadataLog,
+  logs: LogManager,
+  ports: Ports,
+): Promise<Established> {
+  const { identity, voters, directory, configuration, isNew } = stored;
+  if (identity.voters === undefined) {
+    const ids = voters.map(({ id }) => id);
+    const { leader = NO_LEADER, votedFor = NO_LEADER } = new VoteTable(ports.state).read() ?? {};
+    const known = (await log.latestVoters()) ?? new Set([...ids, leader, votedFor].filter((id) => id !== NO_LEADER));
+    return { ...stored, identity: await storeVoters(ports.state, identity, [...known], ids, directory) };
+  }
+  const isEmpty = log.endOffset === 0 && log.latestSnapshot === undefined && [...logs.logs()].length === 1;
+  const mayDrop = isEmpty && !isNew && identity.firstVoters === undefined && supportsOperations(configuration);
+  return mayDrop ? await foundOrJoin(given, ports, identity) : stored;
+}
+
 function openQuorum(
-  { configuration, voters, metadataPartBytes: partBytesMax }: NodeOptions,
-  identity: NodeIdentity,
+  options: Established,
+  membership: MembershipOptions | undefined,
   log: MetadataLog,
   counts: QuorumChannelCounts,
   ports: Ports,
 ): QuorumReplica {
+  const { configuration, voters, identity, metadataPartBytes: partBytesMax } = options;
   const { transport, clock, timers, random, logger, halt, state } = ports;
   const addresses = new Map(voters.map(({ id, address }) => [id, address]));
   const calls = new QuorumTransport({
@@ -351,7 +352,8 @@ function openQuorum(
   return new QuorumReplica(
     {
       ...identity,
-      voters: voters.map(({ id }) => ({ id })),
+      voters: staticVoterIds(options).map((id) => ({ id })),
+      membership,
       electionTimeoutMs: configuration['controller.quorum.election.timeout.ms'],
       fetchTimeoutMs: configuration['controller.quorum.fetch.timeout.ms'],
       electionBackoffMaxMs: configuration['controller.quorum.election.backoff.max.ms'],

@@ -9,6 +9,13 @@ export const options = {
     default: [] as string[],
     describe: 'A node setting, as name=value; it overrides the file',
   },
+  join: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe:
+      'The peer address of any node of the cluster to join, as host:port; it sets controller.quorum.bootstrap.servers',
+  },
   'add-scram': {
     type: 'array',
     string: true,
@@ -20,7 +27,10 @@ export const options = {
 
 export const help: Help = {
   positionals: { file: "The node's .properties file" },
-  examples: [['Run a node, overriding one setting of its file', 'moldau server node-4.properties --set broker.rack=b']],
+  examples: [
+    ['Run a node, overriding one setting of its file', 'moldau server node-4.properties --set broker.rack=b'],
+    ['Add a node to a running cluster', 'moldau server --join one:9093 --set listeners=PLAINTEXT://two:9092'],
+  ],
 };
 
 /** Runs the server in this process. The server reads `process.argv`, so its arguments are put there first. */
@@ -28,6 +38,7 @@ export async function run(args: Arguments<typeof options, { readonly file?: stri
   const program = serverProgram();
   const sets = [
     ...args.set.flatMap((set) => ['--set', set]),
+    ...args.join.flatMap((seed) => ['--join', seed]),
     ...args.addScram.flatMap((user) => ['--add-scram', user]),
   ];
   process.argv = [process.execPath, fileURLToPath(program), ...(args.file === undefined ? [] : [args.file]), ...sets];

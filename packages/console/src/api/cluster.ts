@@ -48,7 +48,10 @@ export async function clusterSummary({ node, user }: UserContext): Promise<Clust
   const responding = brokers.flatMap(({ id }) => stats?.get(id as never) ?? []);
   const findings = findingsOf({
     hasController: watch.hasController(node.leader()),
-    silentVoters: node.voters.map(({ id }) => id).filter((id) => stats !== undefined && !stats.get(id)),
+    silentVoters: node
+      .voters()
+      .map(({ id }) => id)
+      .filter((id) => stats !== undefined && !stats.get(id)),
     brokers,
     goneSince: gone,
     lost: [],

@@ -223,7 +223,7 @@ async function alterQuotas({ node, cluster, body }: RequestContext): Promise<obj
 }
 
 async function auditTrail({ node }: RequestContext): Promise<unknown> {
-  const ids = [...new Set([...node.image.brokers.keys(), ...node.voters.map(({ id }) => id)])].sort(
+  const ids = [...new Set([...node.image.brokers.keys(), ...node.voters().map(({ id }) => id)])].sort(
     (one, other) => one - other,
   );
   const fetchLines = (id: number) =>

@@ -69,7 +69,8 @@ export class PartitionGlass {
   }
 
   #frame(): GlassFrame {
-    const { image, voters, clock } = this.#node;
+    const { image, clock } = this.#node;
+    const voters = this.#node.voters();
     const agreed = agreedOn(image, this.#topic, this.#partition);
     const partitions = agreed ? [{ topicId: image.topicNamed(this.#topic)!.id, partition: this.#partition }] : [];
     const ids = nodesInFrame(

@@ -49,6 +49,7 @@ export interface ControllerCalls extends AdminCalls {
   /** A deadline has passed. */
   readonly tick: Call<undefined, undefined>;
   readonly registerBroker: Call<messages.peer.RegisterBrokerRequest, messages.peer.RegisterBrokerResponse>;
+  readonly assignNodeId: Call<messages.peer.AssignNodeIdRequest, messages.peer.AssignNodeIdResponse>;
   readonly heartbeat: Call<StreamHeartbeat, messages.peer.HeartbeatResponse>;
   readonly heartbeatStreamBroke: Call<{ readonly stream: number }, undefined>;
   /** A broker has responded to a ping on its peer port. */

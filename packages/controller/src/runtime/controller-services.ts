@@ -40,6 +40,12 @@ export function controllerServices(host: ControllerHost): Services {
     unary(Controller.AllocateProducerIds, 'allocateProducerIds'),
     unary(Controller.RequestRestart, 'requestRestart'),
     [Controller.Operate.path, serveUnary(Controller.Operate, (request, _, reply) => operate(host, request, reply))],
+    [
+      Controller.AssignNodeId.path,
+      serveUnary(Controller.AssignNodeId, (request, _, reply) =>
+        submit('assignNodeId', request, reply, peer.AssignNodeIdResponse.create()),
+      ),
+    ],
     ...[Controller.Forward, Controller.ForwardOnce].map(
       (method) => [method.path, serveUnary(method, (request, _, reply) => forward(host, request, reply))] as const,
     ),

@@ -34,6 +34,13 @@ export function defaultConfiguration(
   return configuration;
 }
 
+/** Returns a copy in which these settings count as given too. */
+export function overrideConfiguration(configuration: Configuration, overrides: Partial<Configuration>): Configuration {
+  const changed = Object.freeze({ ...configuration, ...overrides });
+  givenNames.set(changed, new Set([...(givenNames.get(configuration) ?? []), ...Object.keys(overrides)]));
+  return changed;
+}
+
 /** Whether the setting was set explicitly, even if to its default. */
 export function isGiven(configuration: Configuration, name: string): boolean {
   return givenNames.get(configuration)?.has(name) ?? false;

@@ -16,6 +16,7 @@ export {
   type Configuration,
   defaultConfiguration,
   isGiven,
+  overrideConfiguration,
   resolveTopicConfiguration,
   type TopicConfiguration,
 } from './configuration.ts';

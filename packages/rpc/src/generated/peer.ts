@@ -420,6 +420,28 @@ export const AllocateProducerIdsResponse = message<AllocateProducerIdsResponse>(
   [4, 'count', 'int32'],
 ]);
 
+export interface AssignNodeIdRequest {
+  clusterId: string;
+  directoryId: string;
+}
+export const AssignNodeIdRequest = message<AssignNodeIdRequest>('AssignNodeIdRequest', [
+  [1, 'clusterId', 'string'],
+  [2, 'directoryId', 'string'],
+]);
+
+export interface AssignNodeIdResponse {
+  error: number;
+  message: string;
+  leaderId: number;
+  nodeId: number;
+}
+export const AssignNodeIdResponse = message<AssignNodeIdResponse>('AssignNodeIdResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'leaderId', 'int32'],
+  [4, 'nodeId', 'int32'],
+]);
+
 export interface BrokerAuthorizer {
   superUsers: string[];
   allowIfNoAcl: boolean;
@@ -1332,6 +1354,8 @@ export const Controller = {
   AlterPartition: method('/moldau.peer.v1.Controller/AlterPartition', 'unary', AlterPartitionRequest, AlterPartitionResponse),
   /** Allocates a block of producer ids that is never allocated again (KIP-98). */
   AllocateProducerIds: method('/moldau.peer.v1.Controller/AllocateProducerIds', 'unary', AllocateProducerIdsRequest, AllocateProducerIdsResponse),
+  /** Assigns a node id to a joining node that has none, once for each directory id. */
+  AssignNodeId: method('/moldau.peer.v1.Controller/AssignNodeId', 'unary', AssignNodeIdRequest, AssignNodeIdResponse),
   /** A client's administrative request in Kafka's encoding, on behalf of its principal (KIP-590). */
   Forward: method('/moldau.peer.v1.Controller/Forward', 'unary', ForwardRequest, ForwardResponse),
   /** Like Forward, but executed at most once per request_id, even across a controller failover. */

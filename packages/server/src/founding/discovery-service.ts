@@ -1,8 +1,16 @@
-import { type Configuration, isLoopback, type Peer, type StreamAcceptor } from '@moldau/core';
+import {
+  type Configuration,
+  isLoopback,
+  type NodeId,
+  type Peer,
+  type Services,
+  type StreamAcceptor,
+} from '@moldau/core';
 import { supportsOperations } from '@moldau/metadata';
 import type { QuorumReplica, RaftLog } from '@moldau/raft';
 import { messages, methods, serveUnary } from '@moldau/rpc';
 import type { LiveIdentity } from '../live-identity.ts';
+import type { NodeIdentity } from '../node-identity.ts';
 import type { Discovered } from './founding-view.ts';
 
 /** The settings from which a node describes itself. */
@@ -10,11 +18,13 @@ export interface DescribedNode {
   readonly configuration: Configuration;
   readonly voters: readonly { readonly id: number; readonly address: string }[];
   readonly endpoints: readonly { readonly name: string; readonly host: string; readonly port: number }[];
+  /** False if the node has joined a cluster that has records, even if it has none of them yet. */
+  readonly mayFound?: boolean | undefined;
 }
 
 interface Member {
   readonly liveIdentity: Pick<LiveIdentity, 'current'>;
-  readonly quorum: Pick<QuorumReplica, 'status'>;
+  readonly quorum: Pick<QuorumReplica, 'status' | 'voters'>;
   readonly metadataLog: Pick<RaftLog, 'endOffset' | 'lastEpoch' | 'committedOffset'>;
 }
 
@@ -27,6 +37,22 @@ export function discoveryService(
     reply({ ...describe(request), isCallerRemote: isRemote(peer) }),
   );
   return [Discover.path, acceptor];
+}
+
+/**
+ * Adds the calls that a node which waits for a cluster cannot serve yet. They are canceled, because their callers take
+ * an unimplemented call as the sign of an older version.
+ */
+export function foundingServices(discovery: [path: string, acceptor: StreamAcceptor]): Services {
+  const { Broker, Controller, Figures, Participants, Quorum, Replication } = methods;
+  const later = [Broker, Controller, Figures, Participants, Quorum, Replication].flatMap((service) =>
+    Object.values(service),
+  );
+  const cancel: StreamAcceptor = (stream) => {
+    stream.receive({ message: (_, hold) => hold?.release(), closed() {} });
+    stream.cancel();
+  };
+  return new Map([...later.map(({ path }) => [path, cancel] as const), discovery]);
 }
 
 /** The part of a Discover response that follows from the settings. */
@@ -43,24 +69,45 @@ export function describeSettings({ configuration, endpoints }: DescribedNode): D
   });
 }
 
-export function describeMember({ liveIdentity, quorum, metadataLog }: Member, node: DescribedNode): Discovered {
-  const { nodeId, directoryId, clusterId, quorumId = '', operationsVersion = 0 } = liveIdentity.current;
-  const { epoch, leader, highWatermark } = quorum.status();
+/** Describes a node that has an identity, and has not opened its metadata log yet. */
+export function describeIdentity(identity: NodeIdentity, node: DescribedNode): Discovered {
+  const { nodeId, directoryId, clusterId, quorumId = '', operationsVersion = 0, voters: ids = [] } = identity;
   const own = describeSettings(node);
-  const voters = node.voters.map(({ id, address }) => ({
-    id,
-    directoryId: '',
-    address: id === nodeId ? own.peerAddress : address,
-  }));
+  const addressOf = (id: number) =>
+    id === nodeId ? own.peerAddress : node.voters.find((voter) => voter.id === id)?.address;
   return {
     ...own,
-    ...{ isMember: true, nodeId, directoryId, clusterId, quorumId, operationsVersion, epoch, voters },
+    ...{ isMember: true, nodeId, directoryId, clusterId, quorumId, operationsVersion },
+    voters: ids.map((id) => ({ id, directoryId: '', address: addressOf(id) ?? '' })),
+    hasSeenCluster: operationsVersion > 0 || node.mayFound === false,
+  };
+}
+
+export function describeMember({ liveIdentity, quorum, metadataLog }: Member, node: DescribedNode): Discovered {
+  const { epoch, leader, leaderAddress, highWatermark } = quorum.status();
+  const newest = quorum.voters();
+  const own = describeIdentity({ ...liveIdentity.current, voters: newest.ids }, node);
+  const voters = own.voters.map((voter) => {
+    const { directoryId = '', address = voter.address } = newest.get(voter.id as NodeId)!;
+    return { id: voter.id, directoryId, address };
+  });
+  return {
+    ...own,
+    epoch,
+    voters,
     leaderId: leader,
-    leaderAddress: voters.find(({ id }) => id === leader)?.address ?? '',
+    leaderAddress: leaderAddress ?? voters.find(({ id }) => id === leader)?.address ?? '',
     logEndOffset: metadataLog.endOffset,
     lastEpoch: metadataLog.lastEpoch,
     highWatermark: Math.max(highWatermark, metadataLog.committedOffset),
+    hasSeenCluster: own.hasSeenCluster || metadataLog.endOffset > 0,
   };
+}
+
+/** Serves Discover on a client port, so that a node that names this port as a seed learns the right one. */
+export function clientPortDiscovery(node: DescribedNode): [path: string, acceptor: StreamAcceptor] {
+  const { peerAddress } = describeSettings(node);
+  return discoveryService(() => messages.peer.DiscoverResponse.create({ isClientPort: true, peerAddress }));
 }
 
 /** Returns the host of `host:port`, without the brackets of an IPv6 address. */

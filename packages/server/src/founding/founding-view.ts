@@ -44,7 +44,7 @@ export type FoundingStep =
   | { readonly kind: 'reject'; readonly what: string; readonly hint: string }
   /** Found a cluster at level 1 with this node as its only voter. Brokers stay fenced until `voters` nodes vote. */
   | { readonly kind: 'found'; readonly voters: number; readonly clusterId: string }
-  /** Hold an election among the static voters, at level 0. */
+  /** Draw the quorum id for an election among the static voters, at level 0. The other founders then join. */
   | { readonly kind: 'elect'; readonly silent: readonly Seed[] }
   /** Start as older versions do, because a founder cannot do otherwise. */
   | { readonly kind: 'static' }
@@ -64,6 +64,7 @@ export function nameSeeds(seeds: readonly Seed[]): string {
   return seeds.map(name).join(', ');
 }
 
-export function majorityOf(count: number): number {
-  return Math.floor(count / 2) + 1;
+/** Whether this node or another one knows that a cluster with records exists or has existed. */
+export function knowsOfCluster({ own, seeds }: FoundingView): boolean {
+  return own.hasSeenCluster || responding(seeds).some(({ state }) => state.hasSeenCluster);
 }

@@ -7,6 +7,7 @@ import {
   hasSasl,
   type Logger,
   type NodeId,
+  type Services,
   StartRefused,
   type Uuid,
 } from '@moldau/core';
@@ -38,8 +39,10 @@ import { followCuts } from './net/follow-cuts.ts';
 import { limitedPorts } from './net/limited-ports.ts';
 import { NodeTransport } from './net/node-transport.ts';
 import { otherNodes } from './net/other-nodes.ts';
+import { type PeerPort, PeerServer } from './net/peer-server.ts';
 import { Port } from './net/port.ts';
 import { correctLocalAddress } from './net/published-port.ts';
+import { resolveSeed } from './net/resolve-seed.ts';
 import { RpcServer, type RpcServerOptions } from './net/rpc-server.ts';
 import { byteStreamOf } from './net/socket-stream.ts';
 import { systemClock } from './process/clock.ts';
@@ -59,12 +62,12 @@ export interface ServerOptions {
   /** Set for a node of `moldau up`. The file lists the injected network partitions that `followCuts` applies. */
   readonly cutFile?: string | undefined;
   readonly timeouts?: SecurityTimeouts;
+  /** Ends the wait of an empty node for a cluster. The start then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** How long streams may take to finish at shutdown before they are aborted. */
 const GRACE_MS = 100;
-/** A connection to the peer port is closed if it sends nothing for this long. */
-const PEER_SILENCE_MS = 20_000;
 /** A connection to a SASL listener is closed if it sends nothing for this long. */
 const SASL_SILENCE_MS = 10_000;
 
@@ -139,7 +142,7 @@ interface Opened {
 /** Opens the parts of a node in order, and adds a cleanup function for each to `undo`. */
 async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Opened> {
   const { configuration, logger, halt, inProcess } = options;
-  const listeners = await checkedListeners(configuration, logger);
+  const { listeners, ownSeeds } = await checkedListeners(configuration, logger);
   const directory = onlyDirectory(configuration);
   const metrics = new ProcessMetrics();
   undo.push(() => metrics.close());
@@ -169,24 +172,27 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
   const ports = systemPorts({ state, files, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
-  const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
-  const { voters, endpoints } = addresses(configuration, listeners, peers, clients);
-  const cluster = { clusterId, voters, endpoints, firstUsers: initialUsers(configuration, ports) };
+  const forRpc = { ...time, frames, logger, metrics };
+  const peerServer = new PeerServer(peerPort(peers, security, shares, logger), forRpc, GRACE_MS);
+  undo.push(() => peerServer.close());
+  const servePeers = (services: Services) => {
+    peerServer.serve(services);
+    transport.serveInProcess(`${listeners.advertisedPeer.host}:${peers.port}`, services);
+  };
+  const cluster = addresses(configuration, listeners, peers, clients);
+  const founding = { ownSeeds, resolveSeed, serveWhileFounding: servePeers, signal: options.signal };
+  const firstUsers = initialUsers(configuration, ports);
   const openFiles = { idleFilesMax: shares.idleFiles, journal: { logsMax: shares.journaledLogs } };
   const local = { configuration, directory, processStats: metrics.processStats, ...openFiles };
-  const node = await MoldauNode.start({ ...cluster, ...local }, ports);
-  running = { node, ports, directory, voters, logins: authentication.open(node, ports, options.timeouts) };
-  const limited = limitedPorts(node, configuration, logger, shares.clientConnections);
+  const node = await MoldauNode.start({ ...cluster, ...founding, ...local, firstUsers }, ports);
+  running = { node, ports, directory, logins: authentication.open(node, ports, options.timeouts) };
+  const limited = limitedPorts(node, node.configuration, logger, shares.clientConnections);
   const secured = listeners.clients.map(({ name }, index) => security.listener(name, limited(name, clients[index]!)));
-  const idleMs = configuration['connections.max.idle.ms'];
-  const forRpc = { ...time, frames, logger, metrics };
-  undo.push(serve(node, listeners, peerPort(peers, security, shares, logger), secured, forRpc, idleMs, authentication));
+  servePeers(node.peerServices);
+  undo.push(serveClients(node, listeners, secured, forRpc, authentication, peerServer));
   followLogLevel(logger, node.loader, configuration);
   if (security.hasCertificates) followSettings(security, node);
-  transport.serveInProcess(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
-  warnOfPeerPort(configuration, listeners, logger);
-  warnIfOpen(options, listeners);
-  warnOfNodeVersion(logger);
+  warnAfterStart(options, listeners);
   logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, http: http.port });
   const disconnect = () => {
     transport.close();
@@ -195,13 +201,14 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   return { node, disconnect, security };
 }
 
-async function checkedListeners(configuration: Configuration, logger: Logger): Promise<Listeners> {
+async function checkedListeners(configuration: Configuration, logger: Logger) {
   const listeners = nodeListeners(configuration);
   for (const name of unmatchedAdvertisedNames(configuration, listeners))
     logger.warn(`advertised.listeners names ${name}, which is not in listeners, so no client receives that address`);
   const bootstrap = configuration['controller.quorum.bootstrap.servers'];
-  checkVotersConfigured(configuration, await otherNodes(bootstrap, configuration, listeners));
-  return listeners;
+  const others = await otherNodes(bootstrap, configuration, listeners);
+  checkVotersConfigured(configuration, others);
+  return { listeners, ownSeeds: bootstrap.filter((seed) => !others.includes(seed)) };
 }
 
 /** Gives the ports and the returned file system the native calls that pass their probes. */
@@ -226,8 +233,6 @@ function servePages(
   const capped = new CappedPort(port, { connectionsMax, setting: 'http.max.connections', evictsUsed: true, logger });
   return new HttpPages(security.listener('HTTP', capped), { ...options, use: capped.use });
 }
-
-type PeerPort = Pick<CappedPort, 'serve' | 'close' | 'use'>;
 
 function peerPort(
   port: Port,
@@ -254,7 +259,10 @@ async function warnOfNetworkDisk(directory: string, logger: Logger): Promise<voi
     logger.warn(`${directory} is on a network file system (${network}), which may corrupt state.mdb; use a local disk`);
 }
 
-function warnOfNodeVersion(logger: Logger): void {
+function warnAfterStart(options: ServerOptions, listeners: Listeners): void {
+  const { configuration, logger } = options;
+  warnOfPeerPort(configuration, listeners, logger);
+  warnIfOpen(options, listeners);
   const warning = unsupportedNodeWarning(process.versions.node);
   if (warning !== undefined) logger.warn(warning);
 }
@@ -280,11 +288,12 @@ function followSettings(security: PortSecurity, { loader, identity }: MoldauNode
   });
 }
 
-/** Returns the advertised addresses. Port 0 is replaced by the port that was bound. */
+/** Returns the configured cluster and the advertised addresses. Port 0 is replaced by the port that was bound. */
 function addresses(configuration: Configuration, listeners: Listeners, peers: Port, clients: readonly Port[]) {
   const peer = { host: listeners.advertisedPeer.host, port: listeners.advertisedPeer.port || peers.port };
   const own = reachableHere(listeners.peer.host);
   return {
+    clusterId: (configuration['cluster.id'] ?? undefined) as Uuid | undefined,
     // A single-node quorum reaches itself at a local address, because the advertised one may not be routable from here.
     voters: quorumVoters(configuration, { id: configuration['node.id'] as NodeId, address: `${own}:${peers.port}` }),
     endpoints: [
@@ -304,20 +313,16 @@ function reachableHere(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
 
-function serve(
+/** Returns a function that closes the client ports, and the peer port at the same time. */
+function serveClients(
   node: MoldauNode,
   listeners: Listeners,
-  peers: PeerPort,
   clients: readonly Pick<Port, 'serve' | 'close'>[],
   options: RpcServerOptions,
-  idleMs: number,
   authentication: NodeAuthentication,
+  peers: PeerServer,
 ): () => Promise<void> {
-  // A connection that has made a call belongs to a node, so it is marked as in use and never evicted at the limit.
-  const forPeers = new RpcServer(node.peerServices, { ...options, onCall: peers.use });
-  // Nodes use only gRPC and lanes, so any other connection to the peer port is closed.
-  const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: (socket: Socket) => socket.destroy() };
-  peers.serve((socket) => detectProtocol(socket, protocols, PEER_SILENCE_MS));
+  const idleMs = node.configuration['connections.max.idle.ms'];
   const forClients = listeners.clients.map(({ name, protocol }, index) => {
     const usesSaslTimeout = hasSasl(protocol) && (idleMs < 0 || idleMs > SASL_SILENCE_MS);
     // `silenceMs: 0` disables gRPC pings, which a busy client may ignore for minutes. TCP keepalive detects dead
@@ -343,8 +348,8 @@ function serve(
     return server;
   });
   return async () => {
-    for (const port of [peers, ...clients]) port.close();
-    await Promise.all([forPeers, ...forClients].map((server) => server.close(GRACE_MS)));
+    for (const port of clients) port.close();
+    await Promise.all([peers.close(), ...forClients.map((server) => server.close(GRACE_MS))]);
   };
 }
 

@@ -13,7 +13,7 @@ const DISK_TIMEOUT_MS = 500;
 export interface ClusterStatsOptions extends StatsSource {
   readonly loader: Pick<MetadataLoader, 'image'>;
   readonly directory: string;
-  readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
+  voters(): readonly { readonly id: NodeId; readonly address: string }[];
 }
 
 /**
@@ -46,7 +46,7 @@ export class ClusterStats {
     const { nodeId, voters, loader } = this.#node;
     const addresses = new Map<NodeId, string | undefined>([[nodeId, undefined]]);
     for (const [id, broker] of loader.image.brokers) addresses.set(id, peerAddress(broker));
-    for (const { id, address } of voters) addresses.set(id, address);
+    for (const { id, address } of voters()) addresses.set(id, address);
     const sorted = [...addresses].sort(([one], [other]) => one - other);
     return new Map(
       await Promise.all(sorted.map(async ([id, address]) => [id, await this.#query(id, address, topics)] as const)),

@@ -3,7 +3,8 @@ import type { Logins } from '@moldau/console/node';
 import type { Configuration, Logger, Ports } from '@moldau/core';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import { httpRequiresAuthentication, type Listeners } from '../../listeners.ts';
-import type { MoldauNode, NodeOptions } from '../../node.ts';
+import type { MoldauNode } from '../../node.ts';
+import type { NodeOptions } from '../../node-options.ts';
 import type { ServeConsole } from '../console/serve-console.ts';
 import { loadConsole } from '../load-console.ts';
 import type { CappedPort } from '../net/capped-port.ts';
@@ -23,7 +24,7 @@ const PIPELINED_MAX = 128;
 const PIPELINED_AUTHENTICATED_MAX = 8;
 
 /** A started node, and what the HTTP pages need from it. */
-export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
+export interface Running extends Pick<NodeOptions, 'directory'> {
   readonly node: MoldauNode;
   readonly ports: Ports;
   readonly logins: Logins;
@@ -155,15 +156,13 @@ export class HttpPages {
     return this.#wasReady;
   }
 
-  #loadConsole({ node, ports, directory, voters, logins }: Running): Promise<ServeConsole> {
-    const {
-      configuration,
-      metrics: { version },
-    } = this.#options;
+  #loadConsole({ node, ports, directory, logins }: Running): Promise<ServeConsole> {
+    const { version } = this.#options.metrics;
     const { transport, clock, timers, random, offload, logger } = ports;
-    const { identity, access, stats, metadataLog, peerServices } = node;
+    const { identity, configuration, access, stats, metadataLog, peerServices } = node;
     return loadConsole({
-      ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory, voters },
+      ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory },
+      voters: () => node.voters,
       ...{
         image: node.loader.image,
         access,

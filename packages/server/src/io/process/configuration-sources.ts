@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import type { ConfigurationSources } from '@moldau/core';
 import { readSettingsFile } from '@moldau/core/settings-file';
 
-/** The command line of a node: `[FILE.properties] [--set name=value]... [--add-scram CREDENTIAL]...`. */
+/** The command line of a node: `[FILE.properties] [--set name=value]... [--join SEED]... [--add-scram CREDENTIAL]...`. */
 export interface NodeArguments {
   readonly file: string | undefined;
   readonly sets: readonly string[];
@@ -15,13 +15,22 @@ export function parseArguments(args: readonly string[]): NodeArguments {
     args: [...args],
     options: {
       set: { type: 'string', multiple: true, default: [] },
+      join: { type: 'string', multiple: true },
       'add-scram': { type: 'string', multiple: true },
     },
     allowPositionals: true,
   });
   if (positionals.length > 1) throw new Error(`expected at most one properties file, but got ${positionals.join(' ')}`);
   const users = values['add-scram'];
-  return { file: positionals[0], sets: [...values.set, ...(users ? [`add.scram=${users.join('\n')}`] : [])] };
+  const seeds = values.join?.join();
+  if (seeds?.split(',').some((seed) => !/^\S+:\d{1,5}$/.test(seed.trim())))
+    throw new Error(`--join ${seeds}: expected the peer address of a node, as host:port`);
+  const sets = [
+    ...values.set,
+    ...(seeds ? [`controller.quorum.bootstrap.servers=${seeds}`] : []),
+    ...(users ? [`add.scram=${users.join('\n')}`] : []),
+  ];
+  return { file: positionals[0], sets };
 }
 
 /**

@@ -1,0 +1,62 @@
+import type { Logger, NodeId } from '@moldau/core';
+import { type ClusterImage, peerAddress, supportsOperations } from '@moldau/metadata';
+import type { MembershipOptions, QuorumReplica } from '@moldau/raft';
+import type { LiveIdentity } from '../live-identity.ts';
+import { hasStaticVoters } from '../node-identity.ts';
+import { describeSettings } from './discovery-service.ts';
+import type { Established } from './establish-identity.ts';
+import { founderList, hasVoterList } from './founder-list.ts';
+
+/** The nodes that vote until the metadata log holds a voter set. */
+export function staticVoterIds({ identity, voters }: Established): readonly NodeId[] {
+  return hasStaticVoters(identity) ? voters.map(({ id }) => id) : identity.voters!;
+}
+
+/** Whether the node may have acknowledged metadata records as a voter, so that it must not lose them (R13). */
+export function mayBeVoter(node: Established): boolean {
+  const { identity, configuration } = node;
+  const isController = configuration['process.roles'].includes('controller');
+  return staticVoterIds(node).includes(identity.nodeId) || (!hasStaticVoters(identity) && isController);
+}
+
+/** Raft's options for a quorum whose voters can change, or undefined if this node does not support that. */
+export function quorumMembership(
+  node: Established,
+  identity: LiveIdentity,
+  image: ClusterImage,
+): MembershipOptions | undefined {
+  if (!supportsOperations(node.configuration)) return undefined;
+  const configured = [...node.contacts, ...founderList(node).seeds.map(({ address }) => address)];
+  const registered = () => [
+    ...Array.from(image.controllers.values(), ({ address }) => address),
+    ...[...image.brokers.values()].flatMap((broker) => peerAddress(broker) ?? []),
+  ];
+  return {
+    address: describeSettings(node).peerAddress,
+    seeds: () => [...new Set([...configured, ...registered()])],
+    quorumId: () => identity.quorumId(),
+    acceptsVoterRecords: () => identity.isMarked(),
+    mayFound: node.mayFound,
+  };
+}
+
+/** The newest voters that the node knows, as far as it knows their addresses. */
+export function knownVoters(
+  { voters: configured }: Established,
+  quorum: Pick<QuorumReplica, 'voters'>,
+): Established['voters'] {
+  return quorum
+    .voters()
+    .voters.flatMap(({ id, address = configured.find((voter) => voter.id === id)?.address }) =>
+      address === undefined ? [] : { id, address },
+    );
+}
+
+export function logOutdatedVoterList(node: Established, quorum: Pick<QuorumReplica, 'voters'>, logger: Logger): void {
+  const actual = quorum.voters();
+  const listed = node.voters.map(({ id }) => id).toSorted((a, b) => a - b);
+  if (hasVoterList(node) && actual.isKeyed && listed.join() !== actual.ids.join())
+    logger.info(
+      `controller.quorum.voters lists ${listed.join(', ')}, but the metadata log has the voters ${actual.ids.join(', ')}; the list serves only to find them`,
+    );
+}

@@ -1,0 +1,59 @@
+import type { Configuration, NodeId, Services, Uuid } from '@moldau/core';
+import type { UserCredential } from '@moldau/metadata';
+import type { JournalOptions } from '@moldau/storage';
+import type { ProcessStats } from './stats/node-stats.ts';
+
+export interface NodeEndpoint {
+  /** The listener name. `PEER` is the listener for other nodes. */
+  readonly name: string;
+  /** If it is empty, the broker advertises the host by which each client connected. */
+  readonly host: string;
+  readonly port: number;
+  readonly securityProtocol: string;
+}
+
+export interface NodeOptions {
+  readonly configuration: Configuration;
+  /** By default the id stored in the directory, or a new one. */
+  readonly clusterId?: Uuid | undefined;
+  /** Absolute path of this node's only log directory. */
+  readonly directory: string;
+  /** The voters in `controller.quorum.voters` with their peer addresses, or else this node alone. */
+  readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
+  /** The listeners that the broker advertises. */
+  readonly endpoints: readonly NodeEndpoint[];
+  /** Returns the stats of the process. A simulated node has none. */
+  readonly processStats?: () => ProcessStats;
+  /** The initial SCRAM users of a new cluster. */
+  readonly firstUsers?: readonly UserCredential[];
+  /**
+   * How many changed partitions are published per event-loop iteration. The simulator lowers it, because it has few.
+   */
+  readonly partitionsPerTurn?: number;
+  /**
+   * The size limit of one Raft Fetch or FetchSnapshot response. The simulator lowers it, because it has little
+   * metadata.
+   */
+  readonly metadataPartBytes?: number | undefined;
+  /** The size limit of the cache of record batches. The simulator lowers it, because it has few records. */
+  readonly cacheBytesMax?: number | undefined;
+  /** How many segment files may stay open while unused. It depends on the process's limit on file descriptors. */
+  readonly idleFilesMax?: number | undefined;
+  /**
+   * The smallest read that is sent straight from its file instead of copied. The simulator lowers it, because it has
+   * small records.
+   */
+  readonly regionBytesMin?: number | undefined;
+  /** The limits of the journal. The simulator lowers them, because it has few logs and small records. */
+  readonly journal?: JournalOptions | undefined;
+  /** The entries of `controller.quorum.bootstrap.servers` that are this node, besides its advertised peer address. */
+  readonly ownSeeds?: readonly string[] | undefined;
+  /** Returns the addresses of a seed whose name has several, and otherwise none. Never rejects. */
+  readonly resolveSeed?: ((seed: string) => Promise<readonly string[]>) | undefined;
+  /** Serves these on the peer port while an empty node waits for a cluster, until `peerServices` replace them. */
+  readonly serveWhileFounding?: ((services: Services) => void) | undefined;
+  /** Ends the wait for a cluster. The start then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /** Stops this node and starts it again in the same process. */
+  readonly restart?: (() => void) | undefined;
+}
