@@ -1,5 +1,6 @@
-import { type ErrorCode, Errors, type LogFields } from '@moldau/core';
+import { type ErrorCode, Errors, type LogFields, type NodeId } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
+import type { VoterChangeEntry } from './voters/quorum-view.ts';
 
 /** A response to send or a line to log, once the decision's records and all earlier ones are committed. */
 export type ControllerEffect<Response> =
@@ -7,7 +8,10 @@ export type ControllerEffect<Response> =
    * With `everywhere`, the response waits until all unfenced brokers have applied the records, so that the client's
    * next request sees the change.
    */
-  { readonly type: 'reply'; readonly response: Response; readonly everywhere?: boolean } | Report;
+  | { readonly type: 'reply'; readonly response: Response; readonly everywhere?: boolean }
+  /** Gives up the leadership of the metadata quorum, and names the `avoided` voters last as successors. */
+  | { readonly type: 'resign'; readonly avoided: readonly NodeId[] }
+  | Report;
 
 /** A line for the active controller's application log. */
 export interface Report {
@@ -30,6 +34,8 @@ export const NO_OUTCOME: Outcome = { records: [], reports: [] };
 export interface Decision<Response = undefined> {
   /** One atomic change to the metadata log. It may be empty. */
   readonly records: readonly MetadataRecord[];
+  /** A decision that changes the voters has no records. */
+  readonly voterChange?: VoterChangeEntry;
   readonly whenCommitted: readonly ControllerEffect<Response>[];
 }
 

@@ -5,3 +5,4 @@ export { type PartitionFate, type SurvivorCopies, survivingPartitions } from './
 export type { AdminName, CallName, ControllerCalls, ControllerInput } from './runtime/controller-calls.ts';
 export { ControllerHost, type ControllerHostOptions, type ControllerHostPorts } from './runtime/controller-host.ts';
 export { controllerServices } from './runtime/controller-services.ts';
+export type { Founding, NodeAnnouncement } from './voters/quorum-view.ts';

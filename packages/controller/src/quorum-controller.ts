@@ -15,7 +15,6 @@ import {
   type LogPosition,
   OPERATIONS_VERSION,
   SECURITY_VERSION,
-  supportedFeatures,
   type UserCredential,
 } from '@moldau/metadata';
 import type { AuditLog } from '@moldau/security';
@@ -46,8 +45,12 @@ import { AclControl } from './security/acl-control.ts';
 import { alterUserScramCredentials } from './security/credential-control.ts';
 import { alterClientQuotas } from './security/quota-control.ts';
 import { RequestAuthorizer } from './security/request-authorizer.ts';
+import { unregisterController } from './voters/controller-registrations.ts';
+import { quorumSize } from './voters/quorum-size.ts';
+import { VoterControl, type VoterControlOptions } from './voters/voter-control.ts';
+import { addRaftVoter, removeRaftVoter } from './voters/voter-requests.ts';
 
-export interface ControllerOptions {
+export interface ControllerOptions extends VoterControlOptions {
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
   readonly random: Pick<Random, 'uuid'>;
@@ -80,6 +83,7 @@ type Handlers = {
 export class QuorumController {
   /** Includes records that are written but not yet committed. */
   readonly image: ClusterImage;
+  readonly voters: VoterControl;
   readonly #sessions: BrokerSessions;
   readonly #leaderless: LeaderlessPartitions;
   readonly #work: PeriodicWork;
@@ -101,6 +105,7 @@ export class QuorumController {
     this.#sessions = new BrokerSessions(configuration['broker.session.timeout.ms']);
     this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms']);
     const gates = featureGates(image, configuration, options.voterFeatures ?? (() => new Map()));
+    this.voters = new VoterControl(image, options, gates[OPERATIONS_VERSION], now);
     const partitions = new PartitionControl(image, configuration, this.#leaderless);
     const registrations = new BrokerRegistrationControl(image, clusterId, this.#sessions, partitions);
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions);
@@ -122,12 +127,14 @@ export class QuorumController {
       },
       this.#electionRetry,
       nodes,
+      this.voters,
       ...(configuration['auto.leader.rebalance.enable'] ? [rebalance] : []),
       ...(configuration['metadata.max.idle.interval.ms'] > 0 ? [this.#idle] : []),
     ]);
 
     this.#handlers = {
-      ...clusterHandlers(image, options, gates),
+      ...clusterHandlers(image, options, gates, this.voters),
+      ...voterHandlers(image, options, gates, this.voters),
       ...topicHandlers(image, options, partitions),
       operate: operatorHandler(configuration, this.#authorizer, { ...nodes.operatorHandlers }),
       requestRestart: (request, at) => nodes.requestRestart(request, at),
@@ -176,6 +183,7 @@ export class QuorumController {
     for (const change of delta.partitions()) this.#leaderless.observe(change, this.image.endOffset, this.#now);
     for (const [id, { after }] of delta.brokers) if (after === undefined) this.#sessions.end(id);
     if (record.type === 'ConfigRecord') this.#electionRetry.advanceTo(this.#now);
+    if (delta.nodeGoals.size > 0 || record.type === 'FeatureLevelRecord') this.voters.wake(this.#now);
   }
 
   /** When the controller needs its next `tick`. */
@@ -209,15 +217,16 @@ export class QuorumController {
 }
 
 /** The handlers that do not involve partitions: bootstrap, features, ACLs, quotas and credentials. */
-function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates: FeatureGates) {
-  const { configuration, random, firstUsers } = options;
+function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates: FeatureGates, voters: VoterControl) {
+  const { configuration, random, firstUsers, founding } = options;
   const security = gates[SECURITY_VERSION];
   const acls = new AclControl(image, configuration, random, security);
+  const firstRecords = () => [...bootstrapRecords(configuration, firstUsers, founding), ...voters.foundingRecords()];
   return {
     activate: () =>
       decided(
         recoveryOutcome(image, options.recovery) ?? {
-          records: image.features.size === 0 ? bootstrapRecords(configuration, firstUsers) : [],
+          records: image.features.size === 0 ? firstRecords() : [],
           reports: [],
         },
       ),
@@ -225,7 +234,7 @@ function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates:
       const voters = [configuration['node.id'], ...(options.voterFeatures?.().keys() ?? [])];
       return assignNodeId(request, { clusterId: options.clusterId, image, gate: gates[OPERATIONS_VERSION], voters });
     },
-    updateFeatures: (request) => updateFeatures(request, image, supportedFeatures(configuration), gates),
+    updateFeatures: (request) => updateFeatures(request, image, configuration, gates),
     createAcls: (request) => acls.createAcls(request),
     deleteAcls: (request) => acls.deleteAcls(request),
     alterClientQuotas: (request) => alterClientQuotas(request, image, security),
@@ -245,9 +254,25 @@ function nodeControl(
     gate: gates[OPERATIONS_VERSION],
     quorum: quorumProgress ?? (() => ({ leader: NO_LEADER, highWatermark: 0 as Offset, voters: [], observers: [] })),
     wall: wall ?? (() => 0 as Timestamp),
-    quorumSize: () => 3,
+    quorumSize: () => quorumSize(image, configuration).size,
     diskShortage: () => undefined,
   });
+}
+
+function voterHandlers(
+  image: ClusterImage,
+  { clusterId, configuration }: ControllerOptions,
+  gates: FeatureGates,
+  voters: VoterControl,
+) {
+  const gate = gates[OPERATIONS_VERSION];
+  const context = (at: Instant) => ({ clusterId, image, configuration, gate, members: voters.members(at) });
+  return {
+    nodeAnnounced: softStateHandler((_: undefined, at) => voters.wake(at)),
+    addRaftVoter: (request, at) => addRaftVoter(request, context(at)),
+    removeRaftVoter: (request, at) => removeRaftVoter(request, context(at)),
+    unregisterController: (request, at) => unregisterController(request, image, voters.members(at)),
+  } satisfies Partial<Handlers>;
 }
 
 /** The handlers whose partitions count against `controller_mutation_rate`. */
@@ -276,6 +301,6 @@ function softStateHandler<Request>(update: (request: Request, now: Instant) => v
   };
 }
 
-function decided({ records, reports }: Outcome): Decision<undefined> {
-  return { records, whenCommitted: reports };
+function decided(result: Outcome | Decision): Decision {
+  return 'reports' in result ? { records: result.records, whenCommitted: result.reports } : result;
 }

@@ -53,6 +53,9 @@ import { consumerGroupHeartbeat } from './messages/68-consumer-group-heartbeat.t
 import { consumerGroupDescribe } from './messages/69-consumer-group-describe.ts';
 import { listConfigResources } from './messages/74-list-config-resources.ts';
 import { describeTopicPartitions } from './messages/75-describe-topic-partitions.ts';
+import { addRaftVoter } from './messages/80-add-raft-voter.ts';
+import { removeRaftVoter } from './messages/81-remove-raft-voter.ts';
+import { unregisterController } from './messages/94-unregister-controller.ts';
 import type { Fields, Message, MessageInput } from './schema.ts';
 
 /** Every API that this package can encode and decode, ordered by API key. */
@@ -111,6 +114,9 @@ export const apis = {
   consumerGroupDescribe,
   listConfigResources,
   describeTopicPartitions,
+  addRaftVoter,
+  removeRaftVoter,
+  unregisterController,
 };
 
 export type ApiName = keyof typeof apis;

@@ -30,6 +30,7 @@ export {
   UNSTABLE_FEATURES_SETTING,
   unreadableFeature,
 } from './features.ts';
+export { finalizedFeatures, KRAFT_VERSION } from './finalized-features.ts';
 export { groupSetting, groupSettingError } from './group-setting.ts';
 export { imageContents } from './image-contents.ts';
 export { type Changed, ImageDelta } from './image-delta.ts';
@@ -76,6 +77,7 @@ export {
   topicSettingOrigins,
 } from './setting-origins.ts';
 export { decodeSnapshot, encodeSnapshot, type SnapshotId, snapshotRecords } from './snapshot.ts';
+export { SnapshotHead } from './snapshot-head.ts';
 export type { TopicImage } from './topic-image.ts';
 export { isInternalTopic, metricName, topicNameError } from './topic-names.ts';
 export { usedNodeIdRecord } from './used-node-ids.ts';

@@ -21,7 +21,7 @@ export function encodeVotersBatch(
     voters: voters.map(({ id, directoryId, address }) => ({
       voterId: id,
       voterDirectoryId: directoryId,
-      endpoints: [peerEndpoint(address)],
+      endpoints: address === '' ? [] : [peerEndpoint(address)],
       kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
     })),
     timestamp,

@@ -1,5 +1,5 @@
 import { Broker } from '@moldau/broker';
-import { ControllerHost, controllerServices } from '@moldau/controller';
+import { ControllerHost, controllerServices, type NodeAnnouncement } from '@moldau/controller';
 import {
   type ByteStream,
   type Configuration,
@@ -35,9 +35,11 @@ import {
   unmarkJournal,
 } from './node-identity.ts';
 import type { NodeOptions } from './node-options.ts';
+import { leaderAddress } from './quorum/leader-address.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
-import { NodeVersions, ownLevels } from './quorum/node-versions.ts';
+import { fetchFields, ownAnnouncement } from './quorum/node-announcement.ts';
+import { NodeVersions } from './quorum/node-versions.ts';
 import { QuorumChannelCounts } from './quorum/quorum-channel-counts.ts';
 import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
@@ -122,7 +124,7 @@ export class MoldauNode {
     this.peerServices = new Map([
       this.stats.peerService(),
       discoveryService(() => describeMember(this, options)),
-      ...quorumService(this.quorum, versions),
+      ...quorumService(this.quorum, versions, this.controller),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
       watchService(this, ports),
@@ -155,17 +157,14 @@ export class MoldauNode {
     const liveIdentity = new LiveIdentity(loader, ports);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
-    const quorum = openQuorum(
-      options,
-      quorumMembership(options, liveIdentity, loader.image),
-      log,
-      quorumChannel,
-      ports,
-    );
+    if (supportsOperations(configuration)) await log.restoreVoters();
+    const announcement = ownAnnouncement(options, identity, ports.random);
+    const membership = quorumMembership(options, liveIdentity, loader.image);
+    const quorum = openQuorum(options, membership, log, quorumChannel, announcement, ports);
     await closingOnError(logs, () => checkLoneNodeSeeds(options, quorum, ports));
     logOutdatedVoterList(options, quorum, ports.logger);
     follower.follow(quorum);
-    const roles = openRoles(options, { identity, logs, quorum, loader }, ports);
+    const roles = openRoles(options, { identity, logs, quorum, loader }, announcement, ports);
     const node = new MoldauNode(
       { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, ...roles },
       ports,
@@ -220,7 +219,7 @@ export class MoldauNode {
         });
       });
     }
-    if (this.controller !== undefined) await waitForShutdowns(this.loader, this.#ports, timeoutMs);
+    if (this.quorum.own().mayLead) await waitForShutdowns(this.loader, this.#ports, timeoutMs);
     const brokerEpoch = broker?.state === 'left' ? broker.lifecycle.cleanShutdownEpoch : undefined;
     this.#closeRoles();
     await this.logs.close(brokerEpoch === undefined ? {} : { brokerEpoch });
@@ -336,6 +335,7 @@ function openQuorum(
   membership: MembershipOptions | undefined,
   log: MetadataLog,
   counts: QuorumChannelCounts,
+  announcement: NodeAnnouncement | undefined,
   ports: Ports,
 ): QuorumReplica {
   const { configuration, voters, identity, metadataPartBytes: partBytesMax } = options;
@@ -346,7 +346,7 @@ function openQuorum(
     clock,
     timers,
     counts,
-    levels: ownLevels(configuration),
+    fetchFields: fetchFields(configuration, announcement),
     addressOf: (id) => addresses.get(id),
   });
   return new QuorumReplica(
@@ -366,21 +366,25 @@ function openQuorum(
 function openRoles(
   { configuration, voters, endpoints, firstUsers }: NodeOptions,
   parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'loader'>,
+  announcement: NodeAnnouncement | undefined,
   ports: Ports,
 ): Roles {
   const { identity, logs, quorum, loader } = parts;
   const { nodeId, clusterId } = identity;
   const roles: readonly string[] = configuration['process.roles'];
+  const founding = identity.firstVoters === undefined ? 'static' : { voters: identity.firstVoters };
   const audit = new AuditLog(configuration['audit.log'], ports);
   const access = new Access(audit, imageAuthorizer(loader.image, configuration));
-  const controller = roles.includes('controller')
-    ? new ControllerHost({ nodeId, clusterId, configuration, firstUsers }, { ...ports, replica: quorum, loader, audit })
-    : undefined;
+  // Where voters can change, a node without the role may still be a voter, and must be able to lead until its removal.
+  const controller =
+    roles.includes('controller') || announcement !== undefined
+      ? new ControllerHost(
+          { nodeId, clusterId, configuration, firstUsers, announcement, founding },
+          { ...ports, replica: quorum, loader, audit },
+        )
+      : undefined;
   if (!roles.includes('broker')) return { broker: undefined, controller, access };
-  const activeController = () => {
-    const voter = voters.find(({ id }) => id === quorum.status().leader);
-    return voter && { id: voter.id, address: voter.address };
-  };
+  const activeController = () => leaderAddress(quorum.status(), voters);
   const isPartition = ({ topicId }: { readonly topicId: TopicId }) => topicId !== METADATA_TOPIC.topicId;
   const broker = new Broker(
     {

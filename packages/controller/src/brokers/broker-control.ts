@@ -91,7 +91,9 @@ export class BrokerControl {
     const reported = this.#recordLogEnds(broker, request);
     const unreachable = this.#sessions.isUnreachable(broker.id);
     const mustFence = request.wantFence || unreachable;
-    if (broker.fenced && caughtUp && !mustFence && !request.wantShutDown) {
+    // Until the founders vote, the first node alone holds the metadata, and nothing may depend on it.
+    const isFounded = this.#image.quorum?.awaitsFounders !== true;
+    if (broker.fenced && caughtUp && !mustFence && !request.wantShutDown && isFounded) {
       const records = [registrationChange(broker, { fenced: -1 })];
       const outcome = join({ records, reports: [] }, partitions.admit(broker.id, now));
       return { broker: { ...broker, fenced: false }, outcome };

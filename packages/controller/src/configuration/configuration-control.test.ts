@@ -17,10 +17,10 @@ function twoBrokers(): ControllerHarness {
   return cluster;
 }
 
-/** Sets each setting to its default, which is always valid. */
+/** Sets each setting to its default, or to its minimum if it has none. */
 function set(cluster: ControllerHarness, resourceName: string, entries: typeof settings): number[] {
   return entries.map(([name, setting]) => {
-    const value = formatSetting(setting, setting.default) ?? '';
+    const value = formatSetting(setting, setting.default) ?? String(setting.min ?? '');
     const configs = [{ name, configOperation: 0, value }];
     const resources = [{ resourceType: ResourceType.BROKER, resourceName, configs }];
     return cluster.call('incrementalAlterConfigs', { resources, validateOnly: false }).responses[0]!.errorCode;
@@ -97,7 +97,12 @@ test.each([
 
 test('settings that leaders and the controller must agree on are cluster-wide only', () => {
   const cluster = twoBrokers();
-  expect(common.map(([name]) => name)).toEqual(['role.members', 'log.durability', 'min.insync.replicas']);
+  expect(common.map(([name]) => name)).toEqual([
+    'controller.quorum.size',
+    'role.members',
+    'log.durability',
+    'min.insync.replicas',
+  ]);
   expect(set(cluster, '', common)).toEqual(common.map(() => Errors.NONE));
   expect(set(cluster, '1', common)).toEqual(common.map(() => Errors.INVALID_CONFIG));
 });

@@ -3,14 +3,19 @@ import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInput
 import {
   type ClusterImage,
   credentialToRecord,
+  finalizedFeatures,
   isGatedFeature,
+  KRAFT_VERSION,
   type NamedFeature,
+  OPERATIONS_VERSION,
   ResourceType,
   SECURITY_VERSION,
   supportedFeatures,
+  supportsOperations,
   type UserCredential,
 } from '@moldau/metadata';
 import { type Decision, respond } from '../decision.ts';
+import type { Founding } from '../voters/quorum-view.ts';
 import { type FeatureGates, levelRecord } from './feature-gate.ts';
 
 type Update = RequestOf<'updateFeatures'>['featureUpdates'][number];
@@ -26,8 +31,11 @@ const UpgradeType = { UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 } as co
 export function bootstrapRecords(
   configuration: Configuration,
   users: readonly UserCredential[] = [],
+  founding: Founding | undefined = undefined,
 ): MetadataRecord[] {
-  const levels = supportedFeatures(configuration).filter(({ first }) => first > 0);
+  // A static voter that took no part in the founding may run a version without `operations.version`.
+  const isHeldBack = (name: string) => founding === 'static' && name === OPERATIONS_VERSION;
+  const levels = supportedFeatures(configuration).filter(({ name, first }) => first > 0 && !isHeldBack(name));
   return [
     ...levels.map(({ name, first }) => metadataRecord('FeatureLevelRecord', { name, featureLevel: first })),
     metadataRecord('ConfigRecord', {
@@ -44,16 +52,22 @@ export function bootstrapRecords(
 export function updateFeatures(
   request: RequestOf<'updateFeatures'>,
   image: ClusterImage,
-  supported: readonly NamedFeature[],
+  configuration: Configuration,
   gates: FeatureGates,
 ): Decision<ResponseInputOf<'updateFeatures'>> {
+  const supported = supportedFeatures(configuration);
+  const current = finalizedFeatures(image, configuration);
+  // Raising `kraft.version` starts the migration to voters in the log, which `operations.version` guards (R26).
+  const storedAs = (name: string) =>
+    name === KRAFT_VERSION && supportsOperations(configuration) ? OPERATIONS_VERSION : name;
   const results = request.featureUpdates.map((update) => {
-    const gate = isGatedFeature(update.feature) && update.maxVersionLevel > 0 ? gates[update.feature] : undefined;
+    const stored = storedAs(update.feature);
+    const gate = isGatedFeature(stored) && update.maxVersionLevel > 0 ? gates[stored] : undefined;
     const feature = supported.find(({ name }) => name === update.feature);
     const failure =
       feature === undefined
         ? (gate?.unsupportedReason() ?? 'no such feature')
-        : (validateUpdate(update, feature, image.features.get(update.feature) ?? 0) ?? gate?.unsupportedReason());
+        : (validateUpdate(update, feature, current.get(update.feature) ?? 0) ?? gate?.unsupportedReason());
     const errorCode = failure === undefined ? Errors.NONE : Errors.INVALID_UPDATE_VERSION;
     return {
       feature: update.feature,
@@ -63,9 +77,11 @@ export function updateFeatures(
   });
   const failed = results.find(({ errorCode }) => errorCode !== Errors.NONE);
   const changes = failed || request.validateOnly ? [] : request.featureUpdates;
-  const records = changes.map(({ feature, maxVersionLevel }) =>
-    metadataRecord('FeatureLevelRecord', { name: feature, featureLevel: maxVersionLevel }),
-  );
+  const records = changes
+    .filter(({ feature, maxVersionLevel }) => maxVersionLevel > 0 || storedAs(feature) === feature)
+    .map(({ feature, maxVersionLevel }) =>
+      metadataRecord('FeatureLevelRecord', { name: storedAs(feature), featureLevel: maxVersionLevel }),
+    );
   const { errorCode, errorMessage } = failed ?? { errorCode: Errors.NONE, errorMessage: null };
   return respond(
     { throttleTimeMs: 0, errorCode, errorMessage, results: failed ? [] : results },

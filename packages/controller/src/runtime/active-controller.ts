@@ -10,10 +10,11 @@ import {
   type Timers,
 } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
-import { type ClusterImage, encodeMetadataBatch } from '@moldau/metadata';
+import { type ClusterImage, encodeMetadataBatch, type QuorumVoter } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
 import type { ControllerEffect, Decision } from '../decision.ts';
 import type { QuorumController } from '../quorum-controller.ts';
+import type { VoterChangeEntry } from '../voters/quorum-view.ts';
 import type { CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
 import { splitDecision } from './split-decision.ts';
 
@@ -28,11 +29,13 @@ export type NoResponseReason =
 export type Reply<Response> = (response: Response | undefined, why?: NoResponseReason) => void;
 
 export interface ActiveControllerPorts {
-  readonly replica: Pick<QuorumReplica, 'append' | 'appliedBy'>;
+  readonly replica: Pick<QuorumReplica, 'append' | 'appendVoterChange' | 'appliedBy' | 'resign'>;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
 }
+
+type Entry = MetadataRecord | VoterChangeEntry;
 
 /** How long a response waits, after the commit, for all unfenced brokers to apply the change. */
 const PROPAGATION_TIMEOUT_MS = 1_000;
@@ -45,7 +48,7 @@ export class ActiveController {
   uncleanElections = 0;
   readonly #machine: QuorumController;
   readonly #ports: ActiveControllerPorts;
-  readonly #host: ReplicatedMachineHost<MetadataRecord, ControllerEffect<unknown>>;
+  readonly #host: ReplicatedMachineHost<Entry, ControllerEffect<unknown>>;
   readonly #unapplied = new Set<{ readonly endOffset: Offset; send(): void }>();
 
   /** `lost` is called when a write shows that this node is no longer the leader of `epoch`. */
@@ -75,13 +78,19 @@ export class ActiveController {
   get leaderlessPartitions(): number {
     return this.#machine.leaderlessPartitions;
   }
+  get voterWaitReason(): string | undefined {
+    return this.#machine.voters.waitReason;
+  }
 
   submit<Name extends CallName>(
     input: ControllerInput<Name>,
     reply: Reply<ControllerCalls[Name]['response']> = () => {},
   ): void {
     this.#host.submit({
-      decide: () => this.#decide(input, reply),
+      decide: () => {
+        const { records, voterChange, whenCommitted } = this.#decide(input, reply);
+        return { records: voterChange === undefined ? records : [voterChange], whenCommitted };
+      },
       committed: (effects, endOffset) =>
         this.#perform(effects as ControllerEffect<ControllerCalls[Name]['response']>[], endOffset, reply),
       abandoned: (why) => reply(undefined, why === 'uncertain' ? why : 'deposed'),
@@ -130,6 +139,7 @@ export class ActiveController {
     for (const effect of effects) {
       if (effect.type === 'report' && effect.isUnclean) this.uncleanElections++;
       if (effect.type === 'report') this.#ports.logger[effect.level](effect.message, effect.fields);
+      else if (effect.type === 'resign') this.#ports.replica.resign(effect.avoided);
       else if (effect.everywhere) this.#replyAfterPropagation(endOffset, () => reply(effect.response));
       else reply(effect.response);
     }
@@ -160,7 +170,7 @@ export class ActiveController {
 }
 
 /** The active controller's view of the metadata log. Every write is replayed into the image at once. */
-class ControllerLog implements ReplicatedLog<MetadataRecord> {
+class ControllerLog implements ReplicatedLog<Entry> {
   readonly #epoch: LeaderEpoch;
   readonly #machine: QuorumController;
   readonly #ports: ActiveControllerPorts;
@@ -176,11 +186,26 @@ class ControllerLog implements ReplicatedLog<MetadataRecord> {
   }
 
   /** Splits a decision into batches. It takes effect only if all of them are committed. */
-  parts(records: readonly MetadataRecord[]): MetadataRecord[][] {
-    return splitDecision(records);
+  parts(entries: readonly Entry[]): (readonly Entry[])[] {
+    return entries[0]?.type === 'VoterChange' ? [entries] : splitDecision(entries as readonly MetadataRecord[]);
   }
 
-  write(records: readonly MetadataRecord[]): 'written' | 'deposed' {
+  write(entries: readonly Entry[]): 'written' | 'rejected' | 'deposed' {
+    const [first] = entries;
+    return first?.type === 'VoterChange' ? this.#writeVoters(first) : this.#writeRecords(entries as MetadataRecord[]);
+  }
+
+  /** The image passes the VotersRecord too, because the next decision may use its end offset as a broker epoch (R23). */
+  #writeVoters({ change, unavailable }: VoterChangeEntry): 'written' | 'rejected' | 'deposed' {
+    const appended = this.#ports.replica.appendVoterChange(this.#epoch, change, unavailable);
+    if ('problem' in appended) return appended.problem.kind === 'not-leader' ? 'deposed' : 'rejected';
+    const { image } = this.#machine;
+    image.setVoters(appended.voters.voters as readonly QuorumVoter[]);
+    image.advance({ offset: appended.offset, epoch: this.#epoch });
+    return 'written';
+  }
+
+  #writeRecords(records: readonly MetadataRecord[]): 'written' | 'deposed' {
     const epoch = this.#epoch;
     const last = this.#ports.replica.append(epoch, encodeMetadataBatch(records, this.#ports.clock.wall()));
     if (last === undefined) return 'deposed';

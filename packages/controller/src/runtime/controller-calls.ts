@@ -20,6 +20,9 @@ export type AdminName =
   | 'listPartitionReassignments'
   | 'updateFeatures'
   | 'unregisterBroker'
+  | 'addRaftVoter'
+  | 'removeRaftVoter'
+  | 'unregisterController'
   | 'createAcls'
   | 'deleteAcls'
   | 'alterClientQuotas'
@@ -59,6 +62,8 @@ export interface ControllerCalls extends AdminCalls {
   /** A call of `moldau.client.v1.Operations`. Its handler authorizes the requester. */
   readonly operate: Call<OperatorCall, OperatorResult>;
   readonly requestRestart: Call<messages.peer.RestartRequest, messages.peer.RestartResponse>;
+  /** A node's metadata fetch has announced something new about it. */
+  readonly nodeAnnounced: Call<undefined, undefined>;
   readonly alterPartition: Call<messages.peer.AlterPartitionRequest, messages.peer.AlterPartitionResponse>;
   readonly allocateProducerIds: Call<
     messages.peer.AllocateProducerIdsRequest,

@@ -1,13 +1,16 @@
 import type { Configuration, LeaderEpoch, Metrics, NodeId, Random, Transport, Uuid } from '@moldau/core';
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { encodeMetadataBatch, type FeatureLevels, type MetadataLoader, type UserCredential } from '@moldau/metadata';
-import type { QuorumReplica } from '@moldau/raft';
+import { newQuorumId, type QuorumReplica } from '@moldau/raft';
 import type { AuditLog } from '@moldau/security';
 import { PeerPings } from '../brokers/peer-pings.ts';
 import type { VoterFeatures } from '../configuration/feature-gate.ts';
 import { QuorumController } from '../quorum-controller.ts';
 import type { RecoveryPlan } from '../recovery/recovery-control.ts';
 import { RequestAuthorizer } from '../security/request-authorizer.ts';
+import { NodeAnnouncements } from '../voters/node-announcements.ts';
+import type { Founding, NodeAnnouncement, QuorumView } from '../voters/quorum-view.ts';
+import { VoterWaits } from '../voters/voter-waits.ts';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
 import type { CallName, ControllerCalls, ControllerInput, Requester, StreamHeartbeat } from './controller-calls.ts';
 import { describeQuorum } from './describe-quorum.ts';
@@ -20,10 +23,13 @@ export interface ControllerHostOptions {
   readonly firstUsers?: readonly UserCredential[] | undefined;
   /** Set on the node whose log a recovery has chosen. */
   readonly recovery?: RecoveryPlan | undefined;
+  readonly founding?: Founding | undefined;
+  /** What this node reports to another leader in its fetches. Without it, the voters never change. */
+  readonly announcement?: NodeAnnouncement | undefined;
 }
 
 export interface ControllerHostPorts extends ActiveControllerPorts {
-  readonly replica: Pick<QuorumReplica, 'append' | 'appliedBy' | 'status' | 'subscribe'>;
+  readonly replica: ActiveControllerPorts['replica'] & Pick<QuorumReplica, 'checkVoterChange' | 'status' | 'subscribe'>;
   /** Builds the committed metadata image. The caller must pass it every record that `replica` commits. */
   readonly loader: MetadataLoader;
   readonly transport: Transport;
@@ -40,6 +46,7 @@ const PENDING_REQUESTS_MAX = 1000;
  * host runs an active controller built from the committed image. At other times it points callers to the leader.
  */
 export class ControllerHost {
+  readonly voterWaits: VoterWaits;
   readonly #options: ControllerHostOptions;
   readonly #ports: ControllerHostPorts;
   readonly #detach: readonly (() => void)[];
@@ -52,11 +59,14 @@ export class ControllerHost {
   #pastUncleanElections = 0;
   /** The feature levels that each node has announced in this epoch. */
   readonly #announced = new Map<NodeId, FeatureLevels>();
+  readonly #nodes: NodeAnnouncements;
 
   constructor(options: ControllerHostOptions, ports: ControllerHostPorts) {
     this.#options = options;
     this.#ports = ports;
     const { replica, loader, metrics } = ports;
+    this.voterWaits = new VoterWaits(ports);
+    this.#nodes = new NodeAnnouncements(replica, options.announcement);
     const timeoutMs = options.configuration['broker.session.timeout.ms'];
     this.#pings = new PeerPings(ports, timeoutMs, ({ id, epoch }) =>
       this.submit({ type: 'brokerReached', request: { nodeId: id, brokerEpoch: epoch } }),
@@ -89,6 +99,11 @@ export class ControllerHost {
     return this.#pastUncleanElections + (this.#active?.uncleanElections ?? 0);
   }
 
+  /** Why the voter set is not as wanted and does not change. Only the active controller knows. */
+  get voterWaitReason(): string | undefined {
+    return this.#active?.voterWaitReason;
+  }
+
   get audit(): AuditLog {
     return this.#ports.audit;
   }
@@ -118,6 +133,12 @@ export class ControllerHost {
     if (this.#epoch !== undefined) this.#announced.set(id, levels);
   }
 
+  /** Called after Raft has handled a metadata fetch that describes its sender. */
+  nodeAnnounced(announcement: NodeAnnouncement): void {
+    if (this.#epoch !== undefined && this.#nodes.add(announcement))
+      this.submit({ type: 'nodeAnnounced', request: undefined });
+  }
+
   /**
    * Handles DescribeQuorum, or returns undefined if this node does not lead the quorum. It waits for no commit, so it
    * works while a majority is down.
@@ -137,6 +158,7 @@ export class ControllerHost {
 
   close(): void {
     this.#deactivate();
+    this.voterWaits.close();
     for (const detach of this.#detach) detach();
   }
 
@@ -159,13 +181,32 @@ export class ControllerHost {
     const quorumProgress = () => replica.status();
     const machine = new QuorumController(
       image,
-      { ...this.#options, audit: this.audit, random, voterFeatures, quorumProgress, wall: () => clock.wall() },
+      {
+        ...this.#options,
+        audit: this.audit,
+        random,
+        voterFeatures,
+        quorumProgress,
+        wall: () => clock.wall(),
+        quorum: this.#quorumView(),
+      },
       clock.now(),
     );
     this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#deactivate());
     logger.info('this node is now the active controller', { epoch, metadataOffset: image.endOffset });
     this.submit({ type: 'activate', request: undefined });
     for (const submit of this.#pendingRequests.splice(0)) submit(this.#active);
+  }
+
+  #quorumView(): QuorumView | undefined {
+    const { replica, random } = this.#ports;
+    if (this.#options.announcement === undefined) return undefined;
+    return {
+      status: () => replica.status(),
+      checkVoterChange: (change, unavailable) => replica.checkVoterChange(change, unavailable),
+      announcementOf: (key) => this.#nodes.of(key),
+      newQuorumId: () => newQuorumId('migration', random),
+    };
   }
 
   #voterFeatures(): VoterFeatures {
@@ -176,6 +217,7 @@ export class ControllerHost {
   #deactivate(): void {
     this.#epoch = undefined;
     this.#announced.clear();
+    this.#nodes.clear();
     const previous = this.#active;
     this.#active = undefined;
     this.#pastUncleanElections += previous?.uncleanElections ?? 0;

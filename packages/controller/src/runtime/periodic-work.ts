@@ -1,10 +1,10 @@
 import { type Instant, minOf } from '@moldau/core';
-import type { Outcome } from '../decision.ts';
+import type { Decision, Outcome } from '../decision.ts';
 
 export interface PeriodicTask {
   /** When the task should run next, or undefined if it has nothing to do. */
   due(): Instant | undefined;
-  run(now: Instant): Outcome;
+  run(now: Instant): Outcome | Decision;
 }
 
 /** Runs the controller's time-driven decisions. Tasks are ordered by priority, and each tick runs the first one due. */
@@ -21,7 +21,7 @@ export class PeriodicWork {
   }
 
   /** Returns undefined when no task is due. */
-  run(now: Instant): Outcome | undefined {
+  run(now: Instant): Outcome | Decision | undefined {
     return this.#tasks.find((task) => (task.due() ?? Number.POSITIVE_INFINITY) <= now)?.run(now);
   }
 }

@@ -64,6 +64,13 @@ const attemptsOf: Attempts = {
   updateFeatures: ({ featureUpdates }, { errorCode }) =>
     featureUpdates.map(({ feature, maxVersionLevel }) => [`set feature ${feature} to ${maxVersionLevel}`, errorCode]),
   unregisterBroker: ({ brokerId }, { errorCode }) => [[`unregister broker ${brokerId}`, errorCode]],
+  addRaftVoter: ({ voterId, voterDirectoryId }, { errorCode }) => [
+    [`add voter ${voterId} with directory ${voterDirectoryId}`, errorCode],
+  ],
+  removeRaftVoter: ({ voterId, voterDirectoryId }, { errorCode }) => [
+    [`remove voter ${voterId} with directory ${voterDirectoryId}`, errorCode],
+  ],
+  unregisterController: ({ controllerId }, { errorCode }) => [[`unregister controller ${controllerId}`, errorCode]],
   createAcls: ({ creations }, { results }) =>
     creations.map((entry, i) => [
       `add ${entryText({ ...entry, patternType: entry.resourcePatternType })}`,

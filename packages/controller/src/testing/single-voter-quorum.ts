@@ -1,6 +1,7 @@
 import {
   type Configuration,
   defaultConfiguration,
+  Errors,
   type LeaderEpoch,
   type NodeId,
   type Offset,
@@ -11,7 +12,7 @@ import {
   ZERO_UUID,
 } from '@moldau/core';
 import { MetadataLoader } from '@moldau/metadata';
-import type { QuorumListener, QuorumStatus } from '@moldau/raft';
+import type { QuorumListener, QuorumStatus, VoterChangeRejection } from '@moldau/raft';
 import { encodeControlBatch, nextOffset, stampBatch } from '@moldau/records';
 import { AuditLog } from '@moldau/security';
 import { noMetrics, silentLogger, VirtualTime } from '@moldau/test-kit';
@@ -112,6 +113,19 @@ export class SingleVoterQuorum {
     this.#endOffset = nextOffset(batch);
     this.#uncommitted.push(batch);
     return (this.#endOffset - 1) as Offset;
+  }
+
+  /** The voters of this quorum are static. */
+  checkVoterChange(): VoterChangeRejection {
+    return { problem: { kind: 'static-quorum', error: Errors.UNSUPPORTED_VERSION, reason: 'the voters are static' } };
+  }
+
+  appendVoterChange(): VoterChangeRejection {
+    return this.checkVoterChange();
+  }
+
+  resign(): void {
+    this.follow();
   }
 
   appliedBy(id: NodeId): Offset {

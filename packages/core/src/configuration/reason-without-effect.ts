@@ -153,7 +153,6 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'controller.quorum.fetch.max.bytes',
     'controller.quorum.fetch.snapshot.max.bytes',
   ],
-  'the voters are those of controller.quorum.voters': ['controller.quorum.auto.join.enable'],
   'followers receive new records immediately, in responses of up to replica.fetch.response.max.bytes': [
     'replica.fetch.max.bytes',
     'replica.fetch.min.bytes',

@@ -30,6 +30,9 @@ export type ForwardedName =
   | 'listPartitionReassignments'
   | 'updateFeatures'
   | 'unregisterBroker'
+  | 'addRaftVoter'
+  | 'removeRaftVoter'
+  | 'unregisterController'
   | 'describeQuorum'
   | 'createAcls'
   | 'deleteAcls'
@@ -113,6 +116,9 @@ export const controllerRules: AccessRules<ForwardedName> = {
   listPartitionReassignments: perRequest('listPartitionReassignments', onCluster(DESCRIBE)),
   updateFeatures: perRequest('updateFeatures', onCluster(ALTER)),
   unregisterBroker: perRequest('unregisterBroker', onCluster(ALTER)),
+  addRaftVoter: perRequest('addRaftVoter', onCluster(ALTER)),
+  removeRaftVoter: perRequest('removeRaftVoter', onCluster(ALTER)),
+  unregisterController: perRequest('unregisterController', onCluster(ALTER)),
   describeQuorum: perRequest('describeQuorum', onCluster(DESCRIBE)),
   createAcls: perRequest('createAcls', onCluster(ALTER), (denial, { creations }) => ({
     results: creations.map(() => denial),

@@ -884,6 +884,9 @@ export interface VoteRequest {
   lastEpochEndOffset: number;
   preVote: boolean;
   voterId: number;
+  voterDirectoryId: Buffer;
+  candidateAddress: string;
+  quorumId: string;
 }
 export const VoteRequest = message<VoteRequest>('VoteRequest', [
   [1, 'clusterId', 'string'],
@@ -894,6 +897,9 @@ export const VoteRequest = message<VoteRequest>('VoteRequest', [
   [6, 'lastEpochEndOffset', 'int64'],
   [7, 'preVote', 'bool'],
   [8, 'voterId', 'int32'],
+  [9, 'voterDirectoryId', 'bytes'],
+  [10, 'candidateAddress', 'string'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface VoteResponse {
@@ -904,6 +910,8 @@ export interface VoteResponse {
   granted: boolean;
   /** the voter has not caught up yet, and may have lost records that it helped to commit */
   provisional: boolean;
+  leaderAddress: string;
+  quorumId: string;
 }
 export const VoteResponse = message<VoteResponse>('VoteResponse', [
   [1, 'error', 'int32'],
@@ -911,28 +919,41 @@ export const VoteResponse = message<VoteResponse>('VoteResponse', [
   [3, 'leaderId', 'int32'],
   [4, 'granted', 'bool'],
   [5, 'provisional', 'bool'],
+  [14, 'leaderAddress', 'string'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface BeginQuorumEpochRequest {
   clusterId: string;
   epoch: number;
   leaderId: number;
+  /** a node with another directory responds with INVALID_VOTER_KEY (R21) */
+  voterDirectoryId: Buffer;
+  leaderAddress: string;
+  quorumId: string;
 }
 export const BeginQuorumEpochRequest = message<BeginQuorumEpochRequest>('BeginQuorumEpochRequest', [
   [1, 'clusterId', 'string'],
   [2, 'epoch', 'int32'],
   [3, 'leaderId', 'int32'],
+  [4, 'voterDirectoryId', 'bytes'],
+  [14, 'leaderAddress', 'string'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface BeginQuorumEpochResponse {
   error: number;
   epoch: number;
   leaderId: number;
+  leaderAddress: string;
+  quorumId: string;
 }
 export const BeginQuorumEpochResponse = message<BeginQuorumEpochResponse>('BeginQuorumEpochResponse', [
   [1, 'error', 'int32'],
   [2, 'epoch', 'int32'],
   [3, 'leaderId', 'int32'],
+  [14, 'leaderAddress', 'string'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface EndQuorumEpochRequest {
@@ -941,23 +962,47 @@ export interface EndQuorumEpochRequest {
   leaderId: number;
   /** best first */
   preferredSuccessors: number[];
+  quorumId: string;
 }
 export const EndQuorumEpochRequest = message<EndQuorumEpochRequest>('EndQuorumEpochRequest', [
   [1, 'clusterId', 'string'],
   [2, 'epoch', 'int32'],
   [3, 'leaderId', 'int32'],
   [4, 'preferredSuccessors', 'int32', 'repeated'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface EndQuorumEpochResponse {
   error: number;
   epoch: number;
   leaderId: number;
+  leaderAddress: string;
+  quorumId: string;
 }
 export const EndQuorumEpochResponse = message<EndQuorumEpochResponse>('EndQuorumEpochResponse', [
   [1, 'error', 'int32'],
   [2, 'epoch', 'int32'],
   [3, 'leaderId', 'int32'],
+  [14, 'leaderAddress', 'string'],
+  [15, 'quorumId', 'string'],
+]);
+
+/** What the active controller needs in order to register a controller and to choose voters. */
+export interface NodeAnnouncement {
+  incarnationId: Buffer;
+  /** of the peer listener */
+  address: string;
+  /** empty: none */
+  rack: string;
+  isController: boolean;
+  autoJoin: boolean;
+}
+export const NodeAnnouncement = message<NodeAnnouncement>('NodeAnnouncement', [
+  [1, 'incarnationId', 'bytes'],
+  [2, 'address', 'string'],
+  [3, 'rack', 'string'],
+  [4, 'isController', 'bool'],
+  [5, 'autoJoin', 'bool'],
 ]);
 
 export interface FeatureLevel {
@@ -985,6 +1030,11 @@ export interface QuorumFetchRequest {
   maxBytes: number;
   /** the highest level that the replica can read; 0: no user, ACL or quota records */
   securityVersion: number;
+  replicaAddress: string;
+  /** no older version can run on the replica's directory any more (R26) */
+  acceptsVoterRecords: boolean;
+  quorumId: string;
+  node?: NodeAnnouncement | undefined;
   /** the same for Moldau's other features */
   features: FeatureLevel[];
 }
@@ -999,6 +1049,10 @@ export const QuorumFetchRequest = message<QuorumFetchRequest>('QuorumFetchReques
   [8, 'maxWaitMs', 'int32'],
   [9, 'maxBytes', 'int32'],
   [10, 'securityVersion', 'int32'],
+  [11, 'replicaAddress', 'string'],
+  [12, 'acceptsVoterRecords', 'bool'],
+  [15, 'quorumId', 'string'],
+  [16, 'node', NodeAnnouncement],
   [20, 'features', FeatureLevel, 'repeated'],
 ]);
 
@@ -1032,6 +1086,8 @@ export interface QuorumFetchResponse {
   diverging?: EpochEnd | undefined;
   /** fetch it first: the log no longer holds fetch_offset */
   snapshot?: SnapshotId | undefined;
+  leaderAddress: string;
+  quorumId: string;
 }
 export const QuorumFetchResponse = message<QuorumFetchResponse>('QuorumFetchResponse', [
   [1, 'error', 'int32'],
@@ -1042,6 +1098,8 @@ export const QuorumFetchResponse = message<QuorumFetchResponse>('QuorumFetchResp
   [6, 'records', 'bytes'],
   [7, 'diverging', EpochEnd],
   [8, 'snapshot', SnapshotId],
+  [14, 'leaderAddress', 'string'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface FetchSnapshotRequest {
@@ -1051,6 +1109,8 @@ export interface FetchSnapshotRequest {
   snapshot?: SnapshotId | undefined;
   position: number;
   maxBytes: number;
+  replicaDirectoryId: Buffer;
+  quorumId: string;
 }
 export const FetchSnapshotRequest = message<FetchSnapshotRequest>('FetchSnapshotRequest', [
   [1, 'clusterId', 'string'],
@@ -1059,6 +1119,8 @@ export const FetchSnapshotRequest = message<FetchSnapshotRequest>('FetchSnapshot
   [4, 'snapshot', SnapshotId],
   [5, 'position', 'int64'],
   [6, 'maxBytes', 'int32'],
+  [7, 'replicaDirectoryId', 'bytes'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface FetchSnapshotResponse {
@@ -1068,6 +1130,8 @@ export interface FetchSnapshotResponse {
   size: number;
   position: number;
   bytes: Buffer;
+  leaderAddress: string;
+  quorumId: string;
 }
 export const FetchSnapshotResponse = message<FetchSnapshotResponse>('FetchSnapshotResponse', [
   [1, 'error', 'int32'],
@@ -1076,6 +1140,8 @@ export const FetchSnapshotResponse = message<FetchSnapshotResponse>('FetchSnapsh
   [4, 'size', 'int64'],
   [5, 'position', 'int64'],
   [6, 'bytes', 'bytes'],
+  [14, 'leaderAddress', 'string'],
+  [15, 'quorumId', 'string'],
 ]);
 
 export interface ReplicaPartition {
@@ -1388,7 +1454,11 @@ export const Figures = {
   Groups: method('/moldau.peer.v1.Figures/Groups', 'stream', GroupFiguresRequest, CoordinatedGroups),
 };
 
-/** The metadata quorum: Kafka's pull-based Raft (KIP-595, KIP-630, KIP-996). Every call is unary. */
+/**
+ * The metadata quorum: Kafka's pull-based Raft (KIP-595, KIP-630, KIP-996). Every call is unary.
+ * Only nodes that support voter changes (KIP-853) send addresses and quorum_id, which identifies the history of the
+ * sender's log (R24).
+ */
 export const Quorum = {
   /** A candidate requests a vote. With pre_vote, it only checks whether it would get one. */
   Vote: method('/moldau.peer.v1.Quorum/Vote', 'unary', VoteRequest, VoteResponse),

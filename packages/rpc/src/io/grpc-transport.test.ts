@@ -36,14 +36,30 @@ transportContract('GrpcTransport', async (services) => ({
 
 describe('a unary call', () => {
   const vote = serveUnary(methods.Quorum.Vote, ({ epoch }, _peer, reply) => {
-    reply({ error: 0, epoch: epoch + 1, leaderId: -1, granted: true, provisional: false });
+    reply({
+      error: 0,
+      epoch: epoch + 1,
+      leaderId: -1,
+      granted: true,
+      provisional: false,
+      leaderAddress: '',
+      quorumId: '',
+    });
   });
 
   test('returns the response', async () => {
     const address = await serve(new Map([[methods.Quorum.Vote.path, vote]]));
     const [error, response] = await callVote(address, 1000);
     expect(error).toBeUndefined();
-    expect(response).toEqual({ error: 0, epoch: 6, leaderId: -1, granted: true, provisional: false });
+    expect(response).toEqual({
+      error: 0,
+      epoch: 6,
+      leaderId: -1,
+      granted: true,
+      provisional: false,
+      leaderAddress: '',
+      quorumId: '',
+    });
   });
 
   test('ends at its deadline without a response, and when the response is malformed', async () => {

@@ -10,19 +10,28 @@ import {
   type Offset,
   ZERO_UUID,
 } from '@moldau/core';
+import { decodeVotersBatch, encodeVotersBatch, type QuorumVoter, SnapshotHead } from '@moldau/metadata';
 import {
   type EpochEnd,
   type RaftLog,
   type SnapshotId,
   type SnapshotWriter,
   VoterHistory,
-  type VoterSet,
+  VoterSet,
 } from '@moldau/raft';
-import { decodeControlRecord, encodeControlBatch, isControl } from '@moldau/records';
+import {
+  baseOffset,
+  batchBytes,
+  decodeControlRecord,
+  encodeControlBatch,
+  isControl,
+  nextOffset,
+} from '@moldau/records';
 import type { Log } from '@moldau/storage';
 import type { SnapshotFiles } from './snapshot-files.ts';
 
 const LOAD_BYTES = 64 * 1024;
+const SCAN_BYTES = 1024 * 1024;
 /**
  * The bytes applied to the image in one event-loop iteration. The quorum leader writes about the same amount per
  * iteration.
@@ -37,6 +46,8 @@ export class MetadataLog implements RaftLog {
   readonly #snapshots: SnapshotFiles;
   readonly #clock: Clock;
   readonly #halt: Halt;
+  /** The voters in each snapshot that may still replace the log, by its end offset. */
+  readonly #snapshotVoters = new Map<Offset, readonly QuorumVoter[] | undefined>();
 
   constructor(log: Log, snapshots: SnapshotFiles, clock: Clock, halt: Halt) {
     this.#log = log;
@@ -93,6 +104,41 @@ export class MetadataLog implements RaftLog {
     return record?.type === 'leader-change' ? record.voters.map(({ voterId }) => voterId) : undefined;
   }
 
+  /** Reads the voter sets of the latest snapshot and of all later records. Call it before the quorum opens (R16). */
+  async restoreVoters(): Promise<void> {
+    const { latest } = this.#snapshots;
+    if (latest !== undefined) {
+      const head = new SnapshotHead();
+      head.add((await this.#snapshots.readWhole(latest)) ?? Buffer.alloc(0));
+      this.#snapshotVoters.set(latest.endOffset, head.voters);
+      this.#resetVoters(latest.endOffset);
+    }
+    let from = Math.max(this.startOffset, latest?.endOffset ?? 0) as Offset;
+    while (from < this.endOffset) {
+      const batches = (await this.#log.reader.readFromDisk(from, SCAN_BYTES))?.bytes;
+      if (batches === undefined)
+        this.#halt(`the metadata log cannot be read at offset ${from}; check the disk, then start this node again`);
+      from = this.#addVoters(batches, from);
+    }
+  }
+
+  /** Adds the VotersRecords from offset `from` on to the history. Returns the offset after the batches. */
+  #addVoters(batches: Buffer, from: Offset): Offset {
+    let next = from;
+    for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
+      const offset = baseOffset(batches, at);
+      const voters = isControl(batches, at) && offset >= from ? decodeVotersBatch(batches, at) : undefined;
+      if (voters !== undefined) this.voterHistory.add(offset, new VoterSet(voters));
+      next = nextOffset(batches, at);
+    }
+    return next;
+  }
+
+  #resetVoters(snapshotEnd: Offset): void {
+    const voters = this.#snapshotVoters.get(snapshotEnd);
+    this.voterHistory.resetTo(snapshotEnd, voters && new VoterSet(voters));
+  }
+
   appendBatch(batch: Buffer, epoch: LeaderEpoch): Offset {
     const append = this.#log.appendAsLeader(batch, epoch, this.#clock.wall(), 'node');
     // The disk has failed, or has been full for so long that the write buffer is exhausted. Halt, so that another voter
@@ -118,12 +164,21 @@ export class MetadataLog implements RaftLog {
     return this.appendBatch(batch, epoch);
   }
 
-  appendVoters(_epoch: LeaderEpoch, _voters: VoterSet): Offset {
-    throw new Error('the metadata log of a static quorum cannot record voters');
+  appendVoters(epoch: LeaderEpoch, voters: VoterSet): Offset {
+    const recorded = voters.voters.map(({ id, directoryId = ZERO_UUID, address = '' }) => ({
+      id,
+      directoryId,
+      address,
+    }));
+    const offset = this.appendBatch(encodeVotersBatch(recorded, this.#clock.wall()), epoch);
+    this.voterHistory.add(offset, voters);
+    return offset;
   }
 
   appendFetched(batches: Buffer): string | undefined {
+    const from = this.endOffset;
     const { error, message } = this.#log.appendAsFollower(batches);
+    if (error === Errors.NONE) this.#addVoters(batches, from);
     return error === Errors.NONE ? undefined : (message ?? `error ${error}`);
   }
 
@@ -161,6 +216,7 @@ export class MetadataLog implements RaftLog {
 
   truncateTo(offset: Offset): void {
     this.#log.truncateTo(offset);
+    this.voterHistory.truncateTo(this.endOffset);
   }
 
   onFlushed(listener: () => void): void {
@@ -177,21 +233,35 @@ export class MetadataLog implements RaftLog {
   }
 
   writeSnapshot(id: SnapshotId): SnapshotWriter {
-    return this.#snapshots.write(id);
+    const file = this.#snapshots.write(id);
+    const head = new SnapshotHead();
+    return {
+      append: (bytes, done) => {
+        head.add(bytes);
+        file.append(bytes, done);
+      },
+      finish: (done) => {
+        this.#snapshotVoters.set(id.endOffset, head.voters);
+        file.finish(done);
+      },
+      abandon: () => file.abandon(),
+    };
   }
 
   resetToSnapshot({ endOffset, epoch }: SnapshotId): void {
     this.#log.resetTo(endOffset);
     this.#log.beginEpoch(epoch); // so that the log knows the epoch that it continues from
+    this.#resetVoters(endOffset);
   }
 
   deleteBefore(offset: Offset): void {
     this.#log.raiseStartOffset(offset);
     this.#snapshots.deleteBefore(offset);
+    for (const end of this.#snapshotVoters.keys()) if (end < offset) this.#snapshotVoters.delete(end);
   }
 }
 
-/** Voters have no directory id until the voter set can change (KIP-853). */
+/** A LeaderChange record names only the ids. The keys are in the VotersRecord. */
 function withoutDirectoryId(voterId: NodeId) {
   return { voterId, voterDirectoryId: ZERO_UUID };
 }

@@ -1,24 +1,24 @@
 import { type Uuid, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RaftRequest, RaftResponse, ResponseTo } from '@moldau/raft';
 import { type Method, methods } from '@moldau/rpc';
-import type { AnnouncedLevels } from './node-versions.ts';
+import type { FetchFields } from './node-announcement.ts';
 
 /**
- * Raft's messages have the fields of quorum.proto. On the wire, directory ids are bytes, and a fetch carries the
- * sender's feature levels.
+ * Raft's messages have the fields of quorum.proto. On the wire, directory ids are bytes, and a fetch describes its
+ * sender.
  */
 interface QuorumMethod {
   // biome-ignore lint/suspicious/noExplicitAny: one table over five methods; the functions below keep the types
   readonly method: Method<any, any>;
-  readonly directoryField?: 'candidateDirectoryId' | 'replicaDirectoryId';
+  readonly directoryFields: readonly string[];
 }
 
 const table: Readonly<Record<RaftRequest['type'], QuorumMethod>> = {
-  vote: { method: methods.Quorum.Vote, directoryField: 'candidateDirectoryId' },
-  beginQuorumEpoch: { method: methods.Quorum.BeginQuorumEpoch },
-  endQuorumEpoch: { method: methods.Quorum.EndQuorumEpoch },
-  fetch: { method: methods.Quorum.Fetch, directoryField: 'replicaDirectoryId' },
-  fetchSnapshot: { method: methods.Quorum.FetchSnapshot },
+  vote: { method: methods.Quorum.Vote, directoryFields: ['candidateDirectoryId', 'voterDirectoryId'] },
+  beginQuorumEpoch: { method: methods.Quorum.BeginQuorumEpoch, directoryFields: ['voterDirectoryId'] },
+  endQuorumEpoch: { method: methods.Quorum.EndQuorumEpoch, directoryFields: [] },
+  fetch: { method: methods.Quorum.Fetch, directoryFields: ['replicaDirectoryId'] },
+  fetchSnapshot: { method: methods.Quorum.FetchSnapshot, directoryFields: ['replicaDirectoryId'] },
 };
 
 export const quorumRequests = Object.keys(table) as RaftRequest['type'][];
@@ -28,17 +28,18 @@ export function quorumMethod(type: RaftRequest['type']): Method<any, any> {
   return table[type].method;
 }
 
-export function requestToWire(request: RaftRequest, levels: AnnouncedLevels): object {
-  const field = table[request.type].directoryField;
-  if (field === undefined) return request;
-  const fields = request as unknown as Record<string, unknown>;
-  return { ...request, [field]: uuidToBytes(fields[field] as Uuid), ...levels };
+export function requestToWire(request: RaftRequest, fetchFields: FetchFields): object {
+  const message: Record<string, unknown> = { ...request, ...(request.type === 'fetch' && fetchFields) };
+  for (const field of table[request.type].directoryFields)
+    if (message[field] !== undefined) message[field] = uuidToBytes(message[field] as Uuid);
+  return message;
 }
 
+/** An absent directory id becomes ZERO_UUID. */
 export function requestFromWire(type: RaftRequest['type'], message: Record<string, unknown>): RaftRequest {
-  const field = table[type].directoryField;
-  const directory = field === undefined ? {} : { [field]: uuidFromBytes(message[field] as Buffer) };
-  return { ...message, ...directory, type } as unknown as RaftRequest;
+  const request: Record<string, unknown> = { ...message, type };
+  for (const field of table[type].directoryFields) request[field] = uuidFromBytes(message[field] as Buffer);
+  return request as unknown as RaftRequest;
 }
 
 export function responseFromWire<Request extends RaftRequest>(request: Request, message: object): ResponseTo<Request> {

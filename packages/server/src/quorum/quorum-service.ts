@@ -1,6 +1,8 @@
+import type { ControllerHost } from '@moldau/controller';
 import { Errors, type StreamAcceptor } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
 import { messages, serveUnary } from '@moldau/rpc';
+import { announcementIn } from './node-announcement.ts';
 import type { NodeVersions } from './node-versions.ts';
 import { quorumMethod, quorumRequests, requestFromWire, responseToWire } from './quorum-methods.ts';
 
@@ -8,12 +10,15 @@ import { quorumMethod, quorumRequests, requestFromWire, responseToWire } from '.
 export function quorumService(
   quorum: QuorumReplica,
   versions: NodeVersions,
+  controller: Pick<ControllerHost, 'nodeAnnounced'> | undefined,
 ): [path: string, acceptor: StreamAcceptor][] {
   return quorumRequests.map((type) => {
     const method = quorumMethod(type);
     const acceptor = serveUnary(method, (message, _peer, reply) => {
-      if (type === 'fetch' && !versions.admits(message.replicaId, message)) reply(rejectedFetch(quorum));
-      else quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
+      if (type === 'fetch' && !versions.admits(message.replicaId, message)) return reply(rejectedFetch(quorum));
+      quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
+      const announcement = type === 'fetch' ? announcementIn(message) : undefined;
+      if (announcement !== undefined) controller?.nodeAnnounced(announcement);
     });
     return [method.path, acceptor];
   });

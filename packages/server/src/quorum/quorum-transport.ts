@@ -1,7 +1,7 @@
 import type { Clock, NodeId, Timers, Transport } from '@moldau/core';
 import type { RaftRequest, RaftResponse, RaftTransport } from '@moldau/raft';
 import { call } from '@moldau/rpc';
-import type { AnnouncedLevels } from './node-versions.ts';
+import type { FetchFields } from './node-announcement.ts';
 import type { QuorumChannelCounts } from './quorum-channel-counts.ts';
 import { quorumMethod, requestToWire, responseFromWire } from './quorum-methods.ts';
 
@@ -9,10 +9,10 @@ export interface QuorumTransportOptions {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** Returns the peer address of a voter. */
+  /** Returns the configured address of a static voter. Raft supplies all other addresses. */
   readonly addressOf: (id: NodeId) => string | undefined;
   readonly counts: QuorumChannelCounts;
-  readonly levels: AnnouncedLevels;
+  readonly fetchFields: FetchFields;
 }
 
 /** The request timeout, in addition to the time that a fetch may wait at the leader. */
@@ -31,9 +31,14 @@ export class QuorumTransport implements RaftTransport {
     this.#listeners.push(listener);
   }
 
-  send(nodeId: NodeId, request: RaftRequest, done: (response: RaftResponse | undefined) => void): void {
-    const { transport, clock, timers, addressOf, levels } = this.#options;
-    const address = addressOf(nodeId);
+  send(
+    nodeId: NodeId,
+    request: RaftRequest,
+    done: (response: RaftResponse | undefined) => void,
+    knownAddress?: string,
+  ): void {
+    const { transport, clock, timers, addressOf, fetchFields } = this.#options;
+    const address = knownAddress ?? addressOf(nodeId);
     if (address === undefined) {
       timers.at(clock.now(), () => done(undefined));
       return;
@@ -45,7 +50,7 @@ export class QuorumTransport implements RaftTransport {
       transport,
       address,
       method,
-      requestToWire(request, levels),
+      requestToWire(request, fetchFields),
       { timeoutMs, clock, timers },
       (error, response) => {
         // A call that fails before its deadline has lost its connection, so the peer may be dead.

@@ -1,6 +1,6 @@
 import { type ErrorCode, Errors } from '@moldau/core';
 import { apis, type RequestOf } from '@moldau/kafka-protocol';
-import { supportedFeatures } from '@moldau/metadata';
+import { finalizedFeatures, supportedFeatures } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
@@ -30,7 +30,7 @@ export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandl
         .filter(({ min }) => min > 0 || apiVersion >= LEVEL_0_SINCE)
         .map(({ name, min, max }) => ({ name, minVersion: min, maxVersion: max })),
       finalizedFeaturesEpoch: broker.image.endOffset,
-      finalizedFeatures: [...broker.image.features].map(([name, level]) => ({
+      finalizedFeatures: [...finalizedFeatures(broker.image, broker.configuration)].map(([name, level]) => ({
         name,
         minVersionLevel: level,
         maxVersionLevel: level,

@@ -1,8 +1,11 @@
 import { ZERO_UUID } from '@moldau/core';
+import { supportsOperations } from '@moldau/metadata';
 import type { ApiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { forwarded } from '../forward-to-controller.ts';
 import { electLeaders } from './elect-leaders.ts';
+
+const voterApis = ['addRaftVoter', 'removeRaftVoter', 'unregisterController'] as const;
 
 /** The handlers that forward to the controller. Each callback builds the error response for when forwarding fails. */
 export function controllerApis(broker: ApiBroker): ApiHandler[] {
@@ -39,6 +42,9 @@ export function controllerApis(broker: ApiBroker): ApiHandler[] {
     forwarded(broker, 'listPartitionReassignments', (_request, error) => ({ throttleTimeMs: 0, topics: [], ...error })),
     forwarded(broker, 'updateFeatures', (_request, error) => ({ throttleTimeMs: 0, results: [], ...error })),
     forwarded(broker, 'unregisterBroker', (_request, error) => ({ throttleTimeMs: 0, ...error })),
+    ...(supportsOperations(broker.configuration) ? voterApis : []).map((name) =>
+      forwarded(broker, name, (_request, error) => ({ throttleTimeMs: 0, ...error })),
+    ),
   ];
   return handlers as unknown as ApiHandler[];
 }

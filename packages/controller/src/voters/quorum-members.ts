@@ -1,0 +1,95 @@
+import type { Configuration, Instant, NodeId, Uuid } from '@moldau/core';
+import {
+  type ClusterImage,
+  goalsOf,
+  isBanned,
+  isDecommissioning,
+  isInMaintenance,
+  nodeSetting,
+} from '@moldau/metadata';
+import type { ReplicaStatus } from '@moldau/raft';
+import type { NodeAnnouncement, QuorumView } from './quorum-view.ts';
+
+/** A voter or an observer, with the facts that decide whether it should vote. */
+export interface Member {
+  readonly id: NodeId;
+  readonly directoryId: Uuid;
+  readonly isVoter: boolean;
+  readonly isLeader: boolean;
+  readonly rack: string | undefined;
+  /** It has fetched within the fetch timeout. */
+  readonly isFetching: boolean;
+  /** It has had all of the leader's records within the fetch timeout. */
+  readonly isCaughtUp: boolean;
+  /** It has responded to a ping at its address (R21). */
+  readonly isReachable: boolean;
+  /** It is a voter that fetches with another address than the recorded one (R22). */
+  readonly hasMoved: boolean;
+  /** It has been absent for `balancer.node.lost.ms`, or its id now fetches with another directory. */
+  readonly isLost: boolean;
+  readonly isInMaintenance: boolean;
+  /** Why it must not vote, or undefined if it may. */
+  readonly exclusion: Exclusion | undefined;
+  /** AddRaftVoter has named it. */
+  readonly isRequested: boolean;
+  /** It may be promoted without AddRaftVoter. */
+  readonly joinsAutomatically: boolean;
+  readonly announcement: NodeAnnouncement | undefined;
+  /** The time since its last fetch, or since this controller became active. */
+  readonly silentMs: number;
+}
+
+export type Exclusion = 'it is decommissioned' | 'RemoveRaftVoter named it' | 'it lacks the controller role';
+
+export interface MemberSources {
+  readonly image: ClusterImage;
+  readonly configuration: Configuration;
+  readonly quorum: QuorumView;
+  /** When this controller became active. No absence counts from before that. */
+  readonly activeSince: Instant;
+}
+
+/** The voters, followed by the observers. */
+export function quorumMembers({ image, configuration, quorum, activeSince }: MemberSources, now: Instant): Member[] {
+  const { leader, voters, observers } = quorum.status();
+  const isRecent = (at: Instant | undefined) =>
+    at !== undefined && now - at <= configuration['controller.quorum.fetch.timeout.ms'];
+  const lostMs = nodeSetting(image.configs, configuration, 'balancer.node.lost.ms');
+  const member = (replica: ReplicaStatus, isVoter: boolean): Member => {
+    const { id, directoryId, address, recordedAddress } = replica;
+    const announcement = quorum.announcementOf(replica);
+    const silentMs = now - (replica.lastFetch ?? activeSince);
+    const isReplaced =
+      silentMs > configuration['broker.session.timeout.ms'] &&
+      observers.some((other) => other.id === id && other.directoryId !== directoryId && isRecent(other.lastFetch));
+    return {
+      id,
+      directoryId,
+      isVoter,
+      isLeader: isVoter && id === leader,
+      rack: (announcement ?? image.controllers.get(id))?.rack,
+      isFetching: isRecent(replica.lastFetch),
+      isCaughtUp: isRecent(replica.lastCaughtUp),
+      isReachable: replica.isReachable === true,
+      hasMoved: isVoter && Boolean(address && recordedAddress) && address !== recordedAddress,
+      isLost: isReplaced || (silentMs > lostMs && !isRecent(replica.lastFetch) && !isInMaintenance(image, id)),
+      isInMaintenance: isInMaintenance(image, id),
+      exclusion: exclusionOf(image, replica, announcement),
+      isRequested: goalsOf(image, id).voterGoal === 'voter',
+      joinsAutomatically: announcement !== undefined && (announcement.autoJoin || !!image.quorum?.awaitsFounders),
+      announcement,
+      silentMs,
+    };
+  };
+  return [...voters.map((one) => member(one, true)), ...observers.map((one) => member(one, false))];
+}
+
+function exclusionOf(
+  image: ClusterImage,
+  { id, directoryId }: ReplicaStatus,
+  announcement: NodeAnnouncement | undefined,
+): Exclusion | undefined {
+  if (isDecommissioning(image, id) || isBanned(image, id, directoryId)) return 'it is decommissioned';
+  if (goalsOf(image, id).voterGoal === 'not-a-voter') return 'RemoveRaftVoter named it';
+  return announcement?.isController === false ? 'it lacks the controller role' : undefined;
+}
