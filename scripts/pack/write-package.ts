@@ -82,6 +82,7 @@ function exportEntry([name, source]: [string, string]): [string, object] {
 /** Adds the files that the command and its nodes need besides their code. Returns their entries for the manifest. */
 function addPrograms(folder: string): object {
   cpSync(join(root, 'protos'), join(folder, 'protos'), { recursive: true });
+  cpSync(join(root, 'deploy/systemd'), join(folder, 'deploy/systemd'), { recursive: true });
   mkdirSync(join(folder, 'bin'));
   cpSync(join(root, 'scripts/pack/moldau.js'), join(folder, 'bin/moldau.js'));
   mkdirSync(join(folder, LMDB));

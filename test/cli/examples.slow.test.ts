@@ -26,6 +26,8 @@ const ORDER = [
   'secure', 'users add', 'users list', 'acls add', 'acls grant', 'acls list', 'acls explain', 'acls remove',
   'quotas set', 'quotas list', 'quotas use', 'quotas remove', 'users remove', 'down',
 ];
+/** These need `unstable.feature.versions.enable` and clusters of other sizes. They have tests of their own. */
+const UNSTABLE = ['node list', 'node decommission', 'node recommission', 'node maintenance', 'node roll'];
 const TIMEOUT_MS = 300_000;
 
 const cwd = mkdtempSync(join(tmpdir(), 'moldau-examples-'));
@@ -49,8 +51,11 @@ afterAll(() => {
   rmSync(cwd, { recursive: true, force: true, maxRetries: 5 });
 });
 
-test('only the commands that stay in the foreground are not in the list', () => {
-  expect([...examples.keys()].filter((name) => !ORDER.includes(name))).toEqual(['up', 'server']);
+test('only the unstable commands and those that stay in the foreground are not in the list', () => {
+  expect([...examples.keys()].filter((name) => !ORDER.includes(name) && !UNSTABLE.includes(name))).toEqual([
+    'up',
+    'server',
+  ]);
 });
 
 test('up starts the cluster on free ports', { timeout: TIMEOUT_MS }, async () => {

@@ -26,7 +26,7 @@ async function start(...args: string[]): Promise<void> {
 
 test('a read-only volume', () => {
   expect(run('--volume', `${name}:/var/lib/kafka/data:ro`, image)).toEqual({
-    code: 1,
+    code: 2,
     output:
       '/var/lib/kafka/data is on a file system that is read-only; mount it for writing, or name another directory (log.dirs)\n',
   });
@@ -36,7 +36,7 @@ test('the volume of another node', async () => {
   await start('--volume', `${name}:/var/lib/kafka/data`);
   docker('rm', '--force', '--volumes', name);
   expect(run('--volume', `${name}:/var/lib/kafka/data`, '--env', 'KAFKA_NODE_ID=2', image)).toEqual({
-    code: 1,
+    code: 2,
     output:
       '/var/lib/kafka/data holds the data of node 1, not of node 2; give this node a directory of its own (log.dirs), or its previous id\n',
   });
@@ -46,7 +46,7 @@ test('a volume that Apache Kafka wrote', () => {
   const files = 'cd /var/lib/kafka/data && mkdir __cluster_metadata-0 orders-0 && echo node.id=1 > meta.properties';
   expect(run('--volume', `${name}:/var/lib/kafka/data`, image, 'sh', '-c', files).code).toBe(0);
   expect(run('--volume', `${name}:/var/lib/kafka/data`, image)).toEqual({
-    code: 1,
+    code: 2,
     output:
       '/var/lib/kafka/data holds the data of Apache Kafka, which Moldau cannot use; name another directory (log.dirs)\n',
   });

@@ -11,7 +11,7 @@ import type {
   Uuid,
 } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
-import { type ClusterImage, type ImageDelta, supportedFeatures } from '@moldau/metadata';
+import { type ClusterImage, type ImageDelta, supportedFeatures, supportsOperations } from '@moldau/metadata';
 import type { ReplicaLogs } from '@moldau/replication';
 import { ReplicaManager } from '@moldau/replication';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
@@ -130,12 +130,7 @@ export class Broker implements ApiBroker {
     const { groups, producerIds } = this;
     this.transactions = new Transactions({ ...coordination, nodeId, brokerEpoch, groups, producerIds, transport });
     this.lifecycle = new BrokerLifecycle({
-      identity: {
-        id: nodeId,
-        rack: configuration['broker.rack'] || undefined,
-        features: supportedFeatures(configuration),
-        ...options,
-      },
+      identity: identityOf(options),
       channel: this.controller,
       transport,
       clock,
@@ -278,4 +273,15 @@ export class Broker implements ApiBroker {
     this.#connections.end();
     this.scheduler.close();
   }
+}
+
+function identityOf(options: BrokerOptions): BrokerIdentity {
+  const { nodeId, configuration } = options;
+  return {
+    id: nodeId,
+    rack: configuration['broker.rack'] || undefined,
+    features: supportedFeatures(configuration),
+    cordoned: supportsOperations(configuration) && configuration['cordoned.log.dirs'].length > 0,
+    ...options,
+  };
 }

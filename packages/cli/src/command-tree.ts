@@ -5,7 +5,12 @@ import type { CommandEntry } from './command.ts';
 export const commandTree: readonly CommandEntry[] = [
   { usage: 'up [file]', summary: 'Start a local cluster', load: () => import('./commands/up.ts') },
   { usage: 'down', summary: 'Stop a local cluster', load: () => import('./commands/down.ts') },
-  { usage: 'node', summary: 'Stop, kill, start or pause one node of a local cluster', commands: [
+  { usage: 'node', summary: 'List, restart and remove nodes, or control those of a local cluster', commands: [
+    { usage: 'list', summary: 'List all nodes, with their goals and whether a restart is safe', load: () => import('./commands/node/list.ts') },
+    { usage: 'decommission [ids..]', summary: 'Remove nodes from the cluster for good', load: () => import('./commands/node/decommission.ts') },
+    { usage: 'recommission <ids..>', summary: 'Cancel a decommission, or admit a decommissioned node again', load: () => import('./commands/node/recommission.ts') },
+    { usage: 'maintenance <id>', summary: 'Get permission to stop a node', load: () => import('./commands/node/maintenance.ts') },
+    { usage: 'roll [ids..]', summary: 'Restart the nodes one at a time', load: () => import('./commands/node/roll.ts') },
     { usage: 'stop <id>', summary: 'Stop a node with a controlled shutdown', load: () => import('./commands/node/stop.ts') },
     { usage: 'kill <id>', summary: 'Kill a node with SIGKILL', load: () => import('./commands/node/kill.ts') },
     { usage: 'start <id>', summary: 'Start a stopped node', load: () => import('./commands/node/start.ts') },

@@ -14,3 +14,6 @@ export class StartRefused extends Error {
  * W12).
  */
 export class InvalidSecuritySetting extends StartRefused {}
+
+/** A port or directory is in use, or the disk is full. A later start with the same settings may succeed. */
+export class TemporaryStartFailure extends StartRefused {}

@@ -35,6 +35,8 @@ export interface BrokerRegistration {
   readonly directoryIds: readonly Uuid[];
   /** Empty if the broker, or the controller that registered it, runs a version without feature lists. */
   readonly features: readonly FeatureRange[];
+  /** Set if the broker's static settings have `cordoned.log.dirs`. A dynamic setting overrides them. */
+  readonly cordoned?: true;
 }
 
 export function brokerFromRecord(record: RegisterBrokerRecord): BrokerRegistration {
@@ -57,6 +59,7 @@ export function brokerFromRecord(record: RegisterBrokerRecord): BrokerRegistrati
       min,
       max,
     })),
+    ...(record.cordonedLogDirs?.length && { cordoned: true }),
   };
 }
 
@@ -82,6 +85,6 @@ export function brokerToRecord(broker: BrokerRegistration): RegisterBrokerRecord
     fenced: broker.fenced,
     inControlledShutdown: broker.shuttingDown,
     logDirs: [...broker.directoryIds],
-    cordonedLogDirs: null,
+    cordonedLogDirs: broker.cordoned ? [...broker.directoryIds] : null,
   };
 }

@@ -47,7 +47,7 @@ export function cordonReason(image: ClusterImage, id: NodeId): string | undefine
   if (!hasOperations(image)) return undefined;
   // A node has one log directory, so any value cordons the whole broker.
   const setting = image.configs.of(ResourceType.BROKER, String(id)).get(CORDONED_LOG_DIRS);
-  if (setting === undefined || setting === '') return undefined;
+  if (setting === undefined ? !image.brokers.get(id)?.cordoned : setting === '') return undefined;
   return `broker ${id} is cordoned; to give it new replicas, remove its setting ${CORDONED_LOG_DIRS}`;
 }
 

@@ -37,6 +37,7 @@ const broker: BrokerRegistration = {
   shuttingDown: true,
   directoryIds: [uuid('d')],
   features: [{ name: 'group.version', min: 0, max: 1 }],
+  cordoned: true,
 };
 const partition: PartitionRegistration = {
   topicId,
@@ -129,6 +130,7 @@ const records: MetadataRecord[] = [
     fenced: false,
     inControlledShutdown: true,
     logDirs: [uuid('d')],
+    cordonedLogDirs: [uuid('d')],
   }),
   goalsToRecord(goals),
   metadataRecord('TopicRecord', { name: 'web', topicId }),

@@ -5,6 +5,7 @@ export { BrokerLoads } from './describe/broker-loads.ts';
 export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
+export { describeNodes, nodeNotes, nodeRow } from './describe/describe-nodes.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export {
   findingLine,

@@ -89,3 +89,26 @@ test('an unusable keystore is rejected in the same way', async () => {
   expect([said, end]).toEqual([expect.stringMatching(/^.*keys\.jks.*keytool -importkeystore.*\n$/), [2, null]]);
   expect(existsSync(join(directory, 'data'))).toBe(false);
 });
+
+test('a directory of another node exits with 2, and one that is only in use with 1', async () => {
+  save('node.properties', ['listeners=PLAINTEXT://127.0.0.1:0', 'log.dirs=./data']);
+  const node = start(['node.properties']);
+  await listening(node);
+  expect(await once(start(['node.properties']), 'close')).toEqual([1, null]);
+  await stopped(node);
+  expect(await once(start(['node.properties', '--set', 'node.id=9']), 'close')).toEqual([2, null]);
+});
+
+test('with shutdown.on.sighup=false, SIGHUP does not stop a node that has no certificates', async () => {
+  save('node.properties', ['listeners=PLAINTEXT://127.0.0.1:0', 'log.dirs=./data', 'shutdown.on.sighup=false']);
+  const node = start(['node.properties']);
+  const lines = createInterface({ input: node.stdout! });
+  const stops: string[] = [];
+  lines.on('line', (line) => {
+    if (line.includes('"stopping"')) stops.push(JSON.parse(line).signal);
+    if (!line.includes('"listening"')) return;
+    node.kill('SIGHUP');
+    node.kill('SIGTERM');
+  });
+  expect([await once(node, 'close'), stops]).toEqual([[0, null], ['SIGTERM']]);
+});

@@ -4,14 +4,15 @@ import { existsSync } from 'node:fs';
 import {
   blameCommandLine,
   type Configuration,
-  InvalidSecuritySetting,
   type Logger,
   type Resolved,
   resolveConfiguration,
   StartRefused,
+  TemporaryStartFailure,
 } from '@moldau/core';
 import { configurationSources, parseArguments, pinoLogger, Server } from './io/index.ts';
 
+/** A retry cannot succeed, so a supervisor should not restart the node. */
 const EXIT_CONFIGURATION = 2;
 const EXIT_USAGE = 64;
 /** A controlled shutdown takes seconds. After this time the process exits anyway. */
@@ -27,7 +28,7 @@ async function main(): Promise<void> {
     pretty: process.stdout.isTTY === true,
   });
   let server: Server | undefined;
-  stopOnSignal(() => server, logger);
+  stopOnSignal(() => server, resolved.configuration, logger);
   for (const note of resolved.notes) logger.warn(note);
   server = await start(resolved.configuration, logger);
 }
@@ -52,7 +53,7 @@ async function start(configuration: Configuration, logger: Logger): Promise<Serv
     return await Server.start({ configuration, logger, cutFile: process.env.MOLDAU_CUTS });
   } catch (error) {
     if (error instanceof StartRefused)
-      fail(error.message, error instanceof InvalidSecuritySetting ? EXIT_CONFIGURATION : 1);
+      fail(error.message, error instanceof TemporaryStartFailure ? 1 : EXIT_CONFIGURATION);
     else if (isSystemError(error))
       fail(`${error.message}; user ${process.getuid?.()} must be able to read and write all files of the node`, 1);
     else throw error;
@@ -70,13 +71,15 @@ function fail(message: string, code: number): void {
 }
 
 /** Installed before the node starts, because PID 1 of a container ignores signals for which it has no handler. */
-function stopOnSignal(server: () => Server | undefined, logger: Logger): void {
+function stopOnSignal(server: () => Server | undefined, configuration: Configuration, logger: Logger): void {
   let stopping = false;
   const stop = async (signal: string) => {
-    if (stopping) return;
-    if (signal === 'SIGHUP' && server()?.hasCertificates) return server()?.reloadCertificates();
+    const onlyReloads = server()?.hasCertificates || !configuration['shutdown.on.sighup'];
+    if (signal === 'SIGHUP' && onlyReloads) return server()?.reloadCertificates();
+    if (stopping) return server()?.node.operations.endWait();
     stopping = true;
     logger.info('stopping', { signal });
+    if (signal === 'SIGTERM') await server()?.node.operations.waitUntilSafeToStop();
     setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();
     await server()?.stop(); // it is safe to exit during startup, as in a crash
     process.exit(0);

@@ -35,6 +35,7 @@ import {
   unmarkJournal,
 } from './node-identity.ts';
 import type { NodeOptions } from './node-options.ts';
+import { NodeOperations } from './operations/node-operations.ts';
 import { leaderAddress } from './quorum/leader-address.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
@@ -93,6 +94,7 @@ export class MoldauNode {
   readonly access: Access;
   readonly quorumChannel: QuorumChannelCounts;
   readonly stats: ClusterStats;
+  readonly operations: NodeOperations;
   /** The services of the peer port. */
   readonly peerServices: Services;
   readonly #options: Established;
@@ -117,6 +119,8 @@ export class MoldauNode {
       { ...parts, ...options, nodeId: parts.identity.nodeId, voters: () => this.voters },
       ports,
     );
+    const activeController = () => leaderAddress(parts.quorum.status(), options.voters);
+    this.operations = new NodeOperations(parts, { ...options, activeController }, ports);
     this.#ports = ports;
     const versions = new NodeVersions(this.loader.image, ports.logger, (id, levels) =>
       this.controller?.announced(id, levels),
@@ -127,6 +131,7 @@ export class MoldauNode {
       ...quorumService(this.quorum, versions, this.controller),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
+      ...this.operations.peerServices(),
       watchService(this, ports),
       auditService(this.access.audit),
     ]);
@@ -189,7 +194,7 @@ export class MoldauNode {
   /** Whether the broker is active. A node without a broker is ready when it knows the quorum leader. */
   get isReady(): boolean {
     if (this.broker !== undefined) return this.broker.state === 'active';
-    return this.quorum.status().leader >= 0;
+    return this.quorum.status().leader >= 0 && !this.operations.isDecommissioned;
   }
 
   /** Returns the gRPC services of a client listener. */
@@ -235,6 +240,7 @@ export class MoldauNode {
 
   #closeRoles(): void {
     this.#seedWatch.close();
+    this.operations.endWait();
     this.loader.close();
     this.broker?.close();
     this.controller?.close();

@@ -49,6 +49,8 @@ export interface BrokerIdentity {
   readonly directoryId: Uuid;
   readonly endpoints: readonly { name: string; host: string; port: number; securityProtocol: string }[];
   readonly rack: string | undefined;
+  /** The static settings close the log directory to new replicas. */
+  readonly cordoned?: boolean;
   readonly features: readonly FeatureRange[];
   /** The broker epoch recorded by the last shutdown; undefined if that shutdown was unclean. */
   readonly cleanShutdownEpoch: BrokerEpoch | undefined;
@@ -179,6 +181,7 @@ export class BrokerLifecycle {
       directoryId: uuidToBytes(identity.directoryId),
       endpoints: identity.endpoints.map((endpoint) => messages.peer.Endpoint.create(endpoint)),
       rack: identity.rack ?? '',
+      cordoned: identity.cordoned ?? false,
       features: identity.features.map(({ name, min, max }) => ({ name, min, max })),
       // A broker that registers again without a restart still has all its data, except for the replicas in `lost`.
       previousBrokerEpoch: this.cleanShutdownEpoch ?? -1,

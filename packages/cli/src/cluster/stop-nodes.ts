@@ -15,8 +15,8 @@ export async function stopNodes(directory: string, nodes: readonly ClusterNode[]
   const stuck: ClusterNode[] = [];
   for (const group of ORDER.map((wanted) => nodes.filter(({ roles }) => String(roles) === wanted))) {
     for (const node of group) {
-      signalNode(node, 'SIGCONT'); // a paused process cannot handle SIGTERM
-      signalNode(node, 'SIGTERM');
+      signalNode(node, 'SIGCONT'); // a paused process handles no other signal
+      signalNode(node, 'SIGINT'); // after SIGTERM the node might wait for controlled.shutdown.safe.wait.ms
     }
     pushAll(stuck, await waitUntilGone(group, end - performance.now()));
   }

@@ -129,6 +129,7 @@ function registrationOf(request: Request, endOffset: number): BrokerRegistration
     shuttingDown: false,
     directoryIds: [uuidFromBytes(request.directoryId)],
     features: request.features.map(({ name, min, max }) => ({ name, min, max })),
+    ...(request.cordoned && { cordoned: true }),
   };
 }
 

@@ -58,7 +58,7 @@ test('files, URLs, classes and secrets cannot be set remotely, except for listen
       'listener.name.out.ssl.keystore.location',
       'listener.name.out.ssl.keystore.key.location',
       'listener.name.out.ssl.truststore.location',
-      ...(resourceName === '' ? [] : ['cordoned.log.dirs']), // stored and never read
+      ...(resourceName === '' ? [] : ['cordoned.log.dirs']),
     ]);
   }
 });

@@ -4,7 +4,10 @@ import type { QuorumStatus, ReplicaStatus } from '@moldau/raft';
 import type { BrokerSessions } from '../brokers/broker-sessions.ts';
 
 /** The replication progress of the metadata quorum, as its leader sees it. */
-export type QuorumProgress = Pick<QuorumStatus, 'leader' | 'highWatermark' | 'voters' | 'observers'>;
+export type QuorumProgress = Pick<
+  QuorumStatus,
+  'leader' | 'highWatermark' | 'voters' | 'observers' | 'isVoterSetCommitted'
+>;
 
 export interface ClusterNodesOptions {
   readonly image: ClusterImage;

@@ -106,7 +106,8 @@ export class DecommissionControl {
   /** Unregisters and bans one node that has neither a replica nor a vote (O1, O3). */
   step(nodes: ClusterNodes): Outcome {
     const image = this.#image;
-    // The removal of the vote precedes these records in the log, so they cannot be committed without it.
+    // A node may still have to vote or lead until its removal is committed (R19).
+    if (nodes.quorum.isVoterSetCommitted === false) return NO_OUTCOME;
     const id = [...leavingNodes(image)].find((id) => image.loadOf(id).replicas === 0 && !nodes.isVoter(id));
     if (id === undefined) return NO_OUTCOME;
     const [broker, controller] = [image.brokers.get(id), image.controllers.get(id)];

@@ -115,6 +115,7 @@ export class ControllerHarness {
       directoryId: uuidToBytes(this.#disks.get(id)!),
       endpoints: [{ name: 'CLIENT', host: '127.0.0.1', port: 9092, securityProtocol: 'PLAINTEXT' }],
       rack,
+      cordoned: false,
       previousBrokerEpoch: after === 'clean' ? (this.#epochs.get(id) ?? -1) : -1,
       // A broker sends one entry for each replica.
       lost: lost.map((partition) => ({ topicId: uuidToBytes(topicId!), partitions: [partition] })),

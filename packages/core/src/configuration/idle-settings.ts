@@ -32,7 +32,6 @@ const rows: Readonly<Record<string, Row>> = {
   'errors.deadletterqueue.auto.create.topics.enable': ['boolean', false],
   'errors.deadletterqueue.topic.name.prefix': ['string', 'dlq.'],
   'replica.alter.log.dirs.io.max.bytes.per.second': ['long', UNBOUNDED, 0],
-  'cordoned.log.dirs': ['list', []],
   'metric.reporters': ['list', []],
   'sasl.kerberos.kinit.cmd': ['string', '/usr/bin/kinit'],
   'sasl.kerberos.min.time.before.relogin': ['long', 60 * SECOND, 0],
@@ -46,7 +45,7 @@ const rows: Readonly<Record<string, Row>> = {
   'sasl.login.refresh.window.jitter': ['double', 0.05, 0],
 };
 
-const brokerOnly = /^(?:sasl|cordoned)\./;
+const brokerOnly = /^sasl\./;
 const perListener = /^(?:sasl\.|num\.network\.threads$)/;
 
 /**

@@ -134,10 +134,7 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'share.coordinator.*',
     'errors.deadletterqueue.*',
   ],
-  'replicas are not moved between log directories, and a directory cannot be closed to new replicas': [
-    'cordoned.log.dirs',
-    'replica.alter.log.dirs.io.max.bytes.per.second',
-  ],
+  'replicas are not moved between log directories': ['replica.alter.log.dirs.io.max.bytes.per.second'],
   'a transaction is aborted as soon as it times out': ['transaction.abort.*'],
   'two-phase commit with an external coordinator is not supported': ['transaction.two.phase.commit.enable'],
   'the metadata log is stored in the first of log.dirs, and is kept back to its latest snapshots': [

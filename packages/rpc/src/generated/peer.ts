@@ -248,6 +248,8 @@ export interface RegisterBrokerRequest {
   lost: TopicPartitions[];
   /** empty for a version that cannot read compacted logs */
   features: FeatureRange[];
+  /** the broker's own settings have cordoned.log.dirs (KIP-1066) */
+  cordoned: boolean;
 }
 export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBrokerRequest', [
   [1, 'clusterId', 'string'],
@@ -259,6 +261,7 @@ export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBro
   [7, 'previousBrokerEpoch', 'int64'],
   [8, 'lost', TopicPartitions, 'repeated'],
   [9, 'features', FeatureRange, 'repeated'],
+  [10, 'cordoned', 'bool'],
 ]);
 
 export interface RegisterBrokerResponse {

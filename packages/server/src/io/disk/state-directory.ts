@@ -1,6 +1,6 @@
 import { linkSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { type DiskSpace, StartRefused } from '@moldau/core';
+import { type DiskSpace, StartRefused, TemporaryStartFailure } from '@moldau/core';
 import { systemFiles } from './file-system.ts';
 import { findCorruption } from './state-file.ts';
 import { usableDirectory } from './usable-directory.ts';
@@ -41,7 +41,10 @@ export async function hasSpace(directory: string, bytes: number): Promise<boolea
 }
 
 function diskFull(directory: string): StartRefused {
-  return new StartRefused(`the disk of ${directory} is full`, 'free some disk space, then start this node again');
+  return new TemporaryStartFailure(
+    `the disk of ${directory} is full`,
+    'free some disk space, then start this node again',
+  );
 }
 
 async function checkStateFile(directory: string, names: readonly string[]): Promise<void> {

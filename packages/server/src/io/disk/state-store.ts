@@ -8,6 +8,7 @@ import {
   pushAll,
   StartRefused,
   type StateStore,
+  TemporaryStartFailure,
 } from '@moldau/core';
 import type { RootDatabase } from 'lmdb';
 import { ioError } from './io-error.ts';
@@ -195,7 +196,7 @@ function lockDirectory(database: RootDatabase<string, string>, directory: string
     );
   }
   const hint = 'stop it first, or give this node a directory of its own (log.dirs)';
-  throw new StartRefused(`${directory} is in use by process ${others[0]}`, hint);
+  throw new TemporaryStartFailure(`${directory} is in use by process ${others[0]}`, hint);
 }
 
 function readers(database: RootDatabase<string, string>): number[] {

@@ -107,7 +107,7 @@ export class HttpPages {
     const { configuration } = this.#options;
     const running = this.#options.running();
     if (path === '/livez') return [200, 'alive\n'];
-    if (path === '/readyz') return running?.node.isReady ? [200, 'ready\n'] : [503, 'not ready\n'];
+    if (path === '/readyz') return this.#readiness(request, running);
     if (path === '/metrics' || path === '/metrics/cluster')
       return (
         (await this.#authorizeScraper(request, running)) ?? void (await this.#metrics.serve(request.url!, response))
@@ -120,6 +120,26 @@ export class HttpPages {
     if (this.#closing.signal.aborted) return STARTING; // the node may have stopped while the console was loading
     await serve(request, response, identityOf(request.socket));
     return undefined;
+  }
+
+  async #readiness(request: IncomingMessage, running: Running | undefined): Promise<Page> {
+    const purpose = new URLSearchParams(/\?([^#]*)/.exec(request.url ?? '')?.[1]).get('for');
+    const page = (isReady: boolean | undefined, notes: readonly string[] = []): Page => [
+      isReady ? 200 : 503,
+      [isReady ? 'ready' : 'not ready', ...notes, ''].join('\n'),
+    ];
+    if (purpose === null) return page(running?.node.isReady);
+    if (purpose !== 'restart' && purpose !== 'rollout') return [400, 'the parameter for must be restart or rollout\n'];
+    if (running === undefined) return page(false, ['the node is starting']);
+    const { operations } = running.node;
+    if (purpose === 'rollout') {
+      const { isReady, notes } = operations.readinessForRollout();
+      return page(isReady, notes);
+    }
+    const { isReady, notes } = await operations.readinessForRestart();
+    // The reasons name topics, so they need the same permission as the metrics.
+    const mayRead = notes.length === 0 || (await this.#authorizeScraper(request, running)) === undefined;
+    return page(isReady, mayRead ? notes : ['the reasons need Describe on the cluster']);
   }
 
   /**

@@ -1,5 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { StartRefused } from '@moldau/core';
+import { StartRefused, TemporaryStartFailure } from '@moldau/core';
 import type { HostAndPort } from '../../listeners.ts';
 import type { Libc } from '../native/libc.ts';
 import { AcceptBatcher } from './accept-batcher.ts';
@@ -82,5 +82,7 @@ function unusable(error: NodeJS.ErrnoException, { host, port }: HostAndPort, set
   const where = `${host || '*'}:${port}`;
   const why = error.code === 'EADDRINUSE' ? 'is in use by another process' : `cannot be listened on (${error.code})`;
   const hint = `stop what uses it, or set ${setting} to another port`;
-  return new StartRefused(`port ${where} ${why}`, hint, error);
+  // An address may appear later, while the network of a booting machine comes up.
+  const Failure = error.code === 'EACCES' ? StartRefused : TemporaryStartFailure;
+  return new Failure(`port ${where} ${why}`, hint, error);
 }

@@ -128,6 +128,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
       endpoints: [{ name: 'PEER', host: 'broker', port: id, securityProtocol: 'PLAINTEXT' }],
       features: [],
       rack: '',
+      cordoned: false,
       previousBrokerEpoch: -1,
       lost: lost ? [{ topicId: uuidToBytes(this.#partition!.topicId), partitions: [0] }] : [],
     })!;

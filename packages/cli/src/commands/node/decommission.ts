@@ -1,0 +1,89 @@
+import type { Cluster, LeavingNode } from '@moldau/client';
+import { connectOperator, operatorOptions } from '../../client/as-node.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
+import { currentNodes, parseTimeout, waitFor } from '../../nodes/watch-nodes.ts';
+import { printJson, printLine, printNotice } from '../../terminal/print.ts';
+
+export const options = {
+  ...operatorOptions,
+  'all-except': { type: 'string', describe: 'Decommission every node but these, such as 0-2' },
+  'accept-data-loss': {
+    type: 'boolean',
+    default: false,
+    describe: 'Give up the records that only these nodes have; it applies only to those that are down now',
+  },
+  execute: {
+    type: 'boolean',
+    default: false,
+    describe: 'Start the decommission; without this option it is only checked',
+  },
+  wait: { type: 'boolean', default: false, describe: 'With --execute, wait until the nodes have left the cluster' },
+  timeout: { type: 'string', describe: 'With --wait, fail after this time, such as 10m; the decommission continues' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { ids: 'The ids of the nodes, which may be running or down' },
+  examples: [
+    ['Check whether the cluster can spare two nodes', 'moldau node decommission 4 5'],
+    ['Remove them for good', 'moldau node decommission 4 5 --execute --wait'],
+  ],
+};
+
+export async function run(args: Arguments<typeof options, { readonly ids?: readonly string[] }>): Promise<void> {
+  const { ids: words = [], allExcept, acceptDataLoss, execute, wait, json } = args;
+  if (words.length > 0 === (allExcept !== undefined))
+    throw new CommandFailure('usage', 'name either the nodes to decommission, or those that stay with --all-except');
+  if (wait && !execute) throw new CommandFailure('usage', '--wait requires --execute');
+  if (args.timeout !== undefined && !wait) throw new CommandFailure('usage', '--timeout requires --wait');
+  const [ids, timeoutMs] = [parseNodeIds(allExcept === undefined ? words : [allExcept]), parseTimeout(args.timeout)];
+  const say = (line: string) => void (json || printLine(line));
+
+  await using cluster = await connectOperator(args);
+  const request = { allExcept: allExcept !== undefined, acceptDataLoss, validateOnly: !execute };
+  const { nodes, warnings } = await cluster.admin.decommissionNodes(ids, request);
+  for (const warning of warnings) printNotice(`warning: ${warning}`);
+  for (const line of nodes.flatMap(planLines)) say(line);
+  const leaving = nodes.map(({ id }) => id);
+  if (wait) await awaitDecommission(cluster, leaving, timeoutMs);
+  const state = stateAfter(leaving, args);
+  say(closingLines[state]);
+  if (json) printJson({ state, nodes, warnings });
+}
+
+const closingLines = {
+  unchanged: 'there is nothing to decommission',
+  planned: 'nothing has changed; add --execute to start',
+  started: 'the decommission has started; moldau node list shows its progress',
+  finished: 'the decommission has finished; stop the nodes and delete their data',
+};
+
+function stateAfter(leaving: readonly number[], { execute, wait }: { execute: boolean; wait: boolean }) {
+  if (leaving.length === 0) return 'unchanged';
+  if (!execute) return 'planned';
+  return wait ? 'finished' : 'started';
+}
+
+function planLines({ id, isDown, isVoter, replicas, lastCopies }: LeavingNode): string[] {
+  const moves = replicas === 1 ? '1 replica moves' : `${replicas} replicas move`;
+  const plan = `node ${id}${isDown ? ' (down)' : ''}: ${moves}${isVoter ? ', and its vote is removed' : ''}`;
+  return lastCopies.length === 0 ? [plan] : [plan, `node ${id} has the last complete copy of ${lastCopies.join(', ')}`];
+}
+
+function awaitDecommission(cluster: Cluster, ids: readonly number[], timeoutMs: number): Promise<void> {
+  const open = new Set(ids);
+  const pending = async () => {
+    const nodes = await currentNodes(cluster);
+    const lines: string[] = [];
+    for (const id of open) {
+      const node = nodes.get(id);
+      if (node === undefined || node.state === 'decommissioned') open.delete(id);
+      else if (node.decommission !== undefined) lines.push(`node ${id}: ${node.decommission.waitsFor}`);
+      else throw new CommandFailure('failed', `node ${id} stays: another client has recommissioned it`);
+    }
+    return lines.length === 0 ? undefined : lines.join('; ');
+  };
+  return waitFor(pending, { timeoutMs }, 'the decommission continues, and moldau node list shows its progress');
+}

@@ -1,0 +1,41 @@
+import { describeNodes, type NodeRow, nodeNotes } from '@moldau/operations';
+import { connectOperator, operatorOptions } from '../../client/as-node.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { formatByteSize } from '../../terminal/byte-size.ts';
+import { printJson, printLine, printTable } from '../../terminal/print.ts';
+
+export const options = {
+  ...operatorOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [['Show all nodes, and whether each can be restarted safely', 'moldau node list']],
+};
+
+export async function run(args: Arguments<typeof options>): Promise<void> {
+  await using cluster = await connectOperator(args);
+  const described = await describeNodes(cluster);
+  if (args.json) return printJson(described);
+  printTable([
+    ['id', 'peer address', 'roles', 'quorum', 'state', 'version', 'leaders', 'replicas', 'disk', 'safe to restart'],
+    ...described.nodes.map(cellsOf),
+  ]);
+  for (const note of described.nodes.flatMap(nodeNotes)) printLine(note);
+}
+
+function cellsOf(node: NodeRow): (string | number)[] {
+  const { disk } = node;
+  return [
+    node.id,
+    node.address ?? '-',
+    node.roles.join() || '-',
+    node.roles.includes('controller') ? node.quorumRole : '-',
+    [node.state, ...node.goals].join(', '),
+    node.version ?? '-',
+    node.leaders,
+    node.replicas,
+    disk === null ? '-' : `${disk.usedPercent}% of ${formatByteSize(disk.totalBytes)}`,
+    node.restart.isSafe ? 'yes' : 'no',
+  ];
+}

@@ -1,0 +1,23 @@
+import { connectOperator, operatorOptions } from '../../client/as-node.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
+import { printJson, printLine } from '../../terminal/print.ts';
+
+export const options = {
+  ...operatorOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { ids: 'The ids of the nodes, such as 4 5 or 0-2' },
+  examples: [['Keep node 4 after all', 'moldau node recommission 4']],
+};
+
+export async function run(args: Arguments<typeof options, { readonly ids: readonly string[] }>): Promise<void> {
+  const ids = parseNodeIds(args.ids);
+  await using cluster = await connectOperator(args);
+  const recommissioned = await cluster.admin.recommissionNodes(ids);
+  if (args.json) return printJson({ recommissioned });
+  for (const id of ids)
+    printLine(`node ${id} is ${recommissioned.includes(id) ? 'recommissioned' : 'already in service'}`);
+}

@@ -1,0 +1,36 @@
+import type { NodeId, Uuid } from '@moldau/core';
+import type { ClusterImage } from '@moldau/metadata';
+import { expect, test } from 'vitest';
+import { RolloutReadiness } from './rollout-readiness.ts';
+
+const key = { nodeId: 3 as NodeId, directoryId: 'new' as Uuid };
+const voter = (id: number, directoryId = 'old') => ({ id, directoryId });
+
+/** The parts of an image that the probe reads. */
+function imageWith(partitions: object[], voters?: object[]) {
+  const image = { voters, controllers: new Map([[3, { autoJoin: true }]]), partitionsOn: () => partitions.values() };
+  return { image, rollout: new RolloutReadiness(image as unknown as ClusterImage, key) };
+}
+
+test('a node is ready once it is in its ISRs, and stays ready', () => {
+  const web = { leader: 1, isr: [1, 2], adding: [] };
+  const { rollout } = imageWith([web, { leader: -1, isr: [], adding: [] }, { leader: 1, isr: [1], adding: [3] }]);
+  expect([rollout.obstacle(false), rollout.obstacle(true)]).toEqual([
+    'the node is starting',
+    'the node is not yet in the ISR of 1 of its partitions',
+  ]);
+  web.isr = [1, 2, 3];
+  expect(rollout.obstacle(true)).toBeUndefined();
+  web.isr = [1];
+  expect(rollout.obstacle(false)).toBeUndefined();
+});
+
+test('a wiped voter is not ready before its new key votes', () => {
+  const { image, rollout } = imageWith([], [voter(1), voter(2), voter(3)]);
+  const isReady = [image.voters, [voter(1), voter(2)], [voter(1), voter(2), voter(3, 'new')]].map((voters) => {
+    image.voters = voters;
+    rollout.observe();
+    return rollout.obstacle(true) === undefined;
+  });
+  expect(isReady).toEqual([false, false, true]);
+});

@@ -1,0 +1,53 @@
+import { NO_LEADER, type NodeId, type Uuid } from '@moldau/core';
+import type { ClusterImage } from '@moldau/metadata';
+
+/**
+ * Decides when a rollout may continue with the next node. The result never reverts, because a probe that followed the
+ * health of the cluster would take every node out of service when one fails.
+ */
+export class RolloutReadiness {
+  readonly #image: ClusterImage;
+  readonly #key: { readonly nodeId: NodeId; readonly directoryId: Uuid };
+  /** The size of the quorum when it last had this node's id with another directory. */
+  #votersBeforeReplacement = 0;
+  #hasCaughtUp = false;
+
+  constructor(image: ClusterImage, key: { readonly nodeId: NodeId; readonly directoryId: Uuid }) {
+    this.#image = image;
+    this.#key = key;
+  }
+
+  /** Call it after each change of the image, because the old key is removed before the new one is added. */
+  observe(): void {
+    if (this.#hasStaleKey()) this.#votersBeforeReplacement = this.#image.voters!.length;
+  }
+
+  /** What this node still lacks, or undefined. `isCurrent` says that it is ready and its image is up to date. */
+  obstacle(isCurrent: boolean): string | undefined {
+    if (this.#hasCaughtUp) return undefined;
+    const obstacle = isCurrent ? (this.#missingReplicas() ?? this.#missingVote()) : 'the node is starting';
+    this.#hasCaughtUp = obstacle === undefined;
+    return obstacle;
+  }
+
+  #missingReplicas(): string | undefined {
+    const { nodeId } = this.#key;
+    // The target of a move does not count, because the partition does not rely on it yet.
+    const behind = [...this.#image.partitionsOn(nodeId)].filter(
+      ({ leader, isr, adding }) => leader !== NO_LEADER && !isr.includes(nodeId) && !adding.includes(nodeId),
+    );
+    return behind.length === 0 ? undefined : `the node is not yet in the ISR of ${behind.length} of its partitions`;
+  }
+
+  #missingVote(): string | undefined {
+    const { voters = [], controllers } = this.#image;
+    const isShort = voters.length < this.#votersBeforeReplacement && !voters.some(({ id }) => id === this.#key.nodeId);
+    const willBeAdded = isShort && controllers.get(this.#key.nodeId)?.autoJoin;
+    return this.#hasStaleKey() || willBeAdded ? 'the node does not yet vote with its new directory' : undefined;
+  }
+
+  #hasStaleKey(): boolean {
+    const { nodeId, directoryId } = this.#key;
+    return this.#image.voters?.some((voter) => voter.id === nodeId && voter.directoryId !== directoryId) ?? false;
+  }
+}
