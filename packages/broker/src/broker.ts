@@ -26,7 +26,7 @@ import { OperationsRelay } from './api/cluster/operations-relay.ts';
 import { operationsService } from './api/cluster/operations-service.ts';
 import { groupsService } from './api/groups/groups-service.ts';
 import { membershipService } from './api/groups/membership-service.ts';
-import { dataService } from './api/records/data-service.ts';
+import { dataService, type NewestBroker, newestBrokerOf } from './api/records/data-service.ts';
 import { FetchSessions } from './api/records/fetch-sessions.ts';
 import { transactionsService } from './api/transactions/transactions-service.ts';
 import { registerBrokerMetrics } from './broker-metrics.ts';
@@ -99,6 +99,7 @@ export class Broker implements ApiBroker {
   readonly #grpcClients = new Set<GrpcClient>();
   #forwardedServiceCache: Services | undefined;
   readonly #unwatch: () => void;
+  #newestBroker: NewestBroker;
 
   constructor(options: BrokerOptions, ports: BrokerPorts) {
     const { nodeId, clusterId, configuration, image, quorum, logs } = options;
@@ -190,6 +191,7 @@ export class Broker implements ApiBroker {
 
   /** Applies a metadata change that `image` already contains. */
   imageChanged(delta: ImageDelta): void {
+    this.#newestBroker = newestBrokerOf(this.image);
     this.replicas.imageChanged(delta);
     this.groups.imageChanged(delta);
     this.traffic.imageChanged(delta);
@@ -236,7 +238,7 @@ export class Broker implements ApiBroker {
   clientServices(listener: string): [path: string, acceptor: StreamAcceptor][] {
     const clients = new ClientMethods(this.#pipeline, listener, this.#grpcClients);
     return [
-      ...dataService(clients),
+      ...dataService(clients, () => this.#newestBroker),
       ...adminService(this, clients),
       ...operationsService(this, this.#operations, clients),
       ...groupsService(this, clients),

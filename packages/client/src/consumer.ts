@@ -109,7 +109,10 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     this.#host = new MachineHost<ConsumerInput, ConsumerEffect>(this.#machine, ports, (effect) =>
       this.#perform(effect),
     );
-    this.#streams = new BrokerStreams(ports.transport, methods.Data.Fetch, (event) => this.#host.handle(event));
+    this.#streams = new BrokerStreams(ports.transport, methods.Data.Fetch, (event) => {
+      if (event.type === 'response') metadata.noteResponse(event.message);
+      this.#host.handle(event);
+    });
     this.#unsubscribe = metadata.listen(
       (view) => this.#host.handle({ type: 'metadata', view }),
       (error) => this.#errors.length === 0 && this.#fail(error),

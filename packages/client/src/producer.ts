@@ -141,7 +141,10 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#host = new MachineHost<ProducerInput, ProducerEffect>(this.#machine, ports, (effect) =>
       this.#perform(effect),
     );
-    this.#streams = new BrokerStreams(ports.transport, methods.Data.Produce, (event) => this.#host.handle(event));
+    this.#streams = new BrokerStreams(ports.transport, methods.Data.Produce, (event) => {
+      if (event.type === 'response') metadata.noteResponse(event.message);
+      this.#host.handle(event);
+    });
     this.#unsubscribe = metadata.listen(
       (view) => this.#host.handle({ type: 'metadata', view }),
       (error) => this.#host.handle({ type: 'abandon', error }),

@@ -1,4 +1,5 @@
-import type { BrokerRegistration } from '@moldau/metadata';
+import { isLoopback, type NodeId } from '@moldau/core';
+import type { BrokerRegistration, ClusterImage } from '@moldau/metadata';
 import type { Requester } from '../requests/requester.ts';
 
 export interface AdvertisedEndpoint {
@@ -8,15 +9,25 @@ export interface AdvertisedEndpoint {
 
 /**
  * Returns a broker's endpoint on the client's listener. If it was registered without a host (unset or a wildcard), the
- * host by which the client reached this node is used.
+ * host by which the client reached this node is used. Another broker with the same port as this one must be on another
+ * machine, so it gets the host that it advertises to other nodes.
  */
 export function advertisedEndpoint(
   broker: BrokerRegistration,
   requester: Pick<Requester, 'listener' | 'localAddress'>,
+  { image, nodeId }: { readonly image: Pick<ClusterImage, 'brokers'>; readonly nodeId: NodeId },
 ): AdvertisedEndpoint | undefined {
-  const endpoint = broker.endpoints.find(({ name }) => name === requester.listener);
+  const endpoint = endpointOf(broker, requester.listener);
   if (endpoint === undefined) return undefined;
-  return { host: endpoint.host || hostOf(requester.localAddress), port: endpoint.port };
+  const { host, port } = endpoint;
+  if (host !== '') return { host, port };
+  const isElsewhere = broker.id !== nodeId && endpointOf(image.brokers.get(nodeId), requester.listener)?.port === port;
+  const peerHost = isElsewhere ? endpointOf(broker, 'PEER')?.host : undefined;
+  return { host: peerHost && !isLoopback(peerHost) ? peerHost : hostOf(requester.localAddress), port };
+}
+
+function endpointOf(broker: BrokerRegistration | undefined, listener: string): AdvertisedEndpoint | undefined {
+  return broker?.endpoints.find(({ name }) => name === listener);
 }
 
 /** For example, returns `::1` for `[::1]:9092`. */

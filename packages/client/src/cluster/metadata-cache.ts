@@ -6,6 +6,8 @@ import { type ClusterView, EMPTY_VIEW, updatedView } from './cluster-view.ts';
 
 /** After this long without a response, the request also goes to another broker, because the first one may be down. */
 const HEDGE_AFTER_MS = 100;
+/** A new broker causes at most one request in this time, because the broker that responds may not know of it yet. */
+const BROKER_REFRESH_MS = 500;
 
 /** Keeps one view of the cluster for all producers and consumers of a client. */
 export class MetadataCache {
@@ -22,6 +24,9 @@ export class MetadataCache {
    */
   #needsRefresh = false;
   #refreshTimer: Timer | undefined;
+  /** The highest broker epoch in any metadata response. */
+  #newestBrokerEpoch = 0;
+  #nextBrokerRefresh = Number.NEGATIVE_INFINITY;
   #closed = false;
 
   constructor(
@@ -71,11 +76,25 @@ export class MetadataCache {
     this.#inFlight = this.#brokers.call(methods.Admin.Metadata, request, options, (error, response) => {
       this.#inFlight = undefined;
       this.#scheduleRefresh();
+      for (const { epoch } of response?.brokers ?? [])
+        this.#newestBrokerEpoch = Math.max(this.#newestBrokerEpoch, epoch);
       if (response !== undefined) this.#update(updatedView(this.#view, response));
       if (error?.error === 'SASL_AUTHENTICATION_FAILED')
         for (const onAuthenticationError of this.#listeners.values()) onAuthenticationError(error);
       if (this.#needsRefresh) this.refresh();
     });
+  }
+
+  /**
+   * Refreshes if a produce or fetch response names a broker that registered after the last metadata response. Otherwise
+   * a client of a cluster that has grown would know only the first brokers, and be stranded when they leave.
+   */
+  noteResponse({ newestBroker }: { readonly newestBroker?: { readonly epoch: number } | undefined }): void {
+    if (newestBroker === undefined || newestBroker.epoch <= this.#newestBrokerEpoch) return;
+    const now = this.#ports.clock.now();
+    if (now < this.#nextBrokerRefresh) return;
+    this.#nextBrokerRefresh = now + BROKER_REFRESH_MS;
+    this.refresh();
   }
 
   close(): void {

@@ -941,6 +941,18 @@ export const Throttle = message<Throttle>('Throttle', [
   [1, 'waitMs', 'int32'],
 ]);
 
+/**
+ * Sent by a cluster at level 1 of operations.version. A client that knows only lower broker epochs should request
+ * metadata, because the brokers that it knows may all leave.
+ */
+export interface NewestBroker {
+  /** the highest epoch of a registered broker */
+  epoch: number;
+}
+export const NewestBroker = message<NewestBroker>('NewestBroker', [
+  [1, 'epoch', 'int64'],
+]);
+
 export interface PartitionAck {
   error: number;
   message: string;
@@ -971,11 +983,13 @@ export interface ProduceResponse {
   /** in request order */
   partitions: PartitionAck[];
   throttle?: Throttle | undefined;
+  newestBroker?: NewestBroker | undefined;
 }
 export const ProduceResponse = message<ProduceResponse>('ProduceResponse', [
   [1, 'correlation', 'int64'],
   [2, 'partitions', PartitionAck, 'repeated'],
   [3, 'throttle', Throttle],
+  [4, 'newestBroker', NewestBroker],
 ]);
 
 export interface PartitionFetch {
@@ -1066,11 +1080,13 @@ export interface FetchResponse {
   /** empty for a client that has far exceeded its quota */
   partitions: PartitionRecords[];
   throttle?: Throttle | undefined;
+  newestBroker?: NewestBroker | undefined;
 }
 export const FetchResponse = message<FetchResponse>('FetchResponse', [
   [1, 'correlation', 'int64'],
   [2, 'partitions', PartitionRecords, 'repeated'],
   [3, 'throttle', Throttle],
+  [4, 'newestBroker', NewestBroker],
 ]);
 
 export interface InitProducerIdRequest {

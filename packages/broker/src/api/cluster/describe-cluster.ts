@@ -22,7 +22,7 @@ export function describeCluster(broker: ApiBroker): ApiHandler<'describeCluster'
     const brokers = [...image.brokers.values()].flatMap((registration) => {
       const { id: brokerId, rack = null, fenced: isFenced } = registration;
       const endpoint =
-        isFenced && !request.includeFencedBrokers ? undefined : advertisedEndpoint(registration, requester);
+        isFenced && !request.includeFencedBrokers ? undefined : advertisedEndpoint(registration, requester, broker);
       return endpoint === undefined ? [] : [{ brokerId, ...endpoint, rack, isFenced }];
     });
     reply({

@@ -27,7 +27,7 @@ export function describeMetadata(
     const { image } = broker;
     const brokers = [...image.brokers.values()].map((registration) => ({
       id: registration.id,
-      ...(advertisedEndpoint(registration, client.requester) ?? { host: '', port: 0 }),
+      ...(advertisedEndpoint(registration, client.requester, broker) ?? { host: '', port: 0 }),
       rack: registration.rack ?? '',
       state: stateOf(registration),
       epoch: registration.epoch,

@@ -91,7 +91,7 @@ function* describe(
   const { image } = broker;
   const all = request.topics === null || (apiVersion === 0 && request.topics.length === 0);
   const brokers = [...image.brokers.values()].flatMap((registration) => {
-    const endpoint = registration.fenced ? undefined : advertisedEndpoint(registration, requester);
+    const endpoint = registration.fenced ? undefined : advertisedEndpoint(registration, requester, broker);
     return endpoint === undefined ? [] : [{ nodeId: registration.id, rack: registration.rack ?? null, ...endpoint }];
   });
   const operations = request.includeTopicAuthorizedOperations && { topicAuthorizedOperations: allOperations.topic };

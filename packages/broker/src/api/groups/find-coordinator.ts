@@ -41,7 +41,7 @@ function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { reques
   const partitions = image.topicNamed(topicOf[keyType] ?? '')?.partitions;
   const leader = partitions?.[shardOf(key, partitions.length)]?.leader;
   const registration = leader === undefined || leader === NO_LEADER ? undefined : image.brokers.get(leader);
-  const endpoint = registration && advertisedEndpoint(registration, requester);
+  const endpoint = registration && advertisedEndpoint(registration, requester, broker);
   if (endpoint === undefined) return noCoordinator(Errors.COORDINATOR_NOT_AVAILABLE);
   // If this broker's coordinator is stalled, it may be cut off and not know that it was replaced. The error makes the
   // client try another broker.

@@ -1,18 +1,31 @@
-import { errorInfo, uuidFromBytes, uuidToBytes } from '@moldau/core';
+import { errorInfo, maxOf, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import { type ClusterImage, hasOperations } from '@moldau/metadata';
 import { messages, methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 
 type ProduceRequest = messages.client.ProduceRequest;
 type FetchRequest = messages.client.FetchRequest;
+export type NewestBroker = messages.client.NewestBroker | undefined;
+
+/** What the responses of the service report, so that a client learns of brokers that have joined since it connected. */
+export function newestBrokerOf(image: ClusterImage): NewestBroker {
+  if (!hasOperations(image)) return undefined;
+  return {
+    epoch: maxOf(
+      Array.from(image.brokers.values(), ({ epoch }) => epoch),
+      0,
+    ),
+  };
+}
 
 /** The gRPC service `moldau.client.v1.Data`, which streams records through the Produce and Fetch handlers. */
-export function dataService(clients: ClientMethods): ServedMethod[] {
+export function dataService(clients: ClientMethods, newestBroker: () => NewestBroker): ServedMethod[] {
   const { Data } = methods;
   return [
     clients.stream(Data.Produce, (request, client, reply, frame) => {
       const respond = (response: ResponseInputOf<'produce'>) => {
-        if (request.acks !== 0) reply(fromProduce(request, response));
+        if (request.acks !== 0) reply(fromProduce(request, response, newestBroker()));
         else if (hasRetriableError(response)) client.abort();
         else reply();
       };
@@ -21,7 +34,7 @@ export function dataService(clients: ClientMethods): ServedMethod[] {
     }),
     clients.stream(Data.Fetch, (request, client, reply) => {
       client.setClientId(request.client);
-      client.callDirect('fetch', toFetch(request), (response) => reply(fromFetch(request, response)));
+      client.callDirect('fetch', toFetch(request), (response) => reply(fromFetch(request, response, newestBroker())));
     }),
     clients.unary(Data.InitProducerId, (request, client, reply) => {
       const kafkaRequest = { ...request, transactionalId: request.transactionalId || null };
@@ -58,7 +71,11 @@ function hasRetriableError({ responses }: ResponseInputOf<'produce'>): boolean {
   return responses.some((topic) => topic.partitionResponses.some(({ errorCode }) => errorInfo(errorCode).retriable));
 }
 
-function fromProduce(request: ProduceRequest, { responses, throttleTimeMs }: ResponseInputOf<'produce'>) {
+function fromProduce(
+  request: ProduceRequest,
+  { responses, throttleTimeMs }: ResponseInputOf<'produce'>,
+  newestBroker: NewestBroker,
+) {
   const partitions = responses.flatMap(({ partitionResponses }) =>
     partitionResponses.map((partition) =>
       messages.client.PartitionAck.create({
@@ -73,7 +90,7 @@ function fromProduce(request: ProduceRequest, { responses, throttleTimeMs }: Res
       }),
     ),
   );
-  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs) };
+  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs), newestBroker };
 }
 
 function toFetch(request: FetchRequest): RequestOf<'fetch'> {
@@ -108,7 +125,11 @@ function toFetch(request: FetchRequest): RequestOf<'fetch'> {
   };
 }
 
-function fromFetch(request: FetchRequest, { responses, throttleTimeMs }: ResponseInputOf<'fetch'>) {
+function fromFetch(
+  request: FetchRequest,
+  { responses, throttleTimeMs }: ResponseInputOf<'fetch'>,
+  newestBroker: NewestBroker,
+) {
   const partitions = responses.flatMap(({ topicId, partitions: results }) =>
     results.map((respond) => ({
       topicId: uuidToBytes(topicId!),
@@ -126,5 +147,5 @@ function fromFetch(request: FetchRequest, { responses, throttleTimeMs }: Respons
       records: respond.records ?? Buffer.alloc(0),
     })),
   );
-  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs) };
+  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs), newestBroker };
 }

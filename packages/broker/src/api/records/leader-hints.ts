@@ -37,7 +37,7 @@ export class LeaderHints {
     // client back here.
     if (leader === this.#broker.nodeId && error === Errors.NOT_LEADER_OR_FOLLOWER) return NO_HINT;
     const node = image.brokers.get(leader);
-    const endpoint = node && advertisedEndpoint(node, this.#context.requester);
+    const endpoint = node && advertisedEndpoint(node, this.#context.requester, this.#broker);
     this.#endpoints ??= new Map();
     if (endpoint !== undefined) this.#endpoints.set(leader, { nodeId: leader, ...endpoint, rack: node?.rack ?? null });
     return { currentLeader: { leaderId: leader, leaderEpoch } };
