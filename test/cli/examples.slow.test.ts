@@ -27,7 +27,14 @@ const ORDER = [
   'quotas set', 'quotas list', 'quotas use', 'quotas remove', 'users remove', 'down',
 ];
 /** These need `unstable.feature.versions.enable` and clusters of other sizes. They have tests of their own. */
-const UNSTABLE = ['node list', 'node decommission', 'node recommission', 'node maintenance', 'node roll'];
+const UNSTABLE = [
+  'node list',
+  'node decommission',
+  'node recommission',
+  'node maintenance',
+  'node roll',
+  'storage format',
+];
 const TIMEOUT_MS = 300_000;
 
 const cwd = mkdtempSync(join(tmpdir(), 'moldau-examples-'));

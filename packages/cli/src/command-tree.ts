@@ -19,6 +19,9 @@ export const commandTree: readonly CommandEntry[] = [
   ] },
   { usage: 'secure', summary: 'Enable TLS, authentication and ACLs on a running local cluster', load: () => import('./commands/secure.ts') },
   { usage: 'server [file]', summary: 'Run one node in the foreground', load: () => import('./commands/server.ts') },
+  { usage: 'storage', summary: 'Prepare the data directory of a stopped node', commands: [
+    { usage: 'format [file]', summary: 'Found a cluster on this node alone, with --standalone', load: () => import('./commands/storage/format.ts') },
+  ] },
 
   { usage: 'topics', summary: 'Manage topics', commands: [
     { usage: 'create <name>', summary: 'Create a topic', load: () => import('./commands/topics/create.ts') },

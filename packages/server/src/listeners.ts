@@ -3,6 +3,7 @@ import {
   hasSasl,
   hasTls,
   isGiven,
+  isLoopback,
   listenerProtocol,
   listenerSetting,
   type NodeId,
@@ -73,6 +74,7 @@ export function nodeListeners(configuration: Configuration): Listeners {
   };
   const beside = [...all, given.peer, given.http].filter((address) => address !== undefined);
   const taken = new Set(beside.filter(({ host }) => overlap(host, first.host)).map(({ port }) => port));
+  for (const port of localControllerPorts(configuration)) taken.add(port);
   /** The default of a port that is not configured: the first listener's port plus `ports`, or the next free one. */
   const after = (ports: number) => {
     let port = first.port === 0 ? 0 : first.port + ports;
@@ -93,6 +95,19 @@ export function nodeListeners(configuration: Configuration): Listeners {
     http: given.http ?? after(2),
     httpProtocol: listenerProtocol(configuration, 'HTTP'),
   };
+}
+
+/**
+ * The ports of the controllers that a broker names on its own machine, and their default HTTP ports. Kafka's sample
+ * files put the controller on the port that would be the broker's peer port.
+ */
+function localControllerPorts(configuration: Configuration): number[] {
+  if (!supportsOperations(configuration) || configuration['process.roles'].includes('controller')) return [];
+  const named = [...configuration['controller.quorum.voters'], ...configuration['controller.quorum.bootstrap.servers']];
+  return named.flatMap((text) => {
+    const [, host = '', port] = /^(?:\d+@)?\[?(.*?)\]?:(\d+)$/.exec(text) ?? [];
+    return isLoopback(host) ? [Number(port), Number(port) + 2] : [];
+  });
 }
 
 /**

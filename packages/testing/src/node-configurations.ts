@@ -6,11 +6,13 @@ import {
   chooseClientListener,
   givenSettings,
   overriddenSettings,
+  overrideConfiguration,
   resolveConfiguration,
   settingLabel,
   uuidFromBytes,
 } from '@moldau/core';
 import { type AdvertisedAddress, advertisedAddress, advertisedListeners } from '@moldau/core/advertised-address';
+import { supportsOperations, UNSTABLE_FEATURES_SETTING } from '@moldau/server';
 
 /** Node settings by their Kafka names, as in a `.properties` file: `{ 'num.partitions': 6 }`. */
 export type GivenSettings = Readonly<Record<string, string | number | boolean>>;
@@ -95,6 +97,28 @@ export function nodeConfigurations(
   const notes = resolved[0]!.notes.map((note) => note.replaceAll('--set ', ''));
   for (const warning of [...overridden, ...notes]) warn(warning);
   return resolved.map(({ configuration }) => configuration);
+}
+
+/** Returns the configuration of the node that joins these, with both roles. Throws if their cluster cannot grow. */
+export function joiningConfiguration(
+  others: readonly Configuration[],
+  [client, peer, http]: readonly number[],
+  directory: string,
+): Configuration {
+  const first = others[0]!;
+  if (!supportsOperations(first))
+    throw new Error(`addNode needs a cluster that was started with the setting '${UNSTABLE_FEATURES_SETTING}': true`);
+  const id = others.length + 1;
+  const withPort = (listener: string) => listener.replace(/\d+$/, String(client));
+  return overrideConfiguration(first, {
+    'node.id': id,
+    'controller.quorum.bootstrap.servers': others.map((other) => other['peer.listener']!),
+    listeners: first.listeners.map(withPort),
+    ...(first['advertised.listeners'] && { 'advertised.listeners': first['advertised.listeners'].map(withPort) }),
+    'peer.listener': `127.0.0.1:${peer}`,
+    'http.listener': `127.0.0.1:${http}`,
+    'log.dirs': [join(directory, String(id))],
+  });
 }
 
 function listenerOf(settings: GivenSettings): ClientListenerChoice {

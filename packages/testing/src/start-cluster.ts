@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import { type Logger, pushAll, StartRefused } from '@moldau/core';
 import type { InProcessRegistry } from '@moldau/server/io';
 import { freePorts } from './free-ports.ts';
-import { advertisedAddressOf, type GivenSettings, nodeConfigurations, portsFor } from './node-configurations.ts';
+import {
+  advertisedAddressOf,
+  type GivenSettings,
+  joiningConfiguration,
+  nodeConfigurations,
+  portsFor,
+} from './node-configurations.ts';
 import { type ClusterLogger, nodeLogger } from './node-logger.ts';
 import { TestCluster } from './test-cluster.ts';
 import { TestNode } from './test-node.ts';
@@ -60,16 +66,53 @@ async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClu
       nodes,
       configurations.map((configuration) => new TestNode(configuration, logger, inProcess)),
     );
-    const started = await Promise.allSettled(nodes.map((node) => node.start()));
+    const abortAll = (error: unknown) => {
+      for (const node of nodes) node.abortStart(error);
+      throw error;
+    };
+    const started = await Promise.allSettled(nodes.map((node) => node.start().catch(abortAll)));
     for (const result of started) if (result.status === 'rejected') throw result.reason;
     await Promise.all(nodes.map((node) => node.ready()));
-    const bootstrap = configurations.map(({ listeners }) => listeners[0]!.replace(/^.*:\/\//, '')).join();
-    const http = configurations.map((configuration) => configuration['http.listener']!);
-    return new TestCluster(bootstrap, nodes, directory, http);
+    const addNode = async () => {
+      const node = await joinNode(nodes, directory, logger, inProcess);
+      nodes.push(node);
+      return node;
+    };
+    const bootstrap = nodes.map(({ client }) => client).join();
+    return new TestCluster(
+      bootstrap,
+      nodes,
+      directory,
+      nodes.map(({ http }) => http),
+      addNode,
+    );
   } catch (error) {
     await Promise.all(nodes.map((node) => node.end('kill')));
     await rm(directory, { recursive: true, force: true });
     throw error;
+  }
+}
+
+/** Starts the next node. It is ready when this resolves, and has left nothing behind if this rejects. */
+async function joinNode(
+  others: readonly TestNode[],
+  directory: string,
+  logger: Logger,
+  inProcess: InProcessRegistry,
+): Promise<TestNode> {
+  const configurations = others.map(({ configuration }) => configuration);
+  for (let attempt = 1; ; attempt++) {
+    const configuration = joiningConfiguration(configurations, await freePorts(portsFor(1)), directory);
+    const node = new TestNode(configuration, logger, inProcess);
+    try {
+      await node.start();
+      await node.ready();
+      return node;
+    } catch (error) {
+      await node.end('kill');
+      await rm(configuration['log.dirs'][0]!, { recursive: true, force: true });
+      if (!(error instanceof StartRefused) || attempt === ATTEMPTS) throw error;
+    }
   }
 }
 

@@ -9,22 +9,37 @@ interface ClusterNode {
   end(how: 'stop' | 'kill'): Promise<void>;
 }
 
+interface AddedNode extends ClusterNode {
+  readonly client: string;
+  readonly http: string;
+}
+
 /** A running cluster in this process. Stop it at the end of the test, or declare it with `await using`. */
 export class TestCluster implements AsyncDisposable {
   /** The `host:port` of every broker, separated by commas. The SDK and Kafka clients use the same addresses. */
   readonly bootstrap: string;
   /** The `host:port` of each node's HTTP listener, which serves the console, the HTTP API and the metrics. */
   readonly http: readonly string[];
-  readonly #nodes: readonly ClusterNode[];
+  readonly #nodes: ClusterNode[];
   readonly #directory: string;
   readonly #clients: Cluster[] = [];
+  readonly #join: (() => Promise<AddedNode>) | undefined;
+  /** Nodes are added one after another, so that each takes the next id. */
+  #adding: Promise<unknown> = Promise.resolve();
 
   /** @internal Applications call {@link startCluster} instead. */
-  constructor(bootstrap: string, nodes: readonly ClusterNode[], directory: string, http: readonly string[] = []) {
+  constructor(
+    bootstrap: string,
+    nodes: readonly ClusterNode[],
+    directory: string,
+    http: readonly string[] = [],
+    join?: () => Promise<AddedNode>,
+  ) {
     this.bootstrap = bootstrap;
     this.http = http;
-    this.#nodes = nodes;
+    this.#nodes = [...nodes];
     this.#directory = directory;
+    this.#join = join;
   }
 
   /** Connects a new SDK client, which {@link TestCluster.stop} closes. */
@@ -45,6 +60,21 @@ export class TestCluster implements AsyncDisposable {
     return await readTopic(client, topic);
   }
 
+  /**
+   * Adds a node with the broker and controller roles, and extends `bootstrap` and `http`. Resolves to the node's id when
+   * it is ready for requests. The cluster then makes it a voter if it needs one, and moves replicas to it.
+   * @throws An error unless the cluster has the setting `'unstable.feature.versions.enable': true`.
+   */
+  addNode(): Promise<number> {
+    const added = this.#adding.then(async () => {
+      const node = await this.#join!();
+      Object.assign(this, { bootstrap: `${this.bootstrap},${node.client}`, http: [...this.http, node.http] });
+      return this.#nodes.push(node);
+    });
+    this.#adding = added.catch(() => {});
+    return added;
+  }
+
   /** Stops a node as if it had crashed: its connections break, and it transfers no leadership. Node ids start at 1. */
   async kill(id: number): Promise<void> {
     await this.#node(id).end('kill');
@@ -60,6 +90,7 @@ export class TestCluster implements AsyncDisposable {
 
   /** Closes the clients, stops all nodes and deletes their data. */
   async stop(): Promise<void> {
+    await this.#adding;
     await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
     await Promise.all(this.#nodes.map((node) => node.end('kill'))); // The data is deleted anyway.
     await rm(this.#directory, { recursive: true, force: true });

@@ -7,22 +7,49 @@ const POLL_MS = 2;
 /** A node of a test cluster. It keeps its data and its ports across restarts. */
 export class TestNode {
   readonly id: number;
-  readonly #configuration: Configuration;
+  readonly configuration: Configuration;
   readonly #logger: Logger;
   readonly #inProcess: InProcessRegistry | undefined;
   #server: Server | undefined;
+  #starting = new AbortController();
 
   constructor(configuration: Configuration, logger: Logger, inProcess?: InProcessRegistry) {
     this.id = configuration['node.id'];
-    this.#configuration = configuration;
+    this.configuration = configuration;
     this.#inProcess = inProcess;
     this.#logger = logger.child({ node: this.id });
   }
 
+  /** The `host:port` of the client listener. */
+  get client(): string {
+    return this.configuration.listeners[0]!.replace(/^.*:\/\//, '');
+  }
+
+  get http(): string {
+    return this.configuration['http.listener']!;
+  }
+
   /** Starts the node. Throws a StartRefused if another process has taken one of the node's ports. */
   async start(): Promise<void> {
-    this.#server = await Server.start({
-      configuration: this.#configuration,
+    this.#starting = new AbortController();
+    const late = () => new Error(`the test cluster's node ${this.id} found no cluster within ${READY_TIMEOUT_MS} ms`);
+    const timer = setTimeout(() => this.#starting.abort(late()), READY_TIMEOUT_MS);
+    try {
+      this.#server = await this.#startServer();
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** Makes `start` reject if the node is waiting for the other nodes of its cluster. */
+  abortStart(reason: unknown): void {
+    this.#starting.abort(reason);
+  }
+
+  #startServer(): Promise<Server> {
+    return Server.start({
+      signal: this.#starting.signal,
+      configuration: this.configuration,
       logger: this.#logger,
       inProcess: this.#inProcess,
       halt: (reason) => {

@@ -34,6 +34,8 @@ export interface Cluster {
   readonly clusterId: string;
   /** If omitted, the voters are the controllers among `nodes`. */
   readonly voters?: Voters;
+  /** Set once nodes were added: the ids of the controllers with which the cluster was created. */
+  readonly founders?: readonly number[];
   readonly nodes: readonly ClusterNode[];
 }
 

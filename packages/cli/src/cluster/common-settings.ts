@@ -18,6 +18,8 @@ export interface Machine {
   readonly brokers: number;
   readonly rack: string | undefined;
   readonly layout?: Layout;
+  /** Set if the cluster has more nodes than it was created with: how many the directory has so far. */
+  readonly grownFrom?: number | undefined;
 }
 
 /** The default replication factor and `min.insync.replicas`. */
@@ -38,7 +40,7 @@ const NO_GROUP_DELAY = 'group.initial.rebalance.delay.ms=0';
  */
 export async function writeCommonSettings(
   directory: string,
-  { brokers, rack, layout = { host: '127.0.0.1', nodes: [] } }: Machine,
+  { brokers, rack, grownFrom, layout = { host: '127.0.0.1', nodes: [] } }: Machine,
   given: GivenSettings,
 ): Promise<CommonSettings & Replication & { readonly warnings: readonly string[] }> {
   const defaults = replicationDefaults(brokers);
@@ -46,6 +48,11 @@ export async function writeCommonSettings(
   const properties = `${lines}\n${given.file === undefined ? '' : readPropertiesFile(given.file)}`;
   const user = { properties, sets: given.sets, environment: process.env };
   const plan = await planUnlessPlain(directory, user, layout);
+  if (grownFrom !== undefined && !plan?.supportsOperations)
+    throw new CommandFailure(
+      'rejected',
+      `the directory has a cluster of ${grownFrom} nodes, and nodes can join it only with --set unstable.feature.versions.enable=true; give that at every moldau up, or choose another --dir`,
+    );
   const previous = previousSettings(directory);
   const warnings = isPlain(previous)
     ? []

@@ -46,7 +46,7 @@ export function allSetsOf(cluster: Cluster, node: ClusterNode, common: CommonSet
 /** Returns the settings that `moldau up` assigns. They override the user's. */
 export function assignedSets(cluster: Cluster, node: ClusterNode, { file, plan }: CommonSettings): string[] {
   const listener = plan?.listenerSets(node.client) ?? [`listeners=PLAINTEXT://${node.client}`];
-  return [...settingsOf(cluster, node), ...listener, ...securitySettings(dirname(file), cluster, node)];
+  return [...listener, ...settingsOf(cluster, node), ...securitySettings(dirname(file), cluster, node)];
 }
 
 export function logFileOf(node: ClusterNode): string {
@@ -59,17 +59,30 @@ export function cutFileOf(node: ClusterNode): string {
 }
 
 /** Returns the settings that identify a node. They are passed after the user's, so they take precedence. */
-function settingsOf({ clusterId, nodes, voters: given }: Cluster, node: ClusterNode): string[] {
-  const own = nodes.filter(({ roles }) => roles.includes('controller')).map(({ id, peer }) => `${id}@${peer}`);
-  const voters = typeof given === 'object' ? given : own;
+function settingsOf(cluster: Cluster, node: ClusterNode): string[] {
   return [
     `node.id=${node.id}`,
     `process.roles=${node.roles.join(',')}`,
-    `cluster.id=${clusterId}`,
+    `cluster.id=${cluster.clusterId}`,
     `log.dirs=${node.dir}`,
     `peer.listener=${node.peer}`,
     `http.listener=${node.http}`,
-    `controller.quorum.voters=${voters.join(',')}`,
+    ...quorumSettings(cluster, node),
+  ];
+}
+
+/**
+ * The voter list names the founders for good, and a cluster that has grown has all its nodes as seeds. A lone founder
+ * then gets no list, which would let it found a second cluster on an empty directory.
+ */
+function quorumSettings({ nodes, voters: given, founders }: Cluster, node: ClusterNode): string[] {
+  const isFounder = ({ id, roles }: ClusterNode) => founders?.includes(id) ?? roles.includes('controller');
+  const voters = typeof given === 'object' ? given : nodes.filter(isFounder).map(({ id, peer }) => `${id}@${peer}`);
+  if (founders === undefined) return [`controller.quorum.voters=${voters.join(',')}`];
+  return [
+    `controller.quorum.voters=${voters.length === 1 && isFounder(node) ? '' : voters.join(',')}`,
+    `controller.quorum.bootstrap.servers=${nodes.map(({ peer }) => peer).join(',')}`,
+    'controller.quorum.founding=all',
   ];
 }
 

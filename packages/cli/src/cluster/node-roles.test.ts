@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from './cluster-file.ts';
-import { type NodeOptions, nodeRoles } from './node-roles.ts';
+import { foundersOf, type NodeOptions, nodeRoles } from './node-roles.ts';
 
 const both = ['broker', 'controller'];
 const rolesOf = (wanted: NodeOptions, existing?: Cluster) => nodeRoles(wanted, existing).map(({ roles }) => roles);
@@ -24,7 +24,16 @@ test('--brokers and --controllers create single-role nodes, brokers first', () =
 test('a directory keeps its nodes', () => {
   expect(rolesOf({}, clusterOf([both]))).toEqual([both]);
   expect(rolesOf({ nodes: 1 }, clusterOf([both]))).toEqual([both]);
-  expect(() => rolesOf({ nodes: 3 }, clusterOf([both]))).toThrow('with other ids or roles');
+  expect(() => rolesOf({ nodes: 1 }, clusterOf([both, both]))).toThrow('with other ids or roles');
+});
+
+test('a directory gains nodes, and remembers its founders', () => {
+  const existing = clusterOf([both]);
+  const grown = nodeRoles({ nodes: 3 }, existing);
+  expect(grown.map(({ roles }) => roles)).toEqual([both, both, both]);
+  expect(foundersOf(existing, existing.nodes)).toBeUndefined();
+  expect(foundersOf(existing, grown)).toEqual([1]);
+  expect(foundersOf({ ...clusterOf([both, both]), founders: [1] }, grown)).toEqual([1]);
 });
 
 test('the voters are the first nodes, or those in the voter list', () => {

@@ -17,8 +17,8 @@ export type NodeRoles = Pick<ClusterNode, 'id' | 'roles'>;
 const NODES = 3;
 
 /**
- * Returns each node's id and roles, brokers first. An existing cluster keeps its nodes, and options that differ are
- * rejected.
+ * Returns each node's id and roles, brokers first. An existing cluster keeps its nodes and may gain more. Other
+ * differences are rejected.
  */
 export function nodeRoles(options: NodeOptions, existing: Cluster | undefined): NodeRoles[] {
   const firstId = options.firstId ?? existing?.nodes[0]?.id ?? 1;
@@ -26,12 +26,18 @@ export function nodeRoles(options: NodeOptions, existing: Cluster | undefined): 
     throw new CommandFailure('usage', `--first-id ${firstId}: expected a non-negative integer`);
   const nodes = rolesOf(options, firstId, existing).map((roles, index) => ({ id: firstId + index, roles }));
   const kept = existing?.nodes.map(({ id, roles }) => ({ id, roles })) ?? nodes;
-  if (JSON.stringify(nodes) !== JSON.stringify(kept))
+  if (JSON.stringify(nodes.slice(0, kept.length)) !== JSON.stringify(kept))
     throw new CommandFailure(
       'rejected',
       `the directory has a cluster of ${kept.length} nodes with other ids or roles; omit the node counts, --voters and --first-id, or choose another --dir`,
     );
   return nodes;
+}
+
+/** Returns the ids of the controllers with which the cluster was created, if it has grown or grows now. */
+export function foundersOf(existing: Cluster | undefined, nodes: readonly NodeRoles[]): readonly number[] | undefined {
+  if (existing === undefined || nodes.length === existing.nodes.length) return existing?.founders;
+  return existing.founders ?? existing.nodes.filter(({ roles }) => roles.includes('controller')).map(({ id }) => id);
 }
 
 function rolesOf(options: NodeOptions, firstId: number, existing: Cluster | undefined): (readonly string[])[] {

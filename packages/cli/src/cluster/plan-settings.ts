@@ -10,6 +10,7 @@ import {
   settingLabel,
 } from '@moldau/core';
 import { advertisedAddress, advertisedListeners } from '@moldau/core/advertised-address';
+import { supportsOperations } from '@moldau/metadata';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import type { Cluster } from './cluster-file.ts';
@@ -35,6 +36,7 @@ export interface Layout {
 export interface SettingsPlan {
   readonly replicas: number;
   readonly minInSync: number;
+  readonly supportsOperations: boolean;
   /** The environment variables that are settings. `moldau node start` needs them too. */
   readonly environment: Readonly<Record<string, string>>;
   /** The listener settings, as `name=value`, of the node with this client address. */
@@ -79,6 +81,7 @@ export async function planSettings(directory: string, user: UserSettings, layout
   return {
     replicas: configuration['default.replication.factor'],
     minInSync: configuration['min.insync.replicas'],
+    supportsOperations: supportsOperations(configuration),
     environment: settingVariables(user.environment),
     listenerSets: (client) => [
       `listeners=${listener.name}://${client}`,

@@ -9,8 +9,8 @@ import { addressesFrom, freeAddresses, takenAddresses } from '../cluster/free-po
 import { NodeOutput } from '../cluster/node-output.ts';
 import { assignedSets, type CommonSettings, isRunning, logFileOf } from '../cluster/node-process.ts';
 import { NodeRestarter } from '../cluster/node-restarter.ts';
-import { type NodeRoles, nodeRoles } from '../cluster/node-roles.ts';
-import { requiresAuthentication } from '../cluster/security-files.ts';
+import { foundersOf, type NodeRoles, nodeRoles } from '../cluster/node-roles.ts';
+import { requiresAuthentication, securityFiles, securityStage } from '../cluster/security-files.ts';
 import { NodeFailedToStart, startCluster } from '../cluster/start-cluster.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
 import { becomeSupervisor, showWarnings, superviseCluster } from '../cluster/supervise-cluster.ts';
@@ -27,7 +27,8 @@ export const options = {
   host: { type: 'string', default: '127.0.0.1', describe: 'The address that the nodes listen on' },
   nodes: {
     type: 'number',
-    describe: 'The number of brokers; those that are voters are also controllers',
+    describe:
+      'The number of brokers; those that are voters are also controllers. A higher number adds nodes to an existing cluster',
     defaultDescription: '3',
   },
   voters: {
@@ -81,6 +82,7 @@ interface Planned {
   readonly roles: readonly NodeRoles[];
   readonly clusterId: string;
   readonly voters: Voters | undefined;
+  readonly founders: readonly number[] | undefined;
 }
 
 export async function run(args: Up): Promise<number> {
@@ -95,16 +97,23 @@ export async function run(args: Up): Promise<number> {
   const roles = nodeRoles({ ...args, voters: wanted }, existing);
   const voters = wanted ?? existing?.voters;
   const clusterId = await clusterIdOf(args.clusterId, existing, voters);
+  const founders = foundersOf(existing, roles);
   await checkAddresses(args, roles, voters);
   const machine = {
     brokers: typeof voters === 'object' ? Infinity : roles.filter((node) => node.roles.includes('broker')).length,
     rack: voters === undefined ? undefined : args.host,
     layout: { host: args.host, nodes: roles, voters },
+    grownFrom: founders && existing?.nodes.length,
   };
   const common = await writeCommonSettings(directory, machine, { file, sets: args.set });
   for (const warning of common.warnings) printNotice(`warning: ${warning}`);
   becomeSupervisor(directory);
-  const { cluster, outputs } = await startOnPorts(args, { directory, roles, clusterId, voters }, common, stop);
+  const { cluster, outputs } = await startOnPorts(
+    args,
+    { directory, roles, clusterId, voters, founders },
+    common,
+    stop,
+  );
   const port = await openConsolePort(directory, cluster);
   if (!stop.aborted) {
     const overridden = common.plan?.warnings(cluster.nodes.map((node) => assignedSets(cluster, node, common))) ?? [];
@@ -194,7 +203,7 @@ async function checkAddresses(
 /** With `--port 0`, retries on other ports if another process takes a port before the node binds it. */
 async function startOnPorts(
   { host, port }: Pick<Up, 'host' | 'port'>,
-  { directory, roles, clusterId, voters }: Planned,
+  { directory, roles, clusterId, voters, founders }: Planned,
   common: CommonSettings,
   stop: AbortSignal,
 ) {
@@ -207,8 +216,9 @@ async function startOnPorts(
       ...addresses[index]!,
       dir: join(directory, `node-${id}`),
     }));
+    await certifyAddedNodes(directory, nodes, founders);
     const outputs = new Map(nodes.map((node) => [node.id, new NodeOutput(logFileOf(node))]));
-    const stopped = { clusterId, ...(voters !== undefined && { voters }), nodes };
+    const stopped = { clusterId, ...(voters !== undefined && { voters }), ...(founders && { founders }), nodes };
     const reportTimer = reportSlowStart(nodes, outputs, voters);
     try {
       return { cluster: await startCluster(directory, stopped, common, outputs, stop), outputs };
@@ -219,6 +229,24 @@ async function startOnPorts(
       clearInterval(reportTimer);
     }
   }
+}
+
+/** The nodes that join a secured cluster get certificates from its CA. */
+async function certifyAddedNodes(
+  directory: string,
+  nodes: readonly ClusterNode[],
+  founders: Planned['founders'],
+): Promise<void> {
+  if (founders === undefined || securityStage(directory) === 'open') return;
+  const added = nodes.filter(({ id }) => !existsSync(securityFiles(directory).keystore(id)));
+  if (added.length === 0) return;
+  const { authorityKey } = securityFiles(directory);
+  if (!existsSync(authorityKey))
+    throw new CommandFailure(
+      'rejected',
+      `${authorityKey} is missing, so the new nodes get no certificates; restore it`,
+    );
+  (await import('../secure/write-secrets.ts')).writeCertificates(directory, added);
 }
 
 /** Reports why startup is slow: other machines may not be running, or nodes may reject each other's credentials. */

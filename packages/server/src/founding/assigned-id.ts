@@ -1,4 +1,4 @@
-import { Errors, type Instant, type NodeId, StartRefused, type Uuid } from '@moldau/core';
+import { Errors, type Instant, type NodeId, TemporaryStartFailure, type Uuid } from '@moldau/core';
 import { call, type messages, methods } from '@moldau/rpc';
 import { nameSeeds, type RespondingSeed } from './founding-view.ts';
 import type { CallPorts } from './seed-poller.ts';
@@ -23,7 +23,7 @@ export async function requestNodeId(
   );
   if (response?.error === Errors.NONE) return response.nodeId as NodeId;
   if (response?.message)
-    throw new StartRefused(
+    throw new TemporaryStartFailure(
       `${nameSeeds([leader])} cannot assign a node id: ${response.message}`,
       'then start this node again, or set node.id',
     );

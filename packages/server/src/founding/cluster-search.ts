@@ -74,7 +74,9 @@ export class ClusterSearch {
     if (resolveSeed !== undefined) {
       this.#isResolving = true;
       const kind = this.#list.staticVoters.length === 0 ? 'founder' : 'seed';
-      const resolved = await Promise.all(configuration['controller.quorum.bootstrap.servers'].map(resolveSeed));
+      const resolved = await Promise.all(
+        configuration['controller.quorum.bootstrap.servers'].map((seed) => resolveSeed(seed)),
+      );
       for (const address of resolved.flat()) this.#poller.add({ address, kind });
       this.#isResolving = false;
     }

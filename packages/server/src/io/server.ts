@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net';
-import { resolve } from 'node:path';
 import {
   type Configuration,
   FramePool,
@@ -8,7 +7,6 @@ import {
   type Logger,
   type NodeId,
   type Services,
-  StartRefused,
   type Uuid,
 } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
@@ -30,6 +28,7 @@ import { openPortSecurity, type PortSecurity, warnIfOpen } from './authenticatio
 import type { SecurityTimeouts } from './authentication/security-timeouts.ts';
 import { systemFilesWith } from './disk/file-system.ts';
 import { networkFileSystemOf } from './disk/network-disk.ts';
+import { onlyDirectory } from './disk/only-directory.ts';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { HttpPages, type HttpPagesOptions, type Running } from './http/http-pages.ts';
 import { probePlatform } from './native/probe-platform.ts';
@@ -351,15 +350,6 @@ function serveClients(
     for (const port of clients) port.close();
     await Promise.all([peers.close(), ...forClients.map((server) => server.close(GRACE_MS))]);
   };
-}
-
-function onlyDirectory(configuration: Configuration): string {
-  const [directory, ...more] = configuration['log.dirs'];
-  if (directory === undefined)
-    throw new StartRefused('log.dirs is empty', 'name a directory for the data of this node');
-  if (more.length > 0)
-    throw new StartRefused('log.dirs names several directories', 'a node supports only one log directory');
-  return resolve(directory);
 }
 
 function haltProcess(logger: Logger): Halt {

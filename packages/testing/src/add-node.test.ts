@@ -1,0 +1,32 @@
+import { expect, test, vi } from 'vitest';
+import { startCluster } from './start-cluster.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const settings = { 'unstable.feature.versions.enable': true };
+
+test('a cluster of one grows to three voters, and a client of the first node survives its loss', async () => {
+  await using cluster = await startCluster({ brokers: 1, settings });
+  const client = await cluster.client();
+  await client.admin.createTopic({ name: 'first', partitions: 1 });
+  const producer = client.producer();
+  await producer.send({ topic: 'first', value: 'before' });
+
+  expect(await Promise.all([cluster.addNode(), cluster.addNode()])).toEqual([2, 3]);
+  expect(cluster.bootstrap.split(',')).toHaveLength(3);
+  expect(cluster.http).toHaveLength(3);
+  const { admin } = await cluster.client();
+  await vi.waitUntil(async () => (await admin.describeQuorum()).voters.length === 3, 30_000);
+  await admin.createTopic({ name: 'web', partitions: 3, replicationFactor: 3 });
+
+  await producer.send({ topic: 'first', value: 'its response names the new brokers' });
+  await producer.send({ topic: 'first', value: 'the client has requested them by now' });
+  await cluster.kill(1);
+  await producer.send({ topic: 'web', value: 'after' });
+  expect((await cluster.records('web')).map(({ value }) => String(value))).toEqual(['after']);
+});
+
+test('addNode names the setting that it needs', async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  await expect(cluster.addNode()).rejects.toThrow("'unstable.feature.versions.enable': true");
+});

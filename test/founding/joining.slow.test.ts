@@ -1,0 +1,80 @@
+import { expect, test, vi } from 'vitest';
+import { until } from '../kit/until.ts';
+import { EmptyNodes } from './empty-nodes.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const OFF = { 'unstable.feature.versions.enable': false };
+
+test('nodes that have only a seed get their ids from the cluster, become voters, and keep both', async () => {
+  await using nodes = await EmptyNodes.create();
+  const first = await nodes.start(1);
+  const second = await nodes.start(2, nodes.seeds(1));
+  const third = await nodes.start(3, nodes.seeds(2)); // not the leader
+  expect([second, third].map(({ identity }) => identity)).toMatchObject(
+    [2, 3].map((nodeId) => ({ nodeId, clusterId: first.identity.clusterId, quorumId: first.identity.quorumId })),
+  );
+  await nodes.voters(3, [1, 2, 3]);
+  await nodes.kill(1, 3);
+  expect((await nodes.start(3, nodes.seeds(2))).identity.nodeId).toBe(3);
+  await nodes.ready(2, 3);
+  expect((await nodes.start(4, nodes.seeds(1, 2))).identity.nodeId).toBe(4);
+});
+
+test('a join raises the level of a cluster that an earlier version created', async () => {
+  await using nodes = await EmptyNodes.create();
+  await nodes.start(1, OFF);
+  await nodes.ready(1);
+  await expect(nodes.start(2, nodes.seeds(1))).rejects.toThrow(
+    /accepts no joins; .*unstable.feature.versions.enable=true/,
+  );
+  await nodes.kill(1);
+  expect((await nodes.start(1)).identity.quorumId).toBeUndefined();
+  await Promise.all([2, 3].map((machine) => nodes.start(machine, nodes.seeds(1))));
+  await nodes.voters(1, [1, 2, 3]);
+  const ids = () => new Set([1, 2, 3].map((machine) => nodes.node(machine)!.liveIdentity.quorumId()));
+  await until('all nodes have one quorum id', () => ids().size === 1);
+  expect([...ids()][0]).toMatch(/^migra-/);
+  await nodes.kill(1);
+  await expect(nodes.start(1, OFF)).rejects.toThrow(/changing voters; set unstable.feature.versions.enable=true$/);
+});
+
+test('a seed that cannot be joined is rejected with the reason, and the directory stays empty', async () => {
+  await using nodes = await EmptyNodes.create();
+  const [one, two] = await Promise.all([nodes.start(1), nodes.start(2)]);
+  await nodes.ready(1, 2);
+  const { clusterId } = one.identity;
+  await expect(nodes.start(3, { ...nodes.seeds(1), 'cluster.id': two.identity.clusterId })).rejects.toThrow(
+    `node 1 at ${nodes.peer(1)} belongs to cluster ${clusterId}, but cluster.id is ${two.identity.clusterId}; `,
+  );
+  await expect(nodes.start(3, nodes.seeds(1, 2))).rejects.toThrow('name nodes of one cluster only');
+  await expect(nodes.start(3, { 'controller.quorum.bootstrap.servers': nodes.client(1) })).rejects.toThrow(
+    `${nodes.client(1)} is a client port; name the peer port of that node, ${nodes.peer(1)}`,
+  );
+  await expect(nodes.start(3, { ...nodes.seeds(1), 'node.id': 1 })).rejects.toThrow('node.id 1 is in use');
+  await expect(nodes.start(3, { ...nodes.seeds(1), ...OFF })).rejects.toThrow('unstable.feature.versions.enable=true');
+  expect((await nodes.start(3, nodes.seeds(1))).identity).toMatchObject({ nodeId: 2, clusterId });
+
+  await nodes.kill(2);
+  await expect(nodes.start(2, nodes.seeds(1))).rejects.toThrow('two clusters cannot be merged');
+  expect((await nodes.start(2)).identity).toEqual(two.identity);
+});
+
+test('a node that never received a record drops the identity of a founder that lost its disk', async () => {
+  await using nodes = await EmptyNodes.create();
+  await nodes.start(1);
+  await nodes.ready(1);
+  const joiner = { ...nodes.seeds(1), 'node.id': 2 };
+  const lost = await nodes.start(2, joiner);
+  lost.quorum.close(); // before the response to its first fetch
+  expect(lost.metadataLog.endOffset).toBe(0);
+  await nodes.wipe(1);
+  await nodes.kill(2);
+  const { identity } = await nodes.start(1);
+  expect(identity.clusterId).not.toBe(lost.identity.clusterId);
+  expect((await nodes.start(2, joiner)).identity).toMatchObject({
+    clusterId: identity.clusterId,
+    quorumId: identity.quorumId,
+  });
+  await nodes.ready(2);
+});
