@@ -91,6 +91,11 @@ export class ClusterMonitor {
     this.#image.listener = listener;
   }
 
+  /** Sets the listener for committed changes of the image, replacing any previous one. */
+  onDelta(listener: ImageMonitor['onDelta']): void {
+    this.#image.onDelta = listener;
+  }
+
   /** Sets the listener for committed metadata batches, replacing any previous one. */
   followMetadataBatches(listener: (batch: Buffer) => void): void {
     this.#image.onBatch = listener;

@@ -1,6 +1,7 @@
 import type { TopicId } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
+import { currentMembers } from '../cluster/membership.ts';
 import { imageDifference } from './image/image-difference.ts';
 import { storedBatches } from './stored-batches.ts';
 import type { Violation } from './violation.ts';
@@ -14,7 +15,7 @@ export function unequalAtRest(
   agreed: ClusterImage,
   topicId: TopicId,
 ): Violation | undefined {
-  for (const { id, running } of members) {
+  for (const { id, running } of currentMembers(members, agreed)) {
     const difference = imageDifference(running!.node.loader.image, agreed);
     if (difference !== undefined) return { check: 'R15 all images are equal', what: `node ${id} ${difference}` };
   }

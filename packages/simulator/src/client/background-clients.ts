@@ -9,6 +9,8 @@ export interface BackgroundOptions {
   /** The mean pauses between the operator's tasks (`choreMs`) and between Kafka API requests (`questionMs`). */
   readonly choreMs: number;
   readonly questionMs: number;
+  /** Whether every topic must survive the loss of a machine. */
+  readonly needsThreeReplicas?: true;
 }
 
 const GROUP_MEMBERS = 3;
@@ -33,10 +35,10 @@ export class BackgroundClients {
 
   start(machine: SimulatedMachine, cluster: Reachable, workload: WorkloadOptions): void {
     const { addresses: brokers, brokerIds } = cluster;
-    const { choreMs, questionMs } = this.#options;
+    const { choreMs, questionMs, needsThreeReplicas = false } = this.#options;
     const busy = { name: CHECKED_TOPIC, partitions: workload.partitions, replicas: workload.replicationFactor };
     machine.start((ports) => {
-      this.#operator = new Operator(ports, { brokers, brokerIds, topics, busy, pauseMs: choreMs });
+      this.#operator = new Operator(ports, { brokers, brokerIds, topics, busy, needsThreeReplicas, pauseMs: choreMs });
       const topic = { name: busy.name, partitions: busy.partitions };
       this.#groups = (['classic', 'consumer'] as const).map((protocol) => {
         return new GroupMembers(ports, { group: protocol, protocol, members: GROUP_MEMBERS, brokers, topic });

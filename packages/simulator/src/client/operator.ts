@@ -9,6 +9,8 @@ export interface OperatorOptions {
   readonly topics: readonly string[];
   /** A topic with other clients. The operator reassigns it but never changes its replication factor. */
   readonly busy: { readonly name: string; readonly partitions: number; readonly replicas: number };
+  /** Whether every topic must survive the loss of a machine. */
+  readonly needsThreeReplicas: boolean;
   /** The mean pause between tasks. */
   readonly pauseMs: number;
 }
@@ -112,7 +114,9 @@ export class Operator {
     'elect leaders': () => this.#admin.electLeaders(),
     'elect a leader': () => this.#admin.electLeaders({ partitions: [this.#busyPartition()] }),
     'reassign a partition': () =>
-      this.#admin.alterPartitionReassignments([{ topic: this.#topic, partition: 0, replicas: this.#nodes(2) }]),
+      this.#admin.alterPartitionReassignments([
+        { topic: this.#topic, partition: 0, replicas: this.#nodes(this.#options.needsThreeReplicas ? 3 : 2) },
+      ]),
     'reassign a busy partition': () => this.#reassignBusy(),
     'reassign another busy partition': () => this.#reassignBusy(),
     'cancel a reassignment': () =>
@@ -133,7 +137,12 @@ export class Operator {
   #newTopic(): NewTopic {
     const configs = { 'segment.ms': this.#pick(['1000', '10000']), 'retention.ms': this.#pick(['3000', '-1']) };
     const partitions = 1 + this.#ports.random.integer(PARTITIONS_MAX);
-    return { name: this.#topic, partitions, replicationFactor: this.#pick([1, 2, 3]), configs };
+    return {
+      name: this.#topic,
+      partitions,
+      replicationFactor: this.#pick(this.#options.needsThreeReplicas ? [3] : [1, 2, 3]),
+      configs,
+    };
   }
 
   #change(): Change {

@@ -1,4 +1,4 @@
-import type { NodeId } from '@moldau/core';
+import type { NodeId, Uuid } from '@moldau/core';
 import type { MoldauNode } from '@moldau/server';
 import type { Incarnation } from '../kernel/incarnation.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
@@ -15,4 +15,11 @@ export interface ClusterMember {
   running: RunningNode | undefined;
   /** The node is not started before this time. */
   downUntil: number;
+  /** A spare has not joined yet. A lost machine never starts again. */
+  presence: 'present' | 'spare' | 'lost';
+  /** The id of its data directory, once a node has started on it. */
+  directoryId: Uuid | undefined;
+  peerPort: number;
+  /** Whether its next start supports `operations.version`. */
+  isUpgraded: boolean;
 }

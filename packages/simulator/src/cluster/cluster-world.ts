@@ -1,6 +1,6 @@
 import { NO_LEADER, type NodeId, type Ports } from '@moldau/core';
 import { type ClusterImage, effectiveMinInsyncReplicas } from '@moldau/metadata';
-import { MoldauNode, RegionTraffic } from '@moldau/server';
+import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterMonitor } from '../checks/cluster-monitor.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
@@ -15,6 +15,7 @@ import { SimulatedNetwork } from '../network/simulated-network.ts';
 import { notAtRest } from './at-rest.ts';
 import { clientServices } from './client-services.ts';
 import type { ClusterMember, RunningNode } from './cluster-member.ts';
+import { canLoseVote, currentMembers } from './membership.ts';
 import { CLIENT_PORT, type ClusterOptions, nodeOptions, PEER_PORT, rolesOf } from './node-options.ts';
 
 /**
@@ -49,10 +50,20 @@ export class ClusterWorld implements FaultContext {
     this.#random = random;
     this.#options = options;
     this.network = new SimulatedNetwork(this.scheduler, random.fork('network'));
+    const { membership } = options;
     this.members = Array.from({ length: options.nodes }, (_, index) => {
       const machine = this.#machine(`node-${index + 1}`);
       machine.disk.reportsPageCache = index + 1 !== options.withoutSendfile;
-      return { id: (index + 1) as NodeId, machine, running: undefined, downUntil: 0 };
+      return {
+        id: (index + 1) as NodeId,
+        machine,
+        running: undefined,
+        downUntil: 0,
+        presence: index < options.nodes - (membership?.spares ?? 0) ? 'present' : 'spare',
+        directoryId: undefined,
+        peerPort: PEER_PORT,
+        isUpgraded: membership !== undefined && membership.founding !== 'upgrade',
+      };
     });
     this.machines = this.members.map(({ machine }) => machine);
     this.voters = this.machines.slice(0, options.voters);
@@ -60,7 +71,7 @@ export class ClusterWorld implements FaultContext {
     const { members, monitor } = this;
     this.diskPolicy = new DiskFaultPolicy({
       members,
-      isAtRest: () => notAtRest(this.members) === undefined,
+      isAtRest: () => notAtRest(this.currentMembers) === undefined,
       get image() {
         return monitor.image;
       },
@@ -92,6 +103,11 @@ export class ClusterWorld implements FaultContext {
       if (machine.disk.capacity === Number.POSITIVE_INFINITY) this.start(machine);
       else this.#startLater(machine);
     });
+  }
+
+  /** The members that have joined, and are neither lost nor decommissioned. */
+  get currentMembers(): ClusterMember[] {
+    return currentMembers(this.members, this.image);
   }
 
   get brokerIds(): NodeId[] {
@@ -134,7 +150,7 @@ export class ClusterWorld implements FaultContext {
   start(machine: SimulatedMachine): void {
     if (machine.incarnation !== undefined) return;
     const member = this.members.find((each) => each.machine === machine)!;
-    if (this.scheduler.now < member.downUntil) return;
+    if (this.scheduler.now < member.downUntil || member.presence !== 'present') return;
     member.running = undefined;
     machine.start((ports, incarnation) => {
       this.#run(member, ports, incarnation).catch((error) => {
@@ -155,18 +171,51 @@ export class ClusterWorld implements FaultContext {
    * records. Returns false and does nothing unless all nodes are up and all replicas are in sync.
    */
   replaceDisk(machine: SimulatedMachine): boolean {
-    const member = this.members.find((each) => each.machine === machine)!;
     if (this.waitsFor !== undefined) return false;
+    return this.#powerOff(machine, (member) => {
+      if (!this.diskPolicy.canLoseDisk(machine)) return;
+      machine.loseDisk();
+      member.directoryId = undefined;
+      this.monitor.replaced(member.id);
+    });
+  }
+
+  /** Powers the machine off. It never returns if, some seconds later, no partition and no quorum depends on it. */
+  loseMachine(machine: SimulatedMachine): boolean {
+    if (this.image.voters === undefined || this.members.some(({ presence }) => presence === 'lost')) return false;
+    return this.#powerOff(machine, (member) => {
+      const isNeeded = [...this.image.partitionsOn(member.id)].some(({ isr, elr }) =>
+        [...isr, ...elr].includes(member.id),
+      );
+      if (isNeeded || this.diskPolicy.unrepaired || this.members.some(({ presence }) => presence === 'lost')) return;
+      member.presence = 'lost';
+      this.observed('machine lost');
+    });
+  }
+
+  #powerOff(machine: SimulatedMachine, destroy: (member: ClusterMember) => void): boolean {
+    const member = this.members.find((each) => each.machine === machine)!;
+    if (machine.incarnation === undefined) return false;
     machine.crash('power');
     member.downUntil = this.scheduler.now + NEW_DISK_MS;
     this.scheduler.at(member.downUntil, this.scheduler.world, 'start with another disk', () => {
-      if (this.diskPolicy.canLoseDisk(machine)) {
-        machine.loseDisk();
-        this.monitor.replaced(member.id);
-      }
+      if (this.#options.membership === undefined || canLoseVote(member, this.members, this.image)) destroy(member);
       this.start(machine);
     });
     return true;
+  }
+
+  join(spare: ClusterMember): void {
+    spare.presence = 'present';
+    this.start(spare.machine);
+  }
+
+  terminate(machine: SimulatedMachine): void {
+    const running = this.members.find((each) => each.machine === machine)?.running;
+    if (!running?.incarnation.alive) return;
+    this.scheduler.after(0, running.incarnation, 'SIGTERM', () => {
+      void running.node.operations.waitUntilSafeToStop().then(() => this.restart(machine));
+    });
   }
 
   restart(machine: SimulatedMachine): void {
@@ -181,11 +230,11 @@ export class ClusterWorld implements FaultContext {
   }
 
   restartAll(): () => void {
-    const left = [...this.members];
+    const left = this.currentMembers;
     let stopping: RunningNode | undefined;
     const next = () => {
       if (left.length === 0) return;
-      if (this.members.every(({ running }) => running !== stopping && isActive(running))) {
+      if (this.currentMembers.every(({ running }) => running !== stopping && isActive(running))) {
         const { machine, running } = left.shift()!;
         stopping = running;
         this.restart(machine);
@@ -202,7 +251,7 @@ export class ClusterWorld implements FaultContext {
 
   /** Describes a node or replica that is down, behind or corrupt. Undefined if the whole cluster has caught up. */
   get waitsFor(): string | undefined {
-    return notAtRest(this.members) ?? this.diskPolicy.unrepaired;
+    return notAtRest(this.currentMembers) ?? this.diskPolicy.unrepaired;
   }
 
   /**
@@ -224,15 +273,22 @@ export class ClusterWorld implements FaultContext {
   async #run(member: ClusterMember, ports: Ports, incarnation: Incarnation): Promise<void> {
     incarnation.frames = ports.frames;
     const transport = this.monitor.observeVotes(ports.transport, member.id);
-    const node = await MoldauNode.start(nodeOptions(member, this.members, this.#options), { ...ports, transport });
+    const { peerPort } = member;
+    const options: NodeOptions = {
+      ...nodeOptions(member, this.members, this.#options, this.image.features.size > 0),
+      serveWhileFounding: (services) => this.network.listen(incarnation, peerPort, services),
+      restart: () => this.restart(member.machine),
+    };
+    const node = await MoldauNode.start(options, { ...ports, transport });
     if (!incarnation.alive) return;
-    this.network.listen(incarnation, PEER_PORT, node.peerServices);
+    this.network.listen(incarnation, peerPort, node.peerServices);
     this.network.listen(
       incarnation,
       CLIENT_PORT,
       clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, this.regions),
     );
     member.running = { node, incarnation };
+    member.directoryId = node.identity.directoryId;
     this.monitor.started(member, member.running);
   }
 }

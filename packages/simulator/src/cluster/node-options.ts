@@ -33,31 +33,62 @@ export interface ClusterOptions {
   readonly journal?: NodeOptions['journal'];
   /** The id of the node that has no `sendfile`, and must copy file regions through memory. */
   readonly withoutSendfile?: number;
+  /** Set if operators change the cluster. All nodes then have both roles. */
+  readonly membership?: MembershipOptions;
 }
 
-export function rolesOf(id: NodeId, { voters, separateRoles }: ClusterOptions): ('broker' | 'controller')[] {
-  if (id > voters) return ['broker'];
+export interface MembershipOptions {
+  /**
+   * How the first nodes form the cluster: from a voter list, from a list of seeds, or by joining node 1. With `upgrade`
+   * they use a voter list and lack `operations.version` until they are upgraded.
+   */
+  readonly founding: 'voters' | 'seeds' | 'alone' | 'upgrade';
+  /** How many of the nodes, those with the highest ids, join later. */
+  readonly spares: number;
+}
+
+export function rolesOf(
+  id: NodeId,
+  { voters, separateRoles, membership }: ClusterOptions,
+): ('broker' | 'controller')[] {
+  if (id > voters && membership === undefined) return ['broker'];
   return separateRoles ? ['controller'] : ['broker', 'controller'];
 }
 
-/** The options with which the member's node starts. */
+/** The options with which the member's node starts. `isFounded` is true once the cluster has committed a record. */
 export function nodeOptions(
-  { id, machine }: ClusterMember,
+  member: ClusterMember,
   members: readonly ClusterMember[],
   options: ClusterOptions,
+  isFounded: boolean,
 ): NodeOptions {
-  const { voters, settings, metadataPartBytes, cacheBytesMax, regionBytesMin, journal } = options;
+  const { id, machine, peerPort, isUpgraded } = member;
+  const { settings, membership, metadataPartBytes, cacheBytesMax, regionBytesMin, journal } = options;
   const endpoint = { host: machine.name, securityProtocol: 'PLAINTEXT' };
+  const founders = members.slice(0, options.voters);
+  const hasVoterList =
+    membership === undefined || (id <= options.voters && ['voters', 'upgrade'].includes(membership.founding));
+  // An operator lists all machines as seeds once the cluster exists, so that an emptied founder joins it again.
+  const seeds = isFounded ? members : hasVoterList || (membership?.founding === 'alone' && id === 1) ? [] : founders;
   return {
-    configuration: defaultConfiguration({ 'node.id': id, 'process.roles': rolesOf(id, options), ...settings }),
+    configuration: defaultConfiguration({
+      'node.id': id,
+      'process.roles': rolesOf(id, options),
+      ...settings,
+      ...(isUpgraded && {
+        'unstable.feature.versions.enable': true,
+        'controller.quorum.founding': 'all',
+        'controller.quorum.bootstrap.servers': seeds.map(peerAddress),
+      }),
+    }),
     clusterId: CLUSTER,
     directory: LOG_DIRECTORY,
-    voters: members
-      .slice(0, voters)
-      .map((member) => ({ id: member.id, address: `${member.machine.name}:${PEER_PORT}` })),
+    voters: hasVoterList
+      ? founders.map((founder) => ({ id: founder.id, address: `${founder.machine.name}:${PEER_PORT}` }))
+      : [{ id, address: peerAddress(member) }],
     endpoints: [
       { ...endpoint, name: 'PLAINTEXT', port: CLIENT_PORT },
-      { ...endpoint, name: 'PEER', port: PEER_PORT },
+      { ...endpoint, name: 'PEER', port: peerPort },
     ],
     partitionsPerTurn: PARTITIONS_PER_TURN,
     metadataPartBytes,
@@ -65,4 +96,8 @@ export function nodeOptions(
     regionBytesMin,
     journal,
   };
+}
+
+function peerAddress({ machine, peerPort }: ClusterMember): string {
+  return `${machine.name}:${peerPort}`;
 }

@@ -1,5 +1,6 @@
 import type { ClusterImage } from '@moldau/metadata';
 import type { MoldauNode } from '@moldau/server';
+import type { ClusterMember } from '../cluster/cluster-member.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
@@ -13,10 +14,16 @@ import type { DiskFaultPolicy } from './disk-fault-policy.ts';
 export type Led = 'quorum' | 'partition' | 'input' | 'transactions';
 
 /** A state that a fault is meant to bring about, but does not always. */
-export type Effect = 'stale active broker' | 'stale leader' | 'snapshot restarted';
+export type Effect =
+  | 'stale active broker'
+  | 'stale leader'
+  | 'snapshot restarted'
+  | 'machine lost'
+  | 'crash in a voter change';
 
 /** The cluster as faults see it. */
 export interface FaultContext {
+  readonly members: readonly ClusterMember[];
   readonly machines: readonly SimulatedMachine[];
   /** The machines that vote in the metadata quorum, and those that are only brokers. `others` may be empty. */
   readonly voters: readonly SimulatedMachine[];
@@ -38,6 +45,12 @@ export interface FaultContext {
   start(machine: SimulatedMachine): void;
   /** Stops a machine and gives it an empty disk. Returns false if the cluster is not healthy enough for that. */
   replaceDisk(machine: SimulatedMachine): boolean;
+  /** Powers a machine off, for good if the cluster can do without it. Returns false if that is not possible now. */
+  loseMachine(machine: SimulatedMachine): boolean;
+  /** Starts a spare machine. */
+  join(spare: ClusterMember): void;
+  /** Sends SIGTERM: the node waits until stopping is safe, shuts down, and is started again. */
+  terminate(machine: SimulatedMachine): void;
   /** Shuts the node down gracefully and starts it again. */
   restart(machine: SimulatedMachine): void;
   /** Starts a rolling restart, and returns a function that cancels it. */

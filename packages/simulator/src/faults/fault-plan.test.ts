@@ -28,6 +28,10 @@ test('every run has its required faults, also when nothing was running at their 
     restart: start,
     restartAll: () => () => {},
     replaceDisk: () => false,
+    members: [],
+    loseMachine: () => false,
+    join: () => {},
+    terminate: start,
   };
   const plan = new FaultPlan(scheduler, context, new SeededRandom(1), { kinds: [], everyMs: 1000, lastsMs: 1000 });
   plan.schedule(60_000);

@@ -1,7 +1,7 @@
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
-import { type FaultName, faults } from './fault.ts';
+import { commonFaults, type FaultName, faults } from './fault.ts';
 import type { FaultContext, Led } from './fault-context.ts';
 
 /** Which machine a fault targets: a current leader of the given kind, or a random node. */
@@ -48,7 +48,7 @@ export interface FaultOptions {
 export function drawFaultOptions(random: SeededRandom, snapshotsInParts: boolean): FaultOptions {
   const isDrawn = (kind: FaultName) => (kind === 'snapshot interrupted' ? snapshotsInParts : random.chance(0.6));
   return {
-    kinds: (Object.keys(faults) as FaultName[]).filter(isDrawn),
+    kinds: (Object.keys(commonFaults) as FaultName[]).filter(isDrawn),
     everyMs: random.between(1500, 4500),
     lastsMs: random.pick([2000, 6000, 12_000]),
   };

@@ -10,6 +10,7 @@ import {
   powerCutOfAll,
   rollingRestart,
 } from './machine-faults.ts';
+import { addressChange, crashInVoterChange, nodeJoins, nodeLost, terminateAll } from './membership-faults.ts';
 import { interruptedSnapshot, metadataLag } from './metadata-faults.ts';
 import {
   bridge,
@@ -26,8 +27,8 @@ import {
   slowLinks,
 } from './network-faults.ts';
 
-/** All faults, by the names that appear in the results. */
-export const faults = {
+/** The faults of every cluster, by the names that appear in the results. */
+export const commonFaults = {
   'process crash': crash('process'),
   'power cut': crash('power'),
   'power cut of all': powerCutOfAll,
@@ -59,5 +60,16 @@ export const faults = {
   'lost file': lostFile,
   'stale file': staleFile,
 } satisfies Record<string, Fault>;
+
+/** The faults of a cluster whose members change. */
+export const membershipFaults = {
+  'node joins': nodeJoins,
+  'node lost': nodeLost,
+  'address change': addressChange,
+  'SIGTERM to all': terminateAll,
+  'crash in a voter change': crashInVoterChange,
+} satisfies Record<string, Fault>;
+
+export const faults = { ...commonFaults, ...membershipFaults };
 
 export type FaultName = keyof typeof faults;

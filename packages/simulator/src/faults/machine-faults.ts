@@ -49,7 +49,9 @@ export const powerCutOfAll: Fault = (context) => {
 
 /** Restarts all nodes one by one, as in an upgrade. */
 export const rollingRestart: Fault = (context) =>
-  context.machines.every(({ incarnation }) => incarnation !== undefined) ? context.restartAll() : undefined;
+  context.members.every(({ machine, presence }) => machine.incarnation !== undefined || presence !== 'present')
+    ? context.restartAll()
+    : undefined;
 
 export const orderlyRestart: Fault = (context, _random, target) => {
   if (target.incarnation === undefined) return undefined;

@@ -6,7 +6,7 @@ export const USAGE = `usage: npm run sim -- [options]
   --seeds N      number of consecutive seeds to run (100)
   --start S      first seed, 0 to 2^53-1 (drawn from the clock)
   --seed S       run only this seed, twice, and compare the two trace hashes
-  --profile P    ${profiles.join(' or ')} (${profiles[0]})
+  --profile P    ${profiles.join(', ')} (${profiles[0]})
   --minutes M    start no seed after M minutes; without --seeds, run as many as fit
   --json         print one JSON object per seed
   --hashes FILE  compare trace hashes with those in FILE; with --accept, write FILE instead

@@ -1,6 +1,7 @@
 import type { NodeOptions } from '@moldau/server';
 import type { BackgroundOptions } from '../client/background-clients.ts';
 import type { KeyedOptions } from '../client/compaction-workload.ts';
+import type { OperationsOptions } from '../client/operations-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
 import type { TransactionOptions } from '../client/transaction/transaction-workload.ts';
 import type { WorkloadOptions } from '../client/workload.ts';
@@ -17,12 +18,17 @@ export interface RunOptions {
   readonly transactions: TransactionOptions;
   readonly pipeline: PipelineOptions;
   readonly neighbours: BackgroundOptions;
+  /** Set if operators change the cluster. */
+  readonly operations?: OperationsOptions;
   /** Undefined for a run without faults. */
   readonly faults: FaultOptions | undefined;
 }
 
-/** `swarm` gives every run its own mix of settings and faults. `calm` is the same without faults. */
-export const profiles = ['swarm', 'calm'] as const;
+/**
+ * `swarm` gives every run its own mix of settings and faults. `calm` is the same without faults. `operations` adds
+ * operators who grow, shrink and restart the cluster.
+ */
+export const profiles = ['swarm', 'calm', 'operations'] as const;
 export type Profile = (typeof profiles)[number];
 
 /** The cluster layouts to pick from. The one with three nodes is repeated, so that it is the most common. */

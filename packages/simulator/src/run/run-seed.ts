@@ -4,6 +4,7 @@ import { ViolationError } from '../checks/violation.ts';
 import { AclWorkload } from '../client/acl-workload.ts';
 import { BackgroundClients } from '../client/background-clients.ts';
 import { CompactionWorkload } from '../client/compaction-workload.ts';
+import { OperationsWorkload } from '../client/operations-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
 import { TransactionWorkload } from '../client/transaction/transaction-workload.ts';
 import { Workload } from '../client/workload.ts';
@@ -15,6 +16,7 @@ import { ClientHistory } from '../history/client-history.ts';
 import { historyChecks } from '../history/history-checks.ts';
 import { EventLimitReached } from '../kernel/scheduler.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
+import { withOperations } from './operations-options.ts';
 import { drawRunOptions, type Profile, type RunOptions } from './run-options.ts';
 import { type Counts, missing, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
 
@@ -24,6 +26,8 @@ const QUIET_MS = 3000;
 /** How much longer the clients may run if the faults left them with too few completed operations for the checks. */
 const LONGER_MS = 30_000;
 const RECOVERY_MS = 60_000;
+/** A cluster that has changed must also heal, even its load, and then stay at rest. */
+const BALANCING_MS = 240_000;
 const READING_MS = 10_000;
 /** The operator's pause between two unclean elections. */
 const ELECTION_MS = 2000;
@@ -52,7 +56,8 @@ export interface SeedOptions {
 export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Promise<SeedResult> {
   const { profile = 'swarm', onLine, onlyFaults, until } = seedOptions;
   const random = new SeededRandom(seed);
-  const drawn = drawRunOptions(random.fork('options'), profile);
+  const common = drawRunOptions(random.fork('options'), profile);
+  const drawn = profile === 'operations' ? withOperations(common, random.fork('operations')) : common;
   const options = { ...drawn, faults: drawn.faults && { ...drawn.faults, ...(onlyFaults && { only: onlyFaults }) } };
   const run = new Run(random, options);
   if (until !== undefined) run.world.scheduler.lastEvent = until;
@@ -96,6 +101,8 @@ class Run {
   readonly background: BackgroundClients;
   /** Defined only in runs with an authorizer. */
   readonly acls: AclWorkload | undefined;
+  /** Defined only in runs whose cluster changes. */
+  readonly operations: OperationsWorkload | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
@@ -109,6 +116,7 @@ class Run {
     this.pipeline = new Pipeline(this.world, random.fork('pipeline'), pipeline);
     this.background = new BackgroundClients(options.neighbours);
     this.acls = cluster.settings['authorizer.class.name'] ? new AclWorkload(this.world) : undefined;
+    this.operations = options.operations && new OperationsWorkload(this.world, options.operations);
   }
 
   async execute(): Promise<RunOutcome> {
@@ -127,7 +135,7 @@ class Run {
 
   /** Resolves to what the run still waits for at the end, or to undefined if it completed. */
   async #runPhases(): Promise<string | undefined> {
-    const { world, plan, workload, keyed, transactions, pipeline, background } = this;
+    const { world, plan, workload, keyed, transactions, pipeline, background, operations } = this;
     const { scheduler } = world;
     world.startAll();
     workload.start(world.addClient(), world.addresses);
@@ -136,9 +144,11 @@ class Run {
     transactions.start(world);
     pipeline.start();
     this.acls?.start();
+    operations?.start();
     plan?.schedule(FAULTS_END);
     await scheduler.runUntil(FAULTS_END);
     plan?.repair();
+    operations?.stop();
     await scheduler.runUntil(FAULTS_END + QUIET_MS);
     const provesEnough = () =>
       this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged &&
@@ -147,9 +157,10 @@ class Run {
     await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
     for (const users of [workload, keyed, transactions, pipeline, background, this.acls]) users?.stop();
     // `transactions` comes last, because its search for open transactions needs logs that have stopped changing.
-    const parties = [workload, keyed, pipeline, background, world, transactions];
+    const parties = [...(operations ? [operations] : []), workload, keyed, pipeline, background, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
-    await this.#runWithOperator(FAULTS_END + RECOVERY_MS, () => waitsFor() === undefined);
+    const end = FAULTS_END + RECOVERY_MS + (operations ? BALANCING_MS : 0);
+    await this.#runWithOperator(end, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
     const { members, monitor } = world;
     const unequal = unequalAtRest(members, monitor.image, workload.topic!.id) ?? unequalByKey(members, monitor.image);

@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
-import { decodeMetadataBatch, MetadataLoader, type PartitionRegistration } from '@moldau/metadata';
+import { decodeMetadataBatch, type ImageDelta, MetadataLoader, type PartitionRegistration } from '@moldau/metadata';
 import { baseOffset, batchBytes, isControl } from '@moldau/records';
 import type { MoldauNode } from '@moldau/server';
 import type { InspectedLog } from '../observed-log.ts';
@@ -9,6 +9,7 @@ import { CleanElections } from './clean-elections.ts';
 import { CompleteReassignments } from './complete-reassignments.ts';
 import { CompleteSnapshots } from './complete-snapshots.ts';
 import type { ImageCheck } from './image-check.ts';
+import { KeptGoals } from './kept-goals.ts';
 import { ValidIsrAndElr } from './valid-isr-and-elr.ts';
 
 /** Builds its own image from the committed metadata log, and checks it after each batch. */
@@ -18,6 +19,7 @@ export class ImageMonitor {
     new ValidIsrAndElr(),
     new CleanElections(),
     new CompleteReassignments(),
+    new KeptGoals(),
   ];
   readonly checks = [...this.#deltaChecks, this.#snapshots];
   /** Receives each committed record. */
@@ -26,10 +28,14 @@ export class ImageMonitor {
   /** Receives each batch after it was applied to the image. */
   onBatch: ((batch: Buffer) => void) | undefined;
 
+  /** Receives the changes of each batch. */
+  onDelta: ((delta: ImageDelta) => void) | undefined;
+
   /** `agreed` is called for each new or changed partition. */
   constructor(agreed: (topic: string, partition: PartitionRegistration) => void) {
     this.#loader.listen((image, delta) => {
       if (delta.isEmpty()) return;
+      this.onDelta?.(delta);
       for (const { after } of delta.partitions())
         if (after !== undefined) agreed(image.topics.get(after.topicId)!.name, after);
       for (const check of this.#deltaChecks) {

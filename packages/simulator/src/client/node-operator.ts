@@ -1,0 +1,92 @@
+import { type Admin, Cluster } from '@moldau/client';
+import { type Instant, MoldauError, type Ports } from '@moldau/core';
+
+export interface NodeOperatorOptions {
+  readonly brokers: readonly string[];
+  /** The ids of all machines, including those that have not joined. */
+  readonly nodeIds: readonly number[];
+  /** The mean pause between tasks. */
+  readonly pauseMs: number;
+}
+
+const TASK_TIMEOUT_MS = 4000;
+const CLUSTER = { type: 'broker', name: '' } as const;
+const CORDON = 'cordoned.log.dirs';
+
+/** Sets random goals for nodes, the quorum and the balancer through the SDK, whatever the state of the cluster. */
+export class NodeOperator {
+  readonly admin: Admin;
+  readonly #ports: Ports;
+  readonly #options: NodeOperatorOptions;
+  #stopped = false;
+  #isBusy = false;
+
+  constructor(ports: Ports, options: NodeOperatorOptions) {
+    this.#ports = ports;
+    this.#options = options;
+    this.admin = new Cluster({ bootstrap: options.brokers, defaultApiTimeoutMs: TASK_TIMEOUT_MS }, ports).admin;
+    this.#pause();
+  }
+
+  get isBusy(): boolean {
+    return this.#isBusy;
+  }
+
+  /** Starts no more random tasks. */
+  stop(): void {
+    this.#stopped = true;
+  }
+
+  /** Many tasks are rejected or fail under faults. Only an error that is not a MoldauError is a bug. */
+  run(task: () => Promise<unknown>): void {
+    this.#isBusy = true;
+    const done = () => {
+      this.#isBusy = false;
+      this.#pause();
+    };
+    void task().then(done, (error) => {
+      if (!(error instanceof MoldauError)) throw error;
+      done();
+    });
+  }
+
+  uncordon(id: number): Promise<unknown> {
+    return this.admin.alterConfigs({ type: 'broker', name: String(id) }, { remove: [CORDON] });
+  }
+
+  setForCluster(name: string, value: string): Promise<unknown> {
+    return this.admin.alterConfigs(CLUSTER, { set: { [name]: value } });
+  }
+
+  #pause(): void {
+    const { timers, clock, random } = this.#ports;
+    if (this.#stopped) return;
+    timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => {
+      if (!this.#stopped) this.run(this.#pick(this.#tasks));
+    });
+  }
+
+  readonly #tasks: readonly (() => Promise<unknown>)[] = [
+    () => this.admin.decommissionNodes([this.#node]),
+    () => this.admin.decommissionNodes([this.#node]),
+    () => this.admin.decommissionNodes([...new Set([this.#node, this.#node])]),
+    () => this.admin.recommissionNodes([this.#node]),
+    () => this.admin.requestMaintenance(this.#node, { durationMs: this.#pick([2000, 20_000]) }),
+    () => this.admin.requestMaintenance(this.#node, { durationMs: 10_000, forRestart: true }),
+    () => this.admin.endMaintenance(this.#node),
+    () => this.admin.describeNodes({ details: true }),
+    () => this.admin.alterConfigs({ type: 'broker', name: String(this.#node) }, { set: { [CORDON]: '*' } }),
+    () => this.uncordon(this.#node),
+    () => this.setForCluster('controller.quorum.size', this.#pick(['1', '3', '3', '5'])),
+    () => this.setForCluster('controller.quorum.size', this.#pick(['3', '5'])),
+    () => this.setForCluster('balancer.mode', this.#pick(['off', 'heal', 'full', 'full'])),
+  ];
+
+  get #node(): number {
+    return this.#pick(this.#options.nodeIds);
+  }
+
+  #pick<Item>(items: readonly Item[]): Item {
+    return items[this.#ports.random.integer(items.length)]!;
+  }
+}

@@ -1,0 +1,98 @@
+import type { Instant } from '@moldau/core';
+import { hasOperations, isDecommissioning, mayReceiveReplicas, ResourceType } from '@moldau/metadata';
+import { unmetGoal } from '../checks/goals-at-rest.ts';
+import type { ClusterWorld } from '../cluster/cluster-world.ts';
+import { currentMembers } from '../cluster/membership.ts';
+import { NodeOperator } from './node-operator.ts';
+
+export interface OperationsOptions {
+  /** The mean pause between two tasks of one operator. */
+  readonly pauseMs: number;
+  /** When the nodes of a cluster that began without `operations.version` start to be upgraded. */
+  readonly upgradeAtMs: number;
+}
+
+const OPERATORS = 2;
+const POLL_MS = 1000;
+/** The replication factor of all topics, and so the number of brokers that the cluster needs. */
+const BROKERS_MIN = 3;
+/** O5: the balancer must come to rest. It starts to even the load 60 s after the last change of a broker. */
+const STABLE_MS = 65_000;
+const WITHOUT_MOVES_MS = 30_000;
+
+/** Two operators change the cluster at once. At the end one of them removes what would rightly block the controller. */
+export class OperationsWorkload {
+  readonly #world: ClusterWorld;
+  readonly #options: OperationsOptions;
+  readonly #operators: NodeOperator[] = [];
+  #isStopped = false;
+  #brokerChangedAt = 0;
+  #replicaMovedAt = 0;
+
+  constructor(world: ClusterWorld, options: OperationsOptions) {
+    this.#world = world;
+    this.#options = options;
+  }
+
+  start(): void {
+    const world = this.#world;
+    const { scheduler, addresses: brokers } = world;
+    const options = { brokers, nodeIds: world.members.map(({ id }) => id), pauseMs: this.#options.pauseMs };
+    for (let index = 0; index < OPERATORS; index++)
+      world.addClient().start((ports) => {
+        const operator = new NodeOperator(ports, options);
+        this.#operators.push(operator);
+        const poll = () => {
+          const task = this.#isStopped && !operator.isBusy ? this.#finalTask(operator) : undefined;
+          if (task !== undefined) operator.run(task);
+          ports.timers.at((ports.clock.now() + POLL_MS) as Instant, poll);
+        };
+        if (index === 0) poll();
+      });
+    scheduler.at(this.#options.upgradeAtMs, scheduler.world, 'upgrade', () => this.#upgradeNext());
+    world.monitor.onDelta((delta) => {
+      if (delta.brokers.size + delta.nodeGoals.size > 0) this.#brokerChangedAt = scheduler.now;
+      for (const { before, after } of delta.partitions())
+        if (String(before?.replicas) !== String(after?.replicas)) this.#replicaMovedAt = scheduler.now;
+    });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const operator of this.#operators) operator.stop();
+  }
+
+  /** After `stop`: describes what is unfinished, or returns undefined. */
+  get waitsFor(): string | undefined {
+    const { scheduler, members, image } = this.#world;
+    if (scheduler.now < this.#brokerChangedAt + STABLE_MS) return 'brokers or their goals are still changing';
+    if (scheduler.now < this.#replicaMovedAt + WITHOUT_MOVES_MS) return 'replicas are still moving';
+    if (this.#operators.some(({ isBusy }) => isBusy)) return 'a task of an operator has not completed';
+    return unmetGoal(members, image);
+  }
+
+  /** Restarts one node with the new features, and the next a little later. */
+  #upgradeNext(): void {
+    const { scheduler, members } = this.#world;
+    const member = members.find(({ isUpgraded }) => !isUpgraded);
+    if (member === undefined) return;
+    member.isUpgraded = true;
+    if (member.running?.incarnation.alive) this.#world.restart(member.machine);
+    else if (member.machine.incarnation !== undefined) member.isUpgraded = false; // It is starting with its old version.
+    scheduler.after(2 * POLL_MS, scheduler.world, 'upgrade', () => this.#upgradeNext());
+  }
+
+  #finalTask(operator: NodeOperator): (() => Promise<unknown>) | undefined {
+    const { members, image } = this.#world;
+    const mode = image.configs.of(ResourceType.BROKER, '').get('balancer.mode');
+    if (!hasOperations(image) || mode === 'off') return () => operator.setForCluster('balancer.mode', 'full');
+    const spare = members.find(({ presence }) => presence === 'spare');
+    if (spare !== undefined) return async () => this.#world.join(spare);
+    const staying = currentMembers(members, image).filter(({ id }) => !isDecommissioning(image, id));
+    const cordoned = staying.find(({ id }) => !mayReceiveReplicas(image, id));
+    if (cordoned !== undefined) return () => operator.uncordon(cordoned.id);
+    if (staying.length >= BROKERS_MIN) return undefined;
+    const { id } = members.find((member) => member.presence === 'present' && !staying.includes(member))!;
+    return () => operator.admin.recommissionNodes([id]);
+  }
+}
