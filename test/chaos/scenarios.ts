@@ -14,6 +14,8 @@ import { leftAlone } from './scenarios/left-alone.ts';
 import { mixedVersions } from './scenarios/mixed-versions.ts';
 import { nodeCutOff, peerPortBlocked } from './scenarios/node-cut-off.ts';
 import { nodeMoved } from './scenarios/node-moved.ts';
+import { nodesDecommissioned } from './scenarios/nodes-decommissioned.ts';
+import { nodesRestarted } from './scenarios/nodes-restarted.ts';
 import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
@@ -35,6 +37,8 @@ export const scenarios: readonly Scenario[] = [
   leaderPaused,
   leadersMoved,
   nodeMoved,
+  nodesRestarted,
+  nodesDecommissioned,
   mixedVersions,
   indexesDamaged,
   recordDamaged,

@@ -78,9 +78,10 @@ export class RealCluster {
     return this.nodes.find((node) => node.id === id)!;
   }
 
-  /** Connects a client that is closed with the cluster. */
-  async client(): Promise<Cluster> {
-    const client = await connect({ bootstrap: this.brokers.map(({ client }) => client) });
+  /** Connects a client that is closed with the cluster. With `id` it knows only that broker at first. */
+  async client(id?: number): Promise<Cluster> {
+    const brokers = id === undefined ? this.brokers : [this.node(id)];
+    const client = await connect({ bootstrap: brokers.map(({ client }) => client) });
     this.#clients.push(client);
     return client;
   }

@@ -6,7 +6,7 @@ import { waitUntilReady } from './readiness.ts';
 import { requiresAuthentication } from './security-files.ts';
 import { rejectOnExit } from './start-cluster.ts';
 
-/** Starts a stopped node and waits until it is unfenced. Resolves to a warning for each overridden setting. */
+/** Starts a stopped node and waits until it is unfenced. Resolves to warnings, such as for overridden settings. */
 export async function restartNode(directory: string, cluster: Cluster, node: ClusterNode): Promise<string[]> {
   const common = await readCommonSettings(directory, cluster);
   const output = new NodeOutput(logFileOf(node));
@@ -18,6 +18,7 @@ export async function restartNode(directory: string, cluster: Cluster, node: Clu
     throw error;
   }
   const ready = waitUntilReady(node.http, new AbortController().signal, requiresAuthentication(directory));
-  await Promise.race([ready, rejectOnExit(node, child, output)]);
-  return common.plan?.warnings([assignedSets(cluster, node, common)]) ?? [];
+  const idle = await Promise.race([ready, rejectOnExit(node, child, output)]);
+  const warnings = common.plan?.warnings([assignedSets(cluster, node, common)]) ?? [];
+  return idle === undefined ? warnings : [...warnings, `node ${node.id} ${idle}`];
 }

@@ -61,7 +61,10 @@ export async function startCluster(
 
 /** Probes one node at a time, because parallel probes would take CPU time from the starting nodes. */
 async function waitUntilAllReady(nodes: readonly ClusterNode[], signal: AbortSignal, hasTls: boolean): Promise<void> {
-  for (const { http } of nodes) await waitUntilReady(http, signal, hasTls);
+  for (const { id, http } of nodes) {
+    const warning = await waitUntilReady(http, signal, hasTls);
+    if (warning !== undefined) printNotice(`warning: node ${id} ${warning}`);
+  }
 }
 
 /**

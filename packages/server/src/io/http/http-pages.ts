@@ -128,6 +128,8 @@ export class HttpPages {
       isReady ? 200 : 503,
       [isReady ? 'ready' : 'not ready', ...notes, ''].join('\n'),
     ];
+    if (purpose === null && running?.node.operations.isDecommissioned)
+      return page(false, ['the node is decommissioned']);
     if (purpose === null) return page(running?.node.isReady);
     if (purpose !== 'restart' && purpose !== 'rollout') return [400, 'the parameter for must be restart or rollout\n'];
     if (running === undefined) return page(false, ['the node is starting']);
