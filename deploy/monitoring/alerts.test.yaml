@@ -24,6 +24,27 @@ tests:
       - { alertname: PartitionsWithoutLeader, eval_time: 10s, exp_alerts: [] }
       - { alertname: PartitionsWithoutLeader, eval_time: 50s, exp_alerts: [] }
 
+  - name: "DecommissionBlocked fires: a dead node has the last copy"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_blocked_decommissions{cluster="c",node="1"}', values: 0 1x20 }
+    alert_rule_test:
+      - alertname: DecommissionBlocked
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c }
+            exp_annotations:
+              summary: A decommission cannot finish. `moldau node list` names the reason.
+              runbook: docs/operations/runbook.md#blocked-decommission
+
+  - name: "DecommissionBlocked is silent: a broker restarts"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_blocked_decommissions{cluster="c",node="1"}', values: 0 1 1 0x18 }
+    alert_rule_test:
+      - { alertname: DecommissionBlocked, eval_time: 2m, exp_alerts: [] }
+      - { alertname: DecommissionBlocked, eval_time: 18m, exp_alerts: [] }
+
   - name: "NoController fires: the majority is gone"
     interval: 10s
     input_series:

@@ -36,6 +36,13 @@ groups:
         annotations:
           summary: An unclean leader election may have lost acknowledged records. The log of node {{ $labels.node }} names the partitions.
           runbook: docs/operations/runbook.md#unclean-leader-election
+      - alert: DecommissionBlocked
+        expr: sum by (cluster) (moldau_blocked_decommissions) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: A decommission cannot finish. `moldau node list` names the reason.
+          runbook: docs/operations/runbook.md#blocked-decommission
       - alert: NobodySpeaksForTheCluster
         expr: absent(kafka_brokers)
         for: 2m

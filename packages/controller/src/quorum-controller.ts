@@ -84,6 +84,7 @@ export class QuorumController {
   /** Includes records that are written but not yet committed. */
   readonly image: ClusterImage;
   readonly voters: VoterControl;
+  readonly nodes: NodeControl;
   readonly #sessions: BrokerSessions;
   readonly #leaderless: LeaderlessPartitions;
   readonly #work: PeriodicWork;
@@ -110,7 +111,7 @@ export class QuorumController {
     const registrations = new BrokerRegistrationControl(image, clusterId, this.#sessions, partitions);
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions);
     const configs = new ConfigurationControl(image, configuration);
-    const nodes = nodeControl(image, options, this.#sessions, gates, now);
+    this.nodes = nodeControl(image, options, this.#sessions, gates, now);
 
     const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask((now + ms) as Instant, ms, work);
     this.#electionRetry = every(configuration['unclean.leader.election.interval.ms'], (at) =>
@@ -126,7 +127,7 @@ export class QuorumController {
         run: (at) => partitions.retry(this.#leaderless.takeExpired(at), at),
       },
       this.#electionRetry,
-      nodes,
+      this.nodes,
       this.voters,
       ...(configuration['auto.leader.rebalance.enable'] ? [rebalance] : []),
       ...(configuration['metadata.max.idle.interval.ms'] > 0 ? [this.#idle] : []),
@@ -136,8 +137,8 @@ export class QuorumController {
       ...clusterHandlers(image, options, gates, this.voters),
       ...voterHandlers(image, options, gates, this.voters),
       ...topicHandlers(image, options, partitions),
-      operate: operatorHandler(configuration, this.#authorizer, { ...nodes.operatorHandlers }),
-      requestRestart: (request, at) => nodes.requestRestart(request, at),
+      operate: operatorHandler(configuration, this.#authorizer, { ...this.nodes.operatorHandlers }),
+      requestRestart: (request, at) => this.nodes.requestRestart(request, at),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
       registerBroker: (request, at) => registrations.register(request, at),
       heartbeat: (request, at) => brokers.heartbeat(request, at),

@@ -104,6 +104,7 @@ describe('the consent to data loss (O2)', () => {
     cluster.crash(3);
     cluster.run(10_000);
     expect(cluster.node(3)?.decommission).toMatchObject({ isBlocked: true, waitsFor: expect.stringMatching(/logs-0/) });
+    expect(cluster.controller.nodes.blockedDecommissions(cluster.now)).toBe(1);
     expect([isRegistered(cluster, 3), cluster.partition('logs').elr]).toEqual([true, [3]]);
   });
 

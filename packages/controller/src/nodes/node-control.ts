@@ -5,6 +5,7 @@ import { type Decision, type Outcome, respond } from '../decision.ts';
 import type { OperatorHandlers } from '../runtime/operator-handler.ts';
 import type { PeriodicTask } from '../runtime/periodic-work.ts';
 import { ClusterNodes, type ClusterNodesOptions } from './cluster-nodes.ts';
+import { leavingNodes } from './decommission-checks.ts';
 import { DecommissionControl, type DecommissionOptions } from './decommission-control.ts';
 import { describeNode } from './describe-node.ts';
 import { MaintenanceControl, type MaintenanceOptions } from './maintenance-control.ts';
@@ -39,6 +40,11 @@ export class NodeControl implements PeriodicTask {
 
   requestRestart(request: messages.peer.RestartRequest, now: Instant): Decision<messages.peer.RestartResponse> {
     return this.#maintenance.restart(request, this.#nodes(now), now);
+  }
+
+  blockedDecommissions(now: Instant): number {
+    const nodes = this.#nodes(now);
+    return [...leavingNodes(nodes.image)].filter((id) => this.#decommissions.progress(nodes, id).isBlocked).length;
   }
 
   due(): Instant | undefined {

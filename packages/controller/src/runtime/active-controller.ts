@@ -75,6 +75,9 @@ export class ActiveController {
   get image(): ClusterImage {
     return this.#machine.image;
   }
+  get blockedDecommissions(): number {
+    return this.#machine.nodes.blockedDecommissions(this.#ports.clock.now());
+  }
   get leaderlessPartitions(): number {
     return this.#machine.leaderlessPartitions;
   }

@@ -80,10 +80,16 @@ export class ControllerHost {
       onApplied: (nodeId, offset) => this.#active?.applied(nodeId, offset),
     });
     const brokers = () => [...(this.#active?.image.brokers.values() ?? [])];
+    const goals = () => [...(this.#active?.image.nodeGoals.values() ?? [])];
+    const requests = (granted: boolean) => goals().filter(({ maintenance }) => maintenance?.granted === granted).length;
     this.#detach = [
       unsubscribe,
       loader.listen(() => this.#onLoaded()),
       metrics.gauge('active_controller', () => (this.#active === undefined ? 0 : 1)),
+      metrics.gauge('decommissioning_nodes', () => goals().filter(({ decommissioning }) => decommissioning).length),
+      metrics.gauge('blocked_decommissions', () => this.#active?.blockedDecommissions ?? 0),
+      metrics.gauge('maintenance_grants', () => requests(true)),
+      metrics.gauge('maintenance_waiting_requests', () => requests(false)),
       metrics.gauge('fenced_brokers', () => brokers().filter(({ fenced }) => fenced).length),
       metrics.gauge('offline_partitions', () => this.#active?.leaderlessPartitions ?? 0),
       metrics.gauge('metadata_applied_offset', () => loader.image.endOffset),

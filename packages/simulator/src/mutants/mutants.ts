@@ -8,6 +8,7 @@ import { groupMutants } from './group-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
 import { journalMutants } from './journal-mutants.ts';
 import type { Mutant } from './mutant.ts';
+import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
@@ -30,4 +31,5 @@ export const mutants: readonly Mutant[] = [
   ...historyMutants,
   ...frameMutants,
   ...authorizationMutants,
+  ...nodeGoalMutants,
 ].sort((a, b) => a.id - b.id);

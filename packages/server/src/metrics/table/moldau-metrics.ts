@@ -60,6 +60,16 @@ export const replicationMetrics = {
   moldau_metadata_lag_records: gauge('Committed metadata records that this node has not loaded.'),
   moldau_metadata_applied_offset: gauge('Offset up to which this controller has applied the metadata log.'),
   moldau_active_controller: gauge('1 on the active controller, and 0 on the other controllers.'),
+  moldau_decommissioning_nodes: gauge(
+    'Nodes that are being decommissioned. A controller that is not active reports 0.',
+  ),
+  moldau_blocked_decommissions: gauge(
+    'Those of the decommissions that cannot finish until an operator acts or a node returns.',
+  ),
+  moldau_maintenance_grants: gauge('Nodes that have permission to stop. A controller that is not active reports 0.'),
+  moldau_maintenance_waiting_requests: gauge(
+    'Nodes that wait for permission to stop. A controller that is not active reports 0.',
+  ),
   moldau_fenced_brokers: gauge('Registered brokers that are fenced, as this controller knows them.'),
   moldau_offline_partitions: gauge('Partitions without a leader. A controller that is not active reports 0.'),
 };
