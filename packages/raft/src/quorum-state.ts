@@ -168,7 +168,7 @@ export class QuorumState {
     const previous = this.#role;
     this.#role = role;
     if (vote !== this.#vote) this.#vote = { ...vote, hasCaughtUp: this.hasCaughtUp };
-    if (previous.name !== 'leader') return;
+    if (previous.name !== 'leader' && previous.name !== 'resigned') return;
     for (const { call, request } of previous.waiting.values()) {
       this.reply(call, baseResponse(this, request, Errors.NOT_LEADER_OR_FOLLOWER));
     }

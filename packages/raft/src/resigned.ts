@@ -14,7 +14,9 @@ export function resign(quorum: QuorumState, role: Leader, now: Instant, avoided:
   const position = (id: NodeId) => progressOfVoter(role, quorum.voters, id)?.logEndOffset ?? -1;
   const penalty = (id: NodeId) => (avoided.includes(id) ? 1 : 0);
   const preferredSuccessors = quorum.otherVoters.sort((a, b) => penalty(a) - penalty(b) || position(b) - position(a));
-  becomeResigned(quorum, now);
+  const held = new Map([...role.waiting].filter(([, { request }]) => avoided.includes(request.replicaId)));
+  for (const key of held.keys()) role.waiting.delete(key);
+  becomeResigned(quorum, now, held);
   for (const voter of preferredSuccessors) {
     const { epoch } = quorum;
     quorum.send(voter, { type: 'endQuorumEpoch', clusterId, epoch, leaderId: nodeId, preferredSuccessors });

@@ -124,6 +124,8 @@ export interface WaitingFetch {
 export interface Resigned {
   readonly name: 'resigned';
   expiresAt: Instant;
+  /** The fetches of voters that should not take over. A response would make them start an election at once. */
+  readonly waiting: Map<string, WaitingFetch>;
 }
 
 /** The valid role transitions. */

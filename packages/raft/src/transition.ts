@@ -2,7 +2,7 @@
 
 import { type Instant, type LeaderEpoch, NO_LEADER, type NodeId, type Offset } from '@moldau/core';
 import type { QuorumState } from './quorum-state.ts';
-import { type Ballot, NEVER, type ReplicaProgress } from './role.ts';
+import { type Ballot, NEVER, type ReplicaProgress, type Resigned } from './role.ts';
 
 /**
  * At startup, the voter with the lowest id begins an election after FIRST_ELECTION_MS, or as soon as it has heard from
@@ -116,8 +116,8 @@ export function becomeLeader(quorum: QuorumState, granting: readonly NodeId[], n
   quorum.emit({ type: 'appendLeaderChange', epoch: quorum.epoch, voters: voters.ids, granting });
 }
 
-export function becomeResigned(quorum: QuorumState, now: Instant): void {
-  quorum.become({ name: 'resigned', expiresAt: electionTimeout(quorum, now) });
+export function becomeResigned(quorum: QuorumState, now: Instant, waiting: Resigned['waiting']): void {
+  quorum.become({ name: 'resigned', expiresAt: electionTimeout(quorum, now), waiting });
 }
 
 /** After a lost election, follows this epoch's leader again, if there is one, and retries after a random backoff. */

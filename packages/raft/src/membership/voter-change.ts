@@ -1,6 +1,6 @@
 import { type ErrorCode, Errors, type Instant, type NodeId } from '@moldau/core';
 import type { QuorumState } from '../quorum-state.ts';
-import { progressOfVoter } from '../replica-progress.ts';
+import { progressOfNode, progressOfVoter } from '../replica-progress.ts';
 import type { Leader, ReplicaProgress } from '../role.ts';
 import { isReachable } from './ping.ts';
 import { keyText, type Voter, type VoterKey, VoterSet } from './voter-set.ts';
@@ -141,8 +141,12 @@ function missingMajority(
   unavailable: readonly NodeId[],
   now: Instant,
 ): VoterChangeRejection | undefined {
-  const isFetching = (id: NodeId) =>
-    quorum.isSelf(voters, id) || isRecent(quorum, progressOfVoter(role, voters, id)?.lastFetch, now);
+  const isFetching = (id: NodeId) => {
+    if (quorum.isSelf(voters, id)) return true;
+    // If the node has since fetched with another directory, the voter is gone however recent its last fetch was.
+    const replica = progressOfNode(role, id);
+    return replica !== undefined && voters.has(id, replica.directoryId) && isRecent(quorum, replica.lastFetch, now);
+  };
   const missing = voters.ids.filter((id) => unavailable.includes(id) || !isFetching(id));
   if (voters.ids.length - missing.length >= voters.majority) return undefined;
   return rejectChange(

@@ -1,6 +1,9 @@
-import { type Instant, type LeaderEpoch, type NodeId, type Offset, ZERO_UUID } from '@moldau/core';
+import { type Instant, type LeaderEpoch, type NodeId, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
 import { SeededRandom, silentLogger, VirtualTime } from '@moldau/test-kit';
+import type { VoterChange, VoterChangeProblem } from '../membership/voter-change.ts';
+import type { VoterKey, VoterSet } from '../membership/voter-set.ts';
 import type { RaftRequest, RaftResponse } from '../messages.ts';
+import type { MembershipOptions } from '../quorum-ports.ts';
 import { QuorumReplica } from '../quorum-replica.ts';
 import type { RaftTransport } from '../raft-transport.ts';
 import type { QuorumVote } from '../vote-store.ts';
@@ -31,8 +34,11 @@ export class QuorumHarness {
   events = 0;
   readonly #isCalm: boolean;
 
-  /** With `calm`, the network never delays a message for long. */
-  constructor(options: { seed?: number; voters: number; observers?: number; calm?: boolean }) {
+  readonly isDynamic: boolean;
+
+  /** With `calm`, the network never delays a message for long. With `dynamic`, the nodes support voter changes. */
+  constructor(options: { seed?: number; voters: number; observers?: number; calm?: boolean; dynamic?: boolean }) {
+    this.isDynamic = options.dynamic ?? false;
     this.#isCalm = options.calm ?? false;
     this.random = new SeededRandom(options.seed ?? 0);
     const ids = Array.from({ length: options.voters + (options.observers ?? 0) }, (_, id) => id as NodeId);
@@ -131,18 +137,33 @@ export class HarnessNode implements NodeView {
 
   /** Takes effect at the next start. */
   fetchTimeoutMs = 1_000;
+  /** These also take effect at the next start. A node that is not `dynamic` behaves like an older version. */
+  isDynamic: boolean;
+  staticVoters: readonly NodeId[];
+  mayFound = true;
+  observesUntilEpoch: LeaderEpoch | undefined;
+  /** Where the node listens, and the address that it names instead, if any. */
+  address: string;
+  advertised: string | undefined;
+  /** These take effect at once. */
+  seeds: readonly string[] = [];
+  quorumId: Uuid | undefined = 'migra-first' as Uuid;
+  acceptsVoterRecords = true;
 
   constructor(quorum: QuorumHarness, id: NodeId) {
     this.#quorum = quorum;
     this.id = id;
     this.isVoter = quorum.voters.includes(id);
+    this.isDynamic = quorum.isDynamic;
+    this.staticVoters = quorum.voters;
+    this.address = `host-${id}`;
     this.#disk = new MemoryDisk(`disk-${id}`);
     this.log = new MemoryRaftLog(this.#disk, quorum.time, quorum.random);
     this.#votes = new MemoryVoteStore(this.#disk, quorum.time, quorum.random);
   }
 
   start(): void {
-    const { time, random, voters } = this.#quorum;
+    const { time, random } = this.#quorum;
     if (time.now() < this.#absentUntil) return;
     this.incarnation++;
     const replica: QuorumReplica = new QuorumReplica(
@@ -150,7 +171,9 @@ export class HarnessNode implements NodeView {
         nodeId: this.id,
         directoryId: this.#disk.id,
         clusterId: ZERO_UUID,
-        voters: voters.map((id) => ({ id })),
+        voters: this.staticVoters.map((id) => ({ id })),
+        membership: this.isDynamic ? this.#membership() : undefined,
+        observesUntilEpoch: this.observesUntilEpoch,
         electionTimeoutMs: 500,
         fetchTimeoutMs: this.fetchTimeoutMs,
         electionBackoffMaxMs: 250,
@@ -185,6 +208,16 @@ export class HarnessNode implements NodeView {
     replica.start();
   }
 
+  #membership(): MembershipOptions {
+    return {
+      address: this.advertised ?? this.address,
+      seeds: () => this.seeds,
+      quorumId: () => this.quorumId,
+      acceptsVoterRecords: () => this.acceptsVoterRecords,
+      mayFound: this.mayFound,
+    };
+  }
+
   /** Kills the process. Its peers see their connections close. */
   crash(): void {
     if (this.replica === undefined) return;
@@ -208,6 +241,19 @@ export class HarnessNode implements NodeView {
     this.#mount();
   }
 
+  /** Kills the process and wipes its disk. It can restart at once, and joins like a new node. */
+  replaceDisk(): void {
+    this.loseDisk();
+    this.#absentUntil = 0 as Instant;
+    this.staticVoters = [];
+  }
+
+  /** Returns why this node did not append the change, if it did not. */
+  changeVoters(change: VoterChange, unavailable?: readonly NodeId[]): VoterChangeProblem | undefined {
+    const result = this.replica!.appendVoterChange(this.replica!.status().epoch, change, unavailable);
+    return 'problem' in result ? result.problem : undefined;
+  }
+
   append(value: number): Offset | undefined {
     if (this.leads === undefined) return undefined;
     const batch = Buffer.alloc(4);
@@ -220,6 +266,18 @@ export class HarnessNode implements NodeView {
     if (this.replica === undefined || endOffset <= (this.log.snapshotOffset ?? 0)) return;
     const bytes = this.log.snapshotBytes(endOffset);
     this.replica.writeSnapshot({ endOffset, epoch: this.log.epochBefore(endOffset) }, [bytes], () => {});
+  }
+
+  get directoryId(): Uuid {
+    return this.#disk.id;
+  }
+
+  get key(): VoterKey {
+    return { id: this.id, directoryId: this.directoryId };
+  }
+
+  get recordedVoters(): VoterSet | undefined {
+    return this.log.voterHistory.latest?.voters;
   }
 
   get isRunning(): boolean {
@@ -260,7 +318,7 @@ export class HarnessNode implements NodeView {
     const { time } = quorum;
     const incarnation = this.incarnation;
     return {
-      send: (to, request, done) => {
+      send: (to, request, done, address = `host-${to}`) => {
         let isDone = false;
         const finish = (response: RaftResponse | undefined) => {
           if (isDone) return;
@@ -274,7 +332,9 @@ export class HarnessNode implements NodeView {
         };
         const deadline = time.after(CALL_TIMEOUT_MS, () => finish(undefined));
         time.after(quorum.delay(), () => {
-          if (!quorum.isCut(this.id, to)) quorum.nodes[to]!.#receive(this.id, request, finish);
+          const peer = quorum.nodes.find((node) => node.address === address);
+          if (peer === undefined) finish(undefined);
+          else if (!quorum.isCut(this.id, peer.id)) peer.#receive(this.id, request, finish);
         });
       },
       onBroken: (listener) => {

@@ -1,7 +1,8 @@
 // The invariants of the metadata quorum (invariants.md 2.1) as pure functions. A simulator calls them with the state of
 // all nodes after each event. A rule returns a description of the violation, or undefined.
 
-import { type LeaderEpoch, NO_LEADER, type NodeId, type Offset } from '@moldau/core';
+import { type LeaderEpoch, NO_LEADER, type NodeId, type Offset, type Uuid } from '@moldau/core';
+import type { VoterSet } from '../membership/voter-set.ts';
 import type { RaftRequest, RaftResponse } from '../messages.ts';
 import type { QuorumVote } from '../vote-store.ts';
 
@@ -11,7 +12,11 @@ export interface NodeView {
   /** Increases with every start. */
   readonly incarnation: number;
   readonly isRunning: boolean;
+  readonly directoryId: Uuid;
+  /** Whether the node is in the static voter list. */
   readonly isVoter: boolean;
+  /** The set in the newest VotersRecord of its log. */
+  readonly recordedVoters: VoterSet | undefined;
   /** The epoch that the node leads, if any. */
   readonly leads: LeaderEpoch | undefined;
   /** The vote on disk, or undefined before the first write. */
@@ -43,6 +48,8 @@ export class QuorumHistory {
   readonly committed: number[] = [0];
   /** The latest epoch in which anything was committed. */
   committedIn = 0 as LeaderEpoch;
+  /** The recorded voters of the leader that committed last, and whether R9 has been checked for that commit. */
+  committedBy: { readonly voters: VoterSet; isChecked: boolean } | undefined;
 
   get committedOffset(): Offset {
     return (this.committed.length - 1) as Offset;
@@ -103,10 +110,13 @@ const rules: readonly (readonly [title: string, Rule])[] = Object.entries<Rule>(
     }),
 
   'R6 R10 what is committed is the same everywhere and stays': (history, nodes) =>
-    first(nodes, ({ id, isRunning, leads, highWatermark, log }) => {
+    first(nodes, ({ id, isRunning, recordedVoters: voters, highWatermark, log }) => {
       if (!isRunning) return undefined;
       if (highWatermark > log.endOffset) return `${id} reported ${highWatermark} and holds only ${log.endOffset}`;
-      if (highWatermark > history.committedOffset && leads !== undefined) history.committedIn = leads;
+      if (highWatermark > history.committedOffset) {
+        history.committedIn = log.epochBefore(highWatermark);
+        history.committedBy = voters && { voters, isChecked: false };
+      }
       for (let end = history.committedOffset + 1; end <= highWatermark; end++) {
         history.committed.push(log.digest(end as Offset));
       }
@@ -124,15 +134,17 @@ const rules: readonly (readonly [title: string, Rule])[] = Object.entries<Rule>(
 
   'R9 a majority has flushed what is committed': (history, nodes) => {
     const end = history.committedOffset;
-    let voters = 0;
-    let holding = 0;
-    for (const { isVoter, hasForgotten, log } of nodes) {
-      if (!isVoter) continue;
-      voters++;
-      const holds = log.flushedOffset >= end && log.digest(end) === history.committed[end];
-      if (holds || log.startOffset > end || hasForgotten) holding++; // A voter with a wiped disk is excused.
-    }
-    return holding * 2 > voters ? undefined : `only ${holding} of ${voters} voters hold all below ${end}`;
+    const { committedBy } = history;
+    // Recorded voters count at the moment of the commit. Later they may be removed or lose their disks.
+    if (committedBy?.isChecked) return undefined;
+    if (committedBy !== undefined) committedBy.isChecked = true;
+    const voters = nodes.filter(({ id, isVoter }) => committedBy?.voters.ids.includes(id) ?? isVoter);
+    const holding = voters.filter(({ id, directoryId, hasForgotten, log }) => {
+      // A voter with a wiped disk is excused, because it may have acknowledged the records before.
+      if (committedBy === undefined ? hasForgotten : !committedBy.voters.has(id, directoryId)) return true;
+      return log.startOffset > end || (log.flushedOffset >= end && log.digest(end) === history.committed[end]);
+    }).length;
+    return holding * 2 > voters.length ? undefined : `only ${holding} of ${voters.length} voters hold all below ${end}`;
   },
 
   'R14 nothing leaves the log before a snapshot holds it': (history, nodes) =>
