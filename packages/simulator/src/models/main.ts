@@ -3,11 +3,11 @@
 import { parseArgs } from 'node:util';
 import type { Exploration } from './explore.ts';
 import { searchMutant } from './io/search-mutant.ts';
-import { type ModelName, modelNames, search } from './models.ts';
+import { LONG_MODEL_STATES, longModels, type ModelName, modelNames, search } from './models.ts';
 import { modelMutants } from './mutants.ts';
 
 const USAGE = `usage: npm run models -- [options]
-  --states N    distinct states to visit in each model (1000000)
+  --states N    distinct states to visit in each model (1000000); below ${LONG_MODEL_STATES} the long models need --only
   --minutes M   time limit for each model
   --only NAME   ${modelNames.join(', ')}
   --json        print one JSON object per model
@@ -93,7 +93,9 @@ function readOptions(): Options | string {
       return `--states is '${values.states}'; it must be a positive whole number`;
     const minutes = Number(values.minutes ?? Number.POSITIVE_INFINITY);
     if (!(minutes > 0)) return `--minutes is '${values.minutes}'; it must be a positive number`;
-    return { names, statesMax, minutes, json: values.json, mutants: values.mutants };
+    const isShort = values.only === undefined && statesMax < LONG_MODEL_STATES;
+    const chosen = names.filter((name) => !(isShort && longModels.includes(name)));
+    return { names: chosen, statesMax, minutes, json: values.json, mutants: values.mutants };
   } catch (error) {
     return (error as Error).message;
   }

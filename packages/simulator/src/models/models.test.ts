@@ -8,6 +8,7 @@ import { modelMutants } from './mutants.ts';
 const quick = [
   'a vote is sent before it is on disk',
   'a follower reports unflushed records',
+  'a removed node never starts an election',
   'the high watermark counts unflushed records',
   'a restarted broker continues its leader epoch',
   "a transaction's records reuse the verification of the previous one",
@@ -28,6 +29,6 @@ test.each(modelMutants)('the mutant applies to the current source: $name', ({ ed
 });
 
 test('each model has at least two bugs to find', () => {
-  for (const model of ['raft', 'replication', 'transactions'])
+  for (const model of ['raft', 'raft-three-nodes', 'replication', 'transactions'])
     expect(modelMutants.filter((mutant) => mutant.model === model).length).toBeGreaterThanOrEqual(2);
 });

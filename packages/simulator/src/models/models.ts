@@ -1,5 +1,6 @@
 import { type Exploration, explore, type Limits } from './explore.ts';
 import { RaftModel } from './raft/raft-model.ts';
+import { fourNodes, fourNodesShort, rivalChanges, staticQuorum, threeNodes } from './raft/raft-scenarios.ts';
 import { ReplicationModel } from './replication/replication-model.ts';
 import type { Plan } from './transactions/transaction-client.ts';
 import { TransactionsModel } from './transactions/transactions-model.ts';
@@ -30,7 +31,11 @@ const plans: readonly (readonly Plan[])[] = [
 ];
 
 const searches = {
-  raft: (limits: Limits) => explore(new RaftModel({ epochs: 3, appended: 2 }), limits),
+  raft: (limits: Limits) => explore(new RaftModel(staticQuorum), limits),
+  'raft-three-nodes': (limits: Limits) => explore(new RaftModel(threeNodes), limits),
+  'raft-four-nodes-short': (limits: Limits) => explore(new RaftModel(fourNodesShort), limits),
+  'raft-rival-changes': (limits: Limits) => explore(new RaftModel(rivalChanges), limits),
+  'raft-four-nodes': (limits: Limits) => explore(new RaftModel(fourNodes), limits),
   replication: (limits: Limits) => explore(new ReplicationModel({ durability: 'fsync', ...bounds }), limits),
   'replication-page-cache': (limits: Limits) =>
     explore(new ReplicationModel({ durability: 'page-cache', ...bounds }), limits),
@@ -39,6 +44,10 @@ const searches = {
 
 export type ModelName = keyof typeof searches;
 export const modelNames = Object.keys(searches) as ModelName[];
+
+/** The states that the long models need to try every path with one fault. */
+export const LONG_MODEL_STATES = 500_000;
+export const longModels: readonly ModelName[] = ['raft-rival-changes', 'raft-four-nodes'];
 
 export function search(name: ModelName, limits: Limits): Exploration {
   return searches[name](limits);

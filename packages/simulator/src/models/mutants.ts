@@ -8,6 +8,10 @@ export type ModelMutant = Pick<Mutant, 'name' | 'edits'> & { readonly model: Mod
 /** For each model, the ids of the mutants that it must detect in addition to the seeded simulation. */
 const alsoFoundBy: Record<ModelName, readonly number[]> = {
   raft: [],
+  'raft-three-nodes': [],
+  'raft-four-nodes-short': [],
+  'raft-rival-changes': [],
+  'raft-four-nodes': [],
   replication: [11, 13, 14, 57, 62],
   'replication-page-cache': [13, 57],
   transactions: [],
@@ -27,8 +31,9 @@ export const modelMutants: readonly ModelMutant[] = [
     edits: [
       {
         file: 'raft/src/voting.ts',
-        from: 'const free = votedFor === NO_LEADER || votedFor === request.candidateId;',
-        to: 'const free = votedFor !== undefined;',
+        // Either condition alone still prevents the second vote.
+        from: 'return free && isSame && quorum.leader',
+        to: 'return quorum.leader',
       },
     ],
   },

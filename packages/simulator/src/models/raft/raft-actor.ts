@@ -1,72 +1,28 @@
+import { type Instant, NO_LEADER, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
 import {
-  type Instant,
-  type LeaderEpoch,
-  NO_LEADER,
-  type NodeId,
-  type Offset,
-  type Uuid,
-  ZERO_UUID,
-} from '@moldau/core';
-import {
+  checkVoterChange,
+  type MembershipOptions,
   type QuorumVote,
   type RaftEffect,
   type RaftInput,
   RaftNode,
   type RaftRequest,
-  type RaftResponse,
+  type VoterChange,
   VoterSet,
 } from '@moldau/raft';
 import type { Actor } from '../actor-states.ts';
-import { type RaftRecord, TinyRaftLog } from './tiny-raft-log.ts';
-
-export const VOTERS = [0, 1, 2] as NodeId[];
-
-/** A request in flight or, with `response`, its response. */
-export interface RaftMessage {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly request: RaftRequest;
-  readonly response?: RaftResponse;
-}
-
-/**
- * `expire` fires the role's timeout. `flush` flushes all writes. A number is a record value for the leader to append.
- */
-export type RaftEvent = RaftMessage | 'expire' | 'flush' | number;
-
-/** The persistent state of a node. */
-export interface RaftDisk {
-  readonly id: NodeId;
-  readonly records: readonly RaftRecord[];
-  readonly committedOffset: Offset;
-  readonly vote: QuorumVote | undefined;
-}
-
-export interface RaftView {
-  readonly id: NodeId;
-  readonly role: object;
-  /** The epoch in which it leads. */
-  readonly leads: LeaderEpoch | undefined;
-  /** The followers whose fetches wait at this leader. */
-  readonly waiting: readonly NodeId[];
-  readonly epoch: LeaderEpoch;
-  readonly vote: QuorumVote;
-  readonly highWatermark: Offset;
-  readonly records: readonly RaftRecord[];
-  readonly flushedOffset: Offset;
-  /** The committed offset that the node would know after a restart. */
-  readonly committedOffset: Offset;
-  readonly storedRecords: readonly RaftRecord[];
-  readonly storedVote: QuorumVote | undefined;
-  /** The votes that are being written, each with the messages to send afterward. */
-  readonly writing: readonly object[];
-  readonly isFlushed: boolean;
-  readonly broken: string | undefined;
-}
+import {
+  addressOf,
+  type RaftDisk,
+  type RaftEvent,
+  type RaftIdentity,
+  type RaftMessage,
+  type RaftView,
+} from './raft-view.ts';
+import { recordedVoters, TinyRaftLog } from './tiny-raft-log.ts';
 
 const settings = {
   clusterId: ZERO_UUID,
-  voters: new VoterSet(VOTERS.map((id) => ({ id }))),
   electionTimeoutMs: 1_000,
   fetchTimeoutMs: 1_000,
   electionBackoffMaxMs: 100,
@@ -76,7 +32,7 @@ type EffectOf<Type extends RaftEffect['type']> = Extract<RaftEffect, { type: Typ
 
 /** The production RaftNode with a minimal log and vote store. */
 export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
-  readonly #id: NodeId;
+  readonly #identity: RaftIdentity;
   readonly #node: RaftNode;
   readonly #log: TinyRaftLog;
   #storedVote: QuorumVote | undefined;
@@ -86,15 +42,30 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
   /** The sent request objects by their JSON. The node matches a response to its request by object identity. */
   readonly #sent = new Map<string, RaftRequest>();
   #now = 0 as Instant;
+  #seed = 0;
   #outputs: RaftMessage[] = [];
   #broken: string | undefined;
 
-  constructor({ id, records, committedOffset, vote }: RaftDisk) {
-    this.#id = id;
+  constructor({ identity, records, committedOffset, vote }: RaftDisk) {
+    this.#identity = identity;
     this.#log = new TinyRaftLog(records, committedOffset);
     this.#storedVote = vote;
-    const directoryId = `disk ${id}` as Uuid;
-    this.#node = new RaftNode({ ...settings, nodeId: id, directoryId }, this.#log, vote, { next: () => 0 });
+    const { id: nodeId, directoryId, staticVoters } = identity;
+    const voters = new VoterSet(staticVoters.map((id) => ({ id })));
+    const own = { nodeId, directoryId, voters, membership: this.#membership() };
+    this.#node = new RaftNode({ ...settings, ...own }, this.#log, vote, { next: () => 0 });
+  }
+
+  /** Only a node that knows no voters uses its seeds, one at a time. That keeps the number of messages small. */
+  #membership(): MembershipOptions | undefined {
+    const { id, seeds } = this.#identity;
+    if (seeds === undefined) return undefined;
+    return {
+      address: addressOf(id),
+      seeds: () => (this.#node.state.voters.ids.length > 0 ? [] : [addressOf(seeds[this.#seed % seeds.length]!)]),
+      quorumId: () => 'the quorum' as Uuid,
+      acceptsVoterRecords: () => true,
+    };
   }
 
   start(): readonly RaftMessage[] {
@@ -106,6 +77,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     this.#outputs = [];
     try {
       this.#take(event);
+      this.#checkVoters();
     } catch (error) {
       this.#broken = (error as Error).message;
     }
@@ -116,8 +88,10 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     const { role, epoch, vote, highWatermark } = this.#node.state;
     const { flushedOffset, committedOffset } = this.#log;
     return {
-      id: this.#id,
-      role: withoutTime(role),
+      id: this.#identity.id,
+      identity: this.#identity,
+      role: withoutTime(role, this.#identity.seeds !== undefined),
+      canExpire: Number.isFinite(role.expiresAt),
       leads: role.name === 'leader' ? epoch : undefined,
       waiting: role.name === 'leader' ? [...role.waiting.values()].map(({ request }) => request.replicaId) : [],
       epoch,
@@ -146,15 +120,44 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
       this.#log.flush();
       this.#handleInput({ type: 'logAdvanced' });
     } else if (typeof event === 'number') {
-      this.#log.append({ epoch: this.#node.state.epoch, value: event });
+      this.#log.append([{ epoch: this.#node.state.epoch, value: event }]);
       this.#handleInput({ type: 'logAdvanced' });
+    } else if ('query' in event) {
+      this.#query(event.query);
+    } else if ('type' in event) {
+      this.#changeVoters(event);
     } else if (event.response === undefined) {
       this.#calls.push(event);
       this.#handleInput({ type: 'request', call: this.#calls.length - 1, request: event.request });
     } else {
       const request = this.#sent.get(JSON.stringify(event.request)) ?? event.request;
-      this.#handleInput({ type: 'response', from: event.from, request, response: event.response });
+      const response = event.response === 'failed' ? undefined : event.response;
+      this.#handleInput({ type: 'response', from: event.from, request, response });
     }
+  }
+
+  /** Gives up the request in flight, and queries the node at this index among the voters or seeds. */
+  #query(index: number): void {
+    Object.assign(this.#node.state.role, { inFlight: undefined, fetchAt: this.#now, nextVoter: index });
+    this.#seed = index;
+    this.#handleInput({ type: 'tick' });
+    this.#seed = 0;
+  }
+
+  /** A change that the leader rejects leaves the state as it is. */
+  #changeVoters(change: VoterChange): void {
+    const { state } = this.#node;
+    const checked = checkVoterChange(state, change, [], this.#now);
+    if ('problem' in checked) return;
+    this.#log.append([{ epoch: state.epoch, value: 0, voters: checked.voters.voters }]);
+    this.#handleInput({ type: 'logAdvanced' });
+  }
+
+  #checkVoters(): void {
+    const { ids } = this.#node.state.voters;
+    const recorded = recordedVoters(this.#log.records)?.map(({ id }) => id) ?? this.#identity.staticVoters;
+    if (String(ids) !== String(recorded))
+      this.#broken ??= `R16 ${this.#identity.id} counts the voters ${ids}, but its log has ${recorded}`;
   }
 
   #handleInput(input: RaftInput): void {
@@ -168,9 +171,9 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     else if (effect.type === 'replyWithRecords') {
       const records = Buffer.from(JSON.stringify(this.#log.records.slice(effect.request.fetchOffset)));
       this.#release({ type: 'reply', call: effect.call, response: { ...effect.response, records } });
-    } else if (effect.type === 'appendLeaderChange') this.#log.append({ epoch: effect.epoch, value: 0 });
+    } else if (effect.type === 'appendLeaderChange') this.#log.append([{ epoch: effect.epoch, value: 0 }]);
     else if (effect.type === 'appendFetched') {
-      this.#log.append(...JSON.parse(effect.records.toString())); // bounded: the model's log is tiny
+      this.#log.append(JSON.parse(effect.records.toString()));
       this.#handleInput({ type: 'logChanged', rejected: false });
     } else if (effect.type === 'truncate') {
       this.#log.truncateTo(effect.offset);
@@ -191,35 +194,43 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
 
   #release(outgoing: EffectOf<'send' | 'reply'>): void {
     const message = this.#message(outgoing);
-    if (!this.#isDurable(message)) this.#broken = `R2 a vote of ${this.#id} left before it was on disk`;
+    if (!this.#isDurable(message)) this.#broken = `R2 a vote of ${this.#identity.id} left before it was on disk`;
     if (outgoing.type === 'send') this.#sent.set(JSON.stringify(outgoing.request), outgoing.request);
     this.#outputs.push(message);
   }
 
   /** Whether a vote that this message grants would survive a crash. */
   #isDurable({ request, response }: RaftMessage): boolean {
-    if (request.type !== 'vote' || request.preVote || response?.type !== 'vote' || !response.granted) return true;
+    const isGranted = typeof response === 'object' && response.type === 'vote' && response.granted;
+    if (request.type !== 'vote' || request.preVote || !isGranted) return true;
     const { epoch, votedFor } = this.#storedVote ?? { epoch: -1 };
     return epoch > request.epoch || (epoch === request.epoch && votedFor === request.candidateId);
   }
 
   #message(outgoing: EffectOf<'send' | 'reply'>): RaftMessage {
-    if (outgoing.type === 'send') return { from: this.#id, to: outgoing.to, request: outgoing.request };
+    const { id, seeds } = this.#identity;
+    if (outgoing.type === 'send') {
+      const { to, address, request } = outgoing;
+      return { from: id, to: to === NO_LEADER ? seeds!.find((seed) => addressOf(seed) === address)! : to, request };
+    }
     const { from, request } = this.#calls[outgoing.call]!;
-    return { from: this.#id, to: from, request, response: outgoing.response };
+    // Addresses do not change in the model, so it does not matter which node knows the leader's.
+    const { leaderAddress: _, ...response } = outgoing.response;
+    return { from: id, to: from, request, response };
   }
 }
 
 /** Fields that are not part of a state: deadlines, because any timer may fire at any moment, and diagnostics. */
-const irrelevant = new Set(
-  'expiresAt fetchAt announceAt until lastFetch lastCaughtUp leaderEndOffset applied call nextVoter'.split(' '),
-);
+const irrelevant = new Set('expiresAt fetchAt announceAt until lastFetch applied call nextVoter voters'.split(' '));
+/** Only whether these times are set matters, because a leader's clock stands still. */
+const progressTimes = new Set(['lastCaughtUp', 'lastPing', 'lastReached']);
 
-function withoutTime(role: object): object {
-  return JSON.parse(
-    JSON.stringify(role, (name, value: unknown) => {
-      if (irrelevant.has(name)) return undefined;
-      return value instanceof Map || value instanceof Set ? [...value].sort() : value;
-    }),
-  ) as object;
+function withoutTime(role: object, canChangeVoters: boolean): object {
+  function replace(this: { lastCaughtUp?: Instant }, name: string, value: unknown): unknown {
+    if (irrelevant.has(name)) return undefined;
+    if (name === 'leaderEndOffset') return canChangeVoters && this.lastCaughtUp === undefined ? value : undefined;
+    if (progressTimes.has(name)) return canChangeVoters ? value !== undefined : undefined;
+    return value instanceof Map || value instanceof Set ? [...value].sort() : value;
+  }
+  return JSON.parse(JSON.stringify(role, replace)) as object;
 }
