@@ -34,6 +34,8 @@ const UNSTABLE = [
   'node maintenance',
   'node roll',
   'storage format',
+  'storage mark-restored',
+  'quorum recover',
 ];
 const TIMEOUT_MS = 300_000;
 

@@ -21,6 +21,7 @@ export const commandTree: readonly CommandEntry[] = [
   { usage: 'server [file]', summary: 'Run one node in the foreground', load: () => import('./commands/server.ts') },
   { usage: 'storage', summary: 'Prepare the data directory of a stopped node', commands: [
     { usage: 'format [file]', summary: 'Found a cluster on this node alone, with --standalone', load: () => import('./commands/storage/format.ts') },
+    { usage: 'mark-restored <file>', summary: 'Mark a directory as a copy from a backup', load: () => import('./commands/storage/mark-restored.ts') },
   ] },
 
   { usage: 'topics', summary: 'Manage topics', commands: [
@@ -72,8 +73,9 @@ export const commandTree: readonly CommandEntry[] = [
   { usage: 'brokers', summary: 'Inspect brokers', commands: [
     { usage: 'list', summary: 'List brokers with their addresses, states and partition counts', load: () => import('./commands/brokers/list.ts') },
   ] },
-  { usage: 'quorum', summary: 'Inspect the metadata quorum', commands: [
+  { usage: 'quorum', summary: 'Inspect and recover the metadata quorum', commands: [
     { usage: 'describe', summary: "Show the quorum's leader, voters and observers", load: () => import('./commands/quorum/describe.ts') },
+    { usage: 'recover <file>', summary: 'Rebuild the quorum after a majority of its voters is lost for good', load: () => import('./commands/quorum/recover.ts') },
   ] },
   { usage: 'configs', summary: 'Manage the settings of topics, groups and brokers', commands: [
     { usage: 'describe <type> [name]', summary: 'Show the settings of a topic, group or broker', load: () => import('./commands/configs/describe.ts') },

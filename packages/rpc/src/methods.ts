@@ -1,4 +1,14 @@
 // All RPC methods that nodes serve, grouped by service. Example: `methods.Quorum.Vote`.
-export { Admin, Data, Groups, Membership, Operations, Session, Transactions } from './generated/client.ts';
+export { Admin, Data, Diagnostics, Groups, Membership, Operations, Session, Transactions } from './generated/client.ts';
 export { Lanes } from './generated/lane.ts';
-export { Broker, Controller, Discovery, Figures, Participants, Quorum, Replication } from './generated/peer.ts';
+export {
+  Broker,
+  Controller,
+  Diagnosis,
+  Discovery,
+  Figures,
+  Participants,
+  Quorum,
+  Recovery,
+  Replication,
+} from './generated/peer.ts';

@@ -1,6 +1,11 @@
 export { supportsOperations, UNSTABLE_FEATURES_SETTING } from '@moldau/metadata';
+export type { NodeReport, Survey, SurveyedNode } from './diagnostics/node-report.ts';
+export { surveyNodes } from './diagnostics/survey-nodes.ts';
 export { httpRequiresAuthentication, nodeListeners } from './listeners.ts';
 export { MoldauNode } from './node.ts';
 export type { NodeEndpoint, NodeOptions } from './node-options.ts';
+export { QuorumRecovery, type RecoverySummary } from './recovery/quorum-recovery.ts';
+export { nodesText, RecoveryFailure } from './recovery/recovery-failure.ts';
+export { recoveryPeers } from './recovery/recovery-peers.ts';
 export { type Outlet, RegionSender, RegionTraffic } from './region-sender.ts';
 export { watchedState } from './watch/watched-state.ts';

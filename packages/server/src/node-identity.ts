@@ -15,7 +15,7 @@ export interface NodeIdentity {
   /** Identifies the history of the metadata log (R24). A cluster of an older version gets one when it is migrated. */
   readonly quorumId?: Uuid;
   /** Set once the cluster is known to be at this level of `operations.version`, where its log decides who votes. */
-  readonly operationsVersion?: 1;
+  readonly operationsVersion?: 1 | undefined;
   /** Set if this node founded its cluster alone: how many nodes must vote before a broker is unfenced. */
   readonly firstVoters?: number;
 }

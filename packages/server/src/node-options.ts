@@ -1,6 +1,7 @@
 import type { Configuration, NodeId, Services, Uuid } from '@moldau/core';
 import type { UserCredential } from '@moldau/metadata';
 import type { JournalOptions } from '@moldau/storage';
+import type { ProcessDetails } from './diagnostics/node-report.ts';
 import type { ProcessStats } from './stats/node-stats.ts';
 
 export interface NodeEndpoint {
@@ -54,6 +55,11 @@ export interface NodeOptions {
   readonly serveWhileFounding?: ((services: Services) => void) | undefined;
   /** Ends the wait for a cluster. The start then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Stops this node and starts it again in the same process. */
+  /** Returns the process's part of a support bundle. A simulated node has none. */
+  readonly processDetails?: (() => Promise<ProcessDetails>) | undefined;
+  /**
+   * Ends this node with `MoldauNode.close` in a later event-loop iteration, and starts a new one on its directory. A node
+   * without it cannot take part in `moldau quorum recover`.
+   */
   readonly restart?: (() => void) | undefined;
 }

@@ -46,6 +46,9 @@ import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
 import { SnapshotFiles } from './quorum/snapshot-files.ts';
 import { VoteTable } from './quorum/vote-table.ts';
+import { HistoryGuard } from './recovery/history-guard.ts';
+import { type RecoveryStart, startRecovery } from './recovery/recovery-start.ts';
+import { type RepairedNode, type RepairServices, repairServices } from './repair-services.ts';
 import { ClusterStats } from './stats/cluster-stats.ts';
 import { waitForShutdowns } from './wait-for-shutdowns.ts';
 import { watchService } from './watch/watch-service.ts';
@@ -70,6 +73,7 @@ type Parts = Pick<
   MoldauNode,
   'identity' | 'liveIdentity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader' | 'metadataLog'
 >;
+type Started = Established & { readonly recovery: RecoveryStart };
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
 /**
@@ -97,11 +101,12 @@ export class MoldauNode {
   readonly operations: NodeOperations;
   /** The services of the peer port. */
   readonly peerServices: Services;
-  readonly #options: Established;
+  readonly #options: Started;
   readonly #seedWatch: SeedWatch;
+  readonly #repairForClients: RepairServices['forClients'];
   readonly #ports: Ports;
 
-  private constructor(parts: Parts & Roles, ports: Ports, options: Established) {
+  private constructor(parts: Parts & Roles & Pick<RepairedNode, 'log' | 'snapshots'>, ports: Ports, options: Started) {
     this.configuration = options.configuration;
     this.#options = options;
     this.#seedWatch = new SeedWatch(options, parts.quorum, ports);
@@ -125,9 +130,15 @@ export class MoldauNode {
     const versions = new NodeVersions(this.loader.image, ports.logger, (id, levels) =>
       this.controller?.announced(id, levels),
     );
-    this.peerServices = new Map([
-      this.stats.peerService(),
-      discoveryService(() => describeMember(this, options)),
+    const { stoppedReason } = options.recovery;
+    const describe = () => describeMember(this, options);
+    const partitionLogs = () => [...this.logs.logs()].filter(isPartition);
+    const repaired = { ...parts, describe, partitionLogs, stoppedReason, image: this.loader.image, stats: this.stats };
+    const repair = repairServices(repaired, options, ports);
+    this.#repairForClients = repair.forClients;
+    const withoutQuorum = [this.stats.peerService(), discoveryService(describe), ...repair.forPeers];
+    const all = new Map([
+      ...withoutQuorum,
       ...quorumService(this.quorum, versions, this.controller),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
@@ -135,6 +146,9 @@ export class MoldauNode {
       watchService(this, ports),
       auditService(this.access.audit),
     ]);
+    // A frozen node must not vote, or serve its log to any replica (R30).
+    const served = stoppedReason === undefined ? all : new Map(withoutQuorum);
+    this.peerServices = new HistoryGuard(this.identity.quorumId).services(served, ports.logger);
   }
 
   /**
@@ -152,8 +166,8 @@ export class MoldauNode {
     logs.reserveSpaceFor(metadata);
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
     const log = new MetadataLog(metadata, snapshots, clock, ports.halt);
-    const options = await closingOnError(logs, () => settleIdentity(given, stored, log, logs, ports));
-    const { identity } = options;
+    const settled = await closingOnError(logs, () => settleIdentity(given, stored, log, logs, ports));
+    const { identity } = settled;
     const snapshotBytes = configuration['metadata.log.max.record.bytes.between.snapshots'];
     const checkpoint = () => logs.checkpointLogs([metadata]);
     const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, checkpoint };
@@ -163,20 +177,20 @@ export class MoldauNode {
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
     if (supportsOperations(configuration)) await log.restoreVoters();
+    const recovery = startRecovery(identity, log, loader, ports);
+    const options = { ...settled, recovery, contacts: [...recovery.seeds, ...settled.contacts] };
     const announcement = ownAnnouncement(options, identity, ports.random);
     const membership = quorumMembership(options, liveIdentity, loader.image);
     const quorum = openQuorum(options, membership, log, quorumChannel, announcement, ports);
     await closingOnError(logs, () => checkLoneNodeSeeds(options, quorum, ports));
     logOutdatedVoterList(options, quorum, ports.logger);
     follower.follow(quorum);
-    const roles = openRoles(options, { identity, logs, quorum, loader }, announcement, ports);
-    const node = new MoldauNode(
-      { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, ...roles },
-      ports,
-      options,
-    );
+    const guarded = new HistoryGuard(identity.quorumId).ports(ports);
+    const parts = { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, log, snapshots };
+    const node = new MoldauNode({ ...parts, ...openRoles(options, parts, announcement, guarded) }, guarded, options);
     metrics.gauge('metadata_lag_records', () => Math.max(0, quorum.status().highWatermark - loader.loadedOffset));
     metrics.gauge('log_journal_bytes', () => logs.journalBytes);
+    if (recovery.stoppedReason !== undefined) return node;
     quorum.start();
     node.broker?.start();
     return node;
@@ -193,13 +207,18 @@ export class MoldauNode {
 
   /** Whether the broker is active. A node without a broker is ready when it knows the quorum leader. */
   get isReady(): boolean {
+    if (this.#options.recovery.stoppedReason !== undefined) return false;
     if (this.broker !== undefined) return this.broker.state === 'active';
     return this.quorum.status().leader >= 0 && !this.operations.isDecommissioned;
   }
 
   /** Returns the gRPC services of a client listener. */
   clientServices(listener: string): Services {
-    return new Map([...(this.broker?.clientServices(listener) ?? []), clientPortDiscovery(this.#options)]);
+    return new Map([
+      ...(this.broker?.clientServices(listener) ?? []),
+      clientPortDiscovery(this.#options),
+      ...this.#repairForClients,
+    ]);
   }
 
   /** Serves a Kafka protocol connection of a client listener. */
@@ -231,6 +250,13 @@ export class MoldauNode {
     await this.#ports.state.close();
   }
 
+  /** Flushes and closes the logs without a controlled shutdown, for `NodeOptions.restart`. Never rejects. */
+  async close(): Promise<void> {
+    this.#closeRoles();
+    await this.logs.close();
+    await this.#ports.state.close();
+  }
+
   /** Stops as in a crash, without notifying other nodes or saving state. Resolves when the directory is free. */
   async abandon(): Promise<void> {
     this.#closeRoles();
@@ -246,6 +272,10 @@ export class MoldauNode {
     this.controller?.close();
     this.quorum.close();
   }
+}
+
+function isPartition({ topicId }: { readonly topicId: TopicId }): boolean {
+  return topicId !== METADATA_TOPIC.topicId;
 }
 
 function openLogs(
@@ -337,7 +367,7 @@ async function settleIdentity(
 }
 
 function openQuorum(
-  options: Established,
+  options: Started,
   membership: MembershipOptions | undefined,
   log: MetadataLog,
   counts: QuorumChannelCounts,
@@ -360,6 +390,7 @@ function openQuorum(
       ...identity,
       voters: staticVoterIds(options).map((id) => ({ id })),
       membership,
+      observesUntilEpoch: options.recovery.observesUntilEpoch,
       electionTimeoutMs: configuration['controller.quorum.election.timeout.ms'],
       fetchTimeoutMs: configuration['controller.quorum.fetch.timeout.ms'],
       electionBackoffMaxMs: configuration['controller.quorum.election.backoff.max.ms'],
@@ -370,7 +401,7 @@ function openQuorum(
 }
 
 function openRoles(
-  { configuration, voters, endpoints, firstUsers }: NodeOptions,
+  { configuration, voters, endpoints, firstUsers, recovery }: Started,
   parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'loader'>,
   announcement: NodeAnnouncement | undefined,
   ports: Ports,
@@ -385,13 +416,12 @@ function openRoles(
   const controller =
     roles.includes('controller') || announcement !== undefined
       ? new ControllerHost(
-          { nodeId, clusterId, configuration, firstUsers, announcement, founding },
+          { nodeId, clusterId, configuration, firstUsers, announcement, founding, recovery: recovery.plan },
           { ...ports, replica: quorum, loader, audit },
         )
       : undefined;
   if (!roles.includes('broker')) return { broker: undefined, controller, access };
   const activeController = () => leaderAddress(quorum.status(), voters);
-  const isPartition = ({ topicId }: { readonly topicId: TopicId }) => topicId !== METADATA_TOPIC.topicId;
   const broker = new Broker(
     {
       ...identity,

@@ -67,7 +67,11 @@ async function jaasFileCredentials(given: ClientOptions): Promise<ClientOptions>
 
 /** Resolves when a broker has responded. Throws a MoldauError if none does. */
 export async function connectCluster(args: ConnectArguments, options: ClientOptions = {}): Promise<Cluster> {
-  const connection = await connectionOptions(args, options);
+  return await connectWith(await connectionOptions(args, options));
+}
+
+/** Like `connectCluster`, for a caller that needs the result of `connectionOptions` too. */
+export async function connectWith(connection: Awaited<ReturnType<typeof connectionOptions>>): Promise<Cluster> {
   const { connect } = await import('@moldau/client');
   const timeoutMs = Math.max(CONNECT_TIMEOUT_MS, Number(connection.socketConnectionSetupTimeoutMs ?? 0));
   const attempt = () => connect({ defaultApiTimeoutMs: TIMEOUT_MS, ...connection, timeoutMs });

@@ -1,87 +1,110 @@
-import { pushAll } from '@moldau/core';
-import {
-  findingLine,
-  findingsOf,
-  hasLeaderImbalance,
-  leaderImbalanceFinding,
-  surveyTopics,
-  throttledTopics,
-} from '@moldau/operations';
-import { connectCluster, connectOptions } from '../client/connect-options.ts';
-import { hasQuorum } from '../client/has-quorum.ts';
-import { unreachableBrokers } from '../client/unreachable-brokers.ts';
+import type { Survey } from '@moldau/server';
+import { asNodeOption, openAsNode } from '../client/as-node.ts';
+import { connectionOptions, connectOptions, connectWith } from '../client/connect-options.ts';
 import type { Arguments, Help } from '../command.ts';
-import { Exit } from '../command-failure.ts';
-import { examineBroker } from '../doctor/examine-broker.ts';
-import { noEffectFindings } from '../doctor/no-effect-findings.ts';
-import { securityFindings } from '../doctor/security-findings.ts';
-import { settingsFindings } from '../doctor/settings-findings.ts';
-import { unmatchableFindings } from '../doctor/unmatchable-findings.ts';
-import { printLine } from '../terminal/print.ts';
+import { CommandFailure, Exit } from '../command-failure.ts';
+import { clientFindings } from '../doctor/client-findings.ts';
+import { type Findings, hasLeader, quorumFindings } from '../doctor/quorum-findings.ts';
+import { writeBundle } from '../doctor/support-bundle.ts';
+import { type Surveyor, stalledLeader, surveyorAsClient, surveyorAsNode } from '../doctor/take-survey.ts';
+import { printLine, printNotice } from '../terminal/print.ts';
 import { version } from '../version.ts';
 
-export const options = connectOptions;
+export const options = {
+  ...connectOptions,
+  ...asNodeOption,
+  bundle: {
+    type: 'string',
+    describe: 'Also write the settings, logs and metrics of all nodes to this .tar.gz file, without records or secrets',
+  },
+} as const;
 
 export const help: Help = {
-  examples: [['Check the cluster', 'moldau doctor']],
+  examples: [
+    ['Check the cluster', 'moldau doctor'],
+    ['Collect what a bug report needs', 'moldau doctor --bundle moldau.tar.gz'],
+  ],
 };
 
-/** The timeout of each check. It is long enough for a controller election to finish. */
-const TIMEOUT_MS = 5000;
+type Print = (line: string) => void;
 
-/**
- * Prints each problem with its remedy. A cluster may be insecure on purpose, so security findings are only warnings.
- */
+interface Examination extends Findings {
+  /** The reports of the nodes, or why there are none. */
+  readonly survey: Survey | string;
+}
+
+/** Prints each problem with its remedy. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
-  printLine(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}`);
-  await using cluster = await connectCluster(args);
-  const { clusterId, controllerId, brokers, topics } = await cluster.admin.metadata({ internal: true });
-  const [hasActiveController, lost, disks, features] = await Promise.all([
-    hasQuorum(cluster, TIMEOUT_MS),
-    unreachableBrokers(brokers),
-    cluster.admin.describeLogDirs({ timeoutMs: TIMEOUT_MS }),
-    cluster.admin.describeFeatures({ timeoutMs: TIMEOUT_MS }).catch(() => ({})), // older brokers lack the method
-  ]);
-  const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
-  printLine(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions`);
-  const survey = await surveyTopics(cluster, brokers, topics);
-  const hasController = controllerId >= 0 && hasActiveController;
-  const names = topics.map(({ name }) => name);
-  // A failure is ignored here, because its cause, such as an unreachable broker, is reported separately.
-  const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
-  const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
-  const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
-  const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, TIMEOUT_MS)));
-  const open = securityFindings(
-    examined.filter((broker) => broker !== undefined),
-    new Date(),
+  if (args.bundle === '') throw new CommandFailure('usage', '--bundle needs a file name, such as moldau.tar.gz');
+  const output: string[] = [];
+  const print = (line: string) => {
+    output.push(line);
+    printLine(line);
+  };
+  print(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}`);
+  const { problems, warnings, survey } = await (args.asNode === undefined ? examineAsClient : examineAsNode)(
+    args,
+    print,
   );
-  pushAll(
-    findings,
-    settingsFindings(
-      examined.filter((broker) => broker !== undefined),
-      brokers.length,
-      names,
-    ),
-  );
-  const unseen = reached.filter((_, index) => examined[index] === undefined).map(({ id }) => id);
-  if (unseen.length > 0)
-    open.push(
-      `the security settings of broker ${unseen.join(', ')} were not checked: it did not respond, or DescribeConfigs on the cluster was denied`,
+  const lines = [...problems, ...warnings.map((warning) => `warning: ${warning}`)];
+  for (const line of lines.length === 0 ? ['nothing found'] : lines) print(line);
+  if (args.bundle !== undefined) {
+    if (typeof survey === 'string') throw new CommandFailure('failed', `no bundle was written: ${survey}; ${AS_NODE}`);
+    printLine(writeBundle(args.bundle, survey, output, new Date()));
+  }
+  return problems.length === 0 ? 0 : Exit.failed;
+}
+
+const AS_NODE =
+  "on a node's machine, moldau doctor --as-node FILE works without a quorum and without client credentials";
+
+async function examineAsClient(args: Arguments<typeof options>, print: Print): Promise<Examination> {
+  const connection = await connectionOptions(args);
+  await using cluster = await connectWith(connection).catch((error) => {
+    if (args.bundle !== undefined) printNotice(AS_NODE);
+    throw error;
+  });
+  const forBundle = args.bundle !== undefined;
+  // A bundle matters most when the checks fail, so they must not prevent it.
+  const checked = clientFindings(cluster, print).catch((error: Error): Findings => {
+    if (!forBundle) throw error;
+    return { problems: [`the checks through the client port failed: ${error.message}`], warnings: [] };
+  });
+  const [client, quorum] = await Promise.all([checked, examineQuorum(surveyorAsClient(connection), forBundle)]);
+  return {
+    problems: [...client.problems, ...quorum.problems],
+    warnings: [...client.warnings, ...quorum.warnings],
+    survey: quorum.survey,
+  };
+}
+
+/** Checks only the quorum, because the peer port serves no client requests. */
+async function examineAsNode(args: Arguments<typeof options>, print: Print): Promise<Examination> {
+  if ((args.bootstrap ?? args.dir ?? args.user ?? args.config ?? args.commandConfig) !== undefined)
+    throw new CommandFailure(
+      'usage',
+      "--as-node takes the address and credentials from the node's file; omit the other connection options",
     );
-  const unmatchable = await unmatchableFindings(cluster, examined, TIMEOUT_MS);
-  // Only a warning: leaders are imbalanced for a while after every restart, and one sample does not show for how long.
-  const { what, command } = leaderImbalanceFinding(survey);
-  const warnings = [
-    ...(hasLeaderImbalance(survey) ? [`${what}: run ${command}`] : []),
-    ...open,
-    ...unmatchable,
-    ...noEffectFindings(
-      examined.filter((broker) => broker !== undefined),
-      features,
-    ),
-  ];
-  const lines = [...findings, ...warnings.map((warning) => `warning: ${warning}`)];
-  for (const line of lines.length === 0 ? ['nothing found'] : lines) printLine(line);
-  return findings.length === 0 ? 0 : Exit.failed;
+  using access = await openAsNode(args.asNode!);
+  const examination = await examineQuorum(surveyorAsNode(access), args.bundle !== undefined);
+  const survey = examination.survey as Survey;
+  if (survey.nodes.length === 0)
+    throw new CommandFailure(
+      'failed',
+      `no node responds at ${access.knownAddresses.join(', ')}; start one, or check its log`,
+    );
+  const clusterId =
+    survey.nodes.find(({ discovered }) => discovered?.isMember)?.discovered?.clusterId ?? '(not founded)';
+  print(
+    `cluster ${clusterId}: ${survey.nodes.length} of ${survey.nodes.length + survey.silent.length} peer ports respond; --as-node checks only the quorum`,
+  );
+  const isKnown = survey.nodes.some(({ discovered }) => discovered !== null);
+  const leaderless = isKnown && !hasLeader(survey) ? ['no active controller: start a majority of the controllers'] : [];
+  return { ...examination, problems: [...leaderless, ...examination.problems] };
+}
+
+async function examineQuorum(surveyor: Surveyor, forBundle: boolean): Promise<Examination> {
+  const survey = await surveyor(forBundle);
+  if (typeof survey === 'string') return { problems: [], warnings: [`the quorum was not checked: ${survey}`], survey };
+  return { ...quorumFindings(survey, await stalledLeader(survey, surveyor), new Date()), survey };
 }

@@ -1118,6 +1118,25 @@ export const InitProducerIdResponse = message<InitProducerIdResponse>('InitProdu
   [4, 'producerEpoch', 'int32'],
 ]);
 
+export interface SurveyRequest {
+  forBundle: boolean;
+}
+export const SurveyRequest = message<SurveyRequest>('SurveyRequest', [
+  [1, 'forBundle', 'bool'],
+]);
+
+export interface SurveyResponse {
+  error: number;
+  message: string;
+  /** for people and for the same version of moldau doctor; its fields may change */
+  json: string;
+}
+export const SurveyResponse = message<SurveyResponse>('SurveyResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'json', 'string'],
+]);
+
 export interface FindCoordinatorsRequest {
   groups: string[];
   transactionalIds: string[];
@@ -2026,6 +2045,15 @@ export const Data = {
   Fetch: method('/moldau.client.v1.Data/Fetch', 'stream', FetchRequest, FetchResponse),
   /** Allocates the id of an idempotent producer, or the id and epoch of a transactional one (KIP-98). */
   InitProducerId: method('/moldau.client.v1.Data/InitProducerId', 'unary', InitProducerIdRequest, InitProducerIdResponse),
+};
+
+/** Lets `moldau doctor` see the nodes as they see each other, without access to their peer ports. */
+export const Diagnostics = {
+  /**
+   * Collects a report from every node that the receiving broker knows. It needs Describe on the cluster, and with
+   * `for_bundle` Alter, because the logs and the metadata name all topics, groups and principals.
+   */
+  Survey: method('/moldau.client.v1.Diagnostics/Survey', 'unary', SurveyRequest, SurveyResponse),
 };
 
 /**

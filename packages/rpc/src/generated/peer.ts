@@ -563,6 +563,25 @@ export const RestartResponse = message<RestartResponse>('RestartResponse', [
   [6, 'warnings', 'string', 'repeated'],
 ]);
 
+export interface NodeReportRequest {
+  /** also settings, log lines, metrics, limits and disk space */
+  withDetails: boolean;
+  /** also the metadata */
+  withImage: boolean;
+}
+export const NodeReportRequest = message<NodeReportRequest>('NodeReportRequest', [
+  [1, 'withDetails', 'bool'],
+  [2, 'withImage', 'bool'],
+]);
+
+export interface NodeReportResponse {
+  /** for people and for the same version of moldau doctor; its fields may change */
+  json: string;
+}
+export const NodeReportResponse = message<NodeReportResponse>('NodeReportResponse', [
+  [1, 'json', 'string'],
+]);
+
 export interface DiscoverRequest {
   /** the sender has just started or founded a cluster, so a waiting node should query its seeds again */
   hasNews: boolean;
@@ -1147,6 +1166,226 @@ export const FetchSnapshotResponse = message<FetchSnapshotResponse>('FetchSnapsh
   [15, 'quorumId', 'string'],
 ]);
 
+export interface InspectRequest {
+  /** also read the whole metadata log for `known_nodes`, and list the replicas */
+  withContents: boolean;
+}
+export const InspectRequest = message<InspectRequest>('InspectRequest', [
+  [1, 'withContents', 'bool'],
+]);
+
+export interface RecoveryNode {
+  id: number;
+  /** empty: not known, or not needed */
+  directoryId: string;
+  address: string;
+}
+export const RecoveryNode = message<RecoveryNode>('RecoveryNode', [
+  [1, 'id', 'int32'],
+  [2, 'directoryId', 'string'],
+  [3, 'address', 'string'],
+]);
+
+export interface MetadataEpoch {
+  epoch: number;
+  endOffset: number;
+}
+export const MetadataEpoch = message<MetadataEpoch>('MetadataEpoch', [
+  [1, 'epoch', 'int32'],
+  [2, 'endOffset', 'int64'],
+]);
+
+export interface MetadataPosition {
+  voteEpoch: number;
+  /** -1: the log is empty */
+  lastEpoch: number;
+  endOffset: number;
+  committedOffset: number;
+  /** those that end at or after committed_offset, oldest first */
+  epochs: MetadataEpoch[];
+}
+export const MetadataPosition = message<MetadataPosition>('MetadataPosition', [
+  [1, 'voteEpoch', 'int32'],
+  [2, 'lastEpoch', 'int32'],
+  [3, 'endOffset', 'int64'],
+  [4, 'committedOffset', 'int64'],
+  [5, 'epochs', MetadataEpoch, 'repeated'],
+]);
+
+/** One run of the procedure. It is stored on every survivor, so that any operator can resume or cancel it. */
+export interface RecoveryAttempt {
+  /** the id of the new history */
+  quorumId: string;
+  survivors: RecoveryNode[];
+  lost: number[];
+}
+export const RecoveryAttempt = message<RecoveryAttempt>('RecoveryAttempt', [
+  [1, 'quorumId', 'string'],
+  [2, 'survivors', RecoveryNode, 'repeated'],
+  [3, 'lost', 'int32', 'repeated'],
+]);
+
+export interface RecoveryDecision {
+  attempt?: RecoveryAttempt | undefined;
+  chosen: number;
+  chosenAddress: string;
+  /** above the epochs of all survivors */
+  epoch: number;
+}
+export const RecoveryDecision = message<RecoveryDecision>('RecoveryDecision', [
+  [1, 'attempt', RecoveryAttempt],
+  [2, 'chosen', 'int32'],
+  [3, 'chosenAddress', 'string'],
+  [4, 'epoch', 'int32'],
+]);
+
+export interface RecoveryProgress {
+  /** absent unless the node is frozen */
+  frozen?: RecoveryAttempt | undefined;
+  /** frozen, but it accepts no commit */
+  isCanceling: boolean;
+  /** the quorum ids of the latest canceled attempts */
+  canceled: string[];
+  /** the latest recovery that this node took part in */
+  decided?: RecoveryDecision | undefined;
+}
+export const RecoveryProgress = message<RecoveryProgress>('RecoveryProgress', [
+  [1, 'frozen', RecoveryAttempt],
+  [2, 'isCanceling', 'bool'],
+  [3, 'canceled', 'string', 'repeated'],
+  [4, 'decided', RecoveryDecision],
+]);
+
+/** The three lists are parallel. */
+export interface TopicCopies {
+  topicId: string;
+  partitions: number[];
+  lastEpochs: number[];
+  endOffsets: number[];
+}
+export const TopicCopies = message<TopicCopies>('TopicCopies', [
+  [1, 'topicId', 'string'],
+  [2, 'partitions', 'int32', 'repeated'],
+  [3, 'lastEpochs', 'int32', 'repeated'],
+  [4, 'endOffsets', 'int64', 'repeated'],
+]);
+
+export interface Survivor {
+  nodeId: number;
+  directoryId: string;
+  clusterId: string;
+  /** empty: none */
+  quorumId: string;
+  peerAddress: string;
+  isController: boolean;
+  supportsOperations: boolean;
+  /** it leads the quorum, or fetches from a leader */
+  hasLiveLeader: boolean;
+  /** neither its quorum replica nor its broker runs, so its logs do not change */
+  isStopped: boolean;
+  /** the newest set in its log */
+  voters: RecoveryNode[];
+  position?: MetadataPosition | undefined;
+  /** only what is durable */
+  progress?: RecoveryProgress | undefined;
+  /** the quorum id of the latest recovery in its committed metadata */
+  appliedRecovery: string;
+  /** the brokers and controllers in its log, committed or not */
+  knownNodes: RecoveryNode[];
+  topics: TopicCopies[];
+}
+export const Survivor = message<Survivor>('Survivor', [
+  [1, 'nodeId', 'int32'],
+  [2, 'directoryId', 'string'],
+  [3, 'clusterId', 'string'],
+  [4, 'quorumId', 'string'],
+  [5, 'peerAddress', 'string'],
+  [6, 'isController', 'bool'],
+  [7, 'supportsOperations', 'bool'],
+  [8, 'hasLiveLeader', 'bool'],
+  [9, 'isStopped', 'bool'],
+  [10, 'voters', RecoveryNode, 'repeated'],
+  [11, 'position', MetadataPosition],
+  [12, 'progress', RecoveryProgress],
+  [13, 'appliedRecovery', 'string'],
+  [14, 'knownNodes', RecoveryNode, 'repeated'],
+  [15, 'topics', TopicCopies, 'repeated'],
+]);
+
+export interface SurvivorCopies {
+  id: number;
+  directoryId: string;
+  topics: TopicCopies[];
+}
+export const SurvivorCopies = message<SurvivorCopies>('SurvivorCopies', [
+  [1, 'id', 'int32'],
+  [2, 'directoryId', 'string'],
+  [3, 'topics', TopicCopies, 'repeated'],
+]);
+
+export interface PreviewRequest {
+  survivors: SurvivorCopies[];
+}
+export const PreviewRequest = message<PreviewRequest>('PreviewRequest', [
+  [1, 'survivors', SurvivorCopies, 'repeated'],
+]);
+
+/** Partition numbers. See PartitionFate for the classes. */
+export interface TopicFates {
+  name: string;
+  intact: number[];
+  suspect: number[];
+  unclean: number[];
+  withoutCopy: number[];
+}
+export const TopicFates = message<TopicFates>('TopicFates', [
+  [1, 'name', 'string'],
+  [2, 'intact', 'int32', 'repeated'],
+  [3, 'suspect', 'int32', 'repeated'],
+  [4, 'unclean', 'int32', 'repeated'],
+  [5, 'withoutCopy', 'int32', 'repeated'],
+]);
+
+export interface PreviewResponse {
+  topics: TopicFates[];
+}
+export const PreviewResponse = message<PreviewResponse>('PreviewResponse', [
+  [1, 'topics', TopicFates, 'repeated'],
+]);
+
+export interface RecoveryStep {
+  /** freeze, decide, abandon, thaw */
+  action: string;
+  /** the intended receiver */
+  nodeId: number;
+  attempt?: RecoveryAttempt | undefined;
+  /** freeze: the quorum id of the receiver's latest recovery, as the sender saw it */
+  after: string;
+  /** decide */
+  decision?: RecoveryDecision | undefined;
+  /** decide, for the chosen node */
+  copies: SurvivorCopies[];
+}
+export const RecoveryStep = message<RecoveryStep>('RecoveryStep', [
+  [1, 'action', 'string'],
+  [2, 'nodeId', 'int32'],
+  [3, 'attempt', RecoveryAttempt],
+  [4, 'after', 'string'],
+  [5, 'decision', RecoveryDecision],
+  [6, 'copies', SurvivorCopies, 'repeated'],
+]);
+
+export interface RecoveryStepResult {
+  /** empty: the step is durable */
+  rejection: string;
+  /** the node is about to restart; repeat the step */
+  isBusy: boolean;
+}
+export const RecoveryStepResult = message<RecoveryStepResult>('RecoveryStepResult', [
+  [1, 'rejection', 'string'],
+  [2, 'isBusy', 'bool'],
+]);
+
 export interface ReplicaPartition {
   /** chosen by the follower, names the partition in this stream from now on */
   key: number;
@@ -1435,6 +1674,12 @@ export const Controller = {
   RequestRestart: method('/moldau.peer.v1.Controller/RequestRestart', 'unary', RestartRequest, RestartResponse),
 };
 
+/** What `moldau doctor` collects from each node. It works without a quorum, and no decision of a node depends on it. */
+export const Diagnosis = {
+  /** Returns the report of the receiving node. It contains no record and no secret. */
+  Report: method('/moldau.peer.v1.Diagnosis/Report', 'unary', NodeReportRequest, NodeReportResponse),
+};
+
 /**
  * Lets a node or a tool find out which cluster another node belongs to. It works without a quorum, and also while the
  * node waits to found or join a cluster.
@@ -1473,6 +1718,16 @@ export const Quorum = {
   Fetch: method('/moldau.peer.v1.Quorum/Fetch', 'unary', QuorumFetchRequest, QuorumFetchResponse),
   /** Copies a snapshot in chunks to a replica whose next offset is no longer in the leader's log. */
   FetchSnapshot: method('/moldau.peer.v1.Quorum/FetchSnapshot', 'unary', FetchSnapshotRequest, FetchSnapshotResponse),
+};
+
+/** The calls of `moldau quorum recover`. They work without a quorum, and each may be repeated. */
+export const Recovery = {
+  /** Returns the state of the receiving node. It changes nothing. */
+  Inspect: method('/moldau.peer.v1.Recovery/Inspect', 'unary', InspectRequest, Survivor),
+  /** Returns what a recovery from the receiving node's metadata log would mean for the partitions. */
+  Preview: method('/moldau.peer.v1.Recovery/Preview', 'unary', PreviewRequest, PreviewResponse),
+  /** Takes one step durably. The node restarts after most steps. */
+  Advance: method('/moldau.peer.v1.Recovery/Advance', 'unary', RecoveryStep, RecoveryStepResult),
 };
 
 /**

@@ -1,4 +1,5 @@
 import type { ByteStream, Instant, Logger, Metrics, Peer, Services, StreamAcceptor, Timer } from '@moldau/core';
+import { methodPath } from '../history-path.ts';
 import { Lanes } from '../methods.ts';
 import { serveStream, type TypedHandler, type TypedStream } from '../typed-stream.ts';
 import { Greeting } from './greeting.ts';
@@ -37,8 +38,9 @@ export class LaneServer {
 
   constructor(services: Services, options: LaneServerOptions) {
     this.#options = options;
-    const carried = [...services].filter(([path]) => (options.methods ?? RECORD_METHODS).has(path));
-    const counted = (way: string) => carried.map(([path, accept]) => [path, this.#counted(path, way, accept)] as const);
+    const carried = [...services].filter(([path]) => (options.methods ?? RECORD_METHODS).has(methodPath(path)));
+    const counted = (way: string) =>
+      carried.map(([path, accept]) => [path, this.#counted(methodPath(path), way, accept)] as const);
     this.#acceptors = new Map(counted('lane'));
     const open = serveStream(Lanes.Open, (call, peer) => this.#serve(call, peer));
     this.services = new Map([...services, ...counted('grpc'), [Lanes.Open.path, open]]);

@@ -1,4 +1,5 @@
 import type { Logger, MessageStream, Traffic, Transport } from '@moldau/core';
+import { methodPath } from '../history-path.ts';
 import { LaneAttempt, type LaneAttemptOptions } from './lane-attempt.ts';
 import { RECORD_METHODS } from './lane-format.ts';
 
@@ -27,7 +28,7 @@ export class LaneTransport implements Transport {
 
   open(address: string, method: string, traffic: Traffic): MessageStream {
     const { clock, grpc, methods = RECORD_METHODS } = this.#options;
-    if (!methods.has(method) || this.#isBackingOff(address)) return grpc.open(address, method, traffic);
+    if (!methods.has(methodPath(method)) || this.#isBackingOff(address)) return grpc.open(address, method, traffic);
     return new LaneAttempt(address, method, traffic, this.#options, {
       handshakeTimedOut: () => this.#backoffUntil.set(address, clock.now() + LANE_BACKOFF_MS),
       opened: () => this.#warnedAddresses.delete(address),

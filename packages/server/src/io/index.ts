@@ -1,4 +1,5 @@
 export type { InProcessRegistry } from '@moldau/rpc';
+export { markRestored } from './disk/mark-restored.ts';
 export { formatStandalone } from './format-directory.ts';
 export { ownToken } from './http/console-token.ts';
 export { PeerAccess } from './net/peer-access.ts';

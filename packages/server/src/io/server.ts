@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { setImmediate as nextIteration } from 'node:timers/promises';
 import {
   type Configuration,
   FramePool,
@@ -47,6 +48,7 @@ import { byteStreamOf } from './net/socket-stream.ts';
 import { systemClock } from './process/clock.ts';
 import { descriptorLimit } from './process/descriptor-limit.ts';
 import { followLogLevel } from './process/follow-log-level.ts';
+import { processDetails } from './process/process-details.ts';
 import { ProcessMetrics } from './process/process-metrics.ts';
 import { SystemTimers } from './process/timers.ts';
 import { systemPorts } from './system-ports.ts';
@@ -72,50 +74,50 @@ const SASL_SILENCE_MS = 10_000;
 
 /** One node with real sockets, files and timers. */
 export class Server {
-  readonly node: MoldauNode;
-  readonly #disconnect: () => void;
-  readonly #close: () => Promise<void>;
-  readonly #security: PortSecurity;
+  readonly #options: ServerOptions;
+  /** The cleanup functions of the open parts, in the order of opening. */
+  readonly #undo: (() => unknown)[] = [];
+  /** Aborted by `stop` and `kill`, because a node that restarts with an empty log may wait for a cluster. */
+  readonly #ending = new AbortController();
+  #opened!: Opened;
+  /** Set during a restart. It resolves to whether the node is open again. */
+  #restarting: Promise<boolean> | undefined;
 
-  private constructor({ node, disconnect, security }: Opened, close: () => Promise<void>) {
-    this.node = node;
-    this.#disconnect = disconnect;
-    this.#security = security;
-    this.#close = close;
+  private constructor(options: ServerOptions) {
+    this.#options = options;
   }
 
   /** Throws if the settings, the directory or the ports cannot be used, and then leaves nothing open. */
   static async start(options: ServerOptions): Promise<Server> {
-    const undo: (() => unknown)[] = [];
-    const close = async () => {
-      for (const step of undo.splice(0).reverse()) await step();
-    };
-    try {
-      return new Server(await open(options, undo), close);
-    } catch (error) {
-      await close();
-      throw error;
-    }
+    const server = new Server(options);
+    await server.#open(options.signal);
+    return server;
+  }
+
+  /** A step of a recovery replaces this object. */
+  get node(): MoldauNode {
+    return this.#opened.node;
   }
 
   /**
    * Whether the broker is unfenced and has the metadata. A node that is only a controller must know the quorum leader.
    */
   get isReady(): boolean {
-    return this.node.isReady;
+    return this.#restarting === undefined && this.node.isReady;
   }
 
   get hasCertificates(): boolean {
-    return this.#security.hasCertificates;
+    return this.#opened.security.hasCertificates;
   }
 
   /** Reloads the keystores and truststores now. An unusable one is logged, and the old one stays in use. */
   reloadCertificates(): Promise<void> {
-    return this.#security.reload({ force: true });
+    return this.#opened.security.reload({ force: true });
   }
 
   /** Controlled shutdown: moves the leaderships to other brokers, and closes the logs cleanly. Never rejects. */
   async stop(): Promise<void> {
+    if (!(await this.#endRestarts())) return;
     await this.node.stop();
     await this.#close();
   }
@@ -125,9 +127,48 @@ export class Server {
    * free.
    */
   async kill(): Promise<void> {
-    this.#disconnect();
+    this.#opened.disconnect();
+    if (!(await this.#endRestarts())) return;
+    this.#opened.disconnect();
     await this.node.abandon();
     await this.#close();
+  }
+
+  async #open(signal: AbortSignal | undefined): Promise<void> {
+    try {
+      this.#opened = await open({ ...this.#options, signal }, this.#undo, () => this.#restart());
+    } catch (error) {
+      await this.#close();
+      throw error;
+    }
+  }
+
+  async #close(): Promise<void> {
+    for (const step of this.#undo.splice(0).reverse()) await step();
+  }
+
+  #restart(): void {
+    const { signal } = this.#ending;
+    if (signal.aborted || this.#restarting !== undefined) return;
+    const { logger, halt = haltProcess(logger) } = this.#options;
+    const reopen = async () => {
+      await nextIteration(); // The caller's response is sent first.
+      logger.info('restarting within this process');
+      await this.node.close();
+      await this.#close();
+      await this.#open(signal);
+      this.#restarting = undefined;
+      return true;
+    };
+    this.#restarting = reopen().catch((error: Error) =>
+      signal.aborted ? false : halt(`this node cannot restart: ${error.message}`),
+    );
+  }
+
+  /** Resolves to whether a node is open. */
+  #endRestarts(): Promise<boolean> | boolean {
+    this.#ending.abort();
+    return this.#restarting ?? true;
   }
 }
 
@@ -139,7 +180,7 @@ interface Opened {
 }
 
 /** Opens the parts of a node in order, and adds a cleanup function for each to `undo`. */
-async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Opened> {
+async function open(options: ServerOptions, undo: (() => unknown)[], restart: () => void): Promise<Opened> {
   const { configuration, logger, halt, inProcess } = options;
   const { listeners, ownSeeds } = await checkedListeners(configuration, logger);
   const directory = onlyDirectory(configuration);
@@ -179,10 +220,9 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
     transport.serveInProcess(`${listeners.advertisedPeer.host}:${peers.port}`, services);
   };
   const cluster = addresses(configuration, listeners, peers, clients);
-  const founding = { ownSeeds, resolveSeed, serveWhileFounding: servePeers, signal: options.signal };
+  const founding = { ownSeeds, resolveSeed, serveWhileFounding: servePeers, signal: options.signal, restart };
+  const local = { configuration, directory, ...ofProcess(options, metrics, shares, () => running?.node) };
   const firstUsers = initialUsers(configuration, ports);
-  const openFiles = { idleFilesMax: shares.idleFiles, journal: { logsMax: shares.journaledLogs } };
-  const local = { configuration, directory, processStats: metrics.processStats, ...openFiles };
   const node = await MoldauNode.start({ ...cluster, ...founding, ...local, firstUsers }, ports);
   running = { node, ports, directory, logins: authentication.open(node, ports, options.timeouts) };
   const limited = limitedPorts(node, node.configuration, logger, shares.clientConnections);
@@ -198,6 +238,21 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
     for (const port of [http, peers, ...clients]) port.destroy();
   };
   return { node, disconnect, security };
+}
+
+/** The options of a node that come from its process. */
+function ofProcess(
+  { logger }: ServerOptions,
+  metrics: ProcessMetrics,
+  shares: DescriptorShares,
+  node: () => MoldauNode | undefined,
+) {
+  return {
+    idleFilesMax: shares.idleFiles,
+    journal: { logsMax: shares.journaledLogs },
+    processStats: metrics.processStats,
+    processDetails: () => processDetails(node(), metrics, logger),
+  };
 }
 
 async function checkedListeners(configuration: Configuration, logger: Logger) {

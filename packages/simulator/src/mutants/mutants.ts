@@ -11,6 +11,7 @@ import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
+import { recoveryMutants } from './recovery-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
@@ -34,4 +35,5 @@ export const mutants: readonly Mutant[] = [
   ...frameMutants,
   ...authorizationMutants,
   ...nodeGoalMutants,
+  ...recoveryMutants,
 ].sort((a, b) => a.id - b.id);

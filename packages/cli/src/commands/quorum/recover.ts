@@ -1,0 +1,93 @@
+import { nodesText, QuorumRecovery, RecoveryFailure, type RecoverySummary, recoveryPeers } from '@moldau/server';
+import { openAsNode } from '../../client/as-node.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { parseBrokers } from '../../reassign/parse-brokers.ts';
+import { printJson, printLine, printNotice } from '../../terminal/print.ts';
+
+export const options = {
+  lost: { type: 'string', describe: 'The ids of the nodes whose data is gone for good, such as 2,3' },
+  survivors: {
+    type: 'string',
+    describe: 'The peer addresses of survivors that have moved, as HOST:PORT,…',
+  },
+  execute: { type: 'boolean', default: false, describe: 'Recover, or resume a recovery; otherwise only preview it' },
+  cancel: { type: 'boolean', default: false, describe: 'End a recovery that has not passed its commit point' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { file: 'The .properties file of a running node that has its data' },
+  examples: [
+    ['Preview the recovery after the loss of nodes 2 and 3', 'moldau quorum recover node-1.properties --lost 2,3'],
+    ['Carry it out', 'moldau quorum recover node-1.properties --lost 2,3 --execute'],
+  ],
+};
+
+const classes = [
+  ['intact', 'keep all replicas'],
+  ['suspect', 'may lack acknowledged records, because a replica is lost or restored'],
+  ['unclean', 'probably lack acknowledged records, because no in-sync replica survives'],
+  ['withoutCopy', 'have no copy left, and no leader until moldau elect-leaders --unclean starts them empty'],
+] as const;
+
+/** Talks to the peer ports of the survivors, with the address and credentials of one of them. */
+export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<void> {
+  if (args.execute && args.cancel) throw new CommandFailure('usage', 'give either --execute or --cancel');
+  const lost = args.lost === undefined ? [] : parseBrokers('lost', args.lost);
+  const moved = args.survivors?.split(',').map((address) => address.trim()) ?? [];
+  if (moved.some((address) => !/^.+:\d+$/.test(address)))
+    throw new CommandFailure(
+      'usage',
+      `--survivors ${args.survivors}: expected peer addresses, such as two:9093,three:9093`,
+    );
+  using access = await openAsNode(args.file);
+  const addresses = [...access.knownAddresses, ...moved];
+  const recovery = new QuorumRecovery({
+    addresses,
+    lost,
+    peers: recoveryPeers(access),
+    random: access.random,
+    progress: printNotice,
+  });
+  try {
+    if (args.cancel) {
+      const thawed = await recovery.cancel();
+      return args.json
+        ? printJson({ thawed })
+        : printLine(`the recovery is canceled, and ${nodesText(thawed)} can run again`);
+    }
+    const summary = await (args.execute ? recovery.execute() : recovery.preview());
+    if (args.json) printJson({ executed: args.execute, ...summary });
+    else for (const line of summaryLines(summary, args.execute)) printLine(line);
+  } catch (error) {
+    if (!(error instanceof RecoveryFailure)) throw error;
+    throw new CommandFailure(error.hasChanged ? 'failed' : 'rejected', error.message);
+  }
+}
+
+function* summaryLines(
+  { clusterId, chosen, survivors, lost, topics }: RecoverySummary,
+  isDone: boolean,
+): Generator<string> {
+  yield `cluster ${clusterId}: surviving ${nodesText(survivors)}${lost.length === 0 ? '' : `, lost ${nodesText(lost)}`}`;
+  yield `the cluster continues from the metadata log of node ${chosen}`;
+  if (topics === null) yield 'an earlier run has passed the commit point; moldau doctor shows its effects';
+  for (const [fate, meaning] of classes) {
+    const affected = (topics ?? []).filter((topic) => topic[fate].length > 0);
+    const count = affected.reduce((sum, topic) => sum + topic[fate].length, 0);
+    if (count > 0) yield `partitions that ${meaning}: ${count}`;
+    if (fate !== 'intact') for (const topic of affected) yield `  ${topic.name}: ${ranges(topic[fate])}`;
+  }
+  yield 'warning: the latest changes to topics, settings, ACLs and passwords may be undone';
+  yield 'warning: the former disks must stay off, because together they can still serve clients; empty them before reuse';
+  yield isDone
+    ? 'the quorum is recovered; start empty nodes in place of the lost ones, and the quorum and the replicas grow back'
+    : 'nothing has changed; to recover, repeat the command with --execute';
+}
+
+/** Formats ascending numbers as `0-3, 7`. */
+function ranges(numbers: readonly number[]): string {
+  const runs = Map.groupBy(numbers, (number, index) => number - index).values();
+  return Array.from(runs, (run) => (run.length === 1 ? run[0] : `${run[0]}-${run.at(-1)}`)).join(', ');
+}

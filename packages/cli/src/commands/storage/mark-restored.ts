@@ -1,0 +1,30 @@
+import { resolveConfiguration } from '@moldau/core';
+import { configurationSources, markRestored } from '@moldau/server/io';
+import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { printJson, printLine } from '../../terminal/print.ts';
+
+export const options = {
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { file: "The node's .properties file" },
+  examples: [['Mark a copy before its first start', 'moldau storage mark-restored node-1.properties']],
+};
+
+/** Gives the directory a new id, because the copy has forgotten what its node acknowledged after the backup. */
+export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<void> {
+  const { directory, nodeId, directoryId } = await mark(args.file).catch((error: Error) => {
+    throw error instanceof CommandFailure ? error : new CommandFailure('rejected', error.message);
+  });
+  if (args.json) return printJson({ directory, nodeId, directoryId });
+  printLine(`${directory} of node ${nodeId} is marked as restored, and has the new directory id ${directoryId}`);
+  printLine('start the node; if a majority of the voters was restored, then run moldau quorum recover');
+}
+
+async function mark(file: string) {
+  const { configuration, errors } = resolveConfiguration(configurationSources({ file, sets: [] }, process.env));
+  if (errors.length > 0) throw new CommandFailure('rejected', errors);
+  return await markRestored(configuration);
+}

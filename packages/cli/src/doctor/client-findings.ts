@@ -1,0 +1,74 @@
+import type { Cluster } from '@moldau/client';
+import { pushAll } from '@moldau/core';
+import {
+  findingLine,
+  findingsOf,
+  hasLeaderImbalance,
+  leaderImbalanceFinding,
+  surveyTopics,
+  throttledTopics,
+} from '@moldau/operations';
+import { hasQuorum } from '../client/has-quorum.ts';
+import { unreachableBrokers } from '../client/unreachable-brokers.ts';
+import { examineBroker } from './examine-broker.ts';
+import { noEffectFindings } from './no-effect-findings.ts';
+import type { Findings } from './quorum-findings.ts';
+import { securityFindings } from './security-findings.ts';
+import { settingsFindings } from './settings-findings.ts';
+import { singleReplicaFindings } from './single-replicas.ts';
+import { unmatchableFindings } from './unmatchable-findings.ts';
+
+/** The timeout of each check. It is long enough for a controller election to finish. */
+const TIMEOUT_MS = 5000;
+
+/** The checks that a client can make. A cluster may be insecure on purpose, so security findings are only warnings. */
+export async function clientFindings(cluster: Cluster, print: (line: string) => void): Promise<Findings> {
+  const { clusterId, controllerId, brokers, topics } = await cluster.admin.metadata({ internal: true });
+  const [hasActiveController, lost, disks, features] = await Promise.all([
+    hasQuorum(cluster, TIMEOUT_MS),
+    unreachableBrokers(brokers),
+    cluster.admin.describeLogDirs({ timeoutMs: TIMEOUT_MS }),
+    cluster.admin.describeFeatures({ timeoutMs: TIMEOUT_MS }).catch(() => ({})), // older brokers lack the method
+  ]);
+  const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
+  print(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions`);
+  const survey = await surveyTopics(cluster, brokers, topics);
+  const hasController = controllerId >= 0 && hasActiveController;
+  const names = topics.map(({ name }) => name);
+  // A failure is ignored here, because its cause, such as an unreachable broker, is reported separately.
+  const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
+  const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
+  const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
+  const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, TIMEOUT_MS)));
+  const open = securityFindings(
+    examined.filter((broker) => broker !== undefined),
+    new Date(),
+  );
+  pushAll(
+    findings,
+    settingsFindings(
+      examined.filter((broker) => broker !== undefined),
+      brokers.length,
+      names,
+    ),
+  );
+  const unseen = reached.filter((_, index) => examined[index] === undefined).map(({ id }) => id);
+  if (unseen.length > 0)
+    open.push(
+      `the security settings of broker ${unseen.join(', ')} were not checked: it did not respond, or DescribeConfigs on the cluster was denied`,
+    );
+  const unmatchable = await unmatchableFindings(cluster, examined, TIMEOUT_MS);
+  // Only a warning: leaders are imbalanced for a while after every restart, and one sample does not show for how long.
+  const { what, command } = leaderImbalanceFinding(survey);
+  const warnings = [
+    ...(hasLeaderImbalance(survey) ? [`${what}: run ${command}`] : []),
+    ...open,
+    ...unmatchable,
+    ...singleReplicaFindings({ brokers, topics }),
+    ...noEffectFindings(
+      examined.filter((broker) => broker !== undefined),
+      features,
+    ),
+  ];
+  return { problems: findings, warnings };
+}

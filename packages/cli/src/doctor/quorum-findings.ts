@@ -1,0 +1,150 @@
+import type { messages } from '@moldau/rpc';
+import type { NodeReport, Survey } from '@moldau/server';
+
+/** Problems make `doctor` fail. Warnings describe a cluster that works, and may be as its operator wants it. */
+export interface Findings {
+  readonly problems: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** A responding node that has data of the surveyed cluster. */
+interface Member extends messages.peer.DiscoverResponse {
+  readonly address: string;
+  readonly report: NodeReport | null;
+}
+
+const RECOVERY_SHOWN_MS = 7 * 86_400_000;
+
+/** Compares the nodes' views of the metadata quorum. `stalled` is a leader that was seen to commit nothing. */
+export function quorumFindings(survey: Survey, stalled: number | undefined, now: Date): Findings {
+  const all = survey.nodes.flatMap(({ address, discovered, report }) =>
+    discovered?.isMember ? { ...discovered, address, report } : [],
+  );
+  const [first] = all;
+  if (first === undefined) return { problems: [], warnings: [] };
+  const members = all.filter(({ clusterId }) => clusterId === first.clusterId);
+  // Nodes of another history respond at the voters' addresses, but they are no help to this one.
+  const own = members.filter((member) => historyOf(member) === historyOf(first));
+  const older = survey.nodes.filter(({ discovered }) => discovered === null).map(({ address }) => address);
+  const stopped = own.flatMap(({ nodeId, report }) =>
+    report?.stoppedReason ? `node ${nodeId}: ${report.stoppedReason}` : [],
+  );
+  return {
+    problems: [
+      ...histories(members),
+      ...stopped,
+      ...(stalled === undefined
+        ? []
+        : [
+            `the quorum does not commit: node ${stalled} leads, but no majority of the voters stores its records; check the logs and disks of the other voters`,
+          ]),
+      ...staleAddresses(own),
+    ],
+    warnings: [...spareVoters(own, older), ...loneFounders(own, older), ...openPeerPorts(own), ...recoveries(own, now)],
+  };
+}
+
+/** Whether any node of the first one's history has a leader. */
+export function hasLeader({ nodes }: Survey): boolean {
+  const members = nodes.flatMap(({ discovered, report }) => (discovered?.isMember ? { ...discovered, report } : []));
+  return members.some((member) => member.report?.hasLiveLeader && historyOf(member) === historyOf(members[0]!));
+}
+
+/** A migration only gives a name to the history that had none (R24). */
+function historyOf({ quorumId }: Pick<Member, 'quorumId'>): string {
+  return quorumId.startsWith('migra-') ? '' : quorumId;
+}
+
+function histories(members: readonly Member[]): string[] {
+  const groups = [...Map.groupBy(members, historyOf).values()];
+  if (groups.length < 2) return [];
+  const described = groups.map((group) => {
+    const quorumId = group.find((member) => member.quorumId !== '')?.quorumId ?? 'without an id';
+    const end = group.reduce((max, { logEndOffset }) => Math.max(max, logEndOffset), 0);
+    return `quorum ${quorumId} on ${nodes(group.map(({ nodeId }) => nodeId))} (metadata up to offset ${end})`;
+  });
+  return [
+    `the cluster id has ${groups.length} histories, which reject each other: ${described.join(' and ')}. Decide which one to keep, then stop the other nodes and empty their directories; if the one to keep has no majority, run moldau quorum recover on it`,
+  ];
+}
+
+/** Finds voters that run, but not at the address that another node has for them. */
+function staleAddresses(members: readonly Member[]): string[] {
+  const stale = members.flatMap(({ nodeId: holder, report }) =>
+    (report?.unreachedVoters ?? []).flatMap(({ id, address }) => {
+      const voter = members.find(({ nodeId }) => nodeId === id);
+      const hasMoved = voter !== undefined && voter.address !== address && voter.peerAddress !== address;
+      return hasMoved ? { holder, text: `voter ${id} is at ${voter.peerAddress}, but its address is ${address}` } : [];
+    }),
+  );
+  return Array.from(
+    Map.groupBy(stale, ({ text }) => text),
+    ([text, all]) =>
+      `${text} on ${nodes(all.map(({ holder }) => holder))}, so the quorum may fail to elect a leader; with static voters, correct controller.quorum.voters there and restart`,
+  );
+}
+
+function spareVoters(members: readonly Member[], older: readonly string[]): string[] {
+  const { voters, quorumId, operationsVersion } =
+    members.find(({ report }) => report?.role === 'leader') ?? members[0]!;
+  const silent = voters.filter(
+    ({ id, directoryId, address }) =>
+      !older.includes(address) &&
+      !members.some((member) => member.nodeId === id && [member.directoryId, ''].includes(directoryId)),
+  );
+  const [responding, majority] = [voters.length - silent.length, Math.floor(voters.length / 2) + 1];
+  const names = nodes(silent.map(({ id }) => id));
+  const count = `${responding} of ${voters.length} voters ${responding === 1 ? 'responds' : 'respond'}`;
+  const isFoundedByMajority = quorumId.startsWith('found-') && operationsVersion === 0 && silent.length > 0;
+  const founders = isFoundedByMajority
+    ? [
+        `the cluster was founded by a majority, and ${names} of the founders has not joined or is down; if it has the data of an earlier cluster, this one is a second history`,
+      ]
+    : [];
+  if (voters.length === 0 || responding > majority || members.length + older.length + silent.length === 1)
+    return founders;
+  if (responding < majority)
+    return [
+      ...founders,
+      `only ${count}: start ${names}; if a majority is lost for good, see moldau quorum recover --help`,
+    ];
+  const remedy = silent.length > 0 ? `start or replace ${names}` : 'a quorum needs three voters to outlast a failure';
+  return [
+    ...founders,
+    `the quorum has no spare voter: ${count}, so one more failure stops all metadata changes; ${remedy}`,
+  ];
+}
+
+/** A controller without seeds founds a new cluster if it ever starts with an empty directory. */
+function loneFounders(members: readonly Member[], older: readonly string[]): string[] {
+  if (members.length + older.length < 2) return [];
+  return members
+    .filter(({ roles, report }) => roles.includes('controller') && report?.hasSeeds === false)
+    .map(
+      ({ nodeId }) =>
+        `node ${nodeId} has no seeds, so with an empty disk it would found a second cluster: list the other nodes in its controller.quorum.bootstrap.servers`,
+    );
+}
+
+function openPeerPorts(members: readonly Member[]): string[] {
+  const open = members.filter(({ report }) => report?.isPeerPortOpen).map(({ nodeId }) => nodeId);
+  if (open.length === 0) return [];
+  return [
+    `the peer port of ${nodes(open)} is open to the network without authentication, so any machine that reaches it can join the cluster and read its records: set security.inter.broker.protocol, or close the port with a firewall`,
+  ];
+}
+
+function recoveries(members: readonly Member[], now: Date): string[] {
+  const recovery = members.find(({ report, quorumId }) => report?.recovery?.quorumId === quorumId)?.report?.recovery;
+  if (!recovery || now.getTime() - recovery.time > RECOVERY_SHOWN_MS) return [];
+  const { time, chosen, lost, suspect, unclean, withoutCopy } = recovery;
+  const when = `${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+  const keepOff = lost.length === 0 ? '' : `; the former disks of ${nodes(lost)} must stay off`;
+  return [
+    `the quorum was recovered from node ${chosen} at ${when}: ${suspect + unclean} partitions may lack acknowledged records, and ${withoutCopy} had no copy left${keepOff}`,
+  ];
+}
+
+function nodes(ids: readonly number[]): string {
+  return `${ids.length === 1 ? 'node' : 'nodes'} ${ids.toSorted((a, b) => a - b).join(', ')}`;
+}

@@ -1,0 +1,53 @@
+import type { DiskSpace } from '@moldau/core';
+import type { RecoveryReport } from '@moldau/metadata';
+import type { messages } from '@moldau/rpc';
+
+/** What only the process around a node knows. */
+export interface ProcessDetails {
+  readonly versions: Readonly<Record<string, string>>;
+  readonly limits: Readonly<Record<string, number | string>>;
+  /** The latest log lines. Empty if the application that embeds the node has its own logger. */
+  readonly log: string;
+  /** The page `/metrics`. */
+  readonly metrics: string;
+}
+
+export interface NodeDetails extends Partial<ProcessDetails> {
+  readonly settings: Readonly<Record<string, string | null>>;
+  readonly disk: DiskSpace | null;
+}
+
+/** A node's own view of the quorum. */
+export interface NodeReport {
+  /** Its role in Raft. */
+  readonly role: string;
+  /** Whether it leads the quorum, or fetches from a leader. */
+  readonly hasLiveLeader: boolean;
+  /** Why it runs neither its quorum replica nor its broker. */
+  readonly stoppedReason: string | null;
+  /** Whether its settings name another node, so that it would join the cluster again with an empty directory. */
+  readonly hasSeeds: boolean;
+  /** Whether other machines can use its peer port without authentication. */
+  readonly isPeerPortOpen: boolean;
+  /** The other voters that it cannot reach at the addresses that it has for them. */
+  readonly unreachedVoters: readonly { readonly id: number; readonly address: string }[];
+  readonly knownNodes: readonly { readonly id: number; readonly address: string }[];
+  readonly recovery: RecoveryReport | null;
+  readonly details?: NodeDetails;
+  readonly image?: object;
+}
+
+export interface SurveyedNode {
+  readonly address: string;
+  /** Null if the node runs an older version. */
+  readonly discovered: messages.peer.DiscoverResponse | null;
+  /** Null if the node runs an older version, has yet to join, or could not report. */
+  readonly report: NodeReport | null;
+}
+
+export interface Survey {
+  /** The node that was queried first comes first. */
+  readonly nodes: readonly SurveyedNode[];
+  /** The addresses at which no node responded, each with the id of the node that was expected there, or null. */
+  readonly silent: readonly { readonly id: number | null; readonly address: string }[];
+}

@@ -1,0 +1,31 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Configuration, StartRefused } from '@moldau/core';
+import { supportsOperations, UNSTABLE_FEATURES_SETTING } from '@moldau/metadata';
+import { type NodeIdentity, storedIdentity } from '../../node-identity.ts';
+import { restoredRows } from '../../recovery/stored-recovery.ts';
+import { systemRandom } from '../process/random.ts';
+import { onlyDirectory } from './only-directory.ts';
+import { STATE_FILE } from './state-directory.ts';
+import { LmdbStateStore } from './state-store.ts';
+
+/** Marks a node's directory as a copy from a backup. Throws StartRefused if it has no data, or the node is running. */
+export async function markRestored(
+  configuration: Configuration,
+): Promise<NodeIdentity & { readonly directory: string }> {
+  if (!supportsOperations(configuration))
+    throw new StartRefused('restoring from a backup is an unstable feature', `set ${UNSTABLE_FEATURES_SETTING}=true`);
+  const directory = onlyDirectory(configuration);
+  const empty = new StartRefused(`${directory} holds no data of a node`, 'copy the backup there, or correct log.dirs');
+  if (!existsSync(join(directory, STATE_FILE))) throw empty;
+  const state = await LmdbStateStore.open(directory);
+  try {
+    if (storedIdentity(state) === undefined) throw empty;
+    await new Promise<void>((done, fail) => {
+      state.write(restoredRows(state, systemRandom), (error) => (error ? fail(error) : done()));
+    });
+    return { ...storedIdentity(state)!, directory };
+  } finally {
+    await state.close();
+  }
+}

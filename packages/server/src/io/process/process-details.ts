@@ -1,0 +1,31 @@
+import { availableParallelism, release, totalmem } from 'node:os';
+import type { Logger } from '@moldau/core';
+import type { ProcessDetails } from '../../diagnostics/node-report.ts';
+import type { MoldauNode } from '../../node.ts';
+import { descriptorLimit } from './descriptor-limit.ts';
+import { outputOf } from './pino-logger.ts';
+import type { ProcessMetrics } from './process-metrics.ts';
+
+/** Collects the process's part of a support bundle. It omits the environment and the arguments, which hold secrets. */
+export async function processDetails(
+  node: MoldauNode | undefined,
+  metrics: ProcessMetrics,
+  logger: Logger,
+): Promise<ProcessDetails> {
+  const { MetricsWriter } = await import('../http/metrics-writer.ts');
+  const { parts } = await new MetricsWriter(metrics).nodePage(node);
+  return {
+    versions: {
+      moldau: metrics.version,
+      node: process.version,
+      system: `${process.platform} ${release()} ${process.arch}`,
+    },
+    limits: {
+      openFiles: String(descriptorLimit()),
+      cpus: availableParallelism(),
+      memoryBytes: Math.min(process.constrainedMemory() || totalmem(), totalmem()),
+    },
+    log: outputOf(logger)?.recentLines().join('') ?? '',
+    metrics: Buffer.concat(parts).toString(),
+  };
+}

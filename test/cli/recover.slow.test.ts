@@ -1,0 +1,136 @@
+import { cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Cluster } from '@moldau/client';
+import { QuorumRecovery, recoveryPeers } from '@moldau/server';
+import { expect, test } from 'vitest';
+import { openAsNode } from '../../packages/cli/src/client/as-node.ts';
+import { readAll } from '../chaos/kit/read-all.ts';
+import { type ConfiguredNode, ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
+import { until } from '../kit/until.ts';
+import { hasFormerVersion, unpackFormerVersion } from '../released/former-version.ts';
+import { moldau } from './moldau.ts';
+
+const UNSTABLE = { 'unstable.feature.versions.enable': true };
+const TIMEOUT = { timeout: 240_000 };
+
+const recover = (node: ConfiguredNode, ...words: string[]) => moldau(['quorum', 'recover', node.file, ...words]);
+const rejection = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
+const values = async (client: Cluster) => (await readAll(client, 'orders')).map(({ value }) => String(value));
+
+async function write(client: Cluster, ...texts: string[]): Promise<void> {
+  await using producer = client.producer();
+  for (const value of texts) await producer.send({ topic: 'orders', value });
+}
+
+/** Freezes the survivors as the command does, and then dies. */
+async function freezeOnly(node: ConfiguredNode, lost: number[]): Promise<void> {
+  using access = await openAsNode(node.file);
+  const peers = { ...recoveryPeers(access), preview: () => Promise.reject(new Error('interrupted')) };
+  const recovery = new QuorumRecovery({ addresses: access.knownAddresses, lost, peers, random: access.random });
+  await expect(recovery.execute()).rejects.toThrow('interrupted');
+}
+
+test.skipIf(!hasFormerVersion)('a cluster with static voters is frozen, thawed and recovered', TIMEOUT, async () => {
+  await using nodes = new ConfiguredNodes();
+  const former = unpackFormerVersion(join(nodes.directory, 'former'), 6);
+  const [one, two, three] = await nodes.voters({});
+  await startReady(one, two, three);
+  const client = await nodes.connect([one]);
+  await client.admin.createTopic({ name: 'orders', replicationFactor: 3, configs: { 'min.insync.replicas': '1' } });
+  await write(client, 'a', 'b');
+  expect(await recover(one, '--lost', '2,3', '--execute')).toMatchObject(rejection('has a leader'));
+  await Promise.all([two.end(), three.end()]);
+  await until('the switch is named', async () =>
+    (await recover(one, '--lost', '2,3')).stderr.includes('unstable.feature'),
+  );
+
+  await one.end('SIGINT');
+  one.configure(UNSTABLE);
+  await one.start();
+  expect(await recover(one, '--lost', '2')).toMatchObject(rejection('--lost 2,3'));
+  expect(await recover(one, '--lost', '2,3,7')).toMatchObject(rejection('--lost names node 7'));
+  expect(await recover(one, '--lost', 'two')).toMatchObject({ code: 64 });
+  await freezeOnly(one, [2, 3]);
+  expect((await moldau(['doctor', '--as-node', one.file])).stdout).toContain('node 1: this node is frozen');
+  await one.end('SIGINT');
+  await one.start(former);
+  expect([one.isRunning, one.log.includes('need a later version of Moldau')]).toEqual([false, true]);
+
+  await one.start();
+  expect(await recover(one, '--cancel')).toMatchObject({ code: 0 });
+  await until('the node is thawed', async () => (await recover(one, '--cancel')).stderr.includes('nothing to cancel'));
+  await one.end('SIGINT');
+  await one.start(former);
+  expect(one.isRunning).toBe(true);
+  await one.end('SIGINT');
+
+  await one.start();
+  await freezeOnly(one, [2, 3]);
+  await one.end();
+  await one.start();
+  const { code, stdout } = await recover(one, '--lost', '3,2', '--execute', '--json');
+  expect([code, JSON.parse(stdout)]).toMatchObject([0, { chosen: 1, topics: [{ name: 'orders', suspect: [0] }] }]);
+  await one.ready();
+  await write(client, 'c');
+  expect(await values(client)).toEqual(['a', 'b', 'c']);
+  expect(await client.admin.describeFeatures()).toMatchObject({ 'operations.version': 1 });
+
+  // The lost nodes form the former cluster again, under the former version.
+  for (const node of [two, three]) await node.start();
+  for (const node of [two, three]) await node.ready();
+  expect((await moldau(['doctor', '--bootstrap', one.client])).stdout).toContain('has 2 histories');
+  expect((await client.admin.describeQuorum()).voters.map(({ id }) => id)).toEqual([1]);
+  await write(client, 'd');
+  expect(await values(client)).toEqual(['a', 'b', 'c', 'd']);
+});
+
+test('a broker with the newest log carries the quorum until a controller takes over', TIMEOUT, async () => {
+  await using nodes = new ConfiguredNodes();
+  const controller = await nodes.add(1, { ...UNSTABLE, 'process.roles': 'controller' });
+  const seeds = { ...UNSTABLE, 'controller.quorum.bootstrap.servers': controller.peer };
+  const brokers = [await nodes.add(2, seeds), await nodes.add(3, seeds)] as const;
+  for (const broker of brokers) broker.configure({ 'process.roles': 'broker' });
+  await startReady(controller, ...brokers);
+  const client = await nodes.connect(brokers);
+  await client.admin.createTopic({ name: 'orders', replicationFactor: 2 });
+  await write(client, 'a');
+  await controller.end();
+  await until('the preview succeeds', async () => (await recover(brokers[0], '--lost', '1')).code === 0);
+  const { code, stdout } = await recover(brokers[1], '--lost', '1', '--execute');
+  expect([code, stdout]).toEqual([0, expect.stringContaining('partitions that keep all replicas: 1')]);
+  await write(client, 'b');
+
+  rmSync(controller.dir, { recursive: true });
+  controller.configure({ 'controller.quorum.bootstrap.servers': brokers.map(({ peer }) => peer).join() });
+  await startReady(controller);
+  const voters = async () => String((await client.admin.describeQuorum()).voters.map(({ id }) => id));
+  await until('the controller is the only voter', async () => (await voters()) === '1');
+  expect(await values(client)).toEqual(['a', 'b']);
+});
+
+test('one restored node rejoins under a new key', TIMEOUT, async () => {
+  await using nodes = new ConfiguredNodes();
+  const all = await nodes.voters(UNSTABLE);
+  const [one, , three] = all;
+  const mark = () => moldau(['storage', 'mark-restored', three.file, '--json']);
+  expect(await mark()).toMatchObject(rejection('holds no data'));
+  await startReady(...all);
+  const client = await nodes.connect([one]);
+  await client.admin.createTopic({ name: 'orders', replicationFactor: 3 });
+  await write(client, 'a');
+  expect((await mark()).code).toBe(2);
+  await three.end('SIGINT');
+  cpSync(three.dir, `${three.dir}.backup`, { recursive: true });
+  await startReady(three);
+  await write(client, 'b');
+  await three.end();
+  rmSync(three.dir, { recursive: true });
+  cpSync(`${three.dir}.backup`, three.dir, { recursive: true });
+  const { directoryId } = JSON.parse((await mark()).stdout);
+  await startReady(three);
+  await until('it votes under its new key, and is in sync', async () => {
+    const [{ voters }, { topics }] = await Promise.all([client.admin.describeQuorum(), client.admin.metadata()]);
+    return voters.some((voter) => voter.directoryId === directoryId) && topics[0]!.partitions[0]!.isr.length === 3;
+  });
+  expect(await values(client)).toEqual(['a', 'b']);
+});
