@@ -25,6 +25,11 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 }, 60_000);
 
+test('elect-leaders rejects a partition without a topic', async () => {
+  const { stdout, stderr } = await run('elect-leaders --partition 0 --unclean');
+  expect([stdout, stderr]).toEqual(['', expect.stringContaining('--partition 0 needs a topic')]);
+});
+
 test('a drained broker ends empty, and nothing sent meanwhile is lost', async () => {
   await run('topics create web --partitions 8');
   const load = steadyLoad('web');

@@ -11,6 +11,7 @@ import {
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
+  hasOperations,
   ImageDelta,
   type LogPosition,
   OPERATIONS_VERSION,
@@ -104,7 +105,9 @@ export class QuorumController {
     this.#deduplicator = new RequestDeduplicator(image, configuration);
     this.#authorizer = options.audit && new RequestAuthorizer(image, configuration, options.audit);
     this.#sessions = new BrokerSessions(configuration['broker.session.timeout.ms']);
-    this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms']);
+    this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms'], () =>
+      hasOperations(image),
+    );
     const gates = featureGates(image, configuration, options.voterFeatures ?? (() => new Map()));
     this.voters = new VoterControl(image, options, gates[OPERATIONS_VERSION], now);
     const partitions = new PartitionControl(image, configuration, this.#leaderless);

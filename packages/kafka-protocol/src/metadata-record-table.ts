@@ -77,6 +77,8 @@ export const metadataRecordTable = {
     eligibleLeaderReplicas: array(int32(), { from: 2, nullable: true, default: null, tag: 1 }),
     lastKnownElr: array(int32(), { from: 2, nullable: true, default: null, tag: 2 }),
     inDoubt: array(int32(), { tag: 1000 }),
+    pinned: bool({ tag: 1001 }),
+    moveReason: int8({ tag: 1002 }),
   }),
   ConfigRecord: defineRecord(4, 0, {
     resourceType: int8(),
@@ -97,6 +99,8 @@ export const metadataRecordTable = {
     eligibleLeaderReplicas: array(int32(), { from: 2, nullable: true, default: null, tag: 6 }),
     lastKnownElr: array(int32(), { from: 2, nullable: true, default: null, tag: 7 }),
     inDoubt: array(int32(), { nullable: true, default: null, tag: 1000 }),
+    pinned: int8({ default: -1, tag: 1001 }),
+    moveReason: int8({ default: -1, tag: 1002 }),
   }),
   FenceBrokerRecord: defineRecord(7, 0, { id: int32(), epoch: int64() }),
   UnfenceBrokerRecord: defineRecord(8, 0, { id: int32(), epoch: int64() }),

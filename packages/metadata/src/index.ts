@@ -58,6 +58,7 @@ export {
   changeFromRecord,
   changePartition,
   changeToRecord,
+  type MoveReason,
   type PartitionChange,
   type PartitionRegistration,
   partitionFromRecord,

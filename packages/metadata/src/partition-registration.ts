@@ -5,6 +5,10 @@ import { internedNodes } from './interned-nodes.ts';
 type PartitionRecord = MetadataRecordOf<'PartitionRecord'>;
 type PartitionChangeRecord = MetadataRecordOf<'PartitionChangeRecord'>;
 
+/** The position of a reason is its code in the metadata log. */
+const moveReasons = ['none', 'decommission', 'lost', 'replication-factor', 'rack', 'disk', 'replica-count'] as const;
+export type MoveReason = (typeof moveReasons)[number];
+
 /** A partition's state in the metadata log. It is immutable, so a listener may keep the previous one. */
 export interface PartitionRegistration {
   readonly topicId: TopicId;
@@ -34,6 +38,10 @@ export interface PartitionRegistration {
   readonly partitionEpoch: PartitionEpoch;
   readonly adding: readonly NodeId[];
   readonly removing: readonly NodeId[];
+  /** An operator chose the replicas, so the balancer replaces only lost and decommissioned ones (O7). */
+  readonly pinned: boolean;
+  /** Why the balancer started the reassignment in progress. It is `none` without one, and for an operator's. */
+  readonly moveReason: MoveReason;
 }
 
 /** The fields that a change may set. Setting the leader, even to the same one, starts a new leader epoch. */
@@ -69,6 +77,8 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
     partitionEpoch: record.partitionEpoch as PartitionEpoch,
     adding: internedNodes(record.addingReplicas),
     removing: internedNodes(record.removingReplicas),
+    pinned: record.pinned,
+    moveReason: moveReasons[record.moveReason] ?? 'none',
   };
 }
 
@@ -90,6 +100,8 @@ export function partitionToRecord(partition: PartitionRegistration): PartitionRe
     partitionEpoch: partition.partitionEpoch,
     addingReplicas: partition.adding,
     removingReplicas: partition.removing,
+    pinned: partition.pinned,
+    moveReason: moveReasons.indexOf(partition.moveReason),
     directories: unassigned(partition.replicas),
   };
 }
@@ -115,6 +127,8 @@ export function changeFromRecord(record: PartitionChangeRecord): PartitionChange
     ...(record.leaderRecoveryState === 1 && { leaderRecoveryState: 'recovering' }),
     ...(record.addingReplicas && { adding: internedNodes(record.addingReplicas) }),
     ...(record.removingReplicas && { removing: internedNodes(record.removingReplicas) }),
+    ...(record.pinned >= 0 && { pinned: record.pinned === 1 }),
+    ...(record.moveReason >= 0 && { moveReason: moveReasons[record.moveReason] ?? 'none' }),
   };
 }
 
@@ -137,6 +151,8 @@ export function changeToRecord(
       change.leaderRecoveryState === undefined ? -1 : change.leaderRecoveryState === 'recovering' ? 1 : 0,
     addingReplicas: list(change.adding),
     removingReplicas: list(change.removing),
+    pinned: change.pinned === undefined ? -1 : Number(change.pinned),
+    moveReason: change.moveReason === undefined ? -1 : moveReasons.indexOf(change.moveReason),
     directories: change.replicas === undefined ? null : unassigned(change.replicas),
   };
 }

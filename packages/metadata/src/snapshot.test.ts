@@ -53,6 +53,8 @@ const partition: PartitionRegistration = {
   partitionEpoch: 9 as PartitionEpoch,
   adding: nodes(4),
   removing: nodes(5),
+  pinned: true,
+  moveReason: 'lost',
 };
 
 const goals: NodeGoals = {

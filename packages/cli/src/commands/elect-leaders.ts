@@ -2,7 +2,7 @@ import type { TopicPartition } from '@moldau/client';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
-import { Exit } from '../command-failure.ts';
+import { CommandFailure, Exit } from '../command-failure.ts';
 import { printLine, printNotice } from '../terminal/print.ts';
 
 export const options = {
@@ -23,6 +23,11 @@ export const help: Help = {
 /** Moves leadership to the preferred replica, which is the first in each partition's assignment. */
 export async function run(args: Arguments<typeof options, { readonly topic?: string }>): Promise<number> {
   const { topic, partition, unclean } = args;
+  if (partition !== undefined && topic === undefined)
+    throw new CommandFailure(
+      'usage',
+      `--partition ${partition} needs a topic: moldau elect-leaders TOPIC --partition ${partition}`,
+    );
   await using cluster = await connectCluster(args);
   let partitions: readonly TopicPartition[] | undefined;
   if (topic !== undefined) {

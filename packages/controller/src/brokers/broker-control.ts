@@ -49,7 +49,7 @@ export class BrokerControl {
     const caughtUp = applied > broker.epoch;
     const { broker: after, outcome } = this.#nextState(broker, request, caughtUp, now);
     const shouldShutDown = request.wantShutDown && outcome === NO_OUTCOME && this.#canShutDown(after);
-    const wanted = this.#leaderless.wantedFrom(broker.id, broker.epoch);
+    const wanted = this.#leaderless.wantedFrom(broker);
     return respond(
       Response.create({
         caughtUp,

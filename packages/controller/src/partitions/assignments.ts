@@ -8,7 +8,14 @@ import {
   type TopicId,
 } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
-import { type ClusterImage, internedNodes, partitionToRecord } from '@moldau/metadata';
+import {
+  type BrokerRegistration,
+  type ClusterImage,
+  cordonReason,
+  internedNodes,
+  mayReceiveReplicas,
+  partitionToRecord,
+} from '@moldau/metadata';
 import type { Available } from './partition-control.ts';
 import { ReplicaPlacement } from './replica-placement.ts';
 
@@ -22,11 +29,15 @@ export function apiError(error: ErrorCode, message: string): ApiError {
   return { error, message };
 }
 
-/** Creates a placement over the registered brokers. Use one per request, so that its topics see each other's load. */
+/** Creates a placement over the uncordoned brokers. Use one per request, so that its topics see each other's load. */
 export function placementFor(image: ClusterImage, available: Available): ReplicaPlacement {
   return new ReplicaPlacement(
-    [...image.brokers.values()].map(({ id, rack }) => ({ id, rack, available: available(id), ...image.loadOf(id) })),
+    uncordonedBrokers(image).map(({ id, rack }) => ({ id, rack, available: available(id), ...image.loadOf(id) })),
   );
+}
+
+function uncordonedBrokers(image: ClusterImage): BrokerRegistration[] {
+  return [...image.brokers.values()].filter(({ id }) => mayReceiveReplicas(image, id));
 }
 
 /**
@@ -45,7 +56,16 @@ export function validateReplicationFactor(
       Errors.INVALID_REPLICATION_FACTOR,
       `replication factor ${replicationFactor} exceeds the number of registered brokers (${image.brokers.size})`,
     );
-  if ([...image.brokers.keys()].some(available)) return undefined;
+  const uncordoned = uncordonedBrokers(image);
+  const cordon = firstCordon([...image.brokers.keys()], image);
+  if (replicationFactor > uncordoned.length)
+    return apiError(
+      Errors.INVALID_REPLICATION_FACTOR,
+      `replication factor ${replicationFactor} exceeds the number of brokers that may receive replicas (${uncordoned.length}): ${cordon}`,
+    );
+  if (uncordoned.some(({ id }) => available(id))) return undefined;
+  if ([...image.brokers.keys()].some(available))
+    return apiError(Errors.INVALID_REPLICATION_FACTOR, `cannot place the replicas on a running broker: ${cordon}`);
   return apiError(Errors.INVALID_REPLICATION_FACTOR, 'cannot place the replicas: no broker is running');
 }
 
@@ -73,12 +93,27 @@ export function validateAssignment(
   return undefined;
 }
 
-/** Returns why these brokers are not a valid replica list, or undefined if they are. */
-export function validateReplicas(replicas: readonly number[], image: ClusterImage): string | undefined {
+/**
+ * Returns why these brokers are not a valid replica list, or undefined if they are. A cordoned broker may keep a replica
+ * that is in `existing`, but gets no new one (O1).
+ */
+export function validateReplicas(
+  replicas: readonly number[],
+  image: ClusterImage,
+  existing: readonly number[] = [],
+): string | undefined {
   if (replicas.length === 0) return 'the replica list is empty';
   if (new Set(replicas).size !== replicas.length) return 'a broker is named twice in the replica list';
   const unknown = replicas.find((id) => !image.brokers.has(id as NodeId));
-  return unknown === undefined ? undefined : `broker ${unknown} is not registered`;
+  if (unknown !== undefined) return `broker ${unknown} is not registered`;
+  return firstCordon(
+    replicas.filter((id) => !existing.includes(id)),
+    image,
+  );
+}
+
+function firstCordon(ids: readonly number[], image: ClusterImage): string | undefined {
+  return ids.map((id) => cordonReason(image, id as NodeId)).find((reason) => reason !== undefined);
 }
 
 /** Builds the record of a new partition. The log is empty, so all available replicas start in the ISR. */
@@ -87,6 +122,7 @@ export function newPartition(
   partition: number,
   replicas: readonly NodeId[],
   available: Available,
+  pinned: boolean,
 ): MetadataRecord {
   // Intern the lists: one request may create 10,000 partitions, and all their records stay in memory until written.
   const isr = internedNodes(replicas.filter(available));
@@ -105,5 +141,7 @@ export function newPartition(
     partitionEpoch: 0 as PartitionEpoch,
     adding: empty,
     removing: empty,
+    pinned,
+    moveReason: 'none',
   });
 }

@@ -58,6 +58,7 @@ function electOne(
   }
   const preferred = partition.replicas[0]!;
   if (partition.leader === preferred) return [Errors.ELECTION_NOT_NEEDED, NO_OUTCOME];
-  if (!partition.isr.includes(preferred)) return [Errors.PREFERRED_LEADER_NOT_AVAILABLE, NO_OUTCOME];
+  if (!partition.isr.includes(preferred) || control.avoidsLeadership(preferred))
+    return [Errors.PREFERRED_LEADER_NOT_AVAILABLE, NO_OUTCOME];
   return [Errors.NONE, control.resolve(partition, { election: { kind: 'preferred' } }, control.available, now)];
 }

@@ -1,5 +1,5 @@
 import { type BrokerEpoch, type Instant, NO_LEADER, type NodeId, type Offset, type TopicId } from '@moldau/core';
-import type { Changed, PartitionRegistration } from '@moldau/metadata';
+import type { BrokerRegistration, Changed, PartitionRegistration } from '@moldau/metadata';
 
 /** The end of a replica's flushed log, and the broker epoch of the incarnation that reported it. */
 export interface ReplicaEnd {
@@ -24,14 +24,16 @@ interface Leaderless {
 /**
  * Tracks partitions without a leader. If all ELR members of one are in doubt (they shut down uncleanly), it collects
  * their log ends, so that the longest log can be elected (P14). The log ends are kept in memory only, and each new
- * controller requests them again.
+ * controller requests them again. With `wantsAllEnds` it collects those of the other replicas too, for an unclean election.
  */
 export class LeaderlessPartitions {
   readonly #partitions = new Map<string, Leaderless>();
   readonly #recoveryTimeoutMs: number;
+  readonly #wantsAllEnds: () => boolean;
 
   /** `recoveryTimeoutMs` is `unclean.recovery.timeout.ms`. */
-  constructor(recoveryTimeoutMs: number) {
+  constructor(recoveryTimeoutMs: number, wantsAllEnds: () => boolean) {
+    this.#wantsAllEnds = wantsAllEnds;
     this.#recoveryTimeoutMs = recoveryTimeoutMs;
   }
 
@@ -59,10 +61,13 @@ export class LeaderlessPartitions {
   }
 
   /** The partitions for which this broker has yet to report its log end. */
-  wantedFrom(id: NodeId, epoch: BrokerEpoch): PartitionRegistration[] {
+  wantedFrom({ id, epoch, fenced }: BrokerRegistration): PartitionRegistration[] {
+    // A fenced broker may not have replaced its lost replicas yet.
+    const wantsAll = !fenced && this.#wantsAllEnds();
     const wanted: PartitionRegistration[] = [];
     for (const { partition, inDoubtSince, ends } of this.#partitions.values()) {
-      if (inDoubtSince === undefined || !partition.elr.includes(id)) continue;
+      const isInDoubt = inDoubtSince !== undefined && partition.elr.includes(id);
+      if (!isInDoubt && !(wantsAll && partition.replicas.includes(id))) continue;
       if (ends.get(id)?.brokerEpoch !== epoch) wanted.push(partition);
     }
     return wanted;
@@ -79,7 +84,8 @@ export class LeaderlessPartitions {
     end: ReplicaEnd,
   ): PartitionRegistration | undefined {
     const entry = this.#partitions.get(keyOf({ topicId, partition }));
-    if (entry?.inDoubtSince === undefined || applied < entry.asOf) return undefined;
+    if (entry === undefined || applied < entry.asOf) return undefined;
+    if (entry.inDoubtSince === undefined && !this.#wantsAllEnds()) return undefined;
     entry.ends.set(id, end);
     return entry.partition;
   }

@@ -1,6 +1,6 @@
 import { NO_LEADER, type NodeId } from '@moldau/core';
 import type { PartitionChange, PartitionRegistration } from '@moldau/metadata';
-import type { Assignment } from './reassignment.ts';
+import { type Assignment, isReassigning } from './reassignment.ts';
 
 /** How a leader is chosen. `regular` keeps the current leader while it is in sync and available. */
 export type Election =
@@ -12,8 +12,12 @@ export type Election =
   | { readonly kind: 'relief'; readonly of: NodeId }
   /** Elects this replica: all ELR members are in doubt, and it has the longest flushed log (P14). */
   | { readonly kind: 'longest-log'; readonly leader: NodeId }
-  /** Elects any available replica. Acknowledged records may be lost. */
-  | { readonly kind: 'unclean' };
+  /** Moves leadership to this replica if it is in sync. */
+  | { readonly kind: 'handover'; readonly to: NodeId }
+  /**
+   * Elects an available replica outside the ISR: `longest`, if the log ends are known. Acknowledged records may be lost.
+   */
+  | { readonly kind: 'unclean'; readonly longest?: NodeId };
 
 /** The requested changes to a partition, besides those that follow from broker availability. */
 export interface PartitionUpdate {
@@ -21,6 +25,7 @@ export interface PartitionUpdate {
   readonly isr?: readonly NodeId[];
   /** A new assignment. Brokers outside it leave the ISR and ELR. */
   readonly assignment?: Assignment;
+  readonly pinned?: boolean;
   /** This broker has lost its replica and is no longer eligible. */
   readonly lost?: NodeId;
   /** This broker restarted after an unclean shutdown. It stays eligible but is marked in doubt. */
@@ -40,6 +45,8 @@ export interface PartitionRules {
   readonly minIsr: number;
   /** Whether the broker will be unfenced and not shutting down after this decision. */
   available(id: NodeId): boolean;
+  /** Whether the broker is elected only if no other replica can be. By default, none is. */
+  readonly avoidsLeadership?: (id: NodeId) => boolean;
 }
 
 /**
@@ -55,7 +62,8 @@ export function partitionChange(
   update: PartitionUpdate,
   rules: PartitionRules,
 ): PartitionChange | undefined {
-  const { replicas, adding, removing } = update.assignment ?? partition;
+  const assignment = update.assignment ?? partition;
+  const { replicas, adding, removing, moveReason = 'none' } = assignment;
   const isReplica = (id: NodeId) => replicas.includes(id);
   const proposed = (update.isr ?? partition.isr).filter((id) => isReplica(id) && rules.available(id));
   const members = union(partition.isr, partition.elr).filter((id) => isReplica(id) && id !== update.lost);
@@ -63,7 +71,7 @@ export function partitionChange(
   const trusted = members.filter((id) => !inDoubtIds.includes(id));
   const election = update.election ?? { kind: 'regular' };
   const { leader, isr, unclean } = elect(
-    { ...partition, replicas },
+    { ...partition, replicas, adding },
     { inSync: proposed, trusted, members },
     election,
     rules,
@@ -81,6 +89,8 @@ export function partitionChange(
     replicas,
     adding,
     removing,
+    pinned: update.pinned ?? partition.pinned,
+    moveReason: isReassigning(assignment) ? moveReason : 'none',
     isr,
     elr,
     lastKnownElr: keepsElr ? gone : [],
@@ -107,21 +117,33 @@ interface Candidates {
 }
 
 function elect(
-  { leader, replicas, lastKnownElr }: PartitionRegistration,
+  { leader, replicas, adding, lastKnownElr }: PartitionRegistration,
   { inSync: isr, trusted, members }: Candidates,
   election: Election,
   rules: PartitionRules,
 ): Elected {
-  const inSync = replicas.filter((id) => isr.includes(id));
+  const ranked = inElectionOrder(replicas, rules);
+  const inSync = ranked.filter((id) => isr.includes(id));
   if (inSync.length > 0) return { leader: leaderInSync(leader, replicas, inSync, election), isr };
-  const ready = replicas.filter(rules.available);
+  const ready = ranked.filter(rules.available);
   const eligible = ready.find((id) => trusted.includes(id));
   if (eligible !== undefined) return { leader: eligible, isr: [eligible] };
   if (election.kind === 'longest-log') return { leader: election.leader, isr: [election.leader] };
   if (election.kind !== 'unclean' || ready.length === 0) return { leader: NO_LEADER, isr: [] };
+  // A replica that a reassignment is adding may be empty, and it precedes the original ones in the assignment.
+  const intact = ready.filter((id) => !lastKnownElr.includes(id));
   const fallback =
-    ready.find((id) => members.includes(id)) ?? ready.find((id) => !lastKnownElr.includes(id)) ?? ready[0]!;
+    election.longest ??
+    ready.find((id) => members.includes(id)) ??
+    intact.find((id) => !adding.includes(id)) ??
+    intact[0] ??
+    ready[0]!;
   return { leader: fallback, isr: [fallback], unclean: true };
+}
+
+function inElectionOrder(replicas: readonly NodeId[], { avoidsLeadership }: PartitionRules): readonly NodeId[] {
+  if (avoidsLeadership === undefined || !replicas.some(avoidsLeadership)) return replicas;
+  return [...replicas.filter((id) => !avoidsLeadership(id)), ...replicas.filter(avoidsLeadership)];
 }
 
 function leaderInSync(
@@ -132,6 +154,7 @@ function leaderInSync(
 ): NodeId {
   const preferred = replicas[0]!;
   if (election.kind === 'preferred' && inSync.includes(preferred)) return preferred;
+  if (election.kind === 'handover' && inSync.includes(election.to)) return election.to;
   if (election.kind === 'relief' && leader === election.of) return inSync.find((id) => id !== leader) ?? leader;
   return inSync.includes(leader) ? leader : inSync[0]!;
 }
@@ -153,6 +176,8 @@ const changeable = [
   'replicas',
   'adding',
   'removing',
+  'pinned',
+  'moveReason',
   'isr',
   'elr',
   'lastKnownElr',

@@ -1,5 +1,6 @@
 import { type Configuration, type Instant, maxOf, NO_LEADER, type NodeId, type TopicId } from '@moldau/core';
 import {
+  avoidsLeadership,
   type ClusterImage,
   changePartition,
   changeToRecord,
@@ -10,7 +11,7 @@ import {
 } from '@moldau/metadata';
 import { join, joinAll, NO_OUTCOME, type Outcome, type Report } from '../decision.ts';
 import { allInDoubt, type LeaderlessPartitions, type ReplicaEnd } from './leaderless-partitions.ts';
-import { type Election, type PartitionUpdate, partitionChange } from './partition-change.ts';
+import { type Election, type PartitionRules, type PartitionUpdate, partitionChange } from './partition-change.ts';
 import { completedReassignment } from './reassignment.ts';
 
 /** Whether a broker may lead and be in the ISR once the current decision is applied. */
@@ -35,6 +36,9 @@ export class PartitionControl {
     const broker = this.#image.brokers.get(id);
     return broker !== undefined && !broker.fenced && !broker.shuttingDown;
   };
+
+  /** Whether the broker is in maintenance or being decommissioned, and so leads only where no other broker can. */
+  readonly avoidsLeadership = (id: NodeId): boolean => avoidsLeadership(this.#image, id);
 
   /**
    * Removes a broker from all leaderships and ISRs because it is stopping, is gone or has restarted. `evidence` says
@@ -71,19 +75,21 @@ export class PartitionControl {
 
   /**
    * Runs an unclean election for an operator. If all ELR members are in doubt, it picks the longest reported log, even
-   * with fewer reports than the minimum ISR. Otherwise it picks any available replica.
+   * with fewer reports than the minimum ISR. Otherwise it picks the available replica that holds the most.
    */
   forceLeader(partition: PartitionRegistration): Outcome {
     const known = allInDoubt(partition) ? this.#knownEnds(partition, this.available) : [];
-    const election: Election = known.length > 0 ? { kind: 'longest-log', leader: longest(known) } : { kind: 'unclean' };
-    const change = partitionChange(
-      partition,
-      { election },
-      { minIsr: this.#minIsr(partition), available: this.available },
-    );
+    const election: Election =
+      known.length > 0 ? { kind: 'longest-log', leader: longest(known) } : this.#unclean(partition, this.available);
+    const change = partitionChange(partition, { election }, this.#rules(partition, this.available));
     if (change?.leader === undefined) return NO_OUTCOME;
     const report = this.#electionReport(partition, changePartition(partition, change));
     return { records: [changeToRecord(partition, change)], reports: [report] };
+  }
+
+  /** Whether every available replica of this leaderless partition has reported its log end. */
+  knowsLogEnds(partition: PartitionRegistration): boolean {
+    return this.#allEnds(partition, this.available) !== undefined;
   }
 
   /** Moves leaderships back to preferred replicas that are in sync. */
@@ -93,6 +99,7 @@ export class PartitionControl {
       for (const partition of partitions) {
         const preferred = partition.replicas[0]!;
         if (partition.leader === preferred || !partition.isr.includes(preferred)) continue;
+        if (this.avoidsLeadership(preferred)) continue;
         outcomes.push(this.resolve(partition, { election: { kind: 'preferred' } }, this.available, now));
         if (outcomes.length === REBALANCE_MAX) return joinAll(outcomes);
       }
@@ -119,7 +126,7 @@ export class PartitionControl {
     available: Available,
     now: Instant,
   ): { readonly outcome: Outcome; readonly after: PartitionRegistration } {
-    const rules = { minIsr: this.#minIsr({ ...partition, ...update.assignment }), available };
+    const rules = this.#rules({ ...partition, ...update.assignment }, available);
     let change = partitionChange(partition, update, rules);
     let after = change === undefined ? partition : changePartition(partition, change);
     const skipsElection = after.leader !== NO_LEADER || update.planned;
@@ -132,6 +139,10 @@ export class PartitionControl {
     if (change === undefined) return { outcome: NO_OUTCOME, after };
     const reports = election === undefined ? [] : [this.#electionReport(before, after)];
     return { outcome: { records: [changeToRecord(partition, change)], reports }, after };
+  }
+
+  #rules(partition: PartitionRegistration, available: Available): PartitionRules {
+    return { minIsr: this.#minIsr(partition), available, avoidsLeadership: this.avoidsLeadership };
   }
 
   #minIsr(partition: PartitionRegistration): number {
@@ -159,9 +170,25 @@ export class PartitionControl {
       if (known.length >= requiredReports) return { kind: 'longest-log', leader: longest(known) };
       if (!hasTimedOut) return undefined;
     }
-    return this.#uncleanAllowed(partition.topicId) && partition.replicas.some(available)
-      ? { kind: 'unclean' }
+    // Without the balancer's move the partition would wait for a replica with data, so its unfinished copy must too.
+    const { replicas, adding, elr, moveReason } = partition;
+    const isCandidate = (id: NodeId) => moveReason === 'none' || !adding.includes(id) || elr.includes(id);
+    return this.#uncleanAllowed(partition.topicId) && replicas.some((id) => available(id) && isCandidate(id))
+      ? this.#unclean(partition, available)
       : undefined;
+  }
+
+  #unclean(partition: PartitionRegistration, available: Available): Election {
+    const ends = this.#allEnds(partition, available) ?? [];
+    return ends.length === 0 ? { kind: 'unclean' } : { kind: 'unclean', longest: longest(ends) };
+  }
+
+  /** The log ends of all available replicas, or undefined if the current incarnation of one has not reported yet. */
+  #allEnds(partition: PartitionRegistration, available: Available): (readonly [NodeId, ReplicaEnd])[] | undefined {
+    const ends = this.#leaderless.endsOf(partition);
+    const ready = partition.replicas.filter(available);
+    const isKnown = (id: NodeId) => ends.get(id)?.brokerEpoch === this.#image.brokers.get(id)!.epoch;
+    return ready.every(isKnown) ? ready.map((id) => [id, ends.get(id)!]) : undefined;
   }
 
   /**

@@ -3,6 +3,7 @@ import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
   effectiveMinInsyncReplicas,
+  hasOperations,
   type PartitionRegistration,
   type TopicImage,
 } from '@moldau/metadata';
@@ -41,7 +42,9 @@ export function alterPartitionReassignments(
         : assignmentFor(partition, replicas as readonly NodeId[] | null, allowReplicationFactorChange, image);
       if ('error' in wanted) return { partitionIndex, errorCode: wanted.error, errorMessage: wanted.message };
       seen.add(partition!);
-      outcomes.push(control.resolve(partition!, { assignment: wanted }, control.available, now));
+      const pins = replicas !== null && hasOperations(image);
+      const update = { assignment: wanted, ...(pins && { pinned: true }) };
+      outcomes.push(control.resolve(partition!, update, control.available, now));
       return { partitionIndex, errorCode: Errors.NONE, errorMessage: null };
     }),
   }));
@@ -82,7 +85,7 @@ function assignmentFor(
     return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such partition to reassign');
   if (target === null && !isReassigning(partition))
     return apiError(Errors.NO_REASSIGNMENT_IN_PROGRESS, 'the partition has no reassignment in progress');
-  const failure = target === null ? undefined : validateReplicas(target, image);
+  const failure = target === null ? undefined : validateReplicas(target, image, originalReplicas(partition));
   if (failure !== undefined) return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, failure);
   const { length } = originalReplicas(partition);
   if (target !== null && target.length !== length && !mayChangeFactor)
@@ -98,7 +101,7 @@ function assignmentFor(
  * Canceling or replacing a reassignment drops the replicas that it was adding at once, unless the new target has them.
  * Rejects the change if that would leave acknowledged records on too few replicas.
  */
-function validateRemainingReplicas(
+export function validateRemainingReplicas(
   partition: PartitionRegistration,
   { replicas }: Assignment,
   image: ClusterImage,

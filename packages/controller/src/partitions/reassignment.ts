@@ -1,8 +1,11 @@
 import type { NodeId } from '@moldau/core';
-import type { PartitionRegistration } from '@moldau/metadata';
+import type { MoveReason, PartitionRegistration } from '@moldau/metadata';
 
 /** A partition's replicas, preferred leader first, and those that a reassignment is adding or removing (KIP-455). */
-export type Assignment = Pick<PartitionRegistration, 'replicas' | 'adding' | 'removing'>;
+export type Assignment = Pick<PartitionRegistration, 'replicas' | 'adding' | 'removing'> & {
+  /** Absent unless the balancer starts the reassignment. */
+  readonly moveReason?: MoveReason;
+};
 
 /** The assignment at the start of a reassignment. The original replicas stay until the new ones have caught up. */
 export function startedReassignment(partition: Assignment, target: readonly NodeId[]): Assignment {
@@ -23,9 +26,9 @@ export function canceledReassignment(partition: Assignment): Assignment {
 export function completedReassignment(
   partition: Assignment & Pick<PartitionRegistration, 'isr'>,
 ): Assignment | undefined {
-  const { replicas, adding, removing, isr } = partition;
+  const { adding, isr } = partition;
   if (!isReassigning(partition) || !adding.every((id) => isr.includes(id))) return undefined;
-  const target = replicas.filter((id) => !removing.includes(id));
+  const target = targetReplicas(partition);
   const complete = target.filter((id) => isr.includes(id)).length;
   if (complete < Math.min(originalReplicas(partition).length, target.length)) return undefined;
   return { replicas: target, adding: [], removing: [] };
@@ -33,6 +36,11 @@ export function completedReassignment(
 
 export function isReassigning({ adding, removing }: Assignment): boolean {
   return adding.length + removing.length > 0;
+}
+
+/** The replicas that remain when the reassignment completes. */
+export function targetReplicas({ replicas, removing }: Assignment): NodeId[] {
+  return replicas.filter((id) => !removing.includes(id));
 }
 
 export function originalReplicas({ replicas, adding }: Assignment): NodeId[] {

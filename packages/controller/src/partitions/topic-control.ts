@@ -1,6 +1,13 @@
 import { type Configuration, Errors, type NodeId, pushAll, type Random, ZERO_UUID } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { type ClusterImage, metricName, ResourceType, type TopicImage, topicNameError } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  hasOperations,
+  metricName,
+  ResourceType,
+  type TopicImage,
+  topicNameError,
+} from '@moldau/metadata';
 import { CompactionLags } from '../configuration/compaction-lags.ts';
 import { type DescribeSettings, settingsDescriber, validateTopicSetting } from '../configuration/topic-settings.ts';
 import { type Decision, respond } from '../decision.ts';
@@ -135,12 +142,13 @@ export class TopicControl {
     const topicId = this.#random.uuid();
     const { name, configs } = topic;
     const overrides = new Map(configs.map((config) => [config.name, config.value!.trim()]));
+    const pinned = topic.assignments.length > 0 && hasOperations(this.#image);
     const records = [
       metadataRecord('TopicRecord', { name, topicId }),
       ...[...overrides].map(([setting, value]) =>
         metadataRecord('ConfigRecord', { resourceType: ResourceType.TOPIC, resourceName: name, name: setting, value }),
       ),
-      ...assignments.map((replicas, partition) => newPartition(topicId, partition, replicas, this.#available)),
+      ...assignments.map((replicas, partition) => newPartition(topicId, partition, replicas, this.#available, pinned)),
     ];
     const created = {
       name,
@@ -232,7 +240,8 @@ export class TopicControl {
         (assignments as readonly NodeId[][]))
       : this.#place(added, replicationFactor, placement, existing);
     if ('error' in placed) return placed;
-    return placed.map((replicas, i) => newPartition(topic.id, existing.length + i, replicas, this.#available));
+    const pinned = assignments !== undefined && hasOperations(this.#image);
+    return placed.map((replicas, i) => newPartition(topic.id, existing.length + i, replicas, this.#available, pinned));
   }
 }
 
