@@ -184,6 +184,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/placement':
+        specifier: workspace:*
+        version: link:../placement
       '@moldau/raft':
         specifier: workspace:*
         version: link:../raft

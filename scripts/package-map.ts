@@ -13,7 +13,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   metadata: 'core records kafka-protocol security',
   rpc: 'core',
   security: 'core',
-  controller: 'core records kafka-protocol raft metadata rpc security',
+  controller: 'core records kafka-protocol raft metadata rpc security placement',
   coordinator: 'core records kafka-protocol metadata',
   replication: 'core records kafka-protocol metadata storage rpc',
   broker: 'core records kafka-protocol metadata storage rpc replication coordinator security',

@@ -39,6 +39,7 @@ import type { GrpcClient } from './grpc/grpc-client.ts';
 import { ClientConnections } from './kafka/client-connections.ts';
 import { type BrokerIdentity, BrokerLifecycle, type LifecycleState } from './lifecycle/broker-lifecycle.ts';
 import { ControllerChannel } from './lifecycle/controller-channel.ts';
+import { measureSizes } from './lifecycle/size-report.ts';
 import type { QuorumView } from './quorum-view.ts';
 import { ClientQuotas } from './requests/client-quotas.ts';
 import { listClients } from './requests/list-clients.ts';
@@ -141,6 +142,7 @@ export class Broker implements ApiBroker {
       heartbeatMs: configuration['broker.heartbeat.interval.ms'],
       replicas: this.replicas,
       appliedMetadata: options.appliedMetadata,
+      measureSizes: (done) => measureSizes(this, logs, done),
     });
     this.#pipeline = new RequestPipeline({
       handlers: apiHandlers(this),

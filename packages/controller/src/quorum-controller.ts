@@ -11,7 +11,6 @@ import {
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
-  hasOperations,
   ImageDelta,
   type LogPosition,
   OPERATIONS_VERSION,
@@ -19,6 +18,8 @@ import {
   type UserCredential,
 } from '@moldau/metadata';
 import type { AuditLog } from '@moldau/security';
+import { Balancer } from './balancer/balancer.ts';
+import { withUpgradedMode } from './balancer/upgraded-mode.ts';
 import { assignNodeId } from './brokers/assign-node-id.ts';
 import { BrokerControl } from './brokers/broker-control.ts';
 import { BrokerRegistrationControl } from './brokers/broker-registration-control.ts';
@@ -86,6 +87,8 @@ export class QuorumController {
   readonly image: ClusterImage;
   readonly voters: VoterControl;
   readonly nodes: NodeControl;
+  readonly balancer: Balancer;
+  readonly #configuration: Configuration;
   readonly #sessions: BrokerSessions;
   readonly #leaderless: LeaderlessPartitions;
   readonly #work: PeriodicWork;
@@ -101,20 +104,20 @@ export class QuorumController {
   constructor(image: ClusterImage, options: ControllerOptions, now: Instant) {
     const { configuration, clusterId } = options;
     this.image = image;
+    this.#configuration = configuration;
     this.#now = now;
     this.#deduplicator = new RequestDeduplicator(image, configuration);
     this.#authorizer = options.audit && new RequestAuthorizer(image, configuration, options.audit);
     this.#sessions = new BrokerSessions(configuration['broker.session.timeout.ms']);
-    this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms'], () =>
-      hasOperations(image),
-    );
+    this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms'], image);
     const gates = featureGates(image, configuration, options.voterFeatures ?? (() => new Map()));
     this.voters = new VoterControl(image, options, gates[OPERATIONS_VERSION], now);
     const partitions = new PartitionControl(image, configuration, this.#leaderless);
     const registrations = new BrokerRegistrationControl(image, clusterId, this.#sessions, partitions);
-    const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions);
-    const configs = new ConfigurationControl(image, configuration);
-    this.nodes = nodeControl(image, options, this.#sessions, gates, now);
+    this.balancer = new Balancer(image, configuration, partitions, now);
+    const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions, this.balancer);
+    const configs = new ConfigurationControl(image, configuration, gates[OPERATIONS_VERSION]);
+    this.nodes = nodeControl(image, options, this.#sessions, gates, this.balancer, now);
 
     const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask((now + ms) as Instant, ms, work);
     this.#electionRetry = every(configuration['unclean.leader.election.interval.ms'], (at) =>
@@ -134,12 +137,14 @@ export class QuorumController {
       this.voters,
       ...(configuration['auto.leader.rebalance.enable'] ? [rebalance] : []),
       ...(configuration['metadata.max.idle.interval.ms'] > 0 ? [this.#idle] : []),
+      this.balancer,
     ]);
 
     this.#handlers = {
       ...clusterHandlers(image, options, gates, this.voters),
       ...voterHandlers(image, options, gates, this.voters),
       ...topicHandlers(image, options, partitions),
+      ...partitionHandlers(image, partitions),
       operate: operatorHandler(configuration, this.#authorizer, { ...this.nodes.operatorHandlers }),
       requestRestart: (request, at) => this.nodes.requestRestart(request, at),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
@@ -148,13 +153,9 @@ export class QuorumController {
       heartbeatStreamBroke: softStateHandler(({ stream }, at) => this.#sessions.streamBroke(stream, at)),
       brokerReached: softStateHandler(({ nodeId, brokerEpoch }) => this.#sessions.reached(nodeId, brokerEpoch)),
       applied: softStateHandler(({ nodeId, offset }) => this.#sessions.recordApplied(nodeId, offset)),
-      alterPartition: (request, at) => alterPartition(request, image, partitions, at),
       allocateProducerIds: (request) => allocateProducerIds(request, image),
       alterConfigs: (request) => configs.alterConfigs(request),
       incrementalAlterConfigs: (request) => configs.incrementalAlterConfigs(request),
-      electLeaders: (request, at) => electLeaders(request, image, partitions, at),
-      alterPartitionReassignments: (request, at) => alterPartitionReassignments(request, image, partitions, at),
-      listPartitionReassignments: (request) => listPartitionReassignments(request, image),
       unregisterBroker: (request, at) => registrations.unregister(request, at),
     };
     this.#rebuildSoftState();
@@ -178,7 +179,7 @@ export class QuorumController {
         : this.#authorizeAndDecide(type, request, requester, decideOn);
     const decision = requestId === undefined ? decide() : this.#deduplicator.once(type as AdminName, requestId, decide);
     if (decision.records.length > 0) this.#idle.postpone(now);
-    return decision;
+    return withUpgradedMode(decision, this.image, this.#configuration);
   }
 
   replay(record: MetadataRecord, at: LogPosition): void {
@@ -186,6 +187,7 @@ export class QuorumController {
     this.image.replay(record, at, delta);
     for (const change of delta.partitions()) this.#leaderless.observe(change, this.image.endOffset, this.#now);
     for (const [id, { after }] of delta.brokers) if (after === undefined) this.#sessions.end(id);
+    this.balancer.observe(delta, this.#now);
     if (record.type === 'ConfigRecord') this.#electionRetry.advanceTo(this.#now);
     if (delta.nodeGoals.size > 0 || record.type === 'FeatureLevelRecord') this.voters.wake(this.#now);
   }
@@ -251,6 +253,7 @@ function nodeControl(
   { configuration, clusterId, quorumProgress, wall }: ControllerOptions,
   sessions: BrokerSessions,
   gates: FeatureGates,
+  balancer: Balancer,
   activatedAt: Instant,
 ): NodeControl {
   return new NodeControl({
@@ -259,7 +262,7 @@ function nodeControl(
     quorum: quorumProgress ?? (() => ({ leader: NO_LEADER, highWatermark: 0 as Offset, voters: [], observers: [] })),
     wall: wall ?? (() => 0 as Timestamp),
     quorumSize: () => quorumSize(image, configuration).size,
-    diskShortage: () => undefined,
+    diskShortage: (leaving) => balancer.diskShortage(leaving),
   });
 }
 
@@ -276,6 +279,16 @@ function voterHandlers(
     addRaftVoter: (request, at) => addRaftVoter(request, context(at)),
     removeRaftVoter: (request, at) => removeRaftVoter(request, context(at)),
     unregisterController: (request, at) => unregisterController(request, image, voters.members(at)),
+  } satisfies Partial<Handlers>;
+}
+
+/** The handlers that change the leaders, ISRs and replicas of existing partitions. */
+function partitionHandlers(image: ClusterImage, partitions: PartitionControl) {
+  return {
+    alterPartition: (request, at) => alterPartition(request, image, partitions, at),
+    electLeaders: (request, at) => electLeaders(request, image, partitions, at),
+    alterPartitionReassignments: (request, at) => alterPartitionReassignments(request, image, partitions, at),
+    listPartitionReassignments: (request) => listPartitionReassignments(request, image),
   } satisfies Partial<Handlers>;
 }
 

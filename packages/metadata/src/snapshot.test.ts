@@ -150,6 +150,8 @@ const records: MetadataRecord[] = [
     partitionEpoch: 9,
     addingReplicas: [4],
     removingReplicas: [5],
+    pinned: true,
+    moveReason: 2,
   }),
   metadataRecord('ConfigRecord', { resourceType: 2, resourceName: 'web', name: 'retention.ms', value: '5' }),
   metadataRecord('FeatureLevelRecord', { name: 'metadata.version', featureLevel: 33 }),

@@ -2,6 +2,8 @@ import { balanceLeaders } from './balance-leaders.ts';
 import { evenOut } from './even-out.ts';
 import { PlacementError } from './placement-error.ts';
 import { lowest, type PlacedPartition, type PlacementBroker, ReplicaPlacement } from './replica-placement.ts';
+import { separateRacks } from './separate-racks.ts';
+import { runSteps } from './steps.ts';
 
 /** A partition's current state. `replicas` includes those that an ongoing reassignment is adding or removing. */
 export interface CurrentPartition {
@@ -57,14 +59,14 @@ export function planReassignment(
       resize(placement, partition, placed.get(partition)!, goal.replicationFactor);
   }
   const isNew = (partition: PlacedPartition, id: number) => !placed.get(partition)!.replicas.includes(id);
-  evenOut(placement, (partition, from) => scope.has(partition) && isNew(partition, from));
+  runSteps(evenOut(placement, { mayMove: (partition, from) => scope.has(partition) && isNew(partition, from) }));
   if (goal.even) {
     for (const partition of scope) separateRacks(placement, partition);
-    evenOut(placement, (partition) => scope.has(partition));
+    runSteps(evenOut(placement, { mayMove: (partition) => scope.has(partition) }));
   }
   const mayChangeLeader = (partition: PlacedPartition) =>
     goal.even || goal.replicationFactor !== undefined || partition.replicas[0] !== targetOf(placed.get(partition)!)[0];
-  balanceLeaders(placed.keys(), (partition) => scope.has(partition) && mayChangeLeader(partition));
+  runSteps(balanceLeaders(placed.keys(), (partition) => scope.has(partition) && mayChangeLeader(partition)));
   return [...scope].flatMap((partition) => reassignmentTo(partition.replicas, placed.get(partition)!) ?? []);
 }
 
@@ -87,15 +89,6 @@ function vacate(placement: ReplicaPlacement, partition: PlacedPartition, id: num
   if (surplus) placement.drop(partition, id);
   else
     placement.replace(partition, id, placement.bestBroker(partition, id) ?? throwTooFewBrokers(placement, partition));
-}
-
-/** Moves replicas that share a rack to racks with fewer replicas of the partition. */
-function separateRacks(placement: ReplicaPlacement, partition: PlacedPartition): void {
-  for (const id of partition.replicas) {
-    const to = placement.rackPeers(partition, id) > 0 ? placement.bestBroker(partition, id) : undefined;
-    if (to !== undefined && placement.rackPeers(partition, to, id) < placement.rackPeers(partition, id))
-      placement.replace(partition, id, to);
-  }
 }
 
 function resize(

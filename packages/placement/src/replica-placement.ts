@@ -14,17 +14,26 @@ export interface PlacedPartition {
   readonly topic: string;
   readonly partition: number;
   replicas: number[];
+  /** The size of one replica, if it is known. */
+  readonly bytes?: number | undefined;
 }
 
 /** The working state of a plan: the load of each broker and the racks of each partition's replicas. */
-export class ReplicaPlacement {
+export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartition> {
+  /** How many more bytes each broker may receive. A broker without an entry has no limit. */
+  readonly freeBytes = new Map<number, number>();
   readonly #brokers: ReadonlyMap<number, PlacementBroker>;
-  readonly #hosted = new Map<number, Set<PlacedPartition>>();
-  readonly #ofTopic = new Map<string, number>();
+  readonly #hosted = new Map<number, Set<Partition>>();
+  readonly #ofTopic = new Map<number, Map<string, number>>();
 
-  constructor(brokers: readonly PlacementBroker[], partitions: Iterable<PlacedPartition>) {
+  constructor(brokers: readonly PlacementBroker[], partitions: Iterable<Partition> = []) {
     this.#brokers = new Map(brokers.map((broker) => [broker.id, broker]));
-    for (const partition of partitions) for (const id of partition.replicas) this.#count(partition, id, 1);
+    for (const partition of partitions) this.include(partition);
+  }
+
+  /** Counts the replicas that a partition has before the plan. */
+  include(partition: Partition): void {
+    for (const id of partition.replicas) this.#count(partition, id, 1);
   }
 
   /** Returns the brokers that may receive replicas, least loaded first. */
@@ -33,7 +42,7 @@ export class ReplicaPlacement {
     return ids.sort((one, other) => this.load(one) - this.load(other) || one - other);
   }
 
-  held(id: number): Iterable<PlacedPartition> {
+  held(id: number): Iterable<Partition> {
     return this.#hosted.get(id) ?? [];
   }
 
@@ -42,7 +51,7 @@ export class ReplicaPlacement {
   }
 
   topicLoad(id: number, topic: string): number {
-    return this.#ofTopic.get(`${id}/${topic}`) ?? 0;
+    return this.#ofTopic.get(id)?.get(topic) ?? 0;
   }
 
   /** Counts the partition's replicas in the rack of broker `id`, except those on `id` and on `leaving`. */
@@ -53,12 +62,17 @@ export class ReplicaPlacement {
       .length;
   }
 
+  /** Whether broker `id` has the space for the replica that `leaving` has, without more replicas sharing a rack. */
+  mayTake(id: number, partition: Partition, leaving: number): boolean {
+    return this.#fits(id, partition) && this.rackPeers(partition, id, leaving) <= this.rackPeers(partition, leaving);
+  }
+
   /**
    * Returns the best broker for an additional replica or to replace `leaving`. Undefined if every eligible broker
-   * already has a replica.
+   * already has a replica or lacks the space.
    */
-  bestBroker(partition: PlacedPartition, leaving?: number): number | undefined {
-    const free = this.eligibleBrokers().filter((id) => !partition.replicas.includes(id));
+  bestBroker(partition: Partition, leaving?: number): number | undefined {
+    const free = this.eligibleBrokers().filter((id) => this.#fits(id, partition));
     const rank = (id: number) => [
       this.rackPeers(partition, id, leaving),
       this.load(id),
@@ -68,29 +82,42 @@ export class ReplicaPlacement {
     return lowest(free, rank);
   }
 
-  add(partition: PlacedPartition, id: number): void {
+  add(partition: Partition, id: number): void {
+    this.#reserve(id, partition);
     partition.replicas.push(id);
     this.#count(partition, id, 1);
   }
 
-  drop(partition: PlacedPartition, id: number): void {
+  drop(partition: Partition, id: number): void {
     partition.replicas = partition.replicas.filter((other) => other !== id);
     this.#count(partition, id, -1);
   }
 
   /** The new replica takes the position of the old one in the replica list. */
-  replace(partition: PlacedPartition, from: number, to: number): void {
+  replace(partition: Partition, from: number, to: number): void {
+    this.#reserve(to, partition);
     partition.replicas = partition.replicas.map((id) => (id === from ? to : id));
     this.#count(partition, from, -1);
     this.#count(partition, to, 1);
   }
 
-  #count(partition: PlacedPartition, id: number, change: 1 | -1): void {
+  #fits(id: number, { replicas, bytes = 0 }: Partition): boolean {
+    return !replicas.includes(id) && bytes <= (this.freeBytes.get(id) ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** The space of a replica that leaves is not returned, because it is needed until the move has completed. */
+  #reserve(id: number, { bytes = 0 }: Partition): void {
+    const free = this.freeBytes.get(id);
+    if (free !== undefined) this.freeBytes.set(id, free - bytes);
+  }
+
+  #count(partition: Partition, id: number, change: 1 | -1): void {
     const hosted = this.#hosted.get(id) ?? new Set();
     this.#hosted.set(id, hosted);
     if (change > 0) hosted.add(partition);
     else hosted.delete(partition);
-    this.#ofTopic.set(`${id}/${partition.topic}`, this.topicLoad(id, partition.topic) + change);
+    const ofTopic = this.#ofTopic.get(id) ?? new Map<string, number>();
+    this.#ofTopic.set(id, ofTopic.set(partition.topic, (ofTopic.get(partition.topic) ?? 0) + change));
   }
 }
 

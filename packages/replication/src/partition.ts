@@ -28,6 +28,7 @@ import {
   type PartitionRead,
   readPartition,
 } from './leader/read-partition.ts';
+import { rejectedAppend } from './leader/rejected-append.ts';
 import type { RejectedBatches } from './leader/rejected-batches.ts';
 import type { FollowerReport } from './leader/replica-progress.ts';
 import { type PartitionEvent, PartitionWatchers, type Watcher } from './partition-watchers.ts';
@@ -72,6 +73,8 @@ export class Partition {
   isLeaderThrottled = false;
   /** Whether `follower.replication.throttled.replicas` lists this replica. */
   isThrottled = false;
+  /** The bytes that producers and coordinators have appended through this broker. */
+  producedBytes = 0;
   /** Whether the topic has `compression.type=zstd`. */
   isZstd = false;
   #settings: TopicConfiguration | undefined;
@@ -157,6 +160,7 @@ export class Partition {
       return append;
     }
     rejectedBatches.accepted(batches, this);
+    if (!append.duplicate) this.producedBytes += batches.length;
     if (acks === 1 && append.nextOffset > this.#acksOneEnd) this.#acksOneEnd = append.nextOffset;
     if (acks !== 0 && waiter !== undefined) this.#parked.park(append.nextOffset, acks, waiter, slot, append.error);
     if (append.duplicate) this.#completeAppends();
@@ -188,7 +192,9 @@ export class Partition {
     if (role.kind !== 'leader' || role.leaderEpoch !== leaderEpoch) return Errors.NOT_LEADER_OR_FOLLOWER;
     if (role.isr.isr.length < this.#minInsyncReplicas) return Errors.NOT_ENOUGH_REPLICAS;
     const { error } = this.log.appendAsLeader(batches, leaderEpoch, wall, 'coordinator');
-    if (error === Errors.NONE) this.#notifyWatchers('log-end');
+    if (error !== Errors.NONE) return error;
+    this.producedBytes += batches.length;
+    this.#notifyWatchers('log-end');
     return error;
   }
 
@@ -489,9 +495,4 @@ export class Partition {
   #notifyWatchers(change: PartitionEvent): void {
     this.#watchers.notify(this, change);
   }
-}
-
-export function rejectedAppend(error: ErrorCode): LeaderAppend {
-  const none = -1 as Offset;
-  return { error, baseOffset: none, nextOffset: none, logAppendTime: -1 as Timestamp, duplicate: false };
 }

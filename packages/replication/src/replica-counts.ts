@@ -19,7 +19,7 @@ export function countReplicas(all: Iterable<Partition>): ReplicaCounts {
     if (role.kind === 'offline') counts.offline++;
     if (role.kind !== 'leader') continue;
     counts.leaders++;
-    if (role.isr.isr.length < role.replicas.length) counts.underReplicated++;
+    if (role.isr.isr.length < role.replicationFactor) counts.underReplicated++;
     if (role.isr.isr.length < minInsyncReplicas) counts.underMinIsr++;
   }
   return counts;

@@ -133,6 +133,8 @@ export interface ReplicaLogs {
   readonly retentionTime: Timestamp;
   /** When the oldest running flush began. */
   readonly flushingSince: Instant | undefined;
+  /** The size of the deleted replicas whose files are still on the disk. */
+  readonly deletedBytes?: number;
   create(replica: {
     readonly topicId: TopicId;
     readonly topicName: string;

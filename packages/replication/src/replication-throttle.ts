@@ -1,5 +1,6 @@
 import type { Configuration, NodeId, TopicConfiguration } from '@moldau/core';
 import { type ClusterImage, nodeSetting } from '@moldau/metadata';
+import type { CopyLimits } from './leader/copy-throttle.ts';
 import { ReplicationQuota } from './replication-quota.ts';
 
 type Side = 'leader' | 'follower';
@@ -8,9 +9,11 @@ type Side = 'leader' | 'follower';
  * This broker's replication quotas (KIP-73). They apply to the replicas that a topic's config lists, and only while
  * those lack committed records, so they never delay an acknowledgment.
  */
-export class ReplicationThrottle {
+export class ReplicationThrottle implements CopyLimits {
   readonly leader = new ReplicationQuota();
   readonly follower = new ReplicationQuota();
+  readonly allCopies = new ReplicationQuota();
+  bytesPerSecondPerCopy = Number.POSITIVE_INFINITY;
   readonly #nodeId: NodeId;
   readonly #configuration: Configuration;
 
@@ -25,6 +28,9 @@ export class ReplicationThrottle {
       const name = `${side}.replication.throttled.rate` as const;
       this[side].bytesPerSecond = nodeSetting(image.configs, this.#configuration, name, this.#nodeId);
     }
+    const rate = nodeSetting(image.configs, this.#configuration, 'balancer.rate');
+    this.allCopies.bytesPerSecond = rate;
+    this.bytesPerSecondPerCopy = rate / nodeSetting(image.configs, this.#configuration, 'balancer.moves.per.broker');
   }
 }
 

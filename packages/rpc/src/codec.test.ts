@@ -129,6 +129,7 @@ test('protobufjs reads what we write and we read what it writes', () => {
     caughtUp: true,
     fenced: false,
     shouldShutDown: true,
+    sizesWanted: true,
     positionsWanted: [{ topicId: Buffer.alloc(16, 1), partitions: [0, 1, 300] }],
   };
   const bytes = HeartbeatResponse.encode(value);

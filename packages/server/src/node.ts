@@ -437,6 +437,9 @@ function openRoles(
         get flushingSince() {
           return logs.flushingSince;
         },
+        get deletedBytes() {
+          return logs.deletedBytes;
+        },
         get retentionTime() {
           return logs.retentionTime;
         },

@@ -180,6 +180,7 @@ const changeable = Object.entries<Setting>({ ...nodeSettings, ...idleSettings })
   .filter(
     ([name, { scope }]) => scope !== undefined && !['log.durability', 'max.decompressed.message.bytes'].includes(name),
   ) // Kafka does not have these two
+  .filter(([name]) => !name.startsWith('balancer.')) // Kafka has no balancer, and these need operations.version
   .flatMap(([name, setting]) => {
     const configs: Change[] = [[name, formatSetting(setting, setting.default)]];
     return [

@@ -69,6 +69,7 @@ export interface LifecycleOptions {
   readonly heartbeatMs: number;
   readonly replicas: LifecycleReplicas;
   readonly appliedMetadata: () => Offset;
+  readonly measureSizes: (done: (report: messages.peer.SizeReport | undefined) => void) => void;
 }
 
 /** registering -> fenced <-> active -> leaving -> left; an unregistered broker starts again at registering. */
@@ -91,6 +92,9 @@ export class BrokerLifecycle {
   #timer: Timer | undefined;
   #registration: { cancel(): void } | undefined;
   #positionsWanted: { topicId: TopicId; partition: number }[] = [];
+  /** The report for the next heartbeat. */
+  #sizes: messages.peer.SizeReport | undefined;
+  #isMeasuring = false;
   /** The lost replicas that have not been reported to the controller yet. */
   #lost: readonly LostReplica[];
   #onLeft: (() => void) | undefined;
@@ -231,6 +235,8 @@ export class BrokerLifecycle {
       return position === undefined ? [] : [{ ...position, topicId: uuidToBytes(topicId) }];
     });
     this.#positionsWanted = [];
+    const sizes = this.#sizes;
+    this.#sizes = undefined;
     return messages.peer.HeartbeatRequest.create({
       brokerId: identity.id,
       brokerEpoch: this.#epoch,
@@ -238,6 +244,7 @@ export class BrokerLifecycle {
       wantShutDown: this.#state === 'leaving',
       wantRelieved: replicas.isFlushStalled(),
       positions,
+      ...(sizes && { sizes }),
     });
   }
 
@@ -288,12 +295,22 @@ export class BrokerLifecycle {
           kafka: KAFKA_READY_MESSAGE,
         });
     }
+    if (response.sizesWanted) this.#measureSizes();
     if (response.positionsWanted.length > 0) {
       this.#positionsWanted = response.positionsWanted.flatMap((topic) =>
         topic.partitions.map((partition) => ({ topicId: uuidFromBytes(topic.topicId), partition })),
       );
       this.sendHeartbeat();
     }
+  }
+
+  #measureSizes(): void {
+    if (this.#isMeasuring || this.#sizes !== undefined) return;
+    this.#isMeasuring = true;
+    this.#options.measureSizes((report) => {
+      this.#isMeasuring = false;
+      this.#sizes = report;
+    });
   }
 
   #dropStream(): void {

@@ -26,11 +26,11 @@ export function topicBalance(partitions: readonly PartitionReplicaState[], activ
   const led = new Map<number, number>();
   let preferred = 0;
   let underReplicated = 0;
-  for (const { leader, replicas, isr } of partitions) {
+  for (const { leader, replicas, isr, adding } of partitions) {
     for (const id of isr) held.set(id, (held.get(id) ?? 0) + 1);
     if (leader >= 0) led.set(leader, (led.get(leader) ?? 0) + 1);
     if (leader === replicas[0]) preferred++;
-    if (isr.length !== replicas.length) underReplicated++;
+    if (isr.length < replicas.length - adding.length) underReplicated++;
   }
   const count = partitions.length;
   const above = (counts: Map<number, number>, all: number) =>

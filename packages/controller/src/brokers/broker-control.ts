@@ -11,6 +11,7 @@ import {
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import type { BrokerRegistration, ClusterImage, PartitionRegistration } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
+import type { Balancer } from '../balancer/balancer.ts';
 import { type Decision, join, NO_OUTCOME, type Outcome, respond } from '../decision.ts';
 import type { LeaderlessPartitions } from '../partitions/leaderless-partitions.ts';
 import type { PartitionControl } from '../partitions/partition-control.ts';
@@ -26,17 +27,20 @@ export class BrokerControl {
   readonly #sessions: BrokerSessions;
   readonly #leaderless: LeaderlessPartitions;
   readonly #partitions: PartitionControl;
+  readonly #balancer: Pick<Balancer, 'heartbeat'>;
 
   constructor(
     image: ClusterImage,
     sessions: BrokerSessions,
     leaderless: LeaderlessPartitions,
     partitions: PartitionControl,
+    balancer: Pick<Balancer, 'heartbeat'>,
   ) {
     this.#image = image;
     this.#sessions = sessions;
     this.#leaderless = leaderless;
     this.#partitions = partitions;
+    this.#balancer = balancer;
   }
 
   heartbeat(request: StreamHeartbeat, now: Instant): Decision<Response> {
@@ -56,6 +60,7 @@ export class BrokerControl {
         fenced: shouldShutDown || after.fenced,
         shouldShutDown,
         positionsWanted: byTopic(wanted),
+        sizesWanted: this.#balancer.heartbeat(request, now),
       }),
       shouldShutDown && !after.fenced ? this.#fence(after, now) : outcome,
     );

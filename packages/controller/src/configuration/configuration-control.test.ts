@@ -96,13 +96,10 @@ test.each([
 });
 
 test('settings that leaders and the controller must agree on are cluster-wide only', () => {
-  const cluster = twoBrokers();
-  expect(common.map(([name]) => name)).toEqual([
-    'controller.quorum.size',
-    'role.members',
-    'log.durability',
-    'min.insync.replicas',
-  ]);
+  const cluster = new ControllerHarness({ 'unstable.feature.versions.enable': true });
+  cluster.startAll(1, 2);
+  const names = common.map(([name]) => name).filter((name) => !name.startsWith('balancer.'));
+  expect(names).toEqual(['controller.quorum.size', 'role.members', 'log.durability', 'min.insync.replicas']);
   expect(set(cluster, '', common)).toEqual(common.map(() => Errors.NONE));
   expect(set(cluster, '1', common)).toEqual(common.map(() => Errors.INVALID_CONFIG));
 });

@@ -28,6 +28,7 @@ import { type ApiError, apiError } from '../partitions/assignments.ts';
 import { MIN_ISR, minIsrChange } from '../partitions/min-isr-change.ts';
 import { loggerChanges, storedType } from './broker-loggers.ts';
 import { CompactionLags } from './compaction-lags.ts';
+import type { FeatureGate } from './feature-gate.ts';
 
 type Incremental = RequestOf<'incrementalAlterConfigs'>;
 type Result = ResponseInputOf<'incrementalAlterConfigs'>['responses'][number];
@@ -41,8 +42,10 @@ const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
 export class ConfigurationControl {
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
+  readonly #operations: FeatureGate;
 
-  constructor(image: ClusterImage, configuration: Configuration) {
+  constructor(image: ClusterImage, configuration: Configuration, operations: FeatureGate) {
+    this.#operations = operations;
     this.#image = image;
     this.#configuration = configuration;
   }
@@ -104,7 +107,9 @@ export class ConfigurationControl {
     });
     if (request.validateOnly) records.length = 0;
     else pushAll(records, minIsrChange(this.#image, minimums));
-    return respond({ throttleTimeMs: 0, responses }, { records, reports: [] }, { everywhere: true });
+    const raisesLevel = records.some((record) => record.type === 'ConfigRecord' && needsOperations(record.name));
+    const outcome = raisesLevel ? this.#operations.outcome(records) : { records, reports: [] };
+    return respond({ throttleTimeMs: 0, responses }, outcome, { everywhere: true });
   }
 
   /**
@@ -144,6 +149,8 @@ export class ConfigurationControl {
       const failure =
         validateGroupId(resource) ?? validateSecuritySetting(resource, name) ?? validateScope(resource, name);
       if (failure !== undefined) return failure;
+      const unsupported = isNode && needsOperations(name) ? this.#operations.unsupportedReason() : undefined;
+      if (unsupported !== undefined) return apiError(Errors.INVALID_REQUEST, `${name}: ${unsupported}`);
       const ofListener = isNode && (listenerRow(name) ?? idleListenerRow(name));
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
       // As in Kafka, an invalid value is INVALID_REQUEST for a broker and INVALID_CONFIG for other resources.
@@ -211,6 +218,11 @@ const DUPLICATE_ERROR = apiError(
 
 const GROUP_ID_BYTES_MAX = 32_767;
 const settingsOfNode = { ...nodeSettings, ...idleSettings };
+
+/** Whether the setting may be stored only at level 1 of `operations.version`. */
+function needsOperations(name: string): boolean {
+  return name.startsWith('balancer.');
+}
 
 function hasDuplicateNames(configs: readonly { readonly name: string }[]): boolean {
   return new Set(configs.map(({ name }) => name)).size < configs.length;

@@ -106,7 +106,7 @@ describe('the next deadline is the earliest', () => {
 
   test('of partitions that wait for ELR members', () => {
     for (const order of permutations([1, 2, 3])) {
-      const leaderless = new LeaderlessPartitions(1_000, () => false);
+      const leaderless = new LeaderlessPartitions(1_000, { features: new Map() });
       for (const partition of order) {
         const after = { ...orphan, partition, elr: ids(1), inDoubt: ids(1) };
         leaderless.observe({ before: undefined, after }, 0 as Offset, at(partition * 100));

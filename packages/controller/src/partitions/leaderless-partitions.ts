@@ -1,5 +1,11 @@
 import { type BrokerEpoch, type Instant, NO_LEADER, type NodeId, type Offset, type TopicId } from '@moldau/core';
-import type { BrokerRegistration, Changed, PartitionRegistration } from '@moldau/metadata';
+import {
+  type BrokerRegistration,
+  type Changed,
+  type ClusterImage,
+  hasOperations,
+  type PartitionRegistration,
+} from '@moldau/metadata';
 
 /** The end of a replica's flushed log, and the broker epoch of the incarnation that reported it. */
 export interface ReplicaEnd {
@@ -24,16 +30,17 @@ interface Leaderless {
 /**
  * Tracks partitions without a leader. If all ELR members of one are in doubt (they shut down uncleanly), it collects
  * their log ends, so that the longest log can be elected (P14). The log ends are kept in memory only, and each new
- * controller requests them again. With `wantsAllEnds` it collects those of the other replicas too, for an unclean election.
+ * controller requests them again. At level 1 of `operations.version` it collects those of the other replicas too, for
+ * an unclean election.
  */
 export class LeaderlessPartitions {
   readonly #partitions = new Map<string, Leaderless>();
   readonly #recoveryTimeoutMs: number;
-  readonly #wantsAllEnds: () => boolean;
+  readonly #image: Pick<ClusterImage, 'features'>;
 
   /** `recoveryTimeoutMs` is `unclean.recovery.timeout.ms`. */
-  constructor(recoveryTimeoutMs: number, wantsAllEnds: () => boolean) {
-    this.#wantsAllEnds = wantsAllEnds;
+  constructor(recoveryTimeoutMs: number, image: Pick<ClusterImage, 'features'>) {
+    this.#image = image;
     this.#recoveryTimeoutMs = recoveryTimeoutMs;
   }
 
@@ -63,7 +70,7 @@ export class LeaderlessPartitions {
   /** The partitions for which this broker has yet to report its log end. */
   wantedFrom({ id, epoch, fenced }: BrokerRegistration): PartitionRegistration[] {
     // A fenced broker may not have replaced its lost replicas yet.
-    const wantsAll = !fenced && this.#wantsAllEnds();
+    const wantsAll = !fenced && hasOperations(this.#image);
     const wanted: PartitionRegistration[] = [];
     for (const { partition, inDoubtSince, ends } of this.#partitions.values()) {
       const isInDoubt = inDoubtSince !== undefined && partition.elr.includes(id);
@@ -85,7 +92,7 @@ export class LeaderlessPartitions {
   ): PartitionRegistration | undefined {
     const entry = this.#partitions.get(keyOf({ topicId, partition }));
     if (entry === undefined || applied < entry.asOf) return undefined;
-    if (entry.inDoubtSince === undefined && !this.#wantsAllEnds()) return undefined;
+    if (entry.inDoubtSince === undefined && !hasOperations(this.#image)) return undefined;
     entry.ends.set(id, end);
     return entry.partition;
   }

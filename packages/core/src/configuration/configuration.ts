@@ -24,19 +24,23 @@ const defaults = Object.fromEntries(
 ) as Configuration;
 
 const givenNames = new WeakMap<Configuration, ReadonlySet<string>>();
+const chosenNames = new WeakMap<Configuration, ReadonlySet<string>>();
 
 /** Returns the default configuration with the given overrides. */
 export function defaultConfiguration(
   overrides: Partial<Configuration> | (Partial<Configuration> & ListenerOverrides) = {},
+  implied: Partial<Configuration> = {},
 ): Configuration {
-  const configuration = Object.freeze({ ...defaults, ...overrides });
-  givenNames.set(configuration, new Set(Object.keys(overrides)));
+  const configuration = Object.freeze({ ...defaults, ...implied, ...overrides });
+  givenNames.set(configuration, new Set(Object.keys({ ...implied, ...overrides })));
+  chosenNames.set(configuration, new Set(Object.keys(overrides)));
   return configuration;
 }
 
 /** Returns a copy in which these settings count as given too. */
 export function overrideConfiguration(configuration: Configuration, overrides: Partial<Configuration>): Configuration {
   const changed = Object.freeze({ ...configuration, ...overrides });
+  chosenNames.set(changed, chosenNames.get(configuration) ?? new Set());
   givenNames.set(changed, new Set([...(givenNames.get(configuration) ?? []), ...Object.keys(overrides)]));
   return changed;
 }
@@ -44,6 +48,11 @@ export function overrideConfiguration(configuration: Configuration, overrides: P
 /** Whether the setting was set explicitly, even if to its default. */
 export function isGiven(configuration: Configuration, name: string): boolean {
   return givenNames.get(configuration)?.has(name) ?? false;
+}
+
+/** Like `isGiven`, but false for a value that other settings imply, such as the replication factors of a lone node. */
+export function isChosen(configuration: Configuration, name: string): boolean {
+  return chosenNames.get(configuration)?.has(name) ?? false;
 }
 
 /**

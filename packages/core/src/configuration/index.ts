@@ -15,6 +15,7 @@ export { clientSettings } from './client-settings.ts';
 export {
   type Configuration,
   defaultConfiguration,
+  isChosen,
   isGiven,
   overrideConfiguration,
   resolveTopicConfiguration,
@@ -55,7 +56,7 @@ export {
   type SecurityProtocol,
   securityProtocolNamed,
 } from './security-protocol.ts';
-export { type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
+export { MINUTE, MiB, SECOND, type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 export { ownNameOf } from './setting-names.ts';
 export { jaasFileIn, systemProperties } from './system-properties.ts';
 export { commonTlsSettings } from './tls-settings.ts';

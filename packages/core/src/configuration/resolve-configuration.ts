@@ -75,7 +75,7 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   const read = readSettings(nodeSettings, given, typosIn(layers, nodeTypoTargets()), disabledSecuritySettings(given));
   const voters = read.values['controller.quorum.voters'] ?? [];
   const isStandalone = Array.isArray(voters) && voters.length === 0;
-  const configuration = defaultConfiguration({ ...(isStandalone && standaloneDefaults), ...read.values });
+  const configuration = defaultConfiguration(read.values, isStandalone ? standaloneDefaults : {});
   return {
     configuration,
     given: new Set(Object.keys(read.values)),

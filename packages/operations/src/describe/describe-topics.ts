@@ -22,7 +22,7 @@ export async function describeTopics(
       name,
       id,
       partitionCount: partitions.length,
-      replicationFactor: inOrder[0]?.replicas.length ?? 0,
+      replicationFactor: (inOrder[0]?.replicas.length ?? 0) - (inOrder[0]?.adding.length ?? 0),
       configs: Object.fromEntries(
         (configs[index]?.entries ?? [])
           .filter(({ source }) => source === 'topic')

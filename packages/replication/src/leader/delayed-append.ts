@@ -1,10 +1,11 @@
 import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, errorInfo, type Instant, type Timestamp, type TopicId } from '@moldau/core';
 import type { BatchInspection } from '@moldau/storage';
-import { type Partition, rejectedAppend } from '../partition.ts';
+import type { Partition } from '../partition.ts';
 import type { LeaderAppend } from '../replica-log.ts';
 import type { FinalRejections } from './final-rejections.ts';
 import type { Acks, AppendWaiter } from './parked-appends.ts';
+import { rejectedAppend } from './rejected-append.ts';
 import { isIdempotent, type RejectedBatches, type TopicIdPartition } from './rejected-batches.ts';
 
 /** The batches of a Produce request, one per partition. */

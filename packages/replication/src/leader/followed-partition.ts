@@ -3,6 +3,7 @@ import type { messages, Sendable } from '@moldau/rpc';
 import { durabilityCodes } from '../durability-codes.ts';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 import type { EpochEnd } from '../replica-log.ts';
+import { type CopyLimits, CopyThrottle } from './copy-throttle.ts';
 import type { FollowerReport } from './replica-progress.ts';
 
 /** One partition of a response to the follower. */
@@ -23,6 +24,7 @@ export class FollowedPartition implements PartitionWatcher {
   #knownStartOffset = 0 as Offset;
   /** The last response notified the follower that this leader has `log.durability=fsync`. */
   #knowsToFlush = false;
+  #copyThrottle: CopyThrottle | undefined;
   forgotten = false;
 
   constructor(key: number, partition: Partition | undefined, changed: (followed: FollowedPartition) => void) {
@@ -65,6 +67,16 @@ export class FollowedPartition implements PartitionWatcher {
   get isThrottled(): boolean {
     const partition = this.#partition;
     return partition?.isLeaderThrottled === true && (this.#report?.logEndOffset ?? 0) < partition.highWatermark;
+  }
+
+  /** The throttle of a copy that the balancer started. Like the quota, it applies only outside the ISR (O6). */
+  copyThrottle(limits: CopyLimits): CopyThrottle | undefined {
+    const [partition, report] = [this.#partition, this.#report];
+    if (report === undefined || partition?.role.kind !== 'leader') return undefined;
+    if (report.logEndOffset >= partition.highWatermark || !partition.role.isBalancerCopy(report.replicaId))
+      return undefined;
+    this.#copyThrottle ??= new CopyThrottle(limits, partition.producedBytes);
+    return this.#copyThrottle;
   }
 
   /**

@@ -58,6 +58,7 @@ export class Leadership {
   readonly #self: NodeId;
   /** The progress of each replica, in assignment order. For so few, an array is faster and smaller than a map. */
   #replicas: readonly ReplicaProgress[];
+  #registration: PartitionRegistration;
   #isr: IsrState;
   #holdUntil: Instant;
   /**
@@ -72,6 +73,7 @@ export class Leadership {
     this.#holdUntil = now;
     const isr = committedIsr(registration.isr, registration.partitionEpoch);
     this.#isr = registration.leaderRecoveryState === 'recovering' ? expandIsr(isr, []) : isr;
+    this.#registration = registration;
     this.#replicas = registration.replicas.map((id) => new ReplicaProgress(id, epochStart, now));
   }
 
@@ -81,6 +83,16 @@ export class Leadership {
 
   get replicas(): readonly ReplicaProgress[] {
     return this.#replicas;
+  }
+
+  /** The number of replicas, without those that a reassignment is adding. */
+  get replicationFactor(): number {
+    return this.#registration.replicas.length - this.#registration.adding.length;
+  }
+
+  /** Whether a move of the balancer is adding this replica. */
+  isBalancerCopy(id: NodeId): boolean {
+    return this.#registration.moveReason !== 'none' && this.#registration.adding.includes(id);
   }
 
   /** Returns undefined if the partition has no replica on that broker. */
@@ -95,6 +107,7 @@ export class Leadership {
     if (registration.partitionEpoch < this.#isr.partitionEpoch) return;
     this.#isr = learned(this.#isr, registration.isr, registration.partitionEpoch);
     const known = (id: NodeId) => this.replica(id) ?? new ReplicaProgress(id, this.epochStart, now);
+    this.#registration = registration;
     this.#replicas = registration.replicas.map(known);
   }
 

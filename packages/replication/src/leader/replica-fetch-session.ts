@@ -15,6 +15,7 @@ import type { messages, TypedHandler, TypedStream } from '@moldau/rpc';
 import type { Partition } from '../partition.ts';
 import type { PeerBrokers } from '../peer-brokers.ts';
 import type { ReplicationQuota } from '../replication-quota.ts';
+import type { CopyLimits } from './copy-throttle.ts';
 import { FollowedPartition, type PartitionUpdate } from './followed-partition.ts';
 import type { FollowerStream } from './prove-leadership.ts';
 import type { FollowerReport } from './replica-progress.ts';
@@ -27,7 +28,7 @@ export interface ReplicaSource {
   partition(topicId: TopicId, partition: number): Partition | undefined;
   readonly peers: Pick<PeerBrokers, 'seen' | 'disconnected'>;
   /** Limits the bytes that this broker sends to throttled replicas. */
-  readonly throttle: { readonly leader: ReplicationQuota };
+  readonly throttle: CopyLimits & { readonly leader: ReplicationQuota };
   /** The current session of each follower. */
   readonly sessions: Map<NodeId, FollowerStream>;
 }
@@ -186,7 +187,9 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
     let remainingBytes = this.#maxBytes;
     for (const followed of this.#ready) {
       const { isThrottled } = followed;
-      const pausedUntil = isThrottled ? quota.pausedUntil(now) : undefined;
+      const copy = followed.copyThrottle(this.#source.throttle);
+      const pausedUntil =
+        (isThrottled ? quota.pausedUntil(now) : undefined) ?? copy?.pausedUntil(followed.partition!.producedBytes, now);
       if (pausedUntil !== undefined) {
         this.#throttle(followed, pausedUntil);
         continue;
@@ -205,6 +208,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
         const bytes = recordBytes(update);
         remainingBytes -= bytes;
         if (isThrottled) quota.charge(bytes, now);
+        copy?.charge(bytes, now);
       }
     }
     if (partitions.length === 0 && !evenEmpty) return;

@@ -10,7 +10,7 @@ import {
 } from '@moldau/core';
 import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, stampBatch } from '@moldau/records';
 import { type BatchInspection, LeaderEpochCache, ProducerState } from '@moldau/storage';
-import { rejectedAppend } from '../partition.ts';
+import { rejectedAppend } from '../leader/rejected-append.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog, ReplicaLogs } from '../replica-log.ts';
 import type { ScenarioNode } from './scenario-world.ts';
 

@@ -293,6 +293,34 @@ export const ReplicaPosition = message<ReplicaPosition>('ReplicaPosition', [
   [4, 'flushedOffset', 'int64'],
 ]);
 
+export interface TopicSizes {
+  topicId: Buffer;
+  partitions: number[];
+  /** one for each entry of partitions */
+  bytes: number[];
+}
+export const TopicSizes = message<TopicSizes>('TopicSizes', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partitions', 'int32', 'repeated'],
+  [3, 'bytes', 'int64', 'repeated'],
+]);
+
+export interface SizeReport {
+  /** of the disk; -1: unknown */
+  totalBytes: number;
+  usableBytes: number;
+  /** deleted replicas whose files are still on the disk */
+  deletedBytes: number;
+  /** omits empty replicas */
+  topics: TopicSizes[];
+}
+export const SizeReport = message<SizeReport>('SizeReport', [
+  [1, 'totalBytes', 'int64'],
+  [2, 'usableBytes', 'int64'],
+  [3, 'deletedBytes', 'int64'],
+  [4, 'topics', TopicSizes, 'repeated'],
+]);
+
 export interface HeartbeatRequest {
   brokerId: number;
   brokerEpoch: number;
@@ -304,6 +332,8 @@ export interface HeartbeatRequest {
   wantRelieved: boolean;
   /** the responses to positions_wanted */
   positions: ReplicaPosition[];
+  /** the response to sizes_wanted */
+  sizes?: SizeReport | undefined;
 }
 export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [1, 'brokerId', 'int32'],
@@ -313,6 +343,7 @@ export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [5, 'wantShutDown', 'bool'],
   [6, 'wantRelieved', 'bool'],
   [7, 'positions', ReplicaPosition, 'repeated'],
+  [8, 'sizes', SizeReport],
 ]);
 
 export interface HeartbeatResponse {
@@ -324,6 +355,8 @@ export interface HeartbeatResponse {
   shouldShutDown: boolean;
   /** requested before an election among replicas that shut down uncleanly */
   positionsWanted: TopicPartitions[];
+  /** requested by the balancer */
+  sizesWanted: boolean;
 }
 export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse', [
   [1, 'error', 'int32'],
@@ -332,6 +365,7 @@ export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse',
   [4, 'fenced', 'bool'],
   [5, 'shouldShutDown', 'bool'],
   [6, 'positionsWanted', TopicPartitions, 'repeated'],
+  [7, 'sizesWanted', 'bool'],
 ]);
 
 export interface IsrMember {

@@ -104,7 +104,9 @@ function* requestTimes(metrics: MetricsRegistry): Generator<Sample> {
 }
 
 function countsIfLeader({ role, minInsyncReplicas: minimum }: Partition): ReplicaCounts | undefined {
-  return role.kind === 'leader' ? { replicas: role.replicas.length, inSync: role.isr.isr.length, minimum } : undefined;
+  return role.kind === 'leader'
+    ? { replicas: role.replicationFactor, inSync: role.isr.isr.length, minimum }
+    : undefined;
 }
 
 function labelsOf({ topicName: topic, partition }: Partition): Labels {

@@ -7,7 +7,7 @@ import { slicesOf } from './exposition.ts';
 const { GroupFigures, GroupPartitionFigures, GroupTopicFigures } = messages.peer;
 const web = {
   name: 'web',
-  partitions: [{ partition: 0, leader: -1, replicas: [1], isr: [] }],
+  partitions: [{ partition: 0, leader: -1, replicas: [1], isr: [], adding: [] }],
 } as unknown as TopicImage;
 
 function group(name: string, members: number, lag: number): messages.peer.GroupFigures {

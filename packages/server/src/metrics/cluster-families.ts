@@ -76,7 +76,7 @@ function* topicFamilies({ topics, offsets }: ClusterState): Generator<Family> {
   );
   yield family(
     'kafka_topic_partition_under_replicated_partition',
-    samples(({ isr, replicas }) => isr.length < replicas.length),
+    samples(({ isr, replicas, adding }) => isr.length < replicas.length - adding.length),
   );
 }
 

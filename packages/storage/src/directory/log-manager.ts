@@ -210,11 +210,17 @@ export class LogManager {
     );
   }
 
+  /** The size of the deleted replicas whose files are still on the disk. */
+  get deletedBytes(): number {
+    return this.#directory.removals.pendingBytes;
+  }
+
   /** Stops a replica at once. Its files are removed after `file.delete.delay.ms`. */
   delete(log: Log): void {
     if (!this.#logs.delete(log.topicId, log.partition)) return;
     this.#checkpointed.delete(log);
     log.isDeleting = true;
+    const { bytes } = log;
     const { checkpoints, removals } = this.#directory;
     const { leaving } = this.#directory.replicas;
     const name = sharedName(log);
@@ -233,7 +239,7 @@ export class LogManager {
     void left.then(
       () => {
         if (leaving.get(name) === left) leaving.delete(name);
-        if (log.hasFiles) removals.add([target], log.settings['file.delete.delay.ms']);
+        if (log.hasFiles) removals.add([target], log.settings['file.delete.delay.ms'], bytes);
       },
       () => {},
     );

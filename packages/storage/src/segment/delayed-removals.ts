@@ -26,17 +26,24 @@ export class DelayedRemovals {
   /** Resolves when all earlier removals have finished. */
   #removed: Promise<void> = Promise.resolve();
   #isClosed = false;
+  /** The sum of `bytes` over the removals that have not finished. */
+  pendingBytes = 0;
 
   constructor(ports: Ports) {
     this.#ports = ports;
   }
 
-  add(paths: readonly string[], delayMs: number): void {
+  add(paths: readonly string[], delayMs: number, bytes = 0): void {
     if (this.#isClosed) return;
+    this.pendingBytes += bytes;
     const { clock, timers } = this.#ports;
     const timer = timers.at((clock.now() + delayMs) as Instant, () => {
       this.#waiting.delete(timer);
       for (const path of paths) this.#remove(path);
+      if (bytes > 0)
+        void this.#removed.then(() => {
+          this.pendingBytes -= bytes;
+        });
     });
     this.#waiting.add(timer);
   }

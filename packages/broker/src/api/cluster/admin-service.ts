@@ -1,6 +1,6 @@
 import { Errors, uuidToBytes, ZERO_UUID } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
-import { ResourceType } from '@moldau/metadata';
+import { type PartitionRegistration, ResourceType } from '@moldau/metadata';
 import { messages, methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
@@ -121,12 +121,17 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
  */
 function grownTopic({ image }: ApiBroker, name: string, numPartitions: number) {
   const topicId = image.topicNamed(name)?.id ?? ZERO_UUID;
-  return { topicId, numPartitions, replicationFactor: image.partition(topicId, 0)?.replicas.length ?? -1 };
+  return { topicId, numPartitions, replicationFactor: replicationFactorOf(image.partition(topicId, 0)) };
 }
 
 function sizeOf({ image }: ApiBroker, name: string) {
   const partitions = image.topicNamed(name)?.partitions;
-  return partitions && { numPartitions: partitions.length, replicationFactor: partitions[0]?.replicas.length ?? -1 };
+  return partitions && { numPartitions: partitions.length, replicationFactor: replicationFactorOf(partitions[0]) };
+}
+
+/** The replicas that a reassignment is adding do not count. */
+function replicationFactorOf(partition: PartitionRegistration | undefined): number {
+  return partition === undefined ? -1 : partition.replicas.length - partition.adding.length;
 }
 
 function topicResult(result: {

@@ -1,0 +1,143 @@
+import { type Configuration, type Instant, isChosen, MINUTE, type NodeId } from '@moldau/core';
+import {
+  type ClusterImage,
+  isDataLossAccepted,
+  isDecommissioning,
+  isDrained,
+  isInMaintenance,
+  mayReceiveReplicas,
+  nodeSetting,
+} from '@moldau/metadata';
+import type { BrokerHistory } from './broker-history.ts';
+
+/** A move gives up a target that has been fenced for this long (O8). */
+const TARGET_ABSENT_MS = MINUTE;
+/** Replicas and leaders are evened out only after the brokers have not changed for this long. */
+const STABLE_MS = MINUTE;
+const INTERNAL_REPLICAS = 3;
+
+const internalTopicSettings = new Map<string, `${'offsets.topic' | 'transaction.state.log'}.replication.factor`>([
+  ['__consumer_offsets', 'offsets.topic.replication.factor'],
+  ['__transaction_state', 'transaction.state.log.replication.factor'],
+]);
+
+export interface BrokerCondition {
+  readonly id: NodeId;
+  readonly rack: string;
+  /** Whether the broker is unfenced and not shutting down. */
+  readonly isUp: boolean;
+  readonly isFenced: boolean;
+  /** Whether it has been fenced for `balancer.node.lost.ms`, outside maintenance. */
+  readonly isLost: boolean;
+  readonly isInMaintenance: boolean;
+  readonly isDecommissioning: boolean;
+  readonly isDataLossAccepted: boolean;
+  /** Whether a new move may copy to it. */
+  readonly isEligible: boolean;
+  /** Whether a move that copies to it needs another target. */
+  readonly isUnfitTarget: boolean;
+}
+
+/** Everything besides the partitions and their sizes that a round of the balancer depends on, at one moment. */
+export class Conditions {
+  readonly settings: ReturnType<typeof balancerSettings>;
+  readonly brokers: ReadonlyMap<NodeId, BrokerCondition>;
+  /** The fenced brokers whose absence no operator has announced. */
+  readonly absent: readonly NodeId[];
+  /** The brokers that are down, in maintenance or being decommissioned. */
+  readonly unsettled: readonly NodeId[];
+  /** Whether so many brokers are absent that a network partition is likelier than their loss (O4). */
+  readonly isPaused: boolean;
+  readonly stableInMs: number;
+  readonly #configuration: Configuration;
+  readonly #history: BrokerHistory;
+  readonly #now: Instant;
+  readonly #staying: number;
+
+  constructor(image: ClusterImage, configuration: Configuration, history: BrokerHistory, now: Instant) {
+    this.#configuration = configuration;
+    this.#history = history;
+    this.#now = now;
+    this.settings = balancerSettings(image, configuration);
+    const brokers = Array.from(image.brokers.keys(), (id) => this.#conditionOf(image, id));
+    this.brokers = new Map(brokers.map((broker) => [broker.id, broker]));
+    const staying = brokers.filter((broker) => !broker.isDecommissioning);
+    this.#staying = staying.length;
+    this.absent = sortedIds(staying.filter((broker) => broker.isFenced && !broker.isInMaintenance));
+    this.unsettled = sortedIds(
+      brokers.filter((broker) => !broker.isUp || broker.isInMaintenance || broker.isDecommissioning),
+    );
+    this.isPaused = this.absent.length > 1 && this.absent.length * 3 >= staying.length;
+    this.stableInMs = Math.max(0, history.changedAt + STABLE_MS - now);
+  }
+
+  /** Whether a plan for these conditions is also one for the others. */
+  equals(other: Conditions): boolean {
+    return this.#signature() === other.#signature();
+  }
+
+  isUp(id: number): boolean {
+    return this.brokers.get(id as NodeId)?.isUp ?? false;
+  }
+
+  /** A broker that an operator has unregistered is lost at once. */
+  isLost(id: number): boolean {
+    return this.brokers.get(id as NodeId)?.isLost ?? true;
+  }
+
+  is(id: number, condition: Exclude<keyof BrokerCondition, 'id' | 'rack'>): boolean {
+    return this.brokers.get(id as NodeId)?.[condition] ?? false;
+  }
+
+  lostInMs(id: number): number {
+    if (this.isLost(id)) return 0;
+    return Math.max(1, this.#history.since(id as NodeId) + this.settings.lostMs - this.#now);
+  }
+
+  /** The number of replicas that the partitions of a topic should have at least. */
+  minReplicas(topic: string): number {
+    const setting = internalTopicSettings.get(topic);
+    if (setting === undefined || this.#staying < INTERNAL_REPLICAS) return this.settings.minReplicas;
+    const own = isChosen(this.#configuration, setting) ? this.#configuration[setting] : INTERNAL_REPLICAS;
+    return Math.max(this.settings.minReplicas, Math.min(own, INTERNAL_REPLICAS));
+  }
+
+  #conditionOf(image: ClusterImage, id: NodeId): BrokerCondition {
+    const { rack = '', fenced, shuttingDown } = image.brokers.get(id)!;
+    const absentMs = fenced ? this.#now - this.#history.since(id) : -1;
+    const inMaintenance = isInMaintenance(image, id);
+    const isOpen = mayReceiveReplicas(image, id) && !isDrained(image, id);
+    const isLost = absentMs >= this.settings.lostMs && !inMaintenance;
+    return {
+      id,
+      rack,
+      isUp: !fenced && !shuttingDown,
+      isFenced: fenced,
+      isLost,
+      isInMaintenance: inMaintenance,
+      isDecommissioning: isDecommissioning(image, id),
+      isDataLossAccepted: isDataLossAccepted(image, id),
+      isEligible: !fenced && !shuttingDown && !inMaintenance && isOpen,
+      isUnfitTarget: !isOpen || isLost || absentMs >= TARGET_ABSENT_MS,
+    };
+  }
+
+  #signature(): string {
+    return JSON.stringify([this.settings, [...this.brokers.values()], this.stableInMs > 0]);
+  }
+}
+
+export function balancerSettings({ configs }: ClusterImage, configuration: Configuration) {
+  return {
+    mode: nodeSetting(configs, configuration, 'balancer.mode'),
+    lostMs: nodeSetting(configs, configuration, 'balancer.node.lost.ms'),
+    movesPerBroker: nodeSetting(configs, configuration, 'balancer.moves.per.broker'),
+    diskMaxPercent: nodeSetting(configs, configuration, 'balancer.disk.max.percent'),
+    minReplicas: nodeSetting(configs, configuration, 'balancer.min.replication.factor'),
+    returnsLeaders: configuration['auto.leader.rebalance.enable'],
+  };
+}
+
+function sortedIds(brokers: readonly BrokerCondition[]): NodeId[] {
+  return brokers.map(({ id }) => id).sort((one, other) => one - other);
+}

@@ -1,0 +1,123 @@
+import { NO_LEADER, type NodeId } from '@moldau/core';
+import type { ClusterImage, MoveReason, PartitionRegistration } from '@moldau/metadata';
+import { type PlacedPartition, ReplicaPlacement, type Steps } from '@moldau/placement';
+import { isReassigning, targetReplicas } from '../partitions/reassignment.ts';
+import { validateRemainingReplicas } from '../partitions/reassignment-control.ts';
+import type { Conditions } from './conditions.ts';
+import type { Sizes } from './size-reports.ts';
+import { WaitList } from './wait-list.ts';
+
+/** A partition as one round found it, and the replicas that the round wants for it. */
+export interface PlannedPartition extends PlacedPartition {
+  readonly state: PartitionRegistration;
+  /** Why `replicas` differ from the original ones, or `none`. */
+  reason: MoveReason;
+}
+
+const reasonsOfMode: Readonly<Record<Conditions['settings']['mode'], readonly MoveReason[]>> = {
+  off: ['decommission'],
+  heal: ['decommission', 'lost', 'replication-factor', 'rack'],
+  full: ['decommission', 'lost', 'replication-factor', 'rack', 'disk', 'replica-count'],
+};
+
+/** The working state of one round. Reassignments in progress and planned moves count as done (O5). */
+export class Plan {
+  readonly conditions: Conditions;
+  readonly sizes: Sizes;
+  readonly placement: ReplicaPlacement<PlannedPartition>;
+  readonly waits = new WaitList();
+  readonly partitions: PlannedPartition[] = [];
+  /** The partitions that the balancer was moving when the round began. */
+  readonly moving: PlannedPartition[] = [];
+  /** The partitions for which this round has chosen replicas, most urgent first. */
+  readonly planned: PlannedPartition[] = [];
+  /** The bytes that each reporting broker will use when all reassignments in progress have completed. */
+  readonly projectedBytes = new Map<number, number>();
+  pinnedPartitions = 0;
+  readonly #image: ClusterImage;
+
+  constructor(image: ClusterImage, conditions: Conditions, sizes: Sizes) {
+    this.#image = image;
+    this.conditions = conditions;
+    this.sizes = sizes;
+    const brokers = [...conditions.brokers.values()];
+    this.placement = new ReplicaPlacement(
+      brokers.map(({ id, rack, isEligible }) => ({ id, rack, isEligible, elsewhere: 0 })),
+    );
+    for (const [id, { totalBytes, usedBytes, replicaBytes }] of sizes.brokers) {
+      if (totalBytes <= 0) continue;
+      this.placement.freeBytes.set(id, (totalBytes * conditions.settings.diskMaxPercent) / 100 - usedBytes);
+      this.projectedBytes.set(id, usedBytes - replicaBytes);
+    }
+  }
+
+  /** Reads all partitions. The image may change meanwhile, so a decision must check each `state` again (O9). */
+  *readPartitions(): Steps {
+    for (const { name, partitions } of this.#image.topics.values())
+      for (const state of partitions) {
+        this.#include(name, state);
+        yield state.replicas.length;
+      }
+  }
+
+  allows(reason: MoveReason): boolean {
+    return reasonsOfMode[this.conditions.settings.mode].includes(reason);
+  }
+
+  add(partition: PlannedPartition, reason: MoveReason): void {
+    partition.reason = reason;
+    this.planned.push(partition);
+  }
+
+  /** Whether priorities 2 to 5 may change the partition: it has a leader, is not pinned, and does not move (O7). */
+  isFree({ state, reason }: PlannedPartition): boolean {
+    return reason === 'none' && !state.pinned && state.leader !== NO_LEADER && !isReassigning(state);
+  }
+
+  /** Whether a replica may be exchanged. With one out of sync, that could not complete (P23). */
+  isMovable(partition: PlannedPartition): boolean {
+    return this.isFree(partition) && partition.state.isr.length === partition.state.replicas.length;
+  }
+
+  /** Whether enough copies remain without these replicas, which a reassignment in progress has added (O2). */
+  mayDrop(state: PartitionRegistration, added: readonly number[]): boolean {
+    if (added.length === 0) return true;
+    if (!this.#image.topics.has(state.topicId)) return false;
+    const replicas = state.replicas.filter((id) => !added.includes(id));
+    return validateRemainingReplicas(state, { ...state, replicas }, this.#image) === undefined;
+  }
+
+  #include(topic: string, state: PartitionRegistration): void {
+    const { partition: index, moveReason: reason } = state;
+    const bytes = this.sizes.ofPartition(state);
+    const replicas = reason === 'none' ? targetReplicas(state) : this.#withoutUnfitTargets(state);
+    const partition = { topic, partition: index, replicas, bytes, state, reason };
+    this.partitions.push(partition);
+    this.placement.include(partition);
+    if (reason !== 'none') this.moving.push(partition);
+    if (state.pinned) this.pinnedPartitions++;
+    const { freeBytes } = this.placement;
+    for (const id of replicas) {
+      const [free, present] = [freeBytes.get(id), this.sizes.ofReplica(id, state)];
+      if (free === undefined) continue;
+      const missing = Math.max(0, (bytes ?? 0) - present);
+      freeBytes.set(id, free - missing);
+      this.projectedBytes.set(id, this.projectedBytes.get(id)! + present + missing);
+    }
+  }
+
+  /**
+   * The target of a move, in which each replica that it can no longer add gives way to one that it was removing. The
+   * priorities then choose again (O8).
+   */
+  #withoutUnfitTargets(state: PartitionRegistration): NodeId[] {
+    const { conditions } = this;
+    const isAllowed = this.allows(state.moveReason);
+    const unfit = state.adding.filter(
+      (id) => !isAllowed || conditions.isLost(id) || conditions.is(id, 'isUnfitTarget'),
+    );
+    if (!this.mayDrop(state, unfit)) return targetReplicas(state);
+    const removing = [...state.removing];
+    return targetReplicas(state).flatMap((id) => (unfit.includes(id) ? removing.splice(0, 1) : id));
+  }
+}
