@@ -11,6 +11,7 @@ import { leaderKilled } from './scenarios/leader-killed.ts';
 import { leaderPaused } from './scenarios/leader-paused.ts';
 import { leadersMoved } from './scenarios/leaders-moved.ts';
 import { leftAlone } from './scenarios/left-alone.ts';
+import { backupsRestored, majorityLost } from './scenarios/majority-lost.ts';
 import { mixedVersions } from './scenarios/mixed-versions.ts';
 import { nodeCutOff, peerPortBlocked } from './scenarios/node-cut-off.ts';
 import { nodeMoved } from './scenarios/node-moved.ts';
@@ -40,6 +41,8 @@ export const scenarios: readonly Scenario[] = [
   nodesRestarted,
   nodesDecommissioned,
   mixedVersions,
+  majorityLost,
+  backupsRestored,
   indexesDamaged,
   recordDamaged,
   damagedUnderSendfile,

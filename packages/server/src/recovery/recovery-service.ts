@@ -105,7 +105,7 @@ export class RecoveryService {
 
   #advance(step: Step, caller: string, reply: (result: StepResult) => void): void {
     const { state, logger, halt } = this.#ports;
-    const result = messages.peer.RecoveryStepResult.create;
+    const result = (fields: Partial<StepResult>) => messages.peer.RecoveryStepResult.create(fields);
     if (this.#isBusy) return reply(result({ isBusy: true }));
     const before = this.#durable;
     const hasLiveLeader = !this.#node.isStopped && this.#node.quorum.own().hasLiveLeader;
