@@ -18,9 +18,11 @@ import {
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
+  CORDONED_LOG_DIRS,
   type ConfigResource,
   groupSettingError,
   ResourceType,
+  supportsOperations,
   topicNameError,
 } from '@moldau/metadata';
 import { type Decision, respond } from '../decision.ts';
@@ -107,7 +109,9 @@ export class ConfigurationControl {
     });
     if (request.validateOnly) records.length = 0;
     else pushAll(records, minIsrChange(this.#image, minimums));
-    const raisesLevel = records.some((record) => record.type === 'ConfigRecord' && needsOperations(record.name));
+    const raisesLevel = records.some(
+      (record) => record.type === 'ConfigRecord' && this.#needsLevel(record.name, record.value),
+    );
     const outcome = raisesLevel ? this.#operations.outcome(records) : { records, reports: [] };
     return respond({ throttleTimeMs: 0, responses }, outcome, { everywhere: true });
   }
@@ -119,6 +123,12 @@ export class ConfigurationControl {
   #keepClusterMinIsr({ type, name }: ConfigResource, changes: Changes): Changes {
     const isRemoved = type === ResourceType.BROKER && name === '' && changes.get(MIN_ISR) === null;
     return isRemoved ? new Map([...changes, [MIN_ISR, String(this.#configuration[MIN_ISR])]]) : changes;
+  }
+
+  /** A version without the feature stores `cordoned.log.dirs` without effect, as earlier versions did. */
+  #needsLevel(name: string, value: string | null): boolean {
+    const isCordon = name === CORDONED_LOG_DIRS && Boolean(value) && supportsOperations(this.#configuration);
+    return isCordon || needsOperations(name);
   }
 
   #validateResource({ type, name }: ConfigResource): ApiError | undefined {
@@ -149,7 +159,7 @@ export class ConfigurationControl {
       const failure =
         validateGroupId(resource) ?? validateSecuritySetting(resource, name) ?? validateScope(resource, name);
       if (failure !== undefined) return failure;
-      const unsupported = isNode && needsOperations(name) ? this.#operations.unsupportedReason() : undefined;
+      const unsupported = isNode && this.#needsLevel(name, value) ? this.#operations.unsupportedReason() : undefined;
       if (unsupported !== undefined) return apiError(Errors.INVALID_REQUEST, `${name}: ${unsupported}`);
       const ofListener = isNode && (listenerRow(name) ?? idleListenerRow(name));
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));

@@ -2,6 +2,7 @@ import { NO_LEADER, type NodeId } from '@moldau/core';
 import {
   type ClusterImage,
   goalsOf,
+  isDataLossAccepted,
   isDecommissioning,
   isDrained,
   mayReceiveReplicas,
@@ -71,6 +72,18 @@ export function lastCopiesOn(image: ClusterImage, id: NodeId, leaving: ReadonlyS
     const holders = elr.length > 0 ? elr : lastKnownElr;
     return leader === NO_LEADER && holders.includes(id) && holders.every((holder) => leaving.has(holder));
   });
+}
+
+/** Why replicas of the node cannot move although it may not have their last copy, or undefined. */
+export function leaderlessProblem(nodes: ClusterNodes, id: NodeId): string | undefined {
+  const { image } = nodes;
+  const isAwaited = (other: NodeId) => !nodes.isRunning(other) && !isDataLossAccepted(image, other);
+  const stuck = [...image.partitionsOn(id)].filter(
+    ({ leader, replicas }) => leader === NO_LEADER && replicas.some(isAwaited),
+  );
+  if (stuck.length === 0) return undefined;
+  const awaited = stuck.flatMap(({ replicas }) => replicas.filter(isAwaited));
+  return `${partitionList(image, stuck)} cannot move without a leader; start ${nodeList(awaited)}`;
 }
 
 export function lastCopyProblem(image: ClusterImage, id: NodeId, partitions: readonly PartitionRegistration[]): string {

@@ -13,7 +13,14 @@ import { messages } from '@moldau/rpc';
 import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, NO_OUTCOME, type Outcome, type Report, respond } from '../decision.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
-import { brokerShortage, lastCopiesOn, lastCopyProblem, leavingNodes, voterShortage } from './decommission-checks.ts';
+import {
+  brokerShortage,
+  lastCopiesOn,
+  lastCopyProblem,
+  leaderlessProblem,
+  leavingNodes,
+  voterShortage,
+} from './decommission-checks.ts';
 import { counted, nodeList, partitionName } from './node-sentences.ts';
 
 type Request = messages.client.DecommissionNodesRequest;
@@ -103,9 +110,15 @@ export class DecommissionControl {
     });
   }
 
-  /** Unregisters and bans one node that has neither a replica nor a vote (O1, O3). */
+  /** Withdraws one consent (O2), or unregisters and bans one node that has neither a replica nor a vote (O1, O3). */
   step(nodes: ClusterNodes): Outcome {
     const image = this.#image;
+    // The image withdraws the consent of a node that registers or is unfenced. One that runs may have done neither yet.
+    const returned = [...leavingNodes(image)].find((id) => isDataLossAccepted(image, id) && nodes.isRunning(id));
+    if (returned !== undefined) {
+      const records = [changeGoals(image, returned, { dataLossAccepted: false })];
+      return { records, reports: [report('the node runs again, so its data loss is no longer accepted', returned)] };
+    }
     // A node may still have to vote or lead until its removal is committed (R19).
     if (nodes.quorum.isVoterSetCommitted === false) return NO_OUTCOME;
     const id = [...leavingNodes(image)].find((id) => image.loadOf(id).replicas === 0 && !nodes.isVoter(id));
@@ -125,7 +138,8 @@ export class DecommissionControl {
     const image = this.#image;
     const leaving = leavingNodes(image);
     const dataLossAccepted = isDataLossAccepted(image, id);
-    const obstacle = this.#problemWith(nodes, [id], leaving, dataLossAccepted ? [id] : []);
+    const obstacle =
+      this.#problemWith(nodes, [id], leaving, dataLossAccepted ? [id] : []) ?? leaderlessProblem(nodes, id);
     const { replicas } = image.loadOf(id);
     const steps = [
       ...(replicas > 0 ? [`${counted(replicas, 'replica')} must still move`] : []),

@@ -1,4 +1,5 @@
 import { Errors, type NodeId, ZERO_UUID } from '@moldau/core';
+import { hasOperations } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
 import { OperatorHarness } from '../testing/operator-harness.ts';
 
@@ -117,12 +118,42 @@ describe('the consent to data loss (O2)', () => {
     expect(cluster.goals(2)).toMatchObject({ decommissioning: true, dataLossAccepted: false });
   });
 
+  test('ends when the node sends heartbeats again, even if it stays fenced', () => {
+    const cluster = twoLoneCopies();
+    cluster.operate('DecommissionNodes', { nodeIds: [2], acceptDataLossOf: [2] });
+    cluster.heartbeat(2, { wantFence: true });
+    cluster.run(1_000);
+    expect([cluster.goals(2).dataLossAccepted, cluster.partition().elr]).toEqual([false, [2]]);
+  });
+
   test('is not taken by a new controller before the nodes have had time to find it', () => {
     const cluster = twoLoneCopies();
     cluster.failOver();
     const { error } = cluster.operate('DecommissionNodes', { nodeIds: [2], acceptDataLossOf: [2] });
     expect([error, cluster.image.nodeGoals.size]).toEqual([Errors.LEADER_NOT_AVAILABLE, 0]);
   });
+});
+
+test('a decommission names the other node that a leaderless partition waits for', () => {
+  const cluster = new OperatorHarness([1, 2, 3], { 'min.insync.replicas': 1 });
+  cluster.assign('web', 2, 3);
+  cluster.crash(3);
+  cluster.crash(2);
+  cluster.start(3);
+  cluster.operate('DecommissionNodes', { nodeIds: [3] });
+  expect(cluster.node(3)?.decommission).toMatchObject({
+    isBlocked: true,
+    waitsFor: 'web-0 cannot move without a leader; start node 2',
+  });
+});
+
+test.each([true, false])('cordoned.log.dirs raises the level only of an upgraded cluster: %s', (isUpgraded) => {
+  const cluster = new OperatorHarness([1, 2], { 'unstable.feature.versions.enable': false });
+  cluster.upgrade({ 'unstable.feature.versions.enable': isUpgraded });
+  const configs = [{ name: 'cordoned.log.dirs', configOperation: 0, value: '*' }];
+  const resources = [{ resourceType: 4, resourceName: '2', configs }];
+  const { responses } = cluster.call('incrementalAlterConfigs', { resources, validateOnly: false });
+  expect([responses[0]?.errorCode, hasOperations(cluster.image)]).toEqual([Errors.NONE, isUpgraded]);
 });
 
 test('a change needs Alter on the cluster, and the list needs Describe', () => {
