@@ -68,6 +68,27 @@ tests:
       - { alertname: NoController, eval_time: 10s, exp_alerts: [] }
       - { alertname: NoController, eval_time: 50s, exp_alerts: [] }
 
+  - name: "VoterOffline fires: a voter stays down"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_quorum_offline_voters{cluster="c",node="1"}', values: 0 1x8 }
+    alert_rule_test:
+      - alertname: VoterOffline
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c }
+            exp_annotations:
+              summary: A voter of the metadata quorum is offline, so the quorum tolerates one failure less. `moldau quorum describe` shows which.
+              runbook: docs/operations/runbook.md#offline-voter
+
+  - name: "VoterOffline is silent: a restart"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_quorum_offline_voters{cluster="c",node="1"}', values: 0 1 1 0x6 }
+    alert_rule_test:
+      - { alertname: VoterOffline, eval_time: 2m, exp_alerts: [] }
+      - { alertname: VoterOffline, eval_time: 7m, exp_alerts: [] }
+
   - name: "WritesRefused fires: two of three replicas stay down"
     interval: 10s
     input_series:

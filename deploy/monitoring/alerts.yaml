@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: No controller is active, so failed partition leaders cannot be replaced. Start a majority of the voters.
           runbook: docs/operations/runbook.md#lost-quorum
+      - alert: VoterOffline
+        expr: sum by (cluster) (moldau_quorum_offline_voters) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A voter of the metadata quorum is offline, so the quorum tolerates one failure less. `moldau quorum describe` shows which.
+          runbook: docs/operations/runbook.md#offline-voter
       - alert: WritesRefused
         expr: sum by (cluster) (kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m

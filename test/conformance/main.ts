@@ -32,6 +32,7 @@ import { sarama } from './sarama/sarama.ts';
 import { secure } from './secure.ts';
 import { SECURED } from './secured.ts';
 import { storedBytes } from './stored-bytes.ts';
+import { voterChanges } from './voter-changes.ts';
 
 const clients = [kcat, debianKafkaPython, kafkaPython, confluentKafka, kafkaJs, platformatic, java, franzGo];
 
@@ -73,6 +74,7 @@ const all = [
   ...clients.map(clientTest),
   kafkaTools,
   groupTools,
+  voterChanges,
   quotas,
   aclTools,
   authentication,

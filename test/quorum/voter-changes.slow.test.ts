@@ -1,6 +1,7 @@
 import { Errors, type NodeId } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { expect, test, vi } from 'vitest';
+import { moldau } from '../cli/moldau.ts';
 import { until } from '../kit/until.ts';
 import { ChangingCluster, type Settings } from './changing-cluster.ts';
 
@@ -72,6 +73,9 @@ test('a wiped voter at a new address votes under its new key, and a moved one ge
   await cluster.move(1);
   await cluster.start(1);
   await cluster.votersAre(1, 2, 3);
+  await until('node 1 is ready', () => cluster.node(1).isReady);
+  const { stdout } = await moldau(['quorum', 'describe', '--bootstrap', cluster.client(1)]);
+  expect(stdout).toMatch(new RegExp(`^2 .* ${keyOf(cluster, 2).voterDirectoryId} +${cluster.peer(2)}$`, 'm'));
   await cluster.end(3, 'kill');
   await createTopic(cluster, 1, 'web');
 });

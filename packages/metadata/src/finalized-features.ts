@@ -1,4 +1,3 @@
-import type { Configuration } from '@moldau/core';
 import type { ClusterImage } from './cluster-image.ts';
 import { supportsOperations } from './features.ts';
 
@@ -11,7 +10,7 @@ export const KRAFT_VERSION = 'kraft.version';
  */
 export function finalizedFeatures(
   image: Pick<ClusterImage, 'features' | 'voters'>,
-  configuration: Configuration,
+  configuration: Parameters<typeof supportsOperations>[0],
 ): ReadonlyMap<string, number> {
   if (!supportsOperations(configuration)) return image.features;
   const levels = new Map(image.features);

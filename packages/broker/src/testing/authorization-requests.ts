@@ -155,9 +155,6 @@ export const authorizationRequests: RequestBuilders = {
   describeQuorum: () => ({ topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] }),
   updateFeatures: () => ({ featureUpdates: [] }),
   unregisterBroker: () => ({ brokerId: 99 }),
-  addRaftVoter: () => ({ clusterId: null, timeoutMs: 1_000, voterId: 99, voterDirectoryId: ZERO_UUID, listeners: [] }),
-  removeRaftVoter: () => ({ clusterId: null, voterId: 99, voterDirectoryId: ZERO_UUID }),
-  unregisterController: () => ({ controllerId: 99 }),
 
   describeAcls: () => ({ ...NO_ENTRY, ...ANY }),
   deleteAcls: () => ({ filters: [{ ...NO_ENTRY, ...ANY }] }),

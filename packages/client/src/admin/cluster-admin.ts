@@ -111,8 +111,9 @@ export class ClusterAdmin {
     const { error, voters, observers, ...quorum } = response;
     const failure = errorOf(error, 'the metadata quorum', '', ['DESCRIBE', 'the cluster'], this.#parts.brokers);
     if (failure !== undefined) throw failure;
-    const member = (state: messages.client.QuorumMember) => ({
+    const member = ({ address, ...state }: messages.client.QuorumMember) => ({
       ...state,
+      ...(address !== '' && { address }),
       directoryId: uuidFromBytes(state.directoryId),
     });
     return { ...quorum, voters: voters.map(member), observers: observers.map(member) };

@@ -143,6 +143,8 @@ export interface QuorumMember {
   lastCaughtUpMs: number;
   /** When the node last fetched from the leader, in milliseconds since 1970, or -1 if it never did. */
   lastFetchMs: number;
+  /** A voter's peer address in the metadata log. Observers and the voters of a static quorum have none. */
+  readonly address?: string;
 }
 
 /** The options of {@link Admin.electLeaders}. */

@@ -10,6 +10,7 @@ import type { RecoveryPlan } from '../recovery/recovery-control.ts';
 import { RequestAuthorizer } from '../security/request-authorizer.ts';
 import { NodeAnnouncements } from '../voters/node-announcements.ts';
 import type { Founding, NodeAnnouncement, QuorumView } from '../voters/quorum-view.ts';
+import { voterGauges } from '../voters/voter-gauges.ts';
 import { VoterWaits } from '../voters/voter-waits.ts';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
 import type { CallName, ControllerCalls, ControllerInput, Requester, StreamHeartbeat } from './controller-calls.ts';
@@ -93,6 +94,7 @@ export class ControllerHost {
       metrics.gauge('fenced_brokers', () => brokers().filter(({ fenced }) => fenced).length),
       metrics.gauge('offline_partitions', () => this.#active?.leaderlessPartitions ?? 0),
       metrics.gauge('metadata_applied_offset', () => loader.image.endOffset),
+      ...voterGauges(ports, options.configuration),
     ];
   }
 

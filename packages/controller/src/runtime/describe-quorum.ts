@@ -1,6 +1,6 @@
 import { type Clock, Errors, type Instant, ZERO_UUID } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { ClusterImage } from '@moldau/metadata';
+import { type ClusterImage, peerEndpoint } from '@moldau/metadata';
 import type { QuorumStatus, ReplicaStatus } from '@moldau/raft';
 
 type Response = ResponseInputOf<'describeQuorum'>;
@@ -28,10 +28,11 @@ export function describeQuorum(
       isKnown ? quorumPartition(status, knowsDirectories, clock) : unknown(partitionIndex),
     ),
   }));
-  const nodes = (isKnown && knowsDirectories ? status.voters : []).map(({ id }) => ({
-    nodeId: id,
-    listeners: (image.brokers.get(id)?.endpoints ?? []).map(({ name, host, port }) => ({ name, host, port })),
-  }));
+  const nodes = (isKnown && knowsDirectories ? status.voters : []).map(({ id, recordedAddress }) => {
+    // The log has no address of a static voter, so the listeners of its broker take that place.
+    const endpoints = recordedAddress ? [peerEndpoint(recordedAddress)] : (image.brokers.get(id)?.endpoints ?? []);
+    return { nodeId: id, listeners: endpoints.map(({ name, host, port }) => ({ name, host, port })) };
+  });
   return { errorCode: Errors.NONE, errorMessage: '', topics, nodes };
 }
 

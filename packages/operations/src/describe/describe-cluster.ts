@@ -4,8 +4,15 @@ import type { Quorum, Settings } from '../shapes/index.ts';
 export async function describeQuorum(cluster: Cluster): Promise<Quorum> {
   const { clusterId, leaderId, leaderEpoch, highWatermark, voters, observers } = await cluster.admin.describeQuorum();
   const end = voters.find(({ id }) => id === leaderId)?.logEndOffset ?? highWatermark;
-  const row = ({ id, directoryId, logEndOffset, lastCaughtUpMs }: QuorumMember) => {
-    return { id, directoryId, logEndOffset, lag: Math.max(0, end - logEndOffset), lastCaughtUpMs };
+  const row = ({ id, directoryId, logEndOffset, lastCaughtUpMs, address }: QuorumMember) => {
+    return {
+      id,
+      directoryId,
+      logEndOffset,
+      lag: Math.max(0, end - logEndOffset),
+      lastCaughtUpMs,
+      ...(address && { address }),
+    };
   };
   return { clusterId, leaderId, leaderEpoch, highWatermark, voters: voters.map(row), observers: observers.map(row) };
 }

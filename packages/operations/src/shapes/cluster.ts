@@ -104,6 +104,8 @@ export interface QuorumRow {
   readonly logEndOffset: number;
   readonly lag: number;
   readonly lastCaughtUpMs: number;
+  /** A voter's peer address, if the metadata log records the voters. */
+  readonly address?: string;
 }
 
 /** The response to `GET quorum`. */

@@ -342,6 +342,8 @@ export interface QuorumMember {
   /** wall clock, -1: never */
   lastCaughtUpMs: number;
   lastFetchMs: number;
+  /** a voter's peer address in the metadata log; empty for observers and static voters */
+  address: string;
 }
 export const QuorumMember = message<QuorumMember>('QuorumMember', [
   [1, 'id', 'int32'],
@@ -349,6 +351,7 @@ export const QuorumMember = message<QuorumMember>('QuorumMember', [
   [3, 'logEndOffset', 'int64'],
   [4, 'lastCaughtUpMs', 'int64'],
   [5, 'lastFetchMs', 'int64'],
+  [6, 'address', 'string'],
 ]);
 
 export interface DescribeQuorumResponse {

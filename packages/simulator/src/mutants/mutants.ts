@@ -15,12 +15,14 @@ import { recoveryMutants } from './recovery-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
+import { voterMutants } from './voter-mutants.ts';
 import { voterSetMutants } from './voter-set-mutants.ts';
 
 /** All deliberate bugs (mutants) that the simulator, a model or a test must detect, sorted by id. */
 export const mutants: readonly Mutant[] = [
   ...raftMutants,
   ...voterSetMutants,
+  ...voterMutants,
   ...replicationMutants,
   ...electionMutants,
   ...storageMutants,

@@ -247,6 +247,15 @@ function describeQuorum(
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   client.call('describeQuorum', { topics }, (response) => {
     const quorum = response.topics[0]?.partitions[0];
+    const addressOf = ({
+      replicaId,
+      replicaDirectoryId,
+    }: {
+      replicaId: number;
+      replicaDirectoryId?: string | undefined;
+    }) =>
+      broker.image.voters?.find(({ id, directoryId }) => id === replicaId && directoryId === replicaDirectoryId)
+        ?.address;
     const members = (states: NonNullable<typeof quorum>['currentVoters'] | undefined) =>
       (states ?? []).map((state) => ({
         id: state.replicaId,
@@ -254,6 +263,7 @@ function describeQuorum(
         logEndOffset: state.logEndOffset,
         lastCaughtUpMs: state.lastCaughtUpTimestamp,
         lastFetchMs: state.lastFetchTimestamp,
+        address: addressOf(state) ?? '',
       }));
     reply({
       error: response.errorCode || (quorum?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR),

@@ -20,8 +20,13 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   printLine(
     `cluster ${clusterId}: node ${leaderId} leads in epoch ${leaderEpoch}, committed up to offset ${highWatermark}`,
   );
+  // A node that has lost its disk is listed under both keys for a while.
+  const leader = [...voters, ...observers].find(({ id }) => id === leaderId);
+  const hasKeys = voters.some(({ address }) => address !== undefined);
   const row = (role: string) => (member: (typeof voters)[number]) => {
-    return [member.id, member.id === leaderId ? 'leader' : role, member.logEndOffset, member.lag];
+    const key = hasKeys ? [member.directoryId, member.address ?? '-'] : [];
+    return [member.id, member === leader ? 'leader' : role, member.logEndOffset, member.lag, ...key];
   };
-  printTable([['node', 'role', 'log end', 'lag'], ...voters.map(row('voter')), ...observers.map(row('observer'))]);
+  const header = ['node', 'role', 'log end', 'lag', ...(hasKeys ? ['directory', 'address'] : [])];
+  printTable([header, ...voters.map(row('voter')), ...observers.map(row('observer'))]);
 }

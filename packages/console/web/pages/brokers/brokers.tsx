@@ -107,7 +107,12 @@ function QuorumTable({ quorum }: { quorum: Quorum }) {
         Epoch {quorum.leaderEpoch}, committed up to {count(quorum.highWatermark)}. The cluster id is{' '}
         <code>{visible(quorum.clusterId)}</code>.
       </p>
-      <Table label="Quorum" rows={[...quorum.voters, ...quorum.observers]} keyOf={({ id }) => id} columns={columns} />
+      <Table
+        label="Quorum"
+        rows={[...quorum.voters, ...quorum.observers]}
+        keyOf={({ id, directoryId }) => `${id}/${directoryId}`}
+        columns={columns}
+      />
     </div>
   );
 }

@@ -70,6 +70,11 @@ export const replicationMetrics = {
   moldau_maintenance_waiting_requests: gauge(
     'Nodes that wait for permission to stop. A controller that is not active reports 0.',
   ),
+  moldau_quorum_voters: gauge('Voters of the metadata quorum. Only its leader reports more than 0.'),
+  moldau_quorum_offline_voters: gauge(
+    'Voters that have not fetched from this quorum leader for broker.session.timeout.ms.',
+  ),
+  moldau_quorum_standbys: gauge('Registered controllers that do not vote. Only the quorum leader reports more than 0.'),
   moldau_fenced_brokers: gauge('Registered brokers that are fenced, as this controller knows them.'),
   moldau_offline_partitions: gauge('Partitions without a leader. A controller that is not active reports 0.'),
 };

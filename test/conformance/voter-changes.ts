@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import type { NodeId } from '@moldau/core';
+import { runProgram } from '../kit/run-program.ts';
+import { until } from '../kit/until.ts';
+import { ChangingCluster } from '../quorum/changing-cluster.ts';
+import { java, javaOptions } from './clients/java.ts';
+import type { ConformanceTest } from './conformance-test.ts';
+
+/** Kafka's Admin client and tools change the voters. The test has its own cluster, because it needs unstable features. */
+export const voterChanges: ConformanceTest = {
+  name: 'voter-changes',
+  install: () => java.install(),
+  async begin() {
+    const cluster = await ChangingCluster.create({ 'controller.quorum.auto.join.enable': false });
+    await cluster.start(1);
+    await Promise.all([cluster.join(2, 1), cluster.join(3, 1)]);
+    await until('all brokers are ready', () => [1, 2, 3].every((id) => cluster.node(id).isReady));
+    const run = async (...words: string[]) =>
+      String(await runProgram('java', [...(await javaOptions()), ...words], { timeoutMs: 120_000 })).trim();
+    const admin = async (...commands: string[]) =>
+      (await run(join(import.meta.dirname, 'VoterChanges.java'), cluster.client(2), ...commands)).split('\n');
+    const tool = (main: string, ...words: string[]) =>
+      run(`org.apache.kafka.tools.${main}`, '--bootstrap-server', cluster.client(2), ...words);
+    const voters = (...ids: number[]) => ids.map((id) => `${id}@${cluster.peer(id)}`).join();
+    const step = (scenario: string, work: () => Promise<void>) => ({
+      scenario,
+      apis: [],
+      run: () => work().then(() => undefined),
+    });
+    const steps = [
+      step('addRaftVoter promotes two standbys, and rejects a voter', async () => {
+        const duplicate = 'DuplicateVoterException: node 3 is already a voter';
+        assert.deepEqual(await admin('add 2', 'add 3', 'add 3'), [voters(1, 2), voters(1, 2, 3), duplicate]);
+      }),
+      step('removeRaftVoter removes the quorum leader, and rejects an unknown node', async () => {
+        const [removed, unknown] = await admin('remove 1', 'remove 9');
+        assert.equal(removed, voters(2, 3));
+        assert.match(unknown!, /^VoterNotFoundException: node 9 /);
+      }),
+      step('unregisterController forgets a standby that has stopped', async () => {
+        await cluster.end(1, 'stop');
+        await until('node 1 is unregistered', async () => (await admin('unregister 1'))[0] === voters(2, 3));
+        assert(!cluster.node(2).loader.image.controllers.has(1 as NodeId));
+      }),
+      step('kafka-features describe', async () => {
+        assert.match(await tool('FeatureCommand', 'describe'), /Feature: kraft.version.*FinalizedVersionLevel: 1/);
+      }),
+      step('kafka-metadata-quorum remove-controller', async () => {
+        const key = ['--controller-id', '3', `--controller-directory-id=${cluster.node(3).identity.directoryId}`];
+        assert.match(await tool('MetadataQuorumCommand', 'remove-controller', ...key), /Removed +KRaft controller 3/);
+        await cluster.votersAre(2);
+      }),
+    ];
+    return { steps, end: () => cluster[Symbol.asyncDispose]() };
+  },
+};
