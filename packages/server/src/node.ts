@@ -9,6 +9,7 @@ import {
   type Services,
   type TopicConfiguration,
   type TopicId,
+  type Transport,
 } from '@moldau/core';
 import { imageAuthorizer, MetadataLoader, nodeSetting, supportsOperations } from '@moldau/metadata';
 import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
@@ -101,6 +102,8 @@ export class MoldauNode {
   readonly operations: NodeOperations;
   /** The services of the peer port. */
   readonly peerServices: Services;
+  /** How a caller in this process, such as the console, reaches the other nodes of this history, and this one. */
+  readonly peers: { readonly transport: Transport; readonly local: Services };
   readonly #options: Started;
   readonly #seedWatch: SeedWatch;
   readonly #repairForClients: RepairServices['forClients'];
@@ -137,9 +140,10 @@ export class MoldauNode {
     const repair = repairServices(repaired, options, ports);
     this.#repairForClients = repair.forClients;
     const withoutQuorum = [this.stats.peerService(), discoveryService(describe), ...repair.forPeers];
+    const history = new HistoryGuard(this.identity.quorumId);
     const all = new Map([
       ...withoutQuorum,
-      ...quorumService(this.quorum, versions, this.controller),
+      ...quorumService(this.quorum, versions, this.controller, history),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
       ...this.operations.peerServices(),
@@ -148,7 +152,8 @@ export class MoldauNode {
     ]);
     // A frozen node must not vote, or serve its log to any replica (R30).
     const served = stoppedReason === undefined ? all : new Map(withoutQuorum);
-    this.peerServices = new HistoryGuard(this.identity.quorumId).services(served, ports.logger);
+    this.peerServices = history.services(served, ports.logger);
+    this.peers = { transport: ports.transport, local: served };
   }
 
   /**

@@ -50,6 +50,12 @@ export const majorityLost: Scenario = {
 
     const before = await stateOf(client, ledger.topic);
     await startReady(...lost);
+    // Until then the former cluster would send its clients to the survivor, which rightly serves them.
+    const probe = await nodes.connect([lost[0]]);
+    await until('the former cluster has fenced the survivor', async () => {
+      const { brokers } = await probe.admin.metadata();
+      return brokers.some(({ id, state }) => id === survivor.id && state === 'fenced');
+    });
     const former = await nodes.connect(lost);
     await former.admin.createTopic({ name: 'former', replicationFactor: 2 });
     await former.producer().send({ topic: ledger.topic, partition: 0, value: 'only the former cluster has this' });

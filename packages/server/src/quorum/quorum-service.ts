@@ -2,6 +2,7 @@ import type { ControllerHost } from '@moldau/controller';
 import { Errors, type StreamAcceptor } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
 import { messages, serveUnary } from '@moldau/rpc';
+import type { HistoryGuard } from '../recovery/history-guard.ts';
 import { announcementIn } from './node-announcement.ts';
 import type { NodeVersions } from './node-versions.ts';
 import { quorumMethod, quorumRequests, requestFromWire, responseToWire } from './quorum-methods.ts';
@@ -11,11 +12,14 @@ export function quorumService(
   quorum: QuorumReplica,
   versions: NodeVersions,
   controller: Pick<ControllerHost, 'nodeAnnounced'> | undefined,
+  history: Pick<HistoryGuard, 'excludes'>,
 ): [path: string, acceptor: StreamAcceptor][] {
   return quorumRequests.map((type) => {
     const method = quorumMethod(type);
     const acceptor = serveUnary(method, (message, _peer, reply) => {
-      if (type === 'fetch' && !versions.admits(message.replicaId, message)) return reply(rejectedFetch(quorum));
+      // A lost machine may have the id of its replacement. Its version must not be taken for that node's.
+      const isChecked = type === 'fetch' && !history.excludes(message.quorumId);
+      if (isChecked && !versions.admits(message.replicaId, message)) return reply(rejectedFetch(quorum));
       quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
       const announcement = type === 'fetch' ? announcementIn(message) : undefined;
       if (announcement !== undefined) controller?.nodeAnnounced(announcement);

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { HistoryGuard } from './history-guard.ts';
 
 const [FOUNDED, RECOVERED, RECOVERED_AGAIN] = ['found-A', 'recov-B', 'recov-C'] as Uuid[];
-const changing = [methods.Controller, methods.Replication, methods.Participants].flatMap((service) =>
-  Object.values<{ readonly path: string }>(service).map(({ path }) => path),
+const changing = [methods.Controller, methods.Replication, methods.Participants, [methods.Broker.Forward]].flatMap(
+  (service) => Object.values<{ readonly path: string }>(service).map(({ path }) => path),
 );
 
 /** Whether a call from a node of one history reaches the handler on a node of the other. */

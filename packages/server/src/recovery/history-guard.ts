@@ -7,7 +7,7 @@ import { historyPath, methods } from '@moldau/rpc';
  * quorum id (R24). Nor is AssignNodeId, whose caller has no history yet.
  */
 const guarded: ReadonlySet<string> = new Set(
-  [methods.Controller, methods.Replication, methods.Participants]
+  [methods.Controller, methods.Replication, methods.Participants, [methods.Broker.Forward]]
     .flatMap((service) => Object.values<{ readonly path: string }>(service).map(({ path }) => path))
     .filter((path) => path !== methods.Controller.AssignNodeId.path),
 );
@@ -24,6 +24,11 @@ export class HistoryGuard {
 
   constructor(quorumId: Uuid | undefined) {
     this.#quorumId = quorumId !== undefined && quorumIdOrigin(quorumId) === 'recovery' ? quorumId : undefined;
+  }
+
+  /** Whether a Raft message with this quorum id comes from outside this recovered cluster. */
+  excludes(quorumId: string): boolean {
+    return this.#quorumId !== undefined && quorumId !== this.#quorumId;
   }
 
   transport(transport: Transport): Transport {

@@ -180,8 +180,9 @@ export class HttpPages {
 
   #loadConsole({ node, ports, directory, logins }: Running): Promise<ServeConsole> {
     const { version } = this.#options.metrics;
-    const { transport, clock, timers, random, offload, logger } = ports;
-    const { identity, configuration, access, stats, metadataLog, peerServices } = node;
+    const { clock, timers, random, offload, logger } = ports;
+    const { identity, configuration, access, stats, metadataLog } = node;
+    const { transport, local: peerServices } = node.peers;
     return loadConsole({
       ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory },
       voters: () => node.voters,
