@@ -1,6 +1,7 @@
 export { supportsOperations, UNSTABLE_FEATURES_SETTING } from '@moldau/metadata';
 export type { NodeReport, Survey, SurveyedNode } from './diagnostics/node-report.ts';
 export { surveyNodes } from './diagnostics/survey-nodes.ts';
+export * as founding from './founding/index.ts';
 export { httpRequiresAuthentication, nodeListeners } from './listeners.ts';
 export { MoldauNode } from './node.ts';
 export type { NodeEndpoint, NodeOptions } from './node-options.ts';

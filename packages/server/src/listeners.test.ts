@@ -18,6 +18,15 @@ describe('listeners', () => {
     });
   });
 
+  test('a broker leaves the ports of a controller on its machine free', () => {
+    const { peer, http } = of({
+      'unstable.feature.versions.enable': true,
+      'process.roles': ['broker'],
+      'controller.quorum.bootstrap.servers': ['localhost:9093'],
+    });
+    expect([peer.port, http.port]).toEqual([9094, 9096]);
+  });
+
   test("Kafka's controller listener is where peers connect", () => {
     const { clients, peer } = of({
       listeners: ['PLAINTEXT://0.0.0.0:19092', 'CONTROLLER://:29093'],

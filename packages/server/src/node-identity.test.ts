@@ -1,7 +1,15 @@
 import type { NodeId, Random, StateStore, Uuid } from '@moldau/core';
 import { encodeMetadataBatch, MetadataLoader, SECURITY_VERSION } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
-import { markCompactedLogs, markJournal, markSecurityRecords, nodeIdentity, unmarkJournal } from './node-identity.ts';
+import {
+  identityChange,
+  markCompactedLogs,
+  markJournal,
+  markSecurityRecords,
+  nodeIdentity,
+  storedIdentity,
+  unmarkJournal,
+} from './node-identity.ts';
 
 let drawn = 0;
 const random: Random = {
@@ -126,6 +134,33 @@ describe('the mark for a journal', () => {
     await expect(nodeIdentity(state, random, wanted(1, ['1@a:1', '2@b:1']), '/data')).rejects.toThrow(
       'of the voters 1, not of 1, 2',
     );
+  });
+});
+
+describe('a directory with a quorum id', () => {
+  const quorumId = 'found-AAAAAAAAAAAAAAAA' as Uuid;
+  const MARK = expect.stringContaining('with a quorum id and changing voters, which need a later version of Moldau');
+
+  test('blocks older versions with and without a journal, and keeps the real identity', async () => {
+    const state = emptyState();
+    const first = await nodeIdentity(state, random, wanted(1, ['1@a:1', '2@b:1']), '/data');
+    await markJournal(state);
+    state.write(identityChange(state, { quorumId }));
+    // The versions that know the journal read `actual`.
+    expect(state.get('node/identity')).toMatchObject({ actual: { nodeId: [MARK], voters: [MARK] } });
+    await unmarkJournal(state);
+    await markCompactedLogs(state);
+    expect(state.get('node/identity')).toMatchObject({ nodeId: [MARK], voters: [MARK] });
+    expect(storedIdentity(state)).toEqual({ ...first, quorumId });
+  });
+
+  test('accepts another voter list only at level 1', async () => {
+    const state = emptyState();
+    await nodeIdentity(state, random, wanted(1, ['1@a:1', '2@b:1']), '/data');
+    state.write(identityChange(state, { quorumId }));
+    await expect(nodeIdentity(state, random, wanted(1), '/data')).rejects.toThrow('of the voters 1, 2, not of 1');
+    state.write(identityChange(state, { operationsVersion: 1 }));
+    expect((await nodeIdentity(state, random, wanted(1), '/data')).voters).toEqual([1, 2]);
   });
 });
 

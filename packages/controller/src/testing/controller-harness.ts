@@ -29,7 +29,7 @@ import { QuorumController } from '../quorum-controller.ts';
 import type { RecoveryPlan } from '../recovery/recovery-control.ts';
 import type { CallName, ControllerCalls, Requester } from '../runtime/controller-calls.ts';
 
-const clusterId = 'Y2x1c3Rlci1pZC0xMjM0NQ' as Uuid;
+export const clusterId = 'Y2x1c3Rlci1pZC0xMjM0NQ' as Uuid;
 const epoch = 1 as LeaderEpoch;
 
 export interface Start {

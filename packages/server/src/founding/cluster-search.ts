@@ -32,7 +32,7 @@ export class ClusterSearch {
     this.#ports = ports;
     this.#list = founderList(options);
     this.#isFounder = this.#list.isFounder;
-    this.#own = { ...own, founders: this.#list.founders };
+    this.#own = own;
     this.#poller = new SeedPoller(ports, () => this.#decide());
   }
 

@@ -5,6 +5,7 @@ import {
   type NodeId,
   overrideConfiguration,
   type Ports,
+  type Random,
   StartRefused,
   type Uuid,
 } from '@moldau/core';
@@ -63,7 +64,7 @@ export async function foundOrJoin(
   previous?: NodeIdentity,
 ): Promise<Established> {
   checkRole(options);
-  let search = new ClusterSearch(describeEmpty(options, ports, previous), options, ports);
+  let search = new ClusterSearch(describeEmpty(options, ports.random, previous), options, ports);
   let chosen: Discovered | undefined;
   const discovery = discoveryService(({ hasNews }) => {
     if (hasNews) search.refresh();
@@ -81,7 +82,7 @@ export async function foundOrJoin(
     search = new ClusterSearch(search.own, options, ports);
     step = await search.run();
   }
-  const identity = chooseIdentity(step, { ...search.own, nodeId }, options, ports);
+  const identity = chooseIdentity(step, { ...search.own, nodeId }, options, ports.random);
   const member = step.kind === 'join' ? step.member : undefined;
   const established: Established = {
     ...withNodeId(options, identity.nodeId),
@@ -104,7 +105,7 @@ export async function foundOrJoin(
 export function founderIdentity(
   ids: Pick<NodeIdentity, 'nodeId' | 'clusterId' | 'directoryId'>,
   firstVoters: number,
-  { random }: Pick<Ports, 'random'>,
+  random: Pick<Random, 'uuid'>,
 ): NodeIdentity {
   return { ...ids, voters: [ids.nodeId], quorumId: newQuorumId('founding', random), operationsVersion: 1, firstVoters };
 }
@@ -132,25 +133,32 @@ function checkRole(options: NodeOptions): void {
     );
 }
 
-function describeEmpty(options: NodeOptions, { random }: FoundingPorts, previous?: NodeIdentity): Discovered {
+/** What a node without an identity, or with one that it drops, responds to Discover. */
+export function describeEmpty(options: NodeOptions, random: Pick<Random, 'uuid'>, previous?: NodeIdentity): Discovered {
   return {
     ...describeSettings(options),
     nodeId: wantsAssignedId(options) ? -1 : options.configuration['node.id'],
     directoryId: previous?.directoryId ?? random.uuid(),
     clusterId: intendedClusterId(options) ?? '',
+    founders: founderList(options).founders,
     hasSeenCluster: previous !== undefined && !hasStaticVoters(previous),
   };
 }
 
-function chooseIdentity(step: Decided, own: Discovered, options: NodeOptions, ports: FoundingPorts): NodeIdentity {
+export function chooseIdentity(
+  step: Decided,
+  own: Discovered,
+  options: NodeOptions,
+  random: Pick<Random, 'uuid'>,
+): NodeIdentity {
   const nodeId = own.nodeId as NodeId;
   const directoryId = own.directoryId as Uuid;
   const voters = options.voters.map(({ id }) => id);
   if (step.kind !== 'join') {
-    const clusterId = ((step.kind === 'found' ? step.clusterId : own.clusterId) || ports.random.uuid()) as Uuid;
+    const clusterId = ((step.kind === 'found' ? step.clusterId : own.clusterId) || random.uuid()) as Uuid;
     const ids = { nodeId, clusterId, directoryId };
-    if (step.kind === 'found') return founderIdentity(ids, step.voters, ports);
-    return { ...ids, voters, ...(step.kind === 'elect' && { quorumId: newQuorumId('founding', ports.random) }) };
+    if (step.kind === 'found') return founderIdentity(ids, step.voters, random);
+    return { ...ids, voters, ...(step.kind === 'elect' && { quorumId: newQuorumId('founding', random) }) };
   }
   const { clusterId, quorumId, operationsVersion } = step.member.state;
   return {

@@ -80,16 +80,23 @@ export class SeedWatch {
     if (!this.#isEmpty) return;
     if (!isAbandoned(identity, seeds)) return this.#checkLater();
     const action = restart === undefined ? 'start it again, and it' : 'it';
-    this.#ports.logger.warn(`no seed is in the cluster that this node has joined; ${action} looks for one again`);
+    this.#ports.logger.warn(
+      `no seed has the metadata of the cluster that this node has joined; ${action} looks for one again`,
+    );
     restart?.();
   }
 }
 
-/** Whether seeds respond, and none of them is in the history that the node has adopted. */
+/**
+ * Whether seeds respond, and none of them has the records of the history that the node has adopted or is about to write
+ * the first ones. Other joiners without records do not count, or two of them would wait for each other.
+ */
 export function isAbandoned(
   { clusterId, quorumId = '' }: { readonly clusterId: string; readonly quorumId?: string },
   seeds: readonly RespondingSeed[],
 ): boolean {
-  const isSame = ({ state }: RespondingSeed) => state.clusterId === clusterId && state.quorumId === quorumId;
-  return seeds.length > 0 && !seeds.some((seed) => seed.state.isMember && isSame(seed));
+  const same = seeds.filter(
+    ({ state }) => state.isMember && state.clusterId === clusterId && state.quorumId === quorumId,
+  );
+  return seeds.length > 0 && !same.some(({ state }) => state.logEndOffset > 0 || !state.hasSeenCluster);
 }

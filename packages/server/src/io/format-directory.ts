@@ -30,7 +30,7 @@ export async function formatStandalone(
       );
     const given = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
     const clusterId = intendedClusterId({ configuration, clusterId: given }) ?? random.uuid();
-    const identity = founderIdentity({ nodeId, clusterId, directoryId: random.uuid() }, 1, { random });
+    const identity = founderIdentity({ nodeId, clusterId, directoryId: random.uuid() }, 1, random);
     return { ...(await storeIdentity(state, identity)), directory };
   } finally {
     await state.close();

@@ -1,4 +1,5 @@
 import { type Exploration, explore, type Limits } from './explore.ts';
+import { FoundingModel } from './founding/founding-model.ts';
 import { RaftModel } from './raft/raft-model.ts';
 import { fourNodes, fourNodesShort, rivalChanges, staticQuorum, threeNodes } from './raft/raft-scenarios.ts';
 import { ReplicationModel } from './replication/replication-model.ts';
@@ -36,6 +37,11 @@ const searches = {
   'raft-four-nodes-short': (limits: Limits) => explore(new RaftModel(fourNodesShort), limits),
   'raft-rival-changes': (limits: Limits) => explore(new RaftModel(rivalChanges), limits),
   'raft-four-nodes': (limits: Limits) => explore(new RaftModel(fourNodes), limits),
+  'founding-seeds': (limits: Limits) =>
+    explore(new FoundingModel({ settings: 'seeds', quorumIds: 2, wipes: 2 }), limits),
+  'founding-all': (limits: Limits) => explore(new FoundingModel({ settings: 'all', quorumIds: 2, wipes: 2 }), limits),
+  'founding-majority': (limits: Limits) =>
+    explore(new FoundingModel({ settings: 'majority', quorumIds: 2, wipes: 1 }), limits),
   replication: (limits: Limits) => explore(new ReplicationModel({ durability: 'fsync', ...bounds }), limits),
   'replication-page-cache': (limits: Limits) =>
     explore(new ReplicationModel({ durability: 'page-cache', ...bounds }), limits),

@@ -7,6 +7,9 @@ export type ModelMutant = Pick<Mutant, 'name' | 'edits'> & { readonly model: Mod
 
 /** For each model, the ids of the mutants that it must detect in addition to the seeded simulation. */
 const alsoFoundBy: Record<ModelName, readonly number[]> = {
+  'founding-seeds': [],
+  'founding-all': [],
+  'founding-majority': [],
   raft: [],
   'raft-three-nodes': [],
   'raft-four-nodes-short': [],

@@ -3,6 +3,7 @@ import { clientMutants } from './client-mutants.ts';
 import { compactionMutants } from './compaction-mutants.ts';
 import { electionMutants } from './election-mutants.ts';
 import { exactlyOnceMutants } from './exactly-once-mutants.ts';
+import { foundingMutants } from './founding-mutants.ts';
 import { frameMutants } from './frame-mutants.ts';
 import { groupMutants } from './group-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
@@ -21,6 +22,7 @@ import { voterSetMutants } from './voter-set-mutants.ts';
 /** All deliberate bugs (mutants) that the simulator, a model or a test must detect, sorted by id. */
 export const mutants: readonly Mutant[] = [
   ...raftMutants,
+  ...foundingMutants,
   ...voterSetMutants,
   ...voterMutants,
   ...replicationMutants,
