@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { Skipped } from '../kit/skipped.ts';
 import { Machines } from './kit/machines.ts';
 import { RealCluster } from './kit/real-cluster.ts';
+import { ServerProcesses } from './kit/server-processes.ts';
 import { type Scenario, type ScenarioContext, Unknown } from './scenario.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'];
@@ -23,9 +24,9 @@ export interface Outcome {
 
 /** Runs one scenario and stops its clusters. The files of a failed scenario are kept for inspection. */
 export async function runScenario(scenario: Scenario, { port, ...options }: RunOptions): Promise<Outcome> {
-  const clusters: (RealCluster | Machines)[] = [];
+  const clusters: (RealCluster | Machines | ServerProcesses)[] = [];
   let isInterrupted = false;
-  const added = <Made extends RealCluster | Machines>(make: () => Made): Made => {
+  const added = <Made extends RealCluster | Machines | ServerProcesses>(make: () => Made): Made => {
     if (isInterrupted) throw new Error('interrupted');
     const cluster = make();
     clusters.push(cluster);
@@ -38,6 +39,9 @@ export async function runScenario(scenario: Scenario, { port, ...options }: RunO
     },
     machines(settings, layout) {
       return added(() => new Machines(settings, layout));
+    },
+    servers(namespaces) {
+      return added(() => new ServerProcesses(port, namespaces));
     },
     log: (line) => void process.stdout.write(`  ${line}\n`),
   };

@@ -1,6 +1,7 @@
 import type { Layout } from './kit/machine.ts';
 import type { Machines } from './kit/machines.ts';
 import type { RealCluster, RealClusterOptions } from './kit/real-cluster.ts';
+import type { ServerProcesses } from './kit/server-processes.ts';
 
 /** The options and services that a scenario runs with. */
 export interface ScenarioContext {
@@ -16,6 +17,8 @@ export interface ScenarioContext {
   cluster(options?: Omit<RealClusterOptions, 'port'>): RealCluster;
   /** Creates a cluster in which each node has its own machine. `settings` are `name=value`. */
   machines(settings: readonly string[], layout?: Layout): Machines;
+  /** Creates a set of `moldau server` processes, on loopback ports or on this many machines with an address each. */
+  servers(namespaces?: number): ServerProcesses;
   /** Prints a line while the scenario runs. */
   log(line: string): void;
 }

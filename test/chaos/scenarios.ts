@@ -1,10 +1,12 @@
 import type { Scenario } from './scenario.ts';
 import { allKilled } from './scenarios/all-killed.ts';
+import { clusterGrown, joinedAcrossMachines, kafkaSamples } from './scenarios/cluster-grown.ts';
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
+import { foundersWiped, voterAddressStale } from './scenarios/founders-wiped.ts';
 import { history } from './scenarios/history.ts';
 import { journalDeleted, journalReplayed } from './scenarios/journal-replayed.ts';
 import { leaderKilled } from './scenarios/leader-killed.ts';
@@ -40,6 +42,11 @@ export const scenarios: readonly Scenario[] = [
   nodeMoved,
   nodesRestarted,
   nodesDecommissioned,
+  clusterGrown,
+  joinedAcrossMachines,
+  kafkaSamples,
+  foundersWiped,
+  voterAddressStale,
   mixedVersions,
   majorityLost,
   backupsRestored,
