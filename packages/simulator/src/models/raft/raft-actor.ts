@@ -94,6 +94,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
       canExpire: Number.isFinite(role.expiresAt),
       leads: role.name === 'leader' ? epoch : undefined,
       waiting: role.name === 'leader' ? [...role.waiting.values()].map(({ request }) => request.replicaId) : [],
+      namesakes: role.name === 'leader' ? [role.replicas, role.waiting].flatMap(namesakes) : [],
       epoch,
       vote,
       highWatermark,
@@ -218,6 +219,13 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     const { leaderAddress: _, ...response } = outgoing.response;
     return { from: id, to: from, request, response };
   }
+}
+
+/** The keys of a leader's map that share their node id with another. */
+function namesakes(byKey: ReadonlyMap<string, unknown>): string[] {
+  const keys = [...byKey.keys()];
+  const idOf = (key: string) => key.split('/')[0];
+  return keys.filter((key) => keys.some((other) => other !== key && idOf(other) === idOf(key)));
 }
 
 /** Fields that are not part of a state: deadlines, because any timer may fire at any moment, and diagnostics. */

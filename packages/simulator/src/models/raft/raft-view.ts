@@ -44,6 +44,8 @@ export interface RaftView {
   readonly leads: LeaderEpoch | undefined;
   /** The followers whose fetches wait at this leader. */
   readonly waiting: readonly NodeId[];
+  /** The order in which this leader has seen and will serve two replicas with one id. `role` sorts them. */
+  readonly namesakes: readonly string[];
   readonly epoch: LeaderEpoch;
   readonly vote: QuorumVote;
   readonly highWatermark: Offset;
