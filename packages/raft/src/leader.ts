@@ -26,8 +26,9 @@ export function pollLeader(quorum: QuorumState, role: Leader, now: Instant): voi
     role.waiting.delete(replica);
     serve(quorum, role, call, request);
   }
-  // A removed leader leads until its removal is committed (R19).
-  if (!quorum.isVoter && quorum.isVoterSetCommitted) resign(quorum, role, now);
+  // A leader that is not a voter leads until its epoch and its voter set are committed (R19, R27).
+  const isDone = !quorum.isVoter && quorum.isVoterSetCommitted && quorum.highWatermark > role.epochStart;
+  if (isDone) resign(quorum, role, now);
   else if (now >= role.announceAt) announceEpoch(quorum, role, now);
 }
 

@@ -3,7 +3,7 @@ import { baseResponse } from './base-response.ts';
 import { learnEpoch } from './learn-epoch.ts';
 import { isSent, type VoteRequest, type VoteResponse } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
-import { becomeUnattached } from './transition.ts';
+import { becomeProspective, becomeUnattached } from './transition.ts';
 
 /** Handles a Vote request. QuorumState ensures that a granted vote is on disk before the response is sent. */
 export function vote(quorum: QuorumState, request: VoteRequest, now: Instant): VoteResponse {
@@ -19,7 +19,21 @@ export function vote(quorum: QuorumState, request: VoteRequest, now: Instant): V
       leader: NO_LEADER,
     });
   }
+  if (blocksCandidate(quorum, request)) becomeProspective(quorum, now);
   return { ...baseResponse(quorum, request), granted };
+}
+
+/**
+ * Whether a candidate needs the vote of this observer, which has a newer log and knows no working leader. The change
+ * that added the observer is only in the candidate's log, and no voter may be able to win. The observer then runs one
+ * election among the voters of its own log (R27).
+ */
+function blocksCandidate(quorum: QuorumState, request: VoteRequest): boolean {
+  const { role } = quorum;
+  const isLeaderless = role.name === 'unattached' || (role.name === 'follower' && !role.hasFetched);
+  return (
+    request.preVote && isLeaderless && !quorum.mayLead && quorum.voters.isKeyed && compareLogs(request, quorum) < 0
+  );
 }
 
 /**

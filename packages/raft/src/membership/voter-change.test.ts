@@ -158,6 +158,31 @@ describe('elections during a change', () => {
     commitRecord(quorum);
   });
 
+  test('an observer whose newer log blocks every candidate leads until the voters have that log (R27)', () => {
+    const quorum = recordedQuorum({ voters: 3, observers: 1 });
+    const [first, second, third, observer] = quorum.nodes as Four;
+    quorum.run(100);
+    quorum.isolate(first);
+    expect(first.changeVoters(add(observer))).toBeUndefined();
+    quorum.run(50);
+    first.crash();
+    quorum.heal();
+    observer.crash();
+    observer.start();
+    quorum.until(() => second.leads !== undefined || third.leads !== undefined, 5_000);
+    const [leader, behind] = second.leads === undefined ? [third, second] : [second, third];
+    quorum.cut(leader, behind);
+    quorum.until(() => observer.log.lastEpoch === leader.leads, 5_000);
+    leader.crash();
+    first.start();
+    // The first node needs the observer's vote, and the other voter needs that of the first. Both have older logs.
+    expect(behind.log.endOffset).toBeLessThan(first.log.endOffset);
+    quorum.until(() => quorum.leader === observer, 10_000);
+    quorum.until(() => observer.leads === undefined, 1_000);
+    commitRecord(quorum);
+    expect(first.replica!.voters().ids).toEqual([0, 1, 2]);
+  });
+
   test('a leader that removes itself commits only with a majority of the others (R19)', () => {
     const quorum = recordedQuorum({ voters: 3 });
     const [first, , third] = quorum.nodes as Four;

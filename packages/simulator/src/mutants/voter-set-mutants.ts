@@ -96,6 +96,24 @@ export const voterSetMutants: readonly Mutant[] = [
         from: 'return previous !== undefined && !this.isVoterSetCommitted',
         to: 'return previous === null && !this.isVoterSetCommitted',
       },
+      // R27 would still let it start one when it blocks a candidate.
+      {
+        file: 'raft/src/voting.ts',
+        from: '&& !quorum.mayLead',
+        to: '&& !quorum.mayLead && !quorum.log.voterHistory.previous?.get(request.voterId)',
+      },
+    ],
+  },
+  {
+    id: 146,
+    name: 'an observer that blocks every candidate never starts an election',
+    test: 'raft/src/membership/voter-change.test.ts',
+    edits: [
+      {
+        file: 'raft/src/voting.ts',
+        from: 'if (blocksCandidate(quorum, request)) becomeProspective(quorum, now);',
+        to: '',
+      },
     ],
   },
   {
