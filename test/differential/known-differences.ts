@@ -55,7 +55,6 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   },
   incrementalAlterConfigs: {
     'an unknown operation': CRASH,
-    'controller.quorum.size for one broker': 'Kafka stores any unknown setting; in Moldau the size is cluster-wide',
     'role.members for one broker': 'Kafka stores any unknown setting; in Moldau roles are cluster-wide',
   },
   alterPartitionReassignments: {

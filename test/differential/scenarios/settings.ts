@@ -181,6 +181,7 @@ const changeable = Object.entries<Setting>({ ...nodeSettings, ...idleSettings })
     ([name, { scope }]) => scope !== undefined && !['log.durability', 'max.decompressed.message.bytes'].includes(name),
   ) // Kafka does not have these two
   .filter(([name]) => !name.startsWith('balancer.')) // Kafka has no balancer, and these need operations.version
+  .filter(([name]) => name !== 'controller.quorum.size') // Kafka lacks it, and it needs operations.version too
   .flatMap(([name, setting]) => {
     const configs: Change[] = [[name, formatSetting(setting, setting.default)]];
     return [

@@ -104,6 +104,14 @@ test('settings that leaders and the controller must agree on are cluster-wide on
   expect(set(cluster, '1', common)).toEqual(common.map(() => Errors.INVALID_CONFIG));
 });
 
+test('controller.quorum.size is not stored without unstable features', () => {
+  const errorMessage = expect.stringContaining('unstable.feature.versions.enable');
+  expect(alterBroker('', 'controller.quorum.size', '5')).toMatchObject({
+    errorCode: Errors.INVALID_REQUEST,
+    errorMessage,
+  });
+});
+
 test('a broker that is not registered has no settings', () => {
   const entries = changeable.slice(0, 1);
   expect([...set(twoBrokers(), '3', entries), ...set(twoBrokers(), 'one', entries)]).toEqual([

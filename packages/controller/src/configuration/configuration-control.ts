@@ -231,7 +231,7 @@ const settingsOfNode = { ...nodeSettings, ...idleSettings };
 
 /** Whether the setting may be stored only at level 1 of `operations.version`. */
 function needsOperations(name: string): boolean {
-  return name.startsWith('balancer.');
+  return name.startsWith('balancer.') || name === 'controller.quorum.size';
 }
 
 function hasDuplicateNames(configs: readonly { readonly name: string }[]): boolean {
