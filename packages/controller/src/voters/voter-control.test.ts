@@ -23,6 +23,7 @@ function setGoals(quorum: ScriptedQuorum, goals: Partial<NodeGoals>, ...ids: num
 function resize(quorum: ScriptedQuorum, size: number): void {
   const setting = { resourceType: ResourceType.BROKER, resourceName: '', name: 'controller.quorum.size' };
   quorum.inherit(metadataRecord('ConfigRecord', { ...setting, value: String(size) }));
+  quorum.advance(3_000);
 }
 
 function registerBroker({ host, own }: ScriptedQuorum): void {
@@ -126,6 +127,14 @@ describe('healing', () => {
     expect(quorum.history.slice(2)).toEqual(['1,2,3', '1,2', '1,2,4']);
   });
 
+  test('with two lost voters and one standby, only one of them is replaced', () => {
+    const quorum = votingQuorum(5, healing);
+    quorum.start(6);
+    for (const id of [4, 5]) quorum.peer(id).isRunning = false;
+    quorum.advance(LOST_MS + 2_000);
+    expect(quorum.history.slice(5)).toEqual(['1,2,3,5', '1,2,3,5,6']);
+  });
+
   test('a lost voter stays while no standby is ready', () => {
     const quorum = votingQuorum(3, healing);
     quorum.start(4, { isReachable: false });
@@ -193,6 +202,14 @@ describe('shrinking', () => {
     quorum.advance(10_000);
     expect(quorum.history.slice(4)).toEqual(['1,2,3,4,5', '1,2,3,4', '1,2,3']);
     expect([...quorum.loader.image.controllers.keys()]).toEqual([1, 2, 3]);
+  });
+
+  test('a new controller removes no voter before the standbys have had time to find it', () => {
+    const quorum = votingQuorum(3);
+    setGoals(quorum, { decommissioning: true }, 3);
+    quorum.start(4);
+    quorum.advance(3_000);
+    expect(quorum.history.slice(3)).toEqual(['1,2,3,4', '1,2,4']);
   });
 
   test('a lower size removes the voters that are down first, and keeps the leader', () => {

@@ -94,7 +94,7 @@ export class VoterControl implements PeriodicTask {
   run(now: Instant): Decision {
     this.#due = (now + (now < this.#busyUntil ? BUSY_INTERVAL_MS : INTERVAL_MS)) as Instant;
     const members = this.members(now);
-    const next = this.#gate.isOpen ? this.#reconcile(members) : this.#raiseLevel(members);
+    const next = this.#gate.isOpen ? this.#reconcile(members, now) : this.#raiseLevel(members);
     if (typeof next === 'object') {
       this.#wait = undefined;
       this.wake(now);
@@ -115,7 +115,7 @@ export class VoterControl implements PeriodicTask {
   }
 
   /** Returns the next decision, or the reason for a wait, or undefined if there is nothing to do. */
-  #reconcile(members: readonly Member[]): Decision | string | undefined {
+  #reconcile(members: readonly Member[], now: Instant): Decision | string | undefined {
     const { quorum, configuration } = this.#options;
     const record = this.#identityChange(members) ?? registrationChange(this.#image, members, configuration);
     if (record !== undefined) return { records: [record], whenCommitted: [] };
@@ -132,6 +132,9 @@ export class VoterControl implements PeriodicTask {
     }
     const step = nextVoterStep(members, quorumSize(this.#image, configuration));
     if (step === undefined || step.type === 'wait') return step?.reason;
+    // A running voter or standby that has not found this leader yet would be taken for absent.
+    if (step.type === 'remove' && now - this.#activeSince < configuration['broker.session.timeout.ms'])
+      return 'the new active controller has not heard from all nodes yet';
     const { id, directoryId } = step.member;
     const message = `node ${id} is ${step.type === 'add' ? 'now' : 'no longer'} a voter, because ${step.reason}`;
     return this.#change({ type: step.type, key: { id, directoryId } }, members, message);

@@ -29,16 +29,17 @@ export function nextVoterStep(members: readonly Member[], wanted: QuorumSize): V
 
   const gone = leaving.find(({ isFetching }) => !isFetching);
   if (gone !== undefined) return { type: 'remove', member: gone, reason: gone.exclusion! };
-  const hasSuccessor = ({ id }: Member) => eligible.some((standby) => standby.id === id && isReady(standby));
-  const lost = staying.filter(({ isLost }) => isLost);
-  const replaced = lost.find(hasSuccessor) ?? (ready.length > 0 ? lost[0] : undefined);
-  if (replaced !== undefined) return { type: 'remove', member: replaced, reason: 'it is lost, and a standby is ready' };
-
   const requested = ready.find(({ isRequested }) => isRequested);
   if (requested !== undefined && staying.length < wanted.size)
     return { type: 'add', member: requested, reason: 'AddRaftVoter named it' };
   if (staying.length < targetWith(ready))
     return { type: 'add', member: bestStandby(ready, staying), reason: `${targetWith(ready)} voters are wanted` };
+
+  // Additions come first, so that one standby justifies the removal of only one lost voter.
+  const hasSuccessor = ({ id }: Member) => eligible.some((standby) => standby.id === id && isReady(standby));
+  const lost = staying.filter(({ isLost }) => isLost);
+  const replaced = lost.find(hasSuccessor) ?? (ready.length > 0 ? lost[0] : undefined);
+  if (replaced !== undefined) return { type: 'remove', member: replaced, reason: 'it is lost, and a standby is ready' };
 
   const coming = standbys.filter((standby) => standby.isFetching || (!standby.isLost && isDecommission(leaving)));
   const areNeeded = staying.length < targetWith(coming);
