@@ -1,5 +1,6 @@
 import { Cluster, type ClusterOptions, type ConsumerRecord, type TopicPartition } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import type { NodeId, Ports } from '@moldau/core';
+import { mayReceiveReplicas } from '@moldau/metadata';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { type Output, PipelineHistory } from '../../history/pipeline-history.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
@@ -118,9 +119,10 @@ export class Pipeline {
    * replica may handle a transaction on the partition before its own metadata has that partition.
    */
   #chooseReplicas(): number[] {
-    const { brokerIds, members } = this.#world;
+    const { brokerIds, members, currentMembers, image } = this.#world;
     const coordinator = this.#world.leader('transactions');
-    const rank = (id: number) => Number(members[id - 1]!.machine === coordinator);
+    const isUsable = (id: NodeId) => currentMembers.includes(members[id - 1]!) && mayReceiveReplicas(image, id);
+    const rank = (id: NodeId) => (isUsable(id) ? Number(members[id - 1]!.machine === coordinator) : 2);
     const candidates = this.#random.shuffle(brokerIds).toSorted((a, b) => rank(a) - rank(b));
     return candidates.slice(0, this.#options.copyReplicas);
   }
