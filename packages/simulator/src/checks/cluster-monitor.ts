@@ -11,7 +11,7 @@ import { observeVoteRequests } from './quorum/observe-votes.ts';
 import { type MonitoredMember, QuorumMonitor } from './quorum/quorum-monitor.ts';
 import { storedBatches } from './stored-batches.ts';
 
-const METADATA = { id: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, directory: '__cluster_metadata-0' };
+export const METADATA = { id: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, directory: '__cluster_metadata-0' };
 
 interface MonitoredNode {
   readonly member: ClusterMember;

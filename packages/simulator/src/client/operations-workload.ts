@@ -3,6 +3,8 @@ import { hasOperations, isDecommissioning, mayReceiveReplicas, ResourceType } fr
 import { unmetGoal } from '../checks/goals-at-rest.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { currentMembers } from '../cluster/membership.ts';
+import { scheduleMajorityLoss } from '../faults/majority-loss.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { NodeOperator } from './node-operator.ts';
 
 export interface OperationsOptions {
@@ -10,6 +12,8 @@ export interface OperationsOptions {
   readonly pauseMs: number;
   /** When the nodes of a cluster that began without `operations.version` start to be upgraded. */
   readonly upgradeAtMs: number;
+  /** If set, a majority of the voters is destroyed at the first possible moment after this time. */
+  readonly majorityLostAtMs?: number;
 }
 
 const OPERATORS = 2;
@@ -23,18 +27,21 @@ const WITHOUT_MOVES_MS = 30_000;
 /** Two operators change the cluster at once. At the end one of them removes what would rightly block the controller. */
 export class OperationsWorkload {
   readonly #world: ClusterWorld;
+  readonly #random: SeededRandom;
   readonly #options: OperationsOptions;
   readonly #operators: NodeOperator[] = [];
   #isStopped = false;
   #brokerChangedAt = 0;
   #replicaMovedAt = 0;
 
-  constructor(world: ClusterWorld, options: OperationsOptions) {
+  constructor(world: ClusterWorld, random: SeededRandom, options: OperationsOptions) {
+    this.#random = random;
     this.#world = world;
     this.#options = options;
   }
 
-  start(): void {
+  /** `faultsEnd` is the time from which the cluster is left to heal. */
+  start(faultsEnd: number): void {
     const world = this.#world;
     const { scheduler, addresses: brokers } = world;
     const options = { brokers, nodeIds: world.members.map(({ id }) => id), pauseMs: this.#options.pauseMs };
@@ -50,6 +57,8 @@ export class OperationsWorkload {
         if (index === 0) poll();
       });
     scheduler.at(this.#options.upgradeAtMs, scheduler.world, 'upgrade', () => this.#upgradeNext());
+    const { majorityLostAtMs } = this.#options;
+    if (majorityLostAtMs !== undefined) scheduleMajorityLoss(world, this.#random, majorityLostAtMs, faultsEnd);
     world.monitor.onDelta((delta) => {
       if (delta.brokers.size + delta.nodeGoals.size > 0) this.#brokerChangedAt = scheduler.now;
       for (const { before, after } of delta.partitions())
@@ -84,15 +93,18 @@ export class OperationsWorkload {
 
   #finalTask(operator: NodeOperator): (() => Promise<unknown>) | undefined {
     const { members, image } = this.#world;
+    const spare = members.find(({ presence }) => presence === 'spare');
+    if (spare !== undefined && hasOperations(image)) return async () => this.#world.join(spare);
     const mode = image.configs.of(ResourceType.BROKER, '').get('balancer.mode');
     if (!hasOperations(image) || mode === 'off') return () => operator.setForCluster('balancer.mode', 'full');
-    const spare = members.find(({ presence }) => presence === 'spare');
-    if (spare !== undefined) return async () => this.#world.join(spare);
     const staying = currentMembers(members, image).filter(({ id }) => !isDecommissioning(image, id));
     const cordoned = staying.find(({ id }) => !mayReceiveReplicas(image, id));
     if (cordoned !== undefined) return () => operator.uncordon(cordoned.id);
-    if (staying.length >= BROKERS_MIN) return undefined;
-    const { id } = members.find((member) => member.presence === 'present' && !staying.includes(member))!;
-    return () => operator.admin.recommissionNodes([id]);
+    const leaving = members.find((member) => member.presence === 'present' && !staying.includes(member));
+    if (staying.length < BROKERS_MIN) return () => operator.admin.recommissionNodes([leaving!.id]);
+    // O4: the controller does not heal by itself while several brokers are absent.
+    const lost = members.filter(({ id, presence }) => presence === 'lost' && image.brokers.has(id)).map(({ id }) => id);
+    if (lost.length < 2 || lost.every((id) => isDecommissioning(image, id))) return undefined;
+    return () => operator.admin.decommissionNodes(lost);
   }
 }

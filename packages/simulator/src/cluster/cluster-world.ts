@@ -229,6 +229,16 @@ export class ClusterWorld implements FaultContext {
     });
   }
 
+  /** Runs a restart that the node itself requests, which has no controlled shutdown. */
+  #reopen({ machine, running }: ClusterMember, incarnation: Incarnation): void {
+    this.scheduler.after(0, incarnation, 'restart in place', () => {
+      void running!.node.close().then(() => {
+        machine.crash('process');
+        this.start(machine);
+      });
+    });
+  }
+
   restartAll(): () => void {
     const left = this.currentMembers;
     let stopping: RunningNode | undefined;
@@ -277,7 +287,7 @@ export class ClusterWorld implements FaultContext {
     const options: NodeOptions = {
       ...nodeOptions(member, this.members, this.#options, this.image.features.size > 0),
       serveWhileFounding: (services) => this.network.listen(incarnation, peerPort, services),
-      restart: () => this.restart(member.machine),
+      restart: () => this.#reopen(member, incarnation),
     };
     const node = await MoldauNode.start(options, { ...ports, transport });
     if (!incarnation.alive) return;

@@ -98,6 +98,6 @@ export function nodeOptions(
   };
 }
 
-function peerAddress({ machine, peerPort }: ClusterMember): string {
+export function peerAddress({ machine, peerPort }: ClusterMember): string {
   return `${machine.name}:${peerPort}`;
 }

@@ -19,6 +19,7 @@ export type Effect =
   | 'stale leader'
   | 'snapshot restarted'
   | 'machine lost'
+  | 'majority lost'
   | 'crash in a voter change';
 
 /** The cluster as faults see it. */

@@ -1,15 +1,16 @@
 import { type FaultName, membershipFaults } from '../faults/fault.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
-import type { RunOptions } from './run-options.ts';
+import type { Profile, RunOptions } from './run-options.ts';
 
 /** A cluster has about 20 other kinds of faults. The repetition gives these a quarter of the plan. */
 const MEMBERSHIP_FAULTS = [...Object.keys(membershipFaults), 'node joins', 'node lost', 'disk lost'] as FaultName[];
 
-/** Turns a run into one whose cluster changes. All topics get three replicas, so that any one machine can be lost. */
-export function withOperations(run: RunOptions, random: SeededRandom): RunOptions {
+/** Adds operations if the profile has them. All topics then get three replicas, so that any one machine can be lost. */
+export function withOperations(run: RunOptions, random: SeededRandom, profile: Profile): RunOptions {
+  if (profile !== 'operations' && profile !== 'disaster') return run;
   const founding = random.pick(['voters', 'seeds', 'alone', 'upgrade'] as const);
   const first = founding === 'upgrade' ? 3 : random.pick([3, 3, 4, 5]);
-  const spares = first === 5 ? 1 : random.pick([1, 2]);
+  const spares = first === 5 ? 1 : random.pick(profile === 'disaster' ? [2] : [1, 2]);
   return {
     ...run,
     cluster: {
@@ -30,7 +31,11 @@ export function withOperations(run: RunOptions, random: SeededRandom): RunOption
     workload: { ...run.workload, replicationFactor: 3, minInsyncReplicas: 2 },
     pipeline: { ...run.pipeline, copyReplicas: 3 },
     neighbours: { ...run.neighbours, needsThreeReplicas: true },
-    operations: { pauseMs: random.pick([1500, 4000]), upgradeAtMs: random.between(2000, 20_000) },
+    operations: {
+      pauseMs: random.pick([1500, 4000]),
+      upgradeAtMs: random.between(2000, 20_000),
+      ...(profile === 'disaster' && { majorityLostAtMs: random.between(5000, 35_000) }),
+    },
     faults: run.faults && { ...run.faults, kinds: [...run.faults.kinds, ...MEMBERSHIP_FAULTS] },
   };
 }

@@ -26,9 +26,9 @@ export interface RunOptions {
 
 /**
  * `swarm` gives every run its own mix of settings and faults. `calm` is the same without faults. `operations` adds
- * operators who grow, shrink and restart the cluster.
+ * operators who grow, shrink and restart the cluster. `disaster` also destroys a majority of the voters.
  */
-export const profiles = ['swarm', 'calm', 'operations'] as const;
+export const profiles = ['swarm', 'calm', 'operations', 'disaster'] as const;
 export type Profile = (typeof profiles)[number];
 
 /** The cluster layouts to pick from. The one with three nodes is repeated, so that it is the most common. */

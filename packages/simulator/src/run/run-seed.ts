@@ -57,7 +57,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
   const { profile = 'swarm', onLine, onlyFaults, until } = seedOptions;
   const random = new SeededRandom(seed);
   const common = drawRunOptions(random.fork('options'), profile);
-  const drawn = profile === 'operations' ? withOperations(common, random.fork('operations')) : common;
+  const drawn = withOperations(common, random.fork('operations'), profile);
   const options = { ...drawn, faults: drawn.faults && { ...drawn.faults, ...(onlyFaults && { only: onlyFaults }) } };
   const run = new Run(random, options);
   if (until !== undefined) run.world.scheduler.lastEvent = until;
@@ -116,7 +116,8 @@ class Run {
     this.pipeline = new Pipeline(this.world, random.fork('pipeline'), pipeline);
     this.background = new BackgroundClients(options.neighbours);
     this.acls = cluster.settings['authorizer.class.name'] ? new AclWorkload(this.world) : undefined;
-    this.operations = options.operations && new OperationsWorkload(this.world, options.operations);
+    this.operations =
+      options.operations && new OperationsWorkload(this.world, random.fork('operators'), options.operations);
   }
 
   async execute(): Promise<RunOutcome> {
@@ -144,7 +145,7 @@ class Run {
     transactions.start(world);
     pipeline.start();
     this.acls?.start();
-    operations?.start();
+    operations?.start(FAULTS_END);
     plan?.schedule(FAULTS_END);
     await scheduler.runUntil(FAULTS_END);
     plan?.repair();
