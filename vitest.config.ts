@@ -42,7 +42,7 @@ const slowFiles = [
   'test/**/*.slow.test.ts',
   'packages/simulator/src/{cluster/dying-controllers,run/run-seed}.test.ts',
   'packages/simulator/src/models/{models,replication/high-watermark-moments}.test.ts',
-  'test/cli/{machines,reassign,unreachable-brokers}.test.ts',
+  'test/cli/{balance,machines,reassign,unreachable-brokers}.test.ts',
   'test/client/{blocked-worker,delivery,examples,killed-worker,regions,word-count}.test.ts',
   'test/authentication/grpc-port.test.ts',
   'test/released/{former-version,journal-downgrade}.test.ts',

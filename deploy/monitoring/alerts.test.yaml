@@ -451,3 +451,24 @@ tests:
       - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="web",partition="0"}', values: 0 0 80 80 }
     alert_rule_test:
       - { alertname: RecordsDeletedUnread, eval_time: 3m, exp_alerts: [] }
+
+  - name: "HealingBlocked fires: no broker can take the lost replicas"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_balancer_blocked_partitions{cluster="c",instance="a"}', values: 6x20 }
+      - { series: 'moldau_balancer_blocked_partitions{cluster="c",instance="b"}', values: 0x20 }
+    alert_rule_test:
+      - alertname: HealingBlocked
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c }
+            exp_annotations:
+              summary: The balancer cannot give 6 partitions the replicas that they need.
+              runbook: docs/operations/runbook.md#blocked-healing
+
+  - name: "HealingBlocked is silent: the brokers return after ten minutes"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_balancer_blocked_partitions{cluster="c",instance="a"}', values: 6x10 0x10 }
+    alert_rule_test:
+      - { alertname: HealingBlocked, eval_time: 16m, exp_alerts: [] }

@@ -43,6 +43,13 @@ groups:
         annotations:
           summary: An unclean leader election may have lost acknowledged records. The log of node {{ $labels.node }} names the partitions.
           runbook: docs/operations/runbook.md#unclean-leader-election
+      - alert: HealingBlocked
+        expr: max by (cluster) (moldau_balancer_blocked_partitions) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The balancer cannot give {{ $value }} partitions the replicas that they need.
+          runbook: docs/operations/runbook.md#blocked-healing
       - alert: DecommissionBlocked
         expr: sum by (cluster) (moldau_blocked_decommissions) > 0
         for: 15m

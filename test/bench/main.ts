@@ -20,7 +20,7 @@ const options = {
   clusters: { type: 'number', default: 50, describe: 'start-cluster: clusters in one process' },
   processes: { type: 'number', default: 20, describe: 'start-cluster: processes with one cluster each' },
   commits: { type: 'number', default: 1_000_000, describe: 'groups: offset commits to load' },
-  partitions: { type: 'number', default: 10_000, describe: 'metrics: partitions to create' },
+  partitions: { type: 'number', default: 10_000, describe: 'metrics, balancer: partitions to create' },
   topics: { type: 'number', default: 10_000, describe: 'page, console-requests: topics to create' },
   connections: { type: 'number', default: 5000, describe: 'half-open connections to keep' },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
@@ -47,12 +47,16 @@ const {
   'crowd',
   'floor',
   'flush-methods',
+  'balancer',
 ]);
 
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
 } else if (words[0] === 'metrics') {
   process.stdout.write(`${await measureMetrics(partitions)}\n`);
+} else if (words[0] === 'balancer') {
+  const { measureBalancer } = await import('./measure-balancer.ts'); // only this benchmark loads the controller
+  process.stdout.write(`${machine()}\n${measureBalancer(partitions)}`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);

@@ -1,5 +1,7 @@
 import type { Scenario } from './scenario.ts';
 import { allKilled } from './scenarios/all-killed.ts';
+import { brokerAdded } from './scenarios/broker-added.ts';
+import { brokerLost, brokersAbsent } from './scenarios/brokers-lost.ts';
 import { clusterGrown, joinedAcrossMachines, kafkaSamples } from './scenarios/cluster-grown.ts';
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
@@ -47,6 +49,9 @@ export const scenarios: readonly Scenario[] = [
   kafkaSamples,
   foundersWiped,
   voterAddressStale,
+  brokerLost,
+  brokersAbsent,
+  brokerAdded,
   mixedVersions,
   majorityLost,
   backupsRestored,

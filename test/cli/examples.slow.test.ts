@@ -28,6 +28,7 @@ const ORDER = [
 ];
 /** These need `unstable.feature.versions.enable` and clusters of other sizes. They have tests of their own. */
 const UNSTABLE = [
+  'balance',
   'node list',
   'node decommission',
   'node recommission',

@@ -5,6 +5,7 @@ import { runAndReport, type Translate } from '../../packages/cli/src/main.ts';
 /** The commands that neither start nor stop processes. Tests of signals and pipes use `start` or `runAsProcess`. */
 const inProcessCommands: ReadonlySet<string | undefined> = new Set([
   'acls',
+  'balance',
   'brokers',
   'configs',
   'consume',

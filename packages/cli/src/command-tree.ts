@@ -90,6 +90,7 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'wait', summary: 'Wait for all reassignments, then remove their throttle', load: () => import('./commands/reassign/wait.ts') },
     { usage: 'cancel [names..]', summary: 'Cancel reassignments', load: () => import('./commands/reassign/cancel.ts') },
   ] },
+  { usage: 'balance', summary: 'Show what the balancer moves and what it waits for', load: () => import('./commands/balance.ts') },
   { usage: 'elect-leaders [topic]', summary: 'Run a preferred or unclean leader election', load: () => import('./commands/elect-leaders.ts') },
 
   { usage: 'log', summary: 'Inspect log files on disk', commands: [

@@ -11,6 +11,8 @@ import type {
 } from './admin/admin-contract.ts';
 import type { AdminParts } from './admin/admin-parts.ts';
 import { singleResult } from './admin/admin-responses.ts';
+import { alterBalancer, describeBalancer } from './admin/balancer-admin.ts';
+import type { BalancerChanges, BalancerDescription, ReassignOptions } from './admin/balancer-contract.ts';
 import { ClusterAdmin } from './admin/cluster-admin.ts';
 import type {
   ClusterDescription,
@@ -82,6 +84,7 @@ export class Admin {
   readonly #transactions: TransactionAdmin;
   readonly #security: SecurityAdmin;
   readonly #nodes: NodeAdmin;
+  readonly #parts: AdminParts;
 
   /** @internal */
   constructor(parts: AdminParts) {
@@ -91,6 +94,7 @@ export class Admin {
     this.#transactions = new TransactionAdmin(parts);
     this.#security = new SecurityAdmin(parts);
     this.#nodes = new NodeAdmin(parts);
+    this.#parts = parts;
   }
 
   /**
@@ -174,7 +178,7 @@ export class Admin {
    */
   alterPartitionReassignments(
     targets: readonly NewReplicas[],
-    options: CallOptions = {},
+    options: ReassignOptions = {},
   ): Promise<ReassignmentResult[]> {
     return this.#cluster.alterPartitionReassignments(targets, options);
   }
@@ -213,6 +217,19 @@ export class Admin {
   /** Ends the maintenance of a node, or withdraws its request. A node without either is not an error. */
   endMaintenance(id: number, options: CallOptions = {}): Promise<void> {
     return this.#nodes.endMaintenance(id, options);
+  }
+
+  /**
+   * Returns what the balancer moves and what it waits for. {@link Admin.listPartitionReassignments} omits its moves.
+   * @throws `UNSUPPORTED_VERSION` without `unstable.feature.versions.enable`.
+   */
+  describeBalancer(options: CallOptions = {}): Promise<BalancerDescription> {
+    return describeBalancer(this.#parts, options);
+  }
+
+  /** Changes which partitions the balancer may move, and to which brokers. Returns the number of unpinned partitions. */
+  alterBalancer(changes: BalancerChanges, options: CallOptions = {}): Promise<number> {
+    return alterBalancer(this.#parts, changes, options);
   }
 
   /** Lists the consumer groups, sorted by id. If a coordinator is unavailable, the call rejects rather than omit groups. */

@@ -19,6 +19,7 @@ export type {
   OffsetResult,
   TopicResult,
 } from './admin/admin-contract.ts';
+export type * from './admin/balancer-contract.ts';
 export type * from './admin/cluster-contract.ts';
 export type * from './admin/group-contract.ts';
 export type * from './admin/node-contract.ts';

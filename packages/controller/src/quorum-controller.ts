@@ -19,6 +19,7 @@ import {
 } from '@moldau/metadata';
 import type { AuditLog } from '@moldau/security';
 import { Balancer } from './balancer/balancer.ts';
+import { balancerHandlers } from './balancer/balancer-handlers.ts';
 import { withUpgradedMode } from './balancer/upgraded-mode.ts';
 import { assignNodeId } from './brokers/assign-node-id.ts';
 import { BrokerControl } from './brokers/broker-control.ts';
@@ -126,12 +127,10 @@ export class QuorumController {
     const noOp = { records: [metadataRecord('NoOpRecord', {})], reports: [] };
     this.#idle = every(configuration['metadata.max.idle.interval.ms'], () => noOp);
     const rebalance = every(configuration['leader.imbalance.check.interval.seconds'] * 1_000, partitions.rebalance);
+    const retryExpired = (at: Instant) => partitions.retry(this.#leaderless.takeExpired(at), at);
     this.#work = new PeriodicWork([
       { due: () => this.#sessions.nextDeadline(), run: (at) => brokers.fenceExpired(at) },
-      {
-        due: () => this.#leaderless.nextDeadline(),
-        run: (at) => partitions.retry(this.#leaderless.takeExpired(at), at),
-      },
+      { due: () => this.#leaderless.nextDeadline(), run: retryExpired },
       this.#electionRetry,
       this.nodes,
       this.voters,
@@ -140,12 +139,13 @@ export class QuorumController {
       this.balancer,
     ]);
 
+    const operations = { ...this.nodes.operatorHandlers, ...balancerHandlers(this.balancer, image) };
     this.#handlers = {
       ...clusterHandlers(image, options, gates, this.voters),
       ...voterHandlers(image, options, gates, this.voters),
       ...topicHandlers(image, options, partitions),
       ...partitionHandlers(image, partitions),
-      operate: operatorHandler(configuration, this.#authorizer, { ...this.nodes.operatorHandlers }),
+      operate: operatorHandler(configuration, this.#authorizer, operations),
       requestRestart: (request, at) => this.nodes.requestRestart(request, at),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
       registerBroker: (request, at) => registrations.register(request, at),

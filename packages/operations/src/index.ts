@@ -1,12 +1,14 @@
 // What the command line and the console share, so that both describe, plan and report in the same way.
 
 export { type Reassignment, reassignmentTo } from '@moldau/placement';
+export { balanceReport } from './describe/balance-report.ts';
 export { BrokerLoads } from './describe/broker-loads.ts';
 export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
 export { describeNodes, nodeNotes, nodeRow } from './describe/describe-nodes.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
+export { balancerFindings } from './findings/balancer-findings.ts';
 export {
   findingLine,
   findingsOf,
@@ -26,6 +28,7 @@ export {
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
+export { markDrainedBrokers, pinsReplicas } from './plan/drained-brokers.ts';
 export { parseAssignments } from './plan/parse-assignments.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';
 export { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from './plan/plan-reset.ts';

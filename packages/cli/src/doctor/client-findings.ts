@@ -1,6 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import { pushAll } from '@moldau/core';
 import {
+  balancerFindings,
   findingLine,
   findingsOf,
   hasLeaderImbalance,
@@ -38,6 +39,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   // A failure is ignored here, because its cause, such as an unreachable broker, is reported separately.
   const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
   const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
+  if (hasController) pushAll(findings, await balancerFindings(cluster));
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
   const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, TIMEOUT_MS)));
   const open = securityFindings(

@@ -1,9 +1,14 @@
 import type { Cluster } from '@moldau/client';
 import {
   MIN_THROTTLE_RATE,
+  markDrainedBrokers,
+  type PlanRequest,
+  pinsReplicas,
   plannedRows,
+  planRequest,
   type Reassignment,
   type ReassignmentRow,
+  readLayout,
   throttle,
   validateReassignments,
 } from '@moldau/operations';
@@ -35,17 +40,16 @@ export const reassignOptions = {
 type ReassignArguments = Pick<Arguments<typeof reassignOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;
 
 /** Prints the plan, starts it with `--execute`, and awaits it with `--wait`. Resolves to the exit code. */
-export async function runPlan(
-  cluster: Cluster,
-  moves: readonly Reassignment[],
-  args: ReassignArguments,
-): Promise<number> {
+export async function runPlan(cluster: Cluster, request: PlanRequest, args: ReassignArguments): Promise<number> {
+  const layout = await readLayout(cluster);
+  const moves = planRequest(layout, request);
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute) throw new CommandFailure('usage', '--wait requires --execute');
   for (const note of await validateReassignments(cluster, moves)) printNotice(note);
   const say = (line: string) => void (args.json || printLine(line));
   const planned = await plannedRows(cluster, moves);
   const size = sizeOf(planned);
+  if (args.execute) await markDrainedBrokers(cluster, layout, request);
   if (moves.length === 0 || !args.execute) {
     printReassignments(planned, args);
     say(moves.length === 0 ? 'nothing to move' : `${size} to copy; add --execute to start`);
@@ -54,7 +58,7 @@ export async function runPlan(
   const applied = rate === undefined ? undefined : await throttle(cluster, moves, rate);
   for (const warning of applied?.warnings ?? []) printNotice(`warning: ${warning}`);
   const removal = { json: args.json, applied };
-  const begun = await begin(cluster, moves);
+  const begun = await begin(cluster, moves, pinsReplicas(request));
   if (begun.length === 0) {
     await removeThrottle(cluster, removal);
     return Exit.failed;
@@ -107,9 +111,9 @@ export async function finish(
 }
 
 /** Returns the reassignments that the controller accepted, and reports the others on stderr. */
-async function begin(cluster: Cluster, moves: readonly Reassignment[]): Promise<Reassignment[]> {
+async function begin(cluster: Cluster, moves: readonly Reassignment[], pin: boolean): Promise<Reassignment[]> {
   const wanted = moves.map(({ topic, partition, target }) => ({ topic, partition, replicas: target }));
-  const results = await cluster.admin.alterPartitionReassignments(wanted);
+  const results = await cluster.admin.alterPartitionReassignments(wanted, { pin });
   const rejected = results.filter(({ error }) => error !== undefined);
   for (const { error } of rejected) printNotice(`moldau: ${error?.message}`);
   return moves.filter((move) => !rejected.some((r) => r.topic === move.topic && r.partition === move.partition));

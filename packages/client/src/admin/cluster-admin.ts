@@ -5,6 +5,7 @@ import type { TopicPartition } from '../record.ts';
 import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
 import { errorOf, isTransient, partitionError } from './admin-responses.ts';
+import type { ReassignOptions } from './balancer-contract.ts';
 import type {
   ClusterDescription,
   ConfigChange,
@@ -136,15 +137,15 @@ export class ClusterAdmin {
 
   async alterPartitionReassignments(
     targets: readonly NewReplicas[],
-    options: CallOptions,
+    options: ReassignOptions,
   ): Promise<ReassignmentResult[]> {
-    checkOptions(options, callOptions);
+    checkOptions(options, { ...callOptions, pin: true });
     const partitions = targets.map(({ replicas, ...partition }) => ({
       ...partition,
       replicas: replicas ?? [],
       cancel: replicas === null,
     }));
-    const request = { partitions, timeoutMs: this.#timeout(options) };
+    const request = { partitions, timeoutMs: this.#timeout(options), withoutPin: options.pin === false };
     const { response } = await sendRequest(
       this.#parts,
       methods.Admin.AlterPartitionReassignments,

@@ -21,7 +21,7 @@ function assign(harness: ControllerHarness, brokerIds: number[]) {
 
 function reassign(harness: ControllerHarness, replicas: number[]) {
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
-  const request = { timeoutMs: 1_000, allowReplicationFactorChange: true, topics };
+  const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange: true, topics };
   return harness.call('alterPartitionReassignments', request).responses[0]!.partitions[0]!;
 }
 

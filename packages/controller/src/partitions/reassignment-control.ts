@@ -42,7 +42,7 @@ export function alterPartitionReassignments(
         : assignmentFor(partition, replicas as readonly NodeId[] | null, allowReplicationFactorChange, image);
       if ('error' in wanted) return { partitionIndex, errorCode: wanted.error, errorMessage: wanted.message };
       seen.add(partition!);
-      const pins = replicas !== null && hasOperations(image);
+      const pins = replicas !== null && !request.withoutPin && hasOperations(image);
       const update = { assignment: wanted, ...(pins && { pinned: true }) };
       outcomes.push(control.resolve(partition!, update, control.available, now));
       return { partitionIndex, errorCode: Errors.NONE, errorMessage: null };
@@ -64,11 +64,12 @@ export function listPartitionReassignments(
     }) ?? image.topics.values();
   const topics = Array.from(requested, ({ name, partitions }) => ({
     name,
-    partitions: partitions.filter(isReassigning).map(({ partition, replicas, adding, removing }) => ({
+    partitions: partitions.filter(isReassigning).map(({ partition, replicas, adding, removing, moveReason }) => ({
       partitionIndex: partition,
       replicas: [...replicas],
       addingReplicas: [...adding],
       removingReplicas: [...removing],
+      ...(moveReason !== 'none' && { isBalancerMove: true }),
     })),
   })).filter(({ partitions }) => partitions.length > 0);
   return respond({ throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: null, topics });

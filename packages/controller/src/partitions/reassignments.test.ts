@@ -14,7 +14,7 @@ function cluster(...replicas: number[]): ControllerHarness {
 
 function reassign(harness: ControllerHarness, replicas: number[] | null, allowReplicationFactorChange = true) {
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
-  const request = { timeoutMs: 1_000, allowReplicationFactorChange, topics };
+  const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange, topics };
   const [topic] = harness.call('alterPartitionReassignments', request).responses;
   return topic!.partitions[0]!.errorCode;
 }

@@ -78,6 +78,9 @@ export class ActiveController {
   get blockedDecommissions(): number {
     return this.#machine.nodes.blockedDecommissions(this.#ports.clock.now());
   }
+  get balancer(): QuorumController['balancer'] {
+    return this.#machine.balancer;
+  }
   get leaderlessPartitions(): number {
     return this.#machine.leaderlessPartitions;
   }

@@ -3,6 +3,7 @@ import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/ka
 import { encodeMetadataBatch, type FeatureLevels, type MetadataLoader, type UserCredential } from '@moldau/metadata';
 import { newQuorumId, type QuorumReplica } from '@moldau/raft';
 import type { AuditLog } from '@moldau/security';
+import { registerBalancerMetrics } from '../balancer/balancer-metrics.ts';
 import { PeerPings } from '../brokers/peer-pings.ts';
 import type { VoterFeatures } from '../configuration/feature-gate.ts';
 import { QuorumController } from '../quorum-controller.ts';
@@ -93,6 +94,7 @@ export class ControllerHost {
       metrics.gauge('maintenance_waiting_requests', () => requests(false)),
       metrics.gauge('fenced_brokers', () => brokers().filter(({ fenced }) => fenced).length),
       metrics.gauge('offline_partitions', () => this.#active?.leaderlessPartitions ?? 0),
+      ...registerBalancerMetrics(metrics, () => this.#active?.balancer),
       metrics.gauge('metadata_applied_offset', () => loader.image.endOffset),
       ...voterGauges(ports, options.configuration),
     ];

@@ -14,6 +14,11 @@ const changesOf: { readonly [Name in OperationName]: (request: OperationRequest<
   },
   RecommissionNodes: ({ nodeIds }) => `recommission nodes ${nodeIds.join(', ')}`,
   AlterMaintenance: ({ nodeId, end }) => `${end ? 'end' : 'request'} the maintenance of node ${nodeId}`,
+  DescribeBalancer: () => undefined,
+  AlterBalancer: (request) =>
+    Object.entries(request)
+      .flatMap(([change, names]) => (names.length === 0 ? [] : `${change} ${names.join(', ')}`))
+      .join('; '),
 };
 
 /** Handles a call that a node relayed, and audits the change that it attempted. */

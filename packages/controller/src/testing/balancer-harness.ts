@@ -63,7 +63,7 @@ export class BalancerHarness extends ControllerHarness {
 
   reassign(replicas: number[] | null, name = 'web', partitionIndex = 0) {
     const topics = [{ name, partitions: [{ partitionIndex, replicas }] }];
-    const request = { timeoutMs: 1_000, allowReplicationFactorChange: true, topics };
+    const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange: true, topics };
     return this.call('alterPartitionReassignments', request).responses[0]!.partitions[0]!;
   }
 

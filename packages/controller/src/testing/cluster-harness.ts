@@ -218,7 +218,7 @@ export class ClusterHarness {
 
   #reassign(replicas: number[] | null): void {
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
-    const request = { timeoutMs: 1_000, allowReplicationFactorChange: true, topics };
+    const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange: true, topics };
     this.harness.call('alterPartitionReassignments', request);
   }
 

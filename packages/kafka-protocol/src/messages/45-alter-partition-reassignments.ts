@@ -14,6 +14,8 @@ export const alterPartitionReassignments = defineApi({
       name: string(),
       partitions: array({ partitionIndex: int32(), replicas: array(int32(), { nullable: true, default: null }) }),
     }),
+    /** Moldau's own: the balancer may move these partitions later. */
+    withoutPin: bool({ tag: 1000 }),
   },
   response: {
     throttleTimeMs: int32(),

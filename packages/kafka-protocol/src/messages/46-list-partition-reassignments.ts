@@ -1,5 +1,5 @@
 import { defineApi } from '../api.ts';
-import { array, int16, int32, string } from '../schema.ts';
+import { array, bool, int16, int32, string } from '../schema.ts';
 
 /** Lists the reassignments in progress. Null `topics` requests all topics. */
 export const listPartitionReassignments = defineApi({
@@ -22,6 +22,8 @@ export const listPartitionReassignments = defineApi({
         replicas: array(int32()),
         addingReplicas: array(int32()),
         removingReplicas: array(int32()),
+        /** Moldau's own: the balancer started this reassignment. */
+        isBalancerMove: bool({ tag: 1000 }),
       }),
     }),
   },

@@ -541,10 +541,13 @@ export const NewReplicas = message<NewReplicas>('NewReplicas', [
 export interface AlterPartitionReassignmentsRequest {
   partitions: NewReplicas[];
   timeoutMs: number;
+  /** the balancer may move these partitions later, unless they are pinned already */
+  withoutPin: boolean;
 }
 export const AlterPartitionReassignmentsRequest = message<AlterPartitionReassignmentsRequest>('AlterPartitionReassignmentsRequest', [
   [1, 'partitions', NewReplicas, 'repeated'],
   [2, 'timeoutMs', 'int32'],
+  [3, 'withoutPin', 'bool'],
 ]);
 
 export interface ReassignmentResult {
@@ -597,6 +600,7 @@ export const Reassignment = message<Reassignment>('Reassignment', [
 export interface ListPartitionReassignmentsResponse {
   error: number;
   message: string;
+  /** without the moves of the balancer */
   partitions: Reassignment[];
 }
 export const ListPartitionReassignmentsResponse = message<ListPartitionReassignmentsResponse>('ListPartitionReassignmentsResponse', [
@@ -1772,6 +1776,139 @@ export const AlterMaintenanceResponse = message<AlterMaintenanceResponse>('Alter
   [4, 'restart', RestartSafety],
 ]);
 
+export interface DescribeBalancerRequest {
+}
+export const DescribeBalancerRequest = message<DescribeBalancerRequest>('DescribeBalancerRequest', [
+]);
+
+export interface RunningMove {
+  topic: string;
+  partition: number;
+  /** decommission, lost, replication-factor, rack, disk or replica-count */
+  reason: string;
+  adding: number[];
+  removing: number[];
+  /** -1: unknown */
+  bytesLeft: number;
+}
+export const RunningMove = message<RunningMove>('RunningMove', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'reason', 'string'],
+  [4, 'adding', 'int32', 'repeated'],
+  [5, 'removing', 'int32', 'repeated'],
+  [6, 'bytesLeft', 'int64'],
+]);
+
+export interface BalancerWait {
+  /** that of a move, leader-count or leader-return */
+  reason: string;
+  /** those that the reason is about */
+  brokers: number[];
+  cause: string;
+  /** the brokers that the cause is about */
+  awaited: number[];
+  /** 0: the wait does not depend on time */
+  remainingMs: number;
+  /** it cannot end unless an operator acts or a broker returns */
+  isBlocked: boolean;
+  partitionCount: number;
+  /** the first 100, as topic-partition */
+  partitions: string[];
+}
+export const BalancerWait = message<BalancerWait>('BalancerWait', [
+  [1, 'reason', 'string'],
+  [2, 'brokers', 'int32', 'repeated'],
+  [3, 'cause', 'string'],
+  [4, 'awaited', 'int32', 'repeated'],
+  [5, 'remainingMs', 'int64'],
+  [6, 'isBlocked', 'bool'],
+  [7, 'partitionCount', 'int32'],
+  [8, 'partitions', 'string', 'repeated'],
+]);
+
+export interface EndedMove {
+  topic: string;
+  partition: number;
+  reason: string;
+  adding: number[];
+  removing: number[];
+  /** false: canceled or replaced */
+  isComplete: boolean;
+  endedMsAgo: number;
+}
+export const EndedMove = message<EndedMove>('EndedMove', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'reason', 'string'],
+  [4, 'adding', 'int32', 'repeated'],
+  [5, 'removing', 'int32', 'repeated'],
+  [6, 'isComplete', 'bool'],
+  [7, 'endedMsAgo', 'int64'],
+]);
+
+export interface DescribeBalancerResponse {
+  error: number;
+  message: string;
+  /** off, heal or full; inactive below level 1 of operations.version */
+  mode: string;
+  /** false until the first round of this controller has ended */
+  isPlanned: boolean;
+  /** the round considered all metadata records below this offset */
+  plannedOffset: number;
+  /** the offset after the last change of the metadata */
+  changedOffset: number;
+  /** how many partitions the round changes */
+  changes: number;
+  moves: RunningMove[];
+  waits: BalancerWait[];
+  bytesLeft: number;
+  blockedPartitions: number;
+  pinnedPartitions: number;
+  /** the last 100 of this controller, newest first */
+  endedMoves: EndedMove[];
+}
+export const DescribeBalancerResponse = message<DescribeBalancerResponse>('DescribeBalancerResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'mode', 'string'],
+  [4, 'isPlanned', 'bool'],
+  [5, 'plannedOffset', 'int64'],
+  [6, 'changedOffset', 'int64'],
+  [7, 'changes', 'int32'],
+  [8, 'moves', RunningMove, 'repeated'],
+  [9, 'waits', BalancerWait, 'repeated'],
+  [10, 'bytesLeft', 'int64'],
+  [11, 'blockedPartitions', 'int32'],
+  [12, 'pinnedPartitions', 'int32'],
+  [13, 'endedMoves', EndedMove, 'repeated'],
+]);
+
+export interface AlterBalancerRequest {
+  /** topics */
+  unpin: string[];
+  /** the balancer moves nothing to these brokers */
+  drain: number[];
+  undrain: number[];
+}
+export const AlterBalancerRequest = message<AlterBalancerRequest>('AlterBalancerRequest', [
+  [1, 'unpin', 'string', 'repeated'],
+  [2, 'drain', 'int32', 'repeated'],
+  [3, 'undrain', 'int32', 'repeated'],
+]);
+
+export interface AlterBalancerResponse {
+  error: number;
+  message: string;
+  /** partitions */
+  unpinned: number;
+}
+export const AlterBalancerResponse = message<AlterBalancerResponse>('AlterBalancerResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'unpinned', 'int32'],
+]);
+
 export interface AuthenticateRequest {
   /** in the first message: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER */
   mechanism: string;
@@ -2107,6 +2244,10 @@ export const Operations = {
   RecommissionNodes: method('/moldau.client.v1.Operations/RecommissionNodes', 'unary', RecommissionNodesRequest, RecommissionNodesResponse),
   /** Requests or ends the maintenance of a node, and responds immediately. The request waits until stopping is safe. */
   AlterMaintenance: method('/moldau.client.v1.Operations/AlterMaintenance', 'unary', AlterMaintenanceRequest, AlterMaintenanceResponse),
+  /** Reports what the balancer moves and what it waits for. */
+  DescribeBalancer: method('/moldau.client.v1.Operations/DescribeBalancer', 'unary', DescribeBalancerRequest, DescribeBalancerResponse),
+  /** Changes which partitions the balancer may move, and to which brokers. */
+  AlterBalancer: method('/moldau.client.v1.Operations/AlterBalancer', 'unary', AlterBalancerRequest, AlterBalancerResponse),
 };
 
 /**

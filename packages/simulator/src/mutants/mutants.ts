@@ -1,4 +1,5 @@
 import { authorizationMutants } from './authorization-mutants.ts';
+import { balancerMutants } from './balancer-mutants.ts';
 import { clientMutants } from './client-mutants.ts';
 import { compactionMutants } from './compaction-mutants.ts';
 import { electionMutants } from './election-mutants.ts';
@@ -39,5 +40,6 @@ export const mutants: readonly Mutant[] = [
   ...frameMutants,
   ...authorizationMutants,
   ...nodeGoalMutants,
+  ...balancerMutants,
   ...recoveryMutants,
 ].sort((a, b) => a.id - b.id);

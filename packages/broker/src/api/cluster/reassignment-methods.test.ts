@@ -23,7 +23,9 @@ test('reassignments are started and canceled individually, each with its own res
     messages.client.NewReplicas.create({ topic: 'web', partition: 0, replicas: [2] }),
     messages.client.NewReplicas.create({ topic: 'web', partition: 1, cancel: true }),
   ];
-  const altered = cluster.broker().call(methods.Admin.AlterPartitionReassignments, { partitions, timeoutMs: 0 });
+  const altered = cluster
+    .broker()
+    .call(methods.Admin.AlterPartitionReassignments, { partitions, timeoutMs: 0, withoutPin: false });
   expect(forwarded).toEqual([
     {
       name: 'web',

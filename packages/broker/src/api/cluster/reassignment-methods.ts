@@ -19,7 +19,7 @@ export function reassignmentMethods(clients: ClientMethods): ServedMethod[] {
         }),
       );
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
-      client.call('alterPartitionReassignments', { topics, timeoutMs }, (response) => {
+      client.call('alterPartitionReassignments', { topics, timeoutMs, withoutPin: request.withoutPin }, (response) => {
         const partitions = response.responses.flatMap(({ name: topic, partitions }) =>
           partitions.map(({ partitionIndex: partition, errorCode: error, errorMessage }) => ({
             topic,
@@ -35,13 +35,15 @@ export function reassignmentMethods(clients: ClientMethods): ServedMethod[] {
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
       client.call('listPartitionReassignments', { topics: null, timeoutMs }, (response) => {
         const partitions = response.topics.flatMap(({ name: topic, partitions }) =>
-          partitions.map(({ partitionIndex: partition, replicas, addingReplicas, removingReplicas }) => ({
-            topic,
-            partition,
-            replicas,
-            adding: addingReplicas,
-            removing: removingReplicas,
-          })),
+          partitions
+            .filter(({ isBalancerMove }) => !isBalancerMove)
+            .map(({ partitionIndex: partition, replicas, addingReplicas, removingReplicas }) => ({
+              topic,
+              partition,
+              replicas,
+              adding: addingReplicas,
+              removing: removingReplicas,
+            })),
         );
         reply({ error: response.errorCode, message: response.errorMessage ?? '', partitions });
       });

@@ -1,4 +1,4 @@
-import { parseAssignments, planRequest, readLayout } from '@moldau/operations';
+import { parseAssignments } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { readTextFile } from '../../read-text-file.ts';
@@ -14,6 +14,5 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<number> {
   const assignments = parseAssignments(args.file, readTextFile(args.file));
   await using cluster = await connectCluster(args);
-  const moves = planRequest(await readLayout(cluster), { kind: 'assign', source: args.file, assignments });
-  return await runPlan(cluster, moves, args);
+  return await runPlan(cluster, { kind: 'assign', source: args.file, assignments }, args);
 }

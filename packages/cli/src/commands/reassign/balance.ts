@@ -1,4 +1,3 @@
-import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
@@ -20,5 +19,5 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const brokers = args.brokers === undefined ? undefined : parseBrokers('brokers', args.brokers);
-  return await runPlan(cluster, planRequest(await readLayout(cluster), { kind: 'balance', brokers }), args);
+  return await runPlan(cluster, { kind: 'balance', brokers }, args);
 }

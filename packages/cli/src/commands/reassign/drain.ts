@@ -1,4 +1,3 @@
-import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
@@ -19,5 +18,5 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const brokers = parseBrokers('broker', args.broker);
-  return await runPlan(cluster, planRequest(await readLayout(cluster), { kind: 'drain', brokers }), args);
+  return await runPlan(cluster, { kind: 'drain', brokers }, args);
 }

@@ -1,4 +1,3 @@
-import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
@@ -28,6 +27,5 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await using cluster = await connectCluster(args);
   await findTopic(cluster, name);
   const brokers = replicasTo === undefined ? undefined : parseBrokers('replicas-to', replicasTo);
-  const moves = planRequest(await readLayout(cluster), { kind: 'topics', topics: [name], brokers, replicationFactor });
-  return await runPlan(cluster, moves, args);
+  return await runPlan(cluster, { kind: 'topics', topics: [name], brokers, replicationFactor }, args);
 }

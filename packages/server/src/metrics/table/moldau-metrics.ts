@@ -75,6 +75,13 @@ export const replicationMetrics = {
     'Voters that have not fetched from this quorum leader for broker.session.timeout.ms.',
   ),
   moldau_quorum_standbys: gauge('Registered controllers that do not vote. Only the quorum leader reports more than 0.'),
+  moldau_balancer_moves: gauge('Moves of the balancer that are copying.', ['reason']),
+  moldau_balancer_remaining_bytes: gauge(
+    'Bytes that the running and the queued moves of the balancer have yet to copy.',
+  ),
+  moldau_balancer_blocked_partitions: gauge(
+    'Partitions that lack a replica or must leave a broker, and that the balancer cannot move.',
+  ),
   moldau_fenced_brokers: gauge('Registered brokers that are fenced, as this controller knows them.'),
   moldau_offline_partitions: gauge('Partitions without a leader. A controller that is not active reports 0.'),
 };

@@ -1,0 +1,29 @@
+import { type Cluster, MoldauError } from '@moldau/client';
+import type { ClusterLayout } from './cluster-layout.ts';
+import type { PlanRequest } from './plan-request.ts';
+
+/** Whether the plan states where replicas belong, so that the balancer must leave them there (O7). */
+export function pinsReplicas({ kind }: PlanRequest): boolean {
+  return kind !== 'drain' && kind !== 'balance';
+}
+
+/**
+ * Keeps the balancer from refilling the brokers that a plan empties, and lets it use those that a plan fills (O7). It
+ * does nothing on a cluster without a balancer.
+ */
+export async function markDrainedBrokers(
+  cluster: Cluster,
+  { brokers }: Pick<ClusterLayout, 'brokers'>,
+  request: PlanRequest,
+): Promise<void> {
+  if (request.kind !== 'drain' && request.kind !== 'balance') return;
+  const all = brokers.map(({ id }) => id);
+  const named = request.brokers ?? all;
+  const changes =
+    request.kind === 'drain' ? { drain: named } : { undrain: named, drain: all.filter((id) => !named.includes(id)) };
+  try {
+    await cluster.admin.alterBalancer(changes);
+  } catch (error) {
+    if (!(error instanceof MoldauError && error.error === 'UNSUPPORTED_VERSION')) throw error;
+  }
+}
