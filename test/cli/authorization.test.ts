@@ -1,6 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import type { Cluster } from '@moldau/client';
 import type { Logger, TopicId } from '@moldau/core';
 import { type ApiName, apis } from '@moldau/kafka-protocol';
@@ -144,6 +145,16 @@ describe('a user with Read on one topic can do that and nothing else', () => {
     for (const [line, permission] of Object.entries(rejected))
       expect(await run(line), line).toMatchObject({ code: 1, stderr: expect.stringContaining(permission) });
     expect((await run('doctor')).stdout).toContain('warning: the security settings of broker');
+    const bundle = join(directory, 'bundle.tar.gz');
+    const denied = await run(`doctor --bundle ${bundle}`);
+    expect(denied).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('User:reader needs ALTER on the cluster'),
+    });
+    writeFileSync(join(directory, 'root'), readFileSync(join(directory, 'reader'), 'utf8').replace('reader', 'root'));
+    await moldau(['doctor', '--bundle', bundle, '--config', join(directory, 'root')], '', cluster.bootstrap);
+    const contents = gunzipSync(readFileSync(bundle)).toString();
+    expect([contents.includes('node-3/settings.json'), contents.includes(PASSWORD)]).toEqual([true, false]);
   });
 
   test('over HTTP', async () => {

@@ -76,7 +76,9 @@ test('doctor fails on a static voter whose address the others have not learned',
   const moved = await nodes.add(3, settings);
   moved.configure({ 'log.dirs': three.dir, 'controller.quorum.voters': `1@${one.peer},2@${two.peer},3@${moved.peer}` });
   await startReady(moved);
-  const { code, stdout } = await moldau(['doctor', '--bootstrap', one.client]);
-  expect(stdout).toContain(`voter 3 is at ${moved.peer}, but its address is ${three.peer} on nodes 1, 2`);
+  const { code, stdout } = await moldau(['doctor', '--bootstrap', one.client, '--json']);
+  expect(JSON.parse(stdout).problems.join()).toContain(
+    `voter 3 is at ${moved.peer}, but its address is ${three.peer} on nodes 1, 2`,
+  );
   expect(code).toBe(1);
 });

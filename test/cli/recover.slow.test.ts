@@ -94,6 +94,8 @@ test('a broker with the newest log carries the quorum until a controller takes o
   const client = await nodes.connect(brokers);
   await client.admin.createTopic({ name: 'orders', replicationFactor: 2 });
   await write(client, 'a');
+  await client.admin.alterConfigs({ type: 'broker', name: '1' }, { set: { 'log.level': 'debug' } });
+  await until('the controller has its own level', () => controller.log.includes('the log level is now debug'));
   await controller.end();
   await until('the preview succeeds', async () => (await recover(brokers[0], '--lost', '1')).code === 0);
   const { code, stdout } = await recover(brokers[1], '--lost', '1', '--execute');

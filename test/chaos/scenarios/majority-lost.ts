@@ -17,6 +17,7 @@ const SETTINGS = { 'unstable.feature.versions.enable': true, 'controller.quorum.
 /** Three times the target for an idle machine. */
 const WRITABLE_WITHIN_MS = 90_000;
 const RECORDS_AFTER = 2400;
+const QUICK = { storedBytes: 10e6 };
 
 /** Two of three nodes are destroyed under load. After the recovery, their former disks return together. */
 export const majorityLost: Scenario = {
@@ -26,7 +27,7 @@ export const majorityLost: Scenario = {
     const [survivor, ...lost] = await nodes.voters(SETTINGS);
     await startReady(survivor, ...lost);
     const client = await nodes.connect([survivor]);
-    const load = await AcceptanceLoad.start(client);
+    const load = await AcceptanceLoad.start(client, context.quick ? QUICK : {});
     const { ledger } = load;
     const idsBefore = await producerIds([survivor, ...lost]);
     await Promise.all(lost.map((node) => node.end()));
@@ -80,7 +81,7 @@ export const backupsRestored: Scenario = {
     const all = await nodes.voters(SETTINGS);
     await startReady(...all);
     const client = await nodes.connect(all);
-    await using load = await AcceptanceLoad.start(client);
+    await using load = await AcceptanceLoad.start(client, context.quick ? QUICK : {});
     const { ledger } = load;
     for (const node of all) {
       // The last backup has every record that the ledger knows.

@@ -7,7 +7,7 @@ import { clientFindings } from '../doctor/client-findings.ts';
 import { type Findings, hasLeader, quorumFindings } from '../doctor/quorum-findings.ts';
 import { writeBundle } from '../doctor/support-bundle.ts';
 import { type Surveyor, stalledLeader, surveyorAsClient, surveyorAsNode } from '../doctor/take-survey.ts';
-import { printLine, printNotice } from '../terminal/print.ts';
+import { printJson, printLine, printNotice } from '../terminal/print.ts';
 import { version } from '../version.ts';
 
 export const options = {
@@ -17,6 +17,7 @@ export const options = {
     type: 'string',
     describe: 'Also write the settings, logs and metrics of all nodes to this .tar.gz file, without records or secrets',
   },
+  json: { type: 'boolean', default: false, describe: 'Print JSON: { problems, warnings, bundle }' },
 } as const;
 
 export const help: Help = {
@@ -39,7 +40,7 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const output: string[] = [];
   const print = (line: string) => {
     output.push(line);
-    printLine(line);
+    if (!args.json) printLine(line);
   };
   print(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}`);
   const { problems, warnings, survey } = await (args.asNode === undefined ? examineAsClient : examineAsNode)(
@@ -50,8 +51,9 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   for (const line of lines.length === 0 ? ['nothing found'] : lines) print(line);
   if (args.bundle !== undefined) {
     if (typeof survey === 'string') throw new CommandFailure('failed', `no bundle was written: ${survey}; ${AS_NODE}`);
-    printLine(writeBundle(args.bundle, survey, output, new Date()));
+    (args.json ? printNotice : printLine)(writeBundle(args.bundle, survey, output, new Date()));
   }
+  if (args.json) printJson({ problems, warnings, bundle: args.bundle ?? null });
   return problems.length === 0 ? 0 : Exit.failed;
 }
 

@@ -139,7 +139,9 @@ export class ConfigurationControl {
         : undefined;
     if (type !== ResourceType.BROKER)
       return apiError(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings that can be changed here');
-    if (name === '' || this.#image.brokers.has(Number(name) as NodeId)) return undefined;
+    // A dedicated controller has settings too, such as its log level.
+    const id = Number(name) as NodeId;
+    if (name === '' || this.#image.brokers.has(id) || this.#image.controllers.has(id)) return undefined;
     return apiError(Errors.INVALID_REQUEST, `broker '${name}' is not registered`);
   }
 

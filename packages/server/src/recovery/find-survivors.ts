@@ -21,7 +21,7 @@ export async function findResponders(peers: RecoveryPeers, addresses: readonly s
   if (first === 'older') throw new RecoveryFailure(olderVersion([addresses[0]!]));
   if (first === 'silent')
     throw new RecoveryFailure(
-      `no node with data responds at ${addresses[0]}; start the surviving node, and give the command its properties file`,
+      `no node with data responds at ${addresses[0]}; start the surviving node, and give the command the properties file with its address and credentials`,
     );
   const found = new Map<string, Survivor>();
   const older: string[] = [];
