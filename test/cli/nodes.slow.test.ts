@@ -1,7 +1,13 @@
 // The commands and signals that restart nodes safely, against real processes.
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { get } from 'node:https';
+import { text } from 'node:stream/consumers';
 import type { Nodes } from '@moldau/operations';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { readCluster } from '../../packages/cli/src/cluster/cluster-file.ts';
+import { readCommonSettings } from '../../packages/cli/src/cluster/common-settings.ts';
+import { allSetsOf } from '../../packages/cli/src/cluster/node-process.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { until } from '../kit/until.ts';
 import { moldau } from './moldau.ts';
@@ -107,6 +113,25 @@ describe('with the unstable features', () => {
     const { restarted, skipped } = JSON.parse((await run('node', 'roll', '--exec', exec, '--json')).stdout);
     expect([restarted.length, skipped.length]).toEqual([2, 1]);
     expect(cluster.nodes.filter(({ pid }) => pids.includes(pid))).toEqual([]);
+  });
+
+  test("in a secured cluster, --as-node uses the node's certificate, and the probe hides its reasons", async () => {
+    expect((await run('secure')).code).toBe(0);
+    const local = readCluster(cluster.directory);
+    const sets = allSetsOf(local, local.nodes[0]!, await readCommonSettings(cluster.directory, local));
+    const file = cluster.file('node-1.properties', sets.map((set) => set.replaceAll('\\', '\\\\')).join('\n'));
+    expect(await moldau(['node', 'maintenance', '2', '--wait', '--as-node', file])).toMatchObject({ code: 0 });
+
+    const withoutCertificate = cluster.file('plain.properties', `peer.listener=${local.nodes[0]!.peer}\n`);
+    expect(await moldau(['node', 'maintenance', '2', '--end', '--as-node', withoutCertificate])).toMatchObject({
+      code: 1,
+    });
+    const url = `https://${node(1).http}/readyz?for=restart`;
+    const [response] = await once(get(url, { rejectUnauthorized: false }), 'response');
+    expect([response.statusCode, await text(response)]).toEqual([
+      503,
+      'not ready\nthe reasons need Describe on the cluster\n',
+    ]);
   });
 });
 
