@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
-import { pushAll } from '@moldau/core';
-import { effectiveMinInsyncReplicas, ResourceType } from '@moldau/metadata';
+import { type NodeId, pushAll } from '@moldau/core';
+import { effectiveMinInsyncReplicas, mayReceiveReplicas, ResourceType } from '@moldau/metadata';
 import type { PlanRequest, ReassignmentResults, ReassignmentRow, Throttle } from '@moldau/operations';
 import {
   type AppliedThrottle,
@@ -8,6 +8,7 @@ import {
   copyProgress,
   invalidRequest,
   MIN_THROTTLE_RATE,
+  markDrainedBrokers,
   parseAssignments,
   plannedRows,
   type Reassignment,
@@ -50,6 +51,7 @@ const POLL_MS = 500;
 const IMAGE_LAG_MS = 10_000;
 
 const ids = list(whole(0));
+const balance: Reader<number[] | true> = (value, name) => value === true || ids(value, name);
 const bytesPerSecond = whole(MIN_THROTTLE_RATE, Number.MAX_SAFE_INTEGER);
 const needsDescribe = ['describe', 'cluster'] as const;
 const needsAlter = ['alter', 'cluster'] as const;
@@ -104,11 +106,11 @@ async function plan(context: RequestContext): Promise<unknown> {
       },
     );
   await slicer.next();
-  const planned = await node.worker.run(
-    'plan',
-    { brokers: brokersOf(node), partitions: partitions.join(), request },
-    signal,
-  );
+  const brokers = brokersOf(node).map((broker) => ({
+    ...broker,
+    isCordoned: !mayReceiveReplicas(node.image, broker.id as NodeId),
+  }));
+  const planned = await node.worker.run('plan', { brokers, partitions: partitions.join(), request }, signal);
   const moves: Reassignment[] = [];
   await slicer.each(planned.moves, (move) => moves.push(JSON.parse(move)));
   await check(node, moves);
@@ -117,7 +119,6 @@ async function plan(context: RequestContext): Promise<unknown> {
 }
 
 function readPlanRequest({ node, user, body }: RequestContext): PlanRequest {
-  const balance: Reader<number[] | true> = (value, name) => value === true || ids(value, name);
   const topic: Reader<string[]> = (value, name) => list(text)(typeof value === 'string' ? [value] : value, name);
   const { replicasTo, replicationFactor, ...goals } = readBody(body, {
     drain: optional(ids),
@@ -177,6 +178,8 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
     reassignments: list(rowOfPlan),
     throttle: optional(bytesPerSecond),
     notes: optional(list(text)),
+    drain: optional(ids),
+    balance: optional(balance),
   });
   const wanted = given.reassignments.map(({ topic, partition, replicas, removing = [] }) => {
     return { topic, partition, target: replicas.filter((id) => !removing.includes(id)) };
@@ -191,16 +194,31 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
     ({ topic, partition, target }) =>
       reassignmentTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
   );
+  const goal = brokerGoal(given);
+  if (goal !== undefined) await markDrainedBrokers(cluster, { brokers: brokersOf(node) }, goal);
   if (moves.length === 0) return { results: [] };
   let applied: AppliedThrottle | undefined;
   try {
     if (given.throttle !== undefined) applied = await applyThrottle(node, cluster, moves, given.throttle);
     const targets = moves.map(({ topic, partition, target: replicas }) => ({ topic, partition, replicas }));
-    const results = await cluster.admin.alterPartitionReassignments(targets);
+    const results = await cluster.admin.alterPartitionReassignments(targets, { pin: goal === undefined });
     return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })) };
   } finally {
     void finishLater(node, user, moves, applied); // even on failure, a throttle may be left to remove
   }
+}
+
+function brokerGoal({
+  drain,
+  balance,
+}: {
+  drain: number[] | undefined;
+  balance: number[] | true | undefined;
+}): PlanRequest | undefined {
+  if (drain !== undefined && balance !== undefined)
+    throw invalidRequest('the reassignments have two goals', 'give only one of the fields drain and balance');
+  if (drain !== undefined) return { kind: 'drain', brokers: drain };
+  return balance && { kind: 'balance', brokers: balance === true ? undefined : balance };
 }
 
 async function applyThrottle(

@@ -1,35 +1,57 @@
-import type { Cluster } from '@moldau/client';
+import { type Cluster, MoldauError } from '@moldau/client';
 import type { CurrentPartition, PlacementBroker } from '@moldau/placement';
 import { HttpError } from '../http-error.ts';
 
 /** The brokers and replica assignments from which a plan starts. */
 export interface ClusterLayout {
-  readonly brokers: readonly { readonly id: number; readonly rack: string; readonly state: string }[];
+  readonly brokers: readonly {
+    readonly id: number;
+    readonly rack: string;
+    readonly state: string;
+    /** The broker keeps its replicas, but gets no new ones. */
+    readonly isCordoned?: boolean;
+  }[];
   /** The partitions of all topics, including internal ones. */
   readonly partitions: readonly CurrentPartition[];
 }
 
 export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
-  const { brokers, topics } = await cluster.admin.metadata({ internal: true });
+  const [{ brokers, topics }, cordoned] = await Promise.all([
+    cluster.admin.metadata({ internal: true }),
+    cordonedNodes(cluster),
+  ]);
   return {
-    brokers: brokers.toSorted((one, other) => one.id - other.id),
+    brokers: brokers
+      .map((broker) => ({ ...broker, isCordoned: cordoned.includes(broker.id) }))
+      .sort((one, other) => one.id - other.id),
     partitions: topics.flatMap(({ name: topic, partitions }) =>
       partitions.map((partition) => ({ topic, ...partition })).sort((one, other) => one.partition - other.partition),
     ),
   };
 }
 
-/** Describes the brokers for the planner. Only active brokers that pass `isWanted` may receive replicas. */
+/** A cluster that does not describe its nodes to this client has none. The controller still rejects a cordoned target. */
+async function cordonedNodes(cluster: Cluster): Promise<number[]> {
+  try {
+    const { nodes } = await cluster.admin.describeNodes({ timeoutMs: 2_000 });
+    return nodes.filter(({ cordoned }) => cordoned).map(({ id }) => id);
+  } catch (error) {
+    if (error instanceof MoldauError) return [];
+    throw error;
+  }
+}
+
+/** Describes the brokers for the planner. Only active, uncordoned brokers that pass `isWanted` may receive replicas. */
 export function placementBrokers(
   { brokers, partitions }: ClusterLayout,
   isWanted: (id: number) => boolean,
   isPlanned: (partition: CurrentPartition) => boolean = () => true,
 ): PlacementBroker[] {
   const others = partitions.filter((partition) => !isPlanned(partition));
-  return brokers.map(({ id, rack, state }) => ({
+  return brokers.map(({ id, rack, state, isCordoned }) => ({
     id,
     rack,
-    isEligible: state === 'active' && isWanted(id),
+    isEligible: state === 'active' && !isCordoned && isWanted(id),
     elsewhere: others.filter(({ replicas }) => replicas.includes(id)).length,
   }));
 }

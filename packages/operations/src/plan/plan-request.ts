@@ -47,7 +47,8 @@ function plan(layout: ClusterLayout, request: PlanRequest): Reassignment[] {
     }
     case 'balance': {
       const places = placementBrokers(layout, isNamed);
-      const leave = (id: number) => !places.some((place) => place.id === id && place.isEligible);
+      const leave = (id: number) =>
+        !isNamed(id) || !layout.brokers.some((broker) => broker.id === id && broker.state === 'active');
       return planReassignment(layout.partitions, places, { scope: () => true, leave, even: true });
     }
     case 'topics': {

@@ -36,6 +36,9 @@ export interface NewReassignments {
     Partial<Pick<ReassignmentRow, 'removing'>>)[];
   /** In bytes per second per broker, at least 1,000. */
   readonly throttle?: number;
+  /** The goal of the plan, if it was one of these. The balancer may then move the partitions later, but not to a drained broker. */
+  readonly drain?: readonly number[];
+  readonly balance?: true | readonly number[];
 }
 
 /** `DELETE reassignments`. Without `partitions`, it cancels all reassignments. */

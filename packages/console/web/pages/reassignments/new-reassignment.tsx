@@ -72,7 +72,7 @@ export function NewReassignment() {
             '--wait',
           ]
         }
-        run={() => run(reassignments, throttle)}
+        run={() => run(reassignments, throttle, request!.goal)}
         isMade="check the Reassignments page; it is safe to run the same plan again"
         onDone={() => go(['moves'])}
       >
@@ -95,14 +95,19 @@ export function NewReassignment() {
   );
 }
 
-async function run(planned: readonly ReassignmentRow[], throttle: number | undefined): Promise<string> {
+async function run(
+  planned: readonly ReassignmentRow[],
+  throttle: number | undefined,
+  goal: ReassignmentGoal,
+): Promise<string> {
   const reassignments = planned.map(({ topic, partition, replicas, removing }) => ({
     topic,
     partition,
     replicas,
     removing,
   }));
-  const { results, error } = await callApi<ReassignmentResults>('POST', 'reassignments', { reassignments, throttle });
+  const body = { reassignments, throttle, ...(('drain' in goal || 'balance' in goal) && goal) };
+  const { results, error } = await callApi<ReassignmentResults>('POST', 'reassignments', body);
   if (error) throw new HttpError(400, error);
   throwFailed(results, 'partitions');
   return `Started to reassign ${counted(reassignments.length, 'partition')}.`;

@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { planRequest } from './plan-request.ts';
+
+test('a cordoned broker keeps its replicas in a plan, and gets no new ones', () => {
+  const brokers = [1, 2, 3, 4].map((id) => ({ id, rack: '', state: 'active', isCordoned: id >= 3 }));
+  const partitions = [1, 1, 1, 1, 3].map((id, partition) => {
+    return { topic: 'web', partition, replicas: [id], isr: [id], adding: [], removing: [] };
+  });
+  const moves = planRequest({ brokers, partitions }, { kind: 'balance', brokers: undefined });
+  expect(moves.map(({ removing, adding }) => `${removing}>${adding}`)).toEqual(['1>2', '1>2']);
+});
