@@ -50,14 +50,17 @@ export class Conditions {
   readonly isPaused: boolean;
   readonly stableInMs: number;
   readonly #configuration: Configuration;
-  readonly #history: BrokerHistory;
-  readonly #now: Instant;
+  /** The nodes with goals that are no registered brokers. Partitions may still name them. */
+  readonly #unregistered: ReadonlyMap<NodeId, Partial<BrokerCondition>>;
+  /** How long each fenced broker has been absent. */
+  readonly #absentMs = new Map<number, number>();
   readonly #staying: number;
 
   constructor(image: ClusterImage, configuration: Configuration, history: BrokerHistory, now: Instant) {
     this.#configuration = configuration;
-    this.#history = history;
-    this.#now = now;
+    for (const { id, fenced } of image.brokers.values()) if (fenced) this.#absentMs.set(id, now - history.since(id));
+    const unregistered = [...image.nodeGoals.keys()].filter((id) => !image.brokers.has(id));
+    this.#unregistered = new Map(unregistered.map((id) => [id, decommissionOf(image, id)]));
     this.settings = balancerSettings(image, configuration);
     const brokers = Array.from(image.brokers.keys(), (id) => this.#conditionOf(image, id));
     this.brokers = new Map(brokers.map((broker) => [broker.id, broker]));
@@ -86,12 +89,12 @@ export class Conditions {
   }
 
   is(id: number, condition: Exclude<keyof BrokerCondition, 'id' | 'rack'>): boolean {
-    return this.brokers.get(id as NodeId)?.[condition] ?? false;
+    return (this.brokers.get(id as NodeId) ?? this.#unregistered.get(id as NodeId))?.[condition] ?? false;
   }
 
   lostInMs(id: number): number {
     if (this.isLost(id)) return 0;
-    return Math.max(1, this.#history.since(id as NodeId) + this.settings.lostMs - this.#now);
+    return Math.max(1, this.settings.lostMs - (this.#absentMs.get(id) ?? 0));
   }
 
   /** The number of replicas that the partitions of a topic should have at least. */
@@ -104,7 +107,7 @@ export class Conditions {
 
   #conditionOf(image: ClusterImage, id: NodeId): BrokerCondition {
     const { rack = '', fenced, shuttingDown } = image.brokers.get(id)!;
-    const absentMs = fenced ? this.#now - this.#history.since(id) : -1;
+    const absentMs = this.#absentMs.get(id) ?? -1;
     const inMaintenance = isInMaintenance(image, id);
     const isOpen = mayReceiveReplicas(image, id) && !isDrained(image, id);
     const isLost = absentMs >= this.settings.lostMs && !inMaintenance;
@@ -115,15 +118,14 @@ export class Conditions {
       isFenced: fenced,
       isLost,
       isInMaintenance: inMaintenance,
-      isDecommissioning: isDecommissioning(image, id),
-      isDataLossAccepted: isDataLossAccepted(image, id),
+      ...decommissionOf(image, id),
       isEligible: !fenced && !shuttingDown && !inMaintenance && isOpen,
       isUnfitTarget: !isOpen || isLost || absentMs >= TARGET_ABSENT_MS,
     };
   }
 
   #signature(): string {
-    return JSON.stringify([this.settings, [...this.brokers.values()], this.stableInMs > 0]);
+    return JSON.stringify([this.settings, [...this.brokers.values()], [...this.#unregistered], this.stableInMs > 0]);
   }
 }
 
@@ -136,6 +138,10 @@ export function balancerSettings({ configs }: ClusterImage, configuration: Confi
     minReplicas: nodeSetting(configs, configuration, 'balancer.min.replication.factor'),
     returnsLeaders: configuration['auto.leader.rebalance.enable'],
   };
+}
+
+function decommissionOf(image: ClusterImage, id: NodeId) {
+  return { isDecommissioning: isDecommissioning(image, id), isDataLossAccepted: isDataLossAccepted(image, id) };
 }
 
 function sortedIds(brokers: readonly BrokerCondition[]): NodeId[] {

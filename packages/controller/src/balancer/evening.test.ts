@@ -198,6 +198,16 @@ describe('a round that takes many slices (O9)', () => {
     return harness;
   }
 
+  test('survives that a broker is unregistered between two slices', () => {
+    const harness = new BalancerHarness(4);
+    harness.create('web', { numPartitions: 2_000 });
+    harness.kill(4);
+    harness.controller.balancer.run(harness.now);
+    harness.call('unregisterBroker', { brokerId: 4 });
+    harness.advance(100);
+    expect(harness.started).toBeGreaterThan(0);
+  });
+
   test('starts its moves if nothing has changed', () => {
     expect(interrupted(() => {}).started).toBeGreaterThan(0);
   });

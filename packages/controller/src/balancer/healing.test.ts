@@ -191,6 +191,27 @@ describe('the target of a move', () => {
     expect(harness.partition().leader).toBe(NO_LEADER);
   });
 
+  test('stays while it is one of too few copies, although it is down (O2)', () => {
+    const harness = new BalancerHarness(7, { 'min.insync.replicas': 2, 'balancer.node.lost.ms': 900_000 });
+    harness.assign('web', [1, 2, 3]);
+    harness.catchesUp = false;
+    harness.kill(3);
+    harness.setGoals(3, { decommissioning: true });
+    harness.run(1_000);
+    harness.kill(2);
+    harness.catchUp(harness.partition(), [1, 4]);
+    harness.kill(4);
+    harness.run(65_000);
+    expect(harness.partition()).toMatchObject({ isr: [1], elr: [4], adding: [4] });
+  });
+
+  test('stays while the partition has no leader, because its part may be all that is left', () => {
+    const harness = moving();
+    for (const id of [3, 2, 1]) harness.kill(id);
+    harness.run(65_000);
+    expect(harness.partition()).toMatchObject({ leader: NO_LEADER, adding: [3] });
+  });
+
   test('stays while it has the last copy (O2)', () => {
     const harness = new BalancerHarness(7);
     harness.assign('web', [1, 2, 3]);
@@ -250,6 +271,19 @@ describe('a decommission', () => {
     harness.run(5_000);
     expect(harness.partition()).toMatchObject({ replicas: [4, 2, 3], leader: 3 });
     expect(harness.reports.filter(({ isUnclean }) => isUnclean)).toHaveLength(1);
+  });
+
+  test('proceeds for a broker that was unregistered, also in the mode off and with data loss', () => {
+    const harness = new BalancerHarness(4, { 'balancer.mode': 'off' });
+    harness.assign('web', [1]);
+    harness.assign('logs', [1, 2]);
+    harness.kill(1);
+    harness.call('unregisterBroker', { brokerId: 1 });
+    harness.setGoals(1, { decommissioning: true, dataLossAccepted: true });
+    harness.run(5_000, () => {
+      for (const id of harness.running) harness.reportLogEnd(id, -1, 0);
+    });
+    expect(harness.image.loadOf(1 as NodeId).replicas).toBe(0);
   });
 
   test('does not give up the records of another broker that is down', () => {

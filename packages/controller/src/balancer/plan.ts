@@ -83,6 +83,9 @@ export class Plan {
   mayDrop(state: PartitionRegistration, added: readonly number[]): boolean {
     if (added.length === 0) return true;
     if (!this.#image.topics.has(state.topicId)) return false;
+    // An ELR member is one of too few copies. Only a lost one goes, or the ISR could never reach its minimum again.
+    const isSpare = (id: NodeId) => this.conditions.isLost(id) && state.isr.length > 1;
+    if (state.elr.some((id) => added.includes(id) && !isSpare(id))) return false;
     const replicas = state.replicas.filter((id) => !added.includes(id));
     return validateRemainingReplicas(state, { ...state, replicas }, this.#image) === undefined;
   }
@@ -116,7 +119,8 @@ export class Plan {
     const unfit = state.adding.filter(
       (id) => !isAllowed || conditions.isLost(id) || conditions.is(id, 'isUnfitTarget'),
     );
-    if (!this.mayDrop(state, unfit)) return targetReplicas(state);
+    // Without a leader, even an unfinished copy may be all that is left.
+    if (state.leader === NO_LEADER || !this.mayDrop(state, unfit)) return targetReplicas(state);
     const removing = [...state.removing];
     return targetReplicas(state).flatMap((id) => (unfit.includes(id) ? removing.splice(0, 1) : id));
   }

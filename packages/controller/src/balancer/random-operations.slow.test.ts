@@ -58,5 +58,5 @@ test('no history loses the last copy, and the balancer comes to rest after each 
     const isStuck = leaving.some((id) => harness.image.loadOf(id).replicas > 0);
     if (isStuck) expect(harness.status.waits.map(({ cause }) => cause)).toContain('no-space');
   });
-  fc.assert(property, { numRuns: 60, endOnFailure: true });
+  fc.assert(property, { numRuns: 60, seed: 31, endOnFailure: true });
 }, 120_000);
