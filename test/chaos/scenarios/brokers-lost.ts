@@ -22,9 +22,11 @@ export const brokerLost: Scenario = {
     await cluster.up();
     const client = await cluster.client();
     await using load = await AcceptanceLoad.start(client);
-    await cluster.kill(4);
-    await sleep(3_000); // With its start, the broker is away for about half of balancer.node.lost.ms.
-    await cluster.start(4);
+    // A pause gives an absence of known length. A restart can take any time on a loaded machine.
+    cluster.pause(4);
+    await until('broker 4 is fenced', async () => (await partitionsOf(client)).every(({ isr }) => !isr.includes(4)));
+    await sleep(LOST_MS / 2);
+    cluster.resume(4);
     await expectNoMove(client, LOST_MS);
     await until('broker 4 is in sync', async () => (await partitionsOf(client)).every(({ isr }) => isr.length === 3));
 
