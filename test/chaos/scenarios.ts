@@ -22,10 +22,12 @@ import { nodeMoved } from './scenarios/node-moved.ts';
 import { nodesDecommissioned } from './scenarios/nodes-decommissioned.ts';
 import { nodesRestarted } from './scenarios/nodes-restarted.ts';
 import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
+import { quorumMigrated, quorumMigratedKraft1 } from './scenarios/quorum-migrated.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
 import { lastBrokerRejects, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
 import { damagedUnderSendfile, deletedUnderSendfile, truncatedUnderSendfile } from './scenarios/under-sendfile.ts';
+import { votersReplaced } from './scenarios/voters-replaced.ts';
 
 export const scenarios: readonly Scenario[] = [
   leaderKilled,
@@ -53,6 +55,9 @@ export const scenarios: readonly Scenario[] = [
   brokersAbsent,
   brokerAdded,
   mixedVersions,
+  votersReplaced,
+  quorumMigrated,
+  quorumMigratedKraft1,
   majorityLost,
   backupsRestored,
   indexesDamaged,

@@ -55,12 +55,21 @@ export class ServerProcesses {
     return readFileSync(`${this.dir(machine)}.log`, 'utf8');
   }
 
-  /** `settings` are `name=value`. Resolves to the exit code when the process ends, so callers need not await it. */
-  start(machine: number, settings: readonly string[] = [], options: readonly string[] = []): Promise<number | null> {
+  /**
+   * `settings` are `name=value`, and `program` may be the CLI of an older version. Resolves to the exit code when the
+   * process ends, so callers need not await it.
+   */
+  start(
+    machine: number,
+    settings: readonly string[] = [],
+    options: readonly string[] = [],
+    program = moldau,
+  ): Promise<number | null> {
     const listeners = this.#network === undefined ? [`listeners=PLAINTEXT://${this.clientAddress(machine)}`] : [];
-    const own = ['unstable.feature.versions.enable=true', `log.dirs=${this.dir(machine)}`, ...listeners];
+    const unstable = program === moldau ? ['unstable.feature.versions.enable=true'] : [];
+    const own = [...unstable, `log.dirs=${this.dir(machine)}`, ...listeners];
     writeFileSync(this.file(machine), `${[...own, ...settings].join('\n')}\n`);
-    const words = [moldau, 'server', this.file(machine), ...options];
+    const words = [program, 'server', this.file(machine), ...options];
     const [command, ...args] = this.#network?.on(machine, ...words) ?? words;
     const log = openSync(`${this.dir(machine)}.log`, 'a');
     const child = spawn(command!, args, { stdio: ['ignore', log, log] });
@@ -98,6 +107,13 @@ export class ServerProcesses {
       child.kill('SIGKILL'),
     );
     return { code, output: `${stdout}${stderr}` };
+  }
+
+  /** Sends SIGTERM, and resolves when the process is gone. */
+  async stop(machine: number): Promise<void> {
+    const { child, exit } = this.#running.get(machine)!;
+    child.kill('SIGTERM');
+    await within(`the node of machine ${machine} stops`, exit);
   }
 
   /** Sends SIGKILL, and resolves when the processes are gone. */

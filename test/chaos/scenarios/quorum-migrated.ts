@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict';
+import { Errors, type Uuid } from '@moldau/core';
+import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
+import { KafkaConversation } from '../../kit/kafka-conversation.ts';
+import { until, within } from '../../kit/until.ts';
+import { AcceptanceLoad } from '../kit/acceptance-load.ts';
+import { allInSync } from '../kit/all-in-sync.ts';
+import { OlderVersion } from '../kit/older-version.ts';
+import { moldau } from '../kit/real-cluster.ts';
+import type { ServerProcesses } from '../kit/server-processes.ts';
+import type { Scenario, ScenarioContext } from '../scenario.ts';
+
+/** A version whose voters are static. */
+const COMMIT = 'b95e4931d3fc8c82d97e0258828b248f2db52023';
+const NODES = [1, 2, 3];
+const JOINER = 4;
+
+/** A cluster of an older version is upgraded, rolled back and upgraded again under load. Then it gains a voter. */
+export const quorumMigrated: Scenario = { name: 'quorum-migrated', run: (context) => migrate(context, false) };
+
+/** The same, after the older version has finalized `kraft.version` 1, which has no effect there. */
+export const quorumMigratedKraft1: Scenario = {
+  name: 'quorum-migrated-kraft-1',
+  run: (context) => migrate(context, true),
+};
+
+async function migrate(context: ScenarioContext, finalizesKraft: boolean): Promise<string> {
+  using older = new OlderVersion(COMMIT);
+  const servers = context.servers();
+  const voters = `controller.quorum.voters=${NODES.map((id) => `${id}@${servers.peer(id)}`)}`;
+  const start = (id: number, program: string) => servers.start(id, [`node.id=${id}`, voters], [], program);
+  for (const id of NODES) void start(id, older.moldau);
+  await servers.ready(...NODES);
+  const client = await servers.client(...NODES);
+  await using load = await AcceptanceLoad.start(client, context.quick ? { storedBytes: 5e6 } : {});
+  const roll = async (program: string, ...ids: number[]) => {
+    for (const id of ids) {
+      await servers.stop(id);
+      void start(id, program);
+      await servers.ready(id);
+      await allInSync(client);
+    }
+  };
+  const raise = () => {
+    const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType: 1 }];
+    return request(servers, 'updateFeatures', { featureUpdates, timeoutMs: 30_000, validateOnly: false });
+  };
+  if (finalizesKraft) assert.equal((await raise()).errorCode, Errors.NONE);
+
+  await roll(moldau, ...NODES);
+  assert.deepEqual(await levels(servers), [0, 0], 'an upgrade alone has raised a level');
+  await roll(older.moldau, ...NODES);
+  context.log('upgraded and rolled back');
+  await roll(moldau, 1, 2);
+  while ((await client.admin.describeQuorum()).leaderId === 3) await roll(older.moldau, 3);
+  assert.match((await raise()).errorMessage ?? 'no error', /an earlier version on node 3 cannot/);
+  await roll(moldau, 3);
+
+  void servers.start(JOINER, [], ['--join', servers.peer(1)]);
+  await servers.ready(JOINER);
+  await until('the log records the voters', async () => (await levels(servers)).every((level) => level === 1));
+  const { observers } = await client.admin.describeQuorum();
+  const key = { voterId: observers[0]!.id, voterDirectoryId: observers[0]!.directoryId as Uuid };
+  const added = await request(servers, 'addRaftVoter', { clusterId: null, timeoutMs: 30_000, listeners: [], ...key });
+  assert.equal(added.errorCode, Errors.NONE, added.errorMessage ?? '');
+  const addresses = (await client.admin.describeQuorum()).voters.map(({ address }) => address);
+  assert.deepEqual(
+    addresses,
+    [...NODES, JOINER].map((machine) => servers.peer(machine)),
+  );
+
+  // Three of the four voters are a majority only if the new one counts.
+  await servers.stop(3);
+  await client.admin.createTopic({ name: 'after', partitions: 1, replicationFactor: 1 });
+  const logged = servers.logOf(3).length;
+  assert.notEqual(await within('the older version exits', start(3, older.moldau)), 0);
+  assert.match(servers.logOf(3).slice(logged), /later version of Moldau/);
+  await roll(moldau, 3);
+  await load.finish();
+  return `${load.ledger.acknowledged} records; node ${key.voterId} is the fourth voter`;
+}
+
+/** The finalized levels of `operations.version` and `kraft.version`. */
+async function levels(servers: ServerProcesses): Promise<number[]> {
+  const software = { clientSoftwareName: 'chaos', clientSoftwareVersion: '1' };
+  const { finalizedFeatures } = await request(servers, 'apiVersions', software);
+  return ['operations.version', 'kraft.version'].map(
+    (feature) => finalizedFeatures.find(({ name }) => name === feature)?.maxVersionLevel ?? 0,
+  );
+}
+
+async function request<Name extends ApiName>(
+  servers: ServerProcesses,
+  name: Name,
+  body: RequestInputOf<Name>,
+): Promise<ResponseOf<Name>> {
+  const conversation = await KafkaConversation.open(Number(servers.clientAddress(1).split(':')[1]));
+  return await conversation.request(name, body).finally(() => conversation.close());
+}
