@@ -58,6 +58,7 @@ function startBrokers() {
         brokers: [1, 2].map((id) => ({ id, ...host(id), rack: '', state: 'active', epoch: 1 })),
         topics: [{ error: 0, name: '__consumer_offsets', id: Buffer.alloc(16, 1), internal: true, partitions: led() }],
         metadataOffset: 1,
+        recoveredAt: 0,
         principal: '',
       })),
     ];

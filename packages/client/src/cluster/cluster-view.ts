@@ -22,6 +22,8 @@ export interface ClusterView {
   readonly clusterId: string;
   /** The metadata log offset of the broker that sent this snapshot. */
   readonly offset: number;
+  /** The time of the latest recovery of the quorum, which may have lowered the offset. 0 if there was none. */
+  readonly recoveredAt: number;
   /** `host:port` by broker id. */
   readonly brokers: ReadonlyMap<number, string>;
   /** The topics that this client has requested. */
@@ -30,12 +32,18 @@ export interface ClusterView {
   readonly principal?: string;
 }
 
-export const EMPTY_VIEW: ClusterView = { clusterId: '', offset: -1, brokers: new Map(), topics: new Map() };
+export const EMPTY_VIEW: ClusterView = {
+  clusterId: '',
+  offset: -1,
+  recoveredAt: 0,
+  brokers: new Map(),
+  topics: new Map(),
+};
 
-/** Merges a Metadata response into the view. A response with an older offset only adds topics that the view lacks. */
+/** Merges a Metadata response into the view. A response with older metadata only adds topics that the view lacks. */
 export function updatedView(view: ClusterView, response: messages.client.MetadataResponse): ClusterView {
   const before = response.clusterId === view.clusterId ? view : EMPTY_VIEW;
-  const isStale = response.metadataOffset < before.offset;
+  const isStale = (response.recoveredAt - before.recoveredAt || response.metadataOffset - before.offset) < 0;
   const topics = new Map(before.topics);
   for (const topic of response.topics) {
     if (isStale && before.topics.has(topic.name)) continue;
@@ -47,6 +55,7 @@ export function updatedView(view: ClusterView, response: messages.client.Metadat
   return {
     clusterId: response.clusterId,
     offset: response.metadataOffset,
+    recoveredAt: response.recoveredAt,
     brokers,
     topics,
     principal: response.principal,

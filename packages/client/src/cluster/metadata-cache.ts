@@ -1,5 +1,5 @@
 import type { Instant, MoldauError, Timer } from '@moldau/core';
-import { methods } from '@moldau/rpc';
+import { type messages, methods } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from './any-broker.ts';
 import { type ClusterView, EMPTY_VIEW, updatedView } from './cluster-view.ts';
@@ -76,9 +76,7 @@ export class MetadataCache {
     this.#inFlight = this.#brokers.call(methods.Admin.Metadata, request, options, (error, response) => {
       this.#inFlight = undefined;
       this.#scheduleRefresh();
-      for (const { epoch } of response?.brokers ?? [])
-        this.#newestBrokerEpoch = Math.max(this.#newestBrokerEpoch, epoch);
-      if (response !== undefined) this.#update(updatedView(this.#view, response));
+      if (response !== undefined) this.#update(response);
       if (error?.error === 'SASL_AUTHENTICATION_FAILED')
         for (const onAuthenticationError of this.#listeners.values()) onAuthenticationError(error);
       if (this.#needsRefresh) this.refresh();
@@ -103,7 +101,11 @@ export class MetadataCache {
     this.#refreshTimer?.cancel();
   }
 
-  #update(view: ClusterView): void {
+  #update(response: messages.client.MetadataResponse): void {
+    const view = updatedView(this.#view, response);
+    // Broker epochs are metadata offsets, so a recovery may lower them too.
+    if (view.recoveredAt !== this.#view.recoveredAt) this.#newestBrokerEpoch = 0;
+    for (const { epoch } of response.brokers) this.#newestBrokerEpoch = Math.max(this.#newestBrokerEpoch, epoch);
     this.#view = view;
     this.#brokers.setLiveBrokers([...view.brokers.values()]);
     for (const listener of this.#listeners.keys()) listener(view);

@@ -156,6 +156,7 @@ export class FakeCluster {
       brokers,
       topics,
       metadataOffset: this.metadataLags ? 0 : 1,
+      recoveredAt: 0,
       principal: '',
     };
   }

@@ -86,6 +86,11 @@ export interface MetadataResponse {
   metadataOffset: number;
   /** the principal of this connection, such as User:alice */
   principal: string;
+  /**
+   * The time of the latest recovery of the quorum in ms, or 0. A recovery may lower metadata_offset, so offsets are
+   * comparable only between responses with the same value.
+   */
+  recoveredAt: number;
 }
 export const MetadataResponse = message<MetadataResponse>('MetadataResponse', [
   [1, 'clusterId', 'string'],
@@ -94,6 +99,7 @@ export const MetadataResponse = message<MetadataResponse>('MetadataResponse', [
   [4, 'topics', Topic, 'repeated'],
   [5, 'metadataOffset', 'int64'],
   [6, 'principal', 'string'],
+  [7, 'recoveredAt', 'int64'],
 ]);
 
 export interface ReplicaAssignment {

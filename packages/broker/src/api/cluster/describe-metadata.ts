@@ -39,6 +39,7 @@ export function describeMetadata(
       brokers,
       topics: shown.map((topic) => describeTopic(topic, image)),
       metadataOffset: image.endOffset,
+      recoveredAt: image.recovery?.time ?? 0,
       principal: client.requester.identity.principal,
     });
   });
