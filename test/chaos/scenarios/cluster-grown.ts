@@ -21,13 +21,18 @@ export const clusterGrown: Scenario = {
     void servers.start(1);
     await servers.ready(1);
     // The load's client knows only the first node, and must learn of the others by itself.
-    await using load = await AcceptanceLoad.start(await servers.client(1), { replicationFactor: 1 });
+    await using load = await AcceptanceLoad.start(await servers.client(1), {
+      replicationFactor: 1,
+      ...(context.quick && { storedBytes: 20e6 }),
+    });
+    context.log('the first node runs under load');
     const operator = await servers.client(1);
     const started = performance.now();
     const elapsed = () => Math.round(performance.now() - started);
     for (const machine of [2, 3]) void servers.start(machine, [], ['--join', servers.peer(1)]);
     await until('three nodes vote', () => hasThreeVoters(operator), ALLOWANCE * VOTERS_MS);
     const votersMs = elapsed();
+    context.log(`three nodes vote after ${votersMs} ms`);
     const raise = ['configs', 'alter', 'broker', '--set', 'balancer.min.replication.factor=3'];
     await run(servers, 1, [...raise, '--bootstrap', servers.clientAddress(1)]);
     const isReplicated = async () => {
@@ -39,11 +44,13 @@ export const clusterGrown: Scenario = {
     };
     await until('all partitions have three replicas in sync', isReplicated, ALLOWANCE * REPLICAS_MS, 500);
     const replicasMs = elapsed() - votersMs;
+    context.log(`all partitions have three replicas after another ${replicasMs} ms`);
     load.takeLongestStallMs();
     await servers.kill(1);
     const goal = load.ledger.acknowledged + 20_000;
     await until('writes resume', () => load.ledger.acknowledged >= goal);
     const stallMs = load.takeLongestStallMs();
+    context.log(`writes have resumed after ${stallMs} ms`);
     await load.finish();
     assert(stallMs <= ALLOWANCE * STALL_MS, `writes stalled for ${stallMs} ms after the first node was killed`);
     return `${load.ledger.acknowledged} records; three voters after ${votersMs} ms, three replicas ${replicasMs} ms later; longest stall ${stallMs} ms`;

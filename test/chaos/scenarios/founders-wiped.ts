@@ -27,7 +27,7 @@ export const foundersWiped: Scenario = {
     await servers.ready(...THREE);
     const first = await servers.client(...THREE);
     {
-      await using load = await AcceptanceLoad.start(first);
+      await using load = await AcceptanceLoad.start(first, context.quick ? { storedBytes: 20e6 } : {});
       await load.finish();
     }
     await first.close({ timeoutMs: 0 });
@@ -45,12 +45,14 @@ export const foundersWiped: Scenario = {
       assert.deepEqual(segments(servers.dir(id)), [], `node ${id} has created logs`);
     }
 
+    context.log('with controller.quorum.founding=all, nothing was founded');
     await servers.kill(1, 2);
     for (const id of [1, 2]) start(id);
     await servers.ready(1, 2);
     assert.match(servers.logOf(1), /founding a new cluster without a response from node 3/);
     const second = await servers.client(1, 2);
     await second.admin.createTopic({ name: 'second', partitions: 1, replicationFactor: 2 });
+    context.log('a majority has founded a second cluster');
     const before = segments(servers.dir(SURVIVOR));
     start(SURVIVOR);
     await until('the survivor is rejected', () => /another history/.test(servers.logOf(SURVIVOR)));

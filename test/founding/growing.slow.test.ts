@@ -1,0 +1,27 @@
+import { startCluster } from '@moldau/testing';
+import { expect, test } from 'vitest';
+import { until } from '../kit/until.ts';
+
+test('the records and offsets of a lone node outlast it once the cluster has grown', { timeout: 120_000 }, async () => {
+  const settings = { 'unstable.feature.versions.enable': true, 'balancer.min.replication.factor': 3 };
+  await using cluster = await startCluster({ brokers: 1, settings });
+  const client = await cluster.client(); // it knows only the first node
+  await client.admin.createTopic({ name: 'web', partitions: 1 });
+  const producer = client.producer();
+  const consumer = client.consumer({ topics: ['web'], group: 'readers', from: 'beginning' });
+  const records = consumer[Symbol.asyncIterator]();
+  const next = async () => String((await records.next()).value?.value);
+  await producer.send({ topic: 'web', value: 'before' });
+  expect(await next()).toBe('before');
+
+  for (const id of [2, 3]) expect(await cluster.addNode()).toBe(id);
+  const { admin } = await cluster.client();
+  await until('three nodes vote', async () => (await admin.describeQuorum()).voters.length === 3);
+  await until('all partitions have three replicas in sync', async () => {
+    const { topics } = await admin.metadata({ internal: true });
+    return topics.every(({ partitions }) => partitions.every(({ isr }) => isr.length === 3));
+  });
+  await cluster.kill(1);
+  await producer.send({ topic: 'web', value: 'after' });
+  expect(await next()).toBe('after');
+});
