@@ -1,3 +1,4 @@
+import { connect } from '@moldau/client';
 import { expect, test, vi } from 'vitest';
 import { until } from '../kit/until.ts';
 import { EmptyNodes } from './empty-nodes.ts';
@@ -58,6 +59,55 @@ test('a seed that cannot be joined is rejected with the reason, and the director
   await nodes.kill(2);
   await expect(nodes.start(2, nodes.seeds(1))).rejects.toThrow('two clusters cannot be merged');
   expect((await nodes.start(2)).identity).toEqual(two.identity);
+});
+
+test('an id that a running node has is rejected, also if that node is only a broker', async () => {
+  await using nodes = await EmptyNodes.create();
+  await nodes.start(1);
+  const second = { ...nodes.seeds(1), 'node.id': 2, 'process.roles': 'broker' };
+  await nodes.start(2, second);
+  await nodes.ready(1, 2);
+  await expect(nodes.start(3, second)).rejects.toThrow(`node.id 2 is in use by the node at ${nodes.peer(2)}`);
+  await nodes.kill(2);
+  await nodes.start(3, second);
+});
+
+test('nodes without ids that share one seed list found a cluster, and replicate its internal topics', async () => {
+  await using nodes = await EmptyNodes.create();
+  const started = await Promise.all([1, 2, 3].map((machine) => nodes.start(machine, nodes.seeds(1, 2, 3))));
+  expect(started.map(({ identity }) => identity.nodeId).toSorted()).toEqual([1, 2, 3]);
+  await nodes.ready(1, 2, 3);
+  await using client = await connect({ bootstrap: nodes.client(1) });
+  await client.admin.createTopic({ name: 'web', partitions: 1 });
+  client
+    .consumer({ topics: ['web'], group: 'readers' })
+    .poll()
+    .catch(() => {});
+  const offsets = await until('the offsets topic exists', () =>
+    started[0]!.loader.image.topicNamed('__consumer_offsets'),
+  );
+  expect(
+    offsets.partitions.filter(({ replicas, partitionEpoch }) => replicas.length < 3 || partitionEpoch > 0),
+  ).toEqual([]);
+  expect((await nodes.start(4, nodes.seeds(1, 2, 3, 4))).identity.nodeId).toBe(4);
+});
+
+test('a broker does not register with another history that has taken the address of its leader (R24)', async () => {
+  await using nodes = await EmptyNodes.create();
+  const founder = { 'cluster.id': 'AAAAAAAAAAAAAAAAAAAAQQ' };
+  const broker = { ...nodes.seeds(1), 'node.id': 2, 'process.roles': 'broker' };
+  await Promise.all([nodes.start(1, founder), nodes.start(2, broker)]);
+  await nodes.ready(1, 2);
+  await until('the broker has flushed records', () => nodes.node(1)!.quorum.status().observers[0]!.logEndOffset > 0);
+  await nodes.kill(2);
+  await nodes.wipe(1);
+  const { loader } = await nodes.start(1, founder);
+  await nodes.ready(1);
+  await nodes.start(2, broker);
+  await nodes.logs(/^2: .*another history/);
+  const later = loader.loadedOffset + 3;
+  await until('the idle controller has written some records', () => loader.loadedOffset >= later);
+  expect([...loader.image.brokers.keys()]).toEqual([1]);
 });
 
 test('a node that never received a record drops the identity of a founder that lost its disk', async () => {

@@ -19,6 +19,7 @@ import { auditService } from './audit-service.ts';
 import { clientPortDiscovery, describeMember, discoveryService } from './founding/discovery-service.ts';
 import { type Established, establishIdentity, foundOrJoin } from './founding/establish-identity.ts';
 import {
+  activeControllerOf,
   knownVoters,
   logOutdatedVoterList,
   mayBeVoter,
@@ -406,11 +407,12 @@ function openQuorum(
 }
 
 function openRoles(
-  { configuration, voters, endpoints, firstUsers, recovery }: Started,
+  options: Started,
   parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'loader'>,
   announcement: NodeAnnouncement | undefined,
   ports: Ports,
 ): Roles {
+  const { configuration, endpoints, firstUsers, recovery } = options;
   const { identity, logs, quorum, loader } = parts;
   const { nodeId, clusterId } = identity;
   const roles: readonly string[] = configuration['process.roles'];
@@ -426,7 +428,7 @@ function openRoles(
         )
       : undefined;
   if (!roles.includes('broker')) return { broker: undefined, controller, access };
-  const activeController = () => leaderAddress(quorum.status(), voters);
+  const activeController = activeControllerOf(options, quorum);
   const broker = new Broker(
     {
       ...identity,

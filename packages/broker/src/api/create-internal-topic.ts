@@ -1,9 +1,14 @@
-import { type Configuration, Errors, errorInfo } from '@moldau/core';
+import { Errors, errorInfo, isChosen } from '@moldau/core';
+import { hasOperations, mayReceiveReplicas } from '@moldau/metadata';
 import type { RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 import { forwardToController } from './forward-to-controller.ts';
 
 export type InternalTopic = '__consumer_offsets' | '__transaction_state';
+
+type ReplicationSetting =
+  | `${'offsets.topic' | 'transaction.state.log'}.replication.factor`
+  | 'transaction.state.log.min.isr';
 
 interface TopicSpec {
   readonly usedBy: string;
@@ -29,10 +34,7 @@ export function createInternalTopic(
   { requester }: Pick<RequestContext, 'requester'>,
   done: (cause?: string) => void,
 ): void {
-  const { usedBy, partitions, replicas, replicasSetting, segmentBytes, minInsyncReplicas } = specOf(
-    name,
-    broker.configuration,
-  );
+  const { usedBy, partitions, replicas, replicasSetting, segmentBytes, minInsyncReplicas } = specOf(name, broker);
   const topic = {
     name,
     numPartitions: partitions,
@@ -63,24 +65,29 @@ export function createInternalTopic(
 export function hasTooFewBrokersFor({ configuration, image, nodeId }: ApiBroker, name: InternalTopic): boolean {
   const voters = configuration['controller.quorum.voters'].map((voter) => Number.parseInt(voter, 10));
   const expected = new Set([...image.brokers.keys(), ...(voters.includes(nodeId) ? voters : [])]);
-  return image.topicNamed(name) === undefined && specOf(name, configuration).replicas > expected.size;
+  return image.topicNamed(name) === undefined && specOf(name, { configuration, image }).replicas > expected.size;
 }
 
-function specOf(name: InternalTopic, configuration: Configuration): TopicSpec {
+function specOf(name: InternalTopic, { configuration, image }: Pick<ApiBroker, 'configuration' | 'image'>): TopicSpec {
+  // Without a voter list the settings imply one replica, as for a lone node. A cluster that has grown gets three.
+  const usable = [...image.brokers.values()].filter(({ id, fenced }) => !fenced && mayReceiveReplicas(image, id));
+  const hasGrown = hasOperations(image) && usable.length >= 3;
+  const atLeast = (grown: number, setting: ReplicationSetting) =>
+    hasGrown && !isChosen(configuration, setting) ? Math.max(grown, configuration[setting]) : configuration[setting];
   if (name === '__consumer_offsets')
     return {
       usedBy: 'consumer groups',
       partitions: configuration['offsets.topic.num.partitions'],
-      replicas: configuration['offsets.topic.replication.factor'],
+      replicas: atLeast(3, 'offsets.topic.replication.factor'),
       replicasSetting: 'offsets.topic.replication.factor',
       segmentBytes: configuration['offsets.topic.segment.bytes'],
     };
   return {
     usedBy: 'transactions',
     partitions: configuration['transaction.state.log.num.partitions'],
-    replicas: configuration['transaction.state.log.replication.factor'],
+    replicas: atLeast(3, 'transaction.state.log.replication.factor'),
     replicasSetting: 'transaction.state.log.replication.factor',
     segmentBytes: configuration['transaction.state.log.segment.bytes'],
-    minInsyncReplicas: configuration['transaction.state.log.min.isr'],
+    minInsyncReplicas: atLeast(2, 'transaction.state.log.min.isr'),
   };
 }

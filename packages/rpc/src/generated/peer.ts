@@ -677,6 +677,8 @@ export interface DiscoverResponse {
   isClientPort: boolean;
   /** the call came from another machine */
   isCallerRemote: boolean;
+  /** the brokers and controllers that the node knows, without directory ids */
+  registered: DiscoveredVoter[];
 }
 export const DiscoverResponse = message<DiscoverResponse>('DiscoverResponse', [
   [1, 'isMember', 'bool'],
@@ -700,6 +702,7 @@ export const DiscoverResponse = message<DiscoverResponse>('DiscoverResponse', [
   [19, 'joinsQuorum', 'bool'],
   [20, 'isClientPort', 'bool'],
   [21, 'isCallerRemote', 'bool'],
+  [22, 'registered', DiscoveredVoter, 'repeated'],
 ]);
 
 export interface NodeFiguresRequest {

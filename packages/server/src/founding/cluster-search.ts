@@ -115,7 +115,7 @@ export class ClusterSearch {
     else this.#outcome.resolve(step);
   }
 
-  /** Recognizes this node among its seeds, and follows the members of a cluster to its leader. */
+  /** Recognizes this node among its seeds, and follows the members of a cluster to its leader and to a node with this id. */
   #learn(): void {
     for (const { address, kind, state } of responding(this.#poller.seeds)) {
       if (state.directoryId === this.#own.directoryId) {
@@ -124,11 +124,14 @@ export class ClusterSearch {
       }
       if (!state.isMember || (this.#options.clusterId ?? state.clusterId) !== state.clusterId) continue;
       if (state.hasSeenCluster) this.#own = { ...this.#own, hasSeenCluster: true };
-      if (state.leaderId === state.nodeId) continue;
       // The voters are queried only without a leader, because a failed one would delay the join.
       const leader = this.#poller.seeds.find((seed) => seed.address === state.leaderAddress)?.state;
-      const isLeaderless = state.leaderAddress === '' || leader === 'silent';
-      const named = [state.leaderAddress, ...(isLeaderless ? state.voters.map((voter) => voter.address) : [])];
+      const isLeaderless = state.leaderId !== state.nodeId && (state.leaderAddress === '' || leader === 'silent');
+      const namesakes = state.registered.filter(({ id }) => id === this.#own.nodeId);
+      const named = [
+        state.leaderAddress,
+        ...[...namesakes, ...(isLeaderless ? state.voters : [])].map((node) => node.address),
+      ];
       const isOther = (other: string) => ![address, '', state.peerAddress, this.#own.peerAddress].includes(other);
       for (const other of named.filter(isOther)) this.#poller.add({ address: other, kind: 'learned' });
     }

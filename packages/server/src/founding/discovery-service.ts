@@ -6,7 +6,7 @@ import {
   type Services,
   type StreamAcceptor,
 } from '@moldau/core';
-import { supportsOperations } from '@moldau/metadata';
+import { type ClusterImage, peerAddress, supportsOperations } from '@moldau/metadata';
 import type { QuorumReplica, RaftLog } from '@moldau/raft';
 import { messages, methods, serveUnary } from '@moldau/rpc';
 import type { LiveIdentity } from '../live-identity.ts';
@@ -23,6 +23,7 @@ export interface DescribedNode {
 }
 
 interface Member {
+  readonly loader: { readonly image: ClusterImage };
   readonly liveIdentity: Pick<LiveIdentity, 'current'>;
   readonly quorum: Pick<QuorumReplica, 'status' | 'voters'>;
   readonly metadataLog: Pick<RaftLog, 'endOffset' | 'lastEpoch' | 'committedOffset'>;
@@ -83,7 +84,7 @@ export function describeIdentity(identity: NodeIdentity, node: DescribedNode): D
   };
 }
 
-export function describeMember({ liveIdentity, quorum, metadataLog }: Member, node: DescribedNode): Discovered {
+export function describeMember({ liveIdentity, quorum, metadataLog, loader }: Member, node: DescribedNode): Discovered {
   const { epoch, leader, leaderAddress, highWatermark } = quorum.status();
   const newest = quorum.voters();
   const own = describeIdentity({ ...liveIdentity.current, voters: newest.ids }, node);
@@ -95,6 +96,7 @@ export function describeMember({ liveIdentity, quorum, metadataLog }: Member, no
     ...own,
     epoch,
     voters,
+    registered: registeredNodes(loader.image).map((registered) => ({ ...registered, directoryId: '' })),
     leaderId: leader,
     leaderAddress: leaderAddress ?? voters.find(({ id }) => id === leader)?.address ?? '',
     logEndOffset: metadataLog.endOffset,
@@ -104,10 +106,17 @@ export function describeMember({ liveIdentity, quorum, metadataLog }: Member, no
   };
 }
 
+/** The peer addresses of the registered controllers and brokers. A node with both roles occurs twice. */
+export function registeredNodes({ controllers, brokers }: ClusterImage): { id: NodeId; address: string }[] {
+  const ofBrokers = Array.from(brokers.values(), (broker) => ({ id: broker.id, address: peerAddress(broker) ?? '' }));
+  const all = [...Array.from(controllers.values(), ({ id, address }) => ({ id, address })), ...ofBrokers];
+  return all.filter(({ address }) => address !== '');
+}
+
 /** Serves Discover on a client port, so that a node that names this port as a seed learns the right one. */
 export function clientPortDiscovery(node: DescribedNode): [path: string, acceptor: StreamAcceptor] {
-  const { peerAddress } = describeSettings(node);
-  return discoveryService(() => messages.peer.DiscoverResponse.create({ isClientPort: true, peerAddress }));
+  const response = { isClientPort: true, peerAddress: describeSettings(node).peerAddress };
+  return discoveryService(() => messages.peer.DiscoverResponse.create(response));
 }
 
 /** Returns the host of `host:port`, without the brackets of an IPv6 address. */

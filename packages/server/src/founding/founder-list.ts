@@ -46,7 +46,9 @@ export function hasVoterList({ configuration, voters }: NodeOptions): boolean {
   );
 }
 
-/** Whether the node takes its id from the cluster that it joins, unless it turns out to be one of its own seeds. */
+/** Whether the node takes its id from the cluster that it joins. If it founds one instead, it has the default id. */
 export function wantsAssignedId(options: NodeOptions): boolean {
-  return !isGiven(options.configuration, 'node.id') && !hasVoterList(options) && !founderList(options).isFounder;
+  const { configuration } = options;
+  const hasSeeds = configuration['controller.quorum.bootstrap.servers'].length > 0;
+  return hasSeeds && !isGiven(configuration, 'node.id') && !hasVoterList(options);
 }

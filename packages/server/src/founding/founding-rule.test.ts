@@ -61,6 +61,13 @@ describe('founders', () => {
     });
   });
 
+  test('without ids go by their addresses, unless only some have one', () => {
+    const [a, b] = ['a', 'b'].map((host) => empty(-1, { peerAddress: `${host}:9093`, directoryId: host }));
+    expect(step([b!], { own: a! }).kind).toBe('found');
+    expect(step([a!], { own: b! })).toMatchObject(waiting('for a:9093 to found'));
+    expect(step([a!])).toMatchObject(waiting('set it on all founders or on none'));
+  });
+
   test('count a node once that responds at two addresses', () => {
     expect(step([empty(2), empty(2)])).toMatchObject({ kind: 'found', voters: 1 });
   });

@@ -1,5 +1,5 @@
-import { minOf } from '@moldau/core';
 import {
+  type Discovered,
   type FoundingStep,
   type FoundingView,
   knowsOfCluster,
@@ -41,8 +41,13 @@ function founderStep(view: FoundingView): FoundingStep {
   const controllers = all.filter(({ roles }) => roles.includes('controller'));
   if (controllers.length === 0)
     return { kind: 'wait', reason: 'no cluster is founded, because no seed has the controller role' };
-  const first = minOf(controllers.map(({ nodeId }) => nodeId));
-  if (first !== own.nodeId) return { kind: 'wait', reason: `waiting for node ${first} to found the cluster` };
+  // Founders without ids go by their addresses, which unlike directory ids stay the same when an empty node restarts.
+  const first = controllers.toSorted((a, b) => a.nodeId - b.nodeId || (a.peerAddress < b.peerAddress ? -1 : 1))[0]!;
+  if (first !== own)
+    return {
+      kind: 'wait',
+      reason: `waiting for ${first.nodeId < 0 ? first.peerAddress : `node ${first.nodeId}`} to found the cluster`,
+    };
   const count = controllers.filter((node) => node === own || node.joinsQuorum).length;
   const voters = staticVoters.length > 0 || count % 2 === 1 ? count : count - 1;
   return { kind: 'found', voters, clusterId: all.find(({ clusterId }) => clusterId !== '')?.clusterId ?? '' };
@@ -64,8 +69,8 @@ function stepWithout(view: FoundingView, founders: readonly RespondingSeed[], si
 
 /** Founders with different settings could each take themselves for the one that founds. */
 function founderConflict({ own }: FoundingView, founders: readonly RespondingSeed[]): string | undefined {
-  if (own.nodeId < 0) return 'this node is one of its own seeds, but has no node.id; set one on each founder';
-  const ids = new Set([own.nodeId]);
+  const nameOf = ({ nodeId, peerAddress }: Discovered) => (nodeId < 0 ? peerAddress : nodeId);
+  const names = new Set([nameOf(own)]);
   let { clusterId } = own;
   for (const founder of founders) {
     const { id, address, state } = founder;
@@ -73,9 +78,11 @@ function founderConflict({ own }: FoundingView, founders: readonly RespondingSee
       return `controller.quorum.voters has node ${id} at ${address}, where node ${state.nodeId} responds; correct the list`;
     if (state.founders.join() !== own.founders.join())
       return `${nameSeeds([founder])} has the founders ${state.founders.join(', ')}, and this node has ${own.founders.join(', ')}; give all founders the same list`;
-    if (ids.has(state.nodeId) || state.nodeId < 0)
+    if (state.nodeId < 0 !== own.nodeId < 0)
+      return `only one of this node and ${nameSeeds([founder])} has a node.id; set it on all founders or on none`;
+    if (names.has(nameOf(state)))
       return `${nameSeeds([founder])} has no node id of its own; set a different node.id on each founder`;
-    ids.add(state.nodeId);
+    names.add(nameOf(state));
     clusterId ||= state.clusterId;
     if (state.clusterId !== '' && state.clusterId !== clusterId)
       return `${nameSeeds([founder])} expects the cluster id ${state.clusterId}, not ${clusterId}; give all founders the same cluster.id and controller.quorum.voters`;

@@ -14,12 +14,12 @@ export function joinStep(view: FoundingView, all: readonly RespondingSeed[]): Fo
   const rejection = expected.length === 0 ? foreignClusterRejection(view, all) : undefined;
   if (rejection !== undefined) return rejection;
   const members = expected.length > 0 ? expected : all;
-  const twin = members.find(({ state }) => state.nodeId === own.nodeId && state.leaderId === own.nodeId);
+  const twin = members.find(({ state }) => state.nodeId === own.nodeId);
   if (twin !== undefined)
     return {
       kind: 'reject',
-      what: `node.id ${own.nodeId} is in use by the quorum leader at ${twin.address}`,
-      hint: 'give this node an id of its own, or omit node.id so that the cluster assigns one',
+      what: `node.id ${own.nodeId} is in use by the node at ${twin.address}`,
+      hint: 'stop that node first, give this one an id of its own, or omit node.id so that the cluster assigns one',
     };
   const leaders = members.filter(({ state }) => state.leaderId === state.nodeId);
   if (new Set(leaders.map(({ state }) => state.quorumId)).size > 1)

@@ -1,9 +1,10 @@
 import type { Logger, NodeId } from '@moldau/core';
-import { type ClusterImage, peerAddress, supportsOperations } from '@moldau/metadata';
+import { type ClusterImage, supportsOperations } from '@moldau/metadata';
 import type { MembershipOptions, QuorumReplica } from '@moldau/raft';
 import type { LiveIdentity } from '../live-identity.ts';
 import { hasStaticVoters } from '../node-identity.ts';
-import { describeSettings } from './discovery-service.ts';
+import { leaderAddress, type NodeAddress } from '../quorum/leader-address.ts';
+import { describeSettings, registeredNodes } from './discovery-service.ts';
 import type { Established } from './establish-identity.ts';
 import { founderList, hasVoterList } from './founder-list.ts';
 
@@ -27,16 +28,32 @@ export function quorumMembership(
 ): MembershipOptions | undefined {
   if (!supportsOperations(node.configuration)) return undefined;
   const configured = [...node.contacts, ...founderList(node).seeds.map(({ address }) => address)];
-  const registered = () => [
-    ...Array.from(image.controllers.values(), ({ address }) => address),
-    ...[...image.brokers.values()].flatMap((broker) => peerAddress(broker) ?? []),
-  ];
+  const registered = () => registeredNodes(image).map(({ address }) => address);
   return {
     address: describeSettings(node).peerAddress,
     seeds: () => [...new Set([...configured, ...registered()])],
     quorumId: () => identity.quorumId(),
     acceptsVoterRecords: () => identity.isMarked(),
     mayFound: node.mayFound,
+  };
+}
+
+/**
+ * Returns the function with which a broker finds the active controller. Another history of the cluster may have taken the
+ * address of the stored leader, and only Raft can detect that (R24). So the broker waits for Raft's first contact.
+ */
+export function activeControllerOf(
+  { configuration, voters, isNew }: Established,
+  quorum: Pick<QuorumReplica, 'status' | 'own'>,
+): () => NodeAddress | undefined {
+  let isConfirmed = isNew || !supportsOperations(configuration);
+  return () => {
+    const status = quorum.status();
+    const leader = leaderAddress(status, voters);
+    const isLive = quorum.own().hasLiveLeader;
+    isConfirmed ||= isLive;
+    const isForeign = !isLive && status.foreignNodes?.some(({ id }) => id === leader?.id);
+    return isConfirmed && !isForeign ? leader : undefined;
   };
 }
 

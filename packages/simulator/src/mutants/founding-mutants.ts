@@ -25,7 +25,7 @@ export const foundingMutants: readonly Mutant[] = [
   {
     id: 173,
     name: 'every founder that finds the others empty founds a cluster',
-    edits: [{ file: rule, from: 'if (first !== own.nodeId) return', to: 'if (first > own.nodeId) return' }],
+    edits: [{ file: rule, from: 'if (first !== own)', to: 'if (first.nodeId > own.nodeId)' }],
     model: 'founding-all',
   },
   {
