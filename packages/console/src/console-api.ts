@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { nodeSetting } from '@moldau/metadata';
+import { nodeSetting, supportsOperations } from '@moldau/metadata';
 import type { NewSession, Session } from '@moldau/operations';
 import { HttpError, invalidRequest, toHttpError } from '@moldau/operations';
 import { JSON_TYPE } from './api/long-json.ts';
@@ -98,6 +98,7 @@ export class ConsoleApi {
       allowed: user.allowed('cluster'),
       allowedOnSome: { topic: user.allowed('topic'), group: user.allowed('group') },
       schemaRegistry: Boolean(configuration['schema.registry.url']),
+      nodeOperations: supportsOperations(configuration),
     };
   }
 

@@ -14,6 +14,7 @@ export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   topics: () => Topics,
   groups: () => Groups,
   brokers: () => Brokers,
+  nodes: () => import('./late-pages.ts').then(({ Nodes }) => Nodes),
   moves: () => import('./late-pages.ts').then(({ Reassignments }) => Reassignments),
   glass: () => import('./late-pages.ts').then(({ Glass }) => Glass),
   security: () => import('./late-pages.ts').then(({ Security }) => Security),

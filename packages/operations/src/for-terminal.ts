@@ -1,4 +1,5 @@
-// A small entry point for CLI commands that only need to print user-supplied text safely.
+// A small entry point for the browser, and for CLI commands that only format text.
 
+export { nodeNotes } from './describe/describe-nodes.ts';
 export { printable } from './text/printable.ts';
 export { shellWord } from './text/shell-word.ts';

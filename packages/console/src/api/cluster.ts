@@ -1,6 +1,14 @@
 import { type ErrorCode, errorInfo, MoldauError } from '@moldau/core';
 import type { BrokerRow, ClientRow, ClusterSummary, Elections, HostedReplica } from '@moldau/operations';
-import { checkBrokers, describeQuorum, findingsOf, type Observations, rowError } from '@moldau/operations';
+import {
+  balanceReport,
+  checkBrokers,
+  describeNodes,
+  describeQuorum,
+  findingsOf,
+  type Observations,
+  rowError,
+} from '@moldau/operations';
 import { methods } from '@moldau/rpc';
 import { brokerStats, groupStatsOf, nodeStatsOf, ratesOf } from '../cache/node-stats.ts';
 import { brokersOf, visibleCluster } from '../cache/visible-cluster.ts';
@@ -29,6 +37,13 @@ export const clusterRoutes: readonly Route[] = [
     handle: async ({ node }) => ({ brokers: await brokerStats(node) }),
   },
   { method: 'GET', path: 'brokers/:id/partitions', needs, handle: hostedReplicas },
+  { method: 'GET', path: 'nodes', needs, handle: ({ cluster }) => describeNodes(cluster) },
+  {
+    method: 'GET',
+    path: 'balance',
+    needs,
+    handle: async ({ cluster }) => balanceReport(await cluster.admin.describeBalancer()),
+  },
   { method: 'GET', path: 'quorum', needs, handle: ({ cluster }) => describeQuorum(cluster) },
   { method: 'GET', path: 'clients', needs, handle: clients },
   { method: 'POST', path: 'elections', needs: ['alter', 'cluster'], handle: elect },

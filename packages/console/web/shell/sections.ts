@@ -1,5 +1,5 @@
 import { pages } from '../page-table.ts';
-import { may, mayListGroups } from '../session.ts';
+import { may, mayListGroups, session } from '../session.ts';
 
 export interface Section {
   readonly path: string;
@@ -15,6 +15,7 @@ const places: readonly Section[] = [
   { path: 'topics', name: 'Topics', key: 't', isOpen: () => true },
   { path: 'groups', name: 'Groups', key: 'g', isOpen: mayListGroups },
   { path: 'brokers', name: 'Brokers', key: 'b' },
+  { path: 'nodes', name: 'Nodes', key: 'n', isOpen: () => may('describe') && session.value?.nodeOperations === true },
   { path: 'moves', name: 'Reassignments', key: 'm' },
   { path: 'glass', name: 'Glass (replication)', key: 'l' },
   { path: 'clients', name: 'Connections', key: 'c' },

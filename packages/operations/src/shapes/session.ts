@@ -33,6 +33,8 @@ export interface Session {
   readonly allowedOnSome: { readonly topic: readonly Operation[]; readonly group: readonly Operation[] };
   /** `schema.registry.url` is set. */
   readonly schemaRegistry: boolean;
+  /** Whether the node serves `GET nodes` and `GET balance`. */
+  readonly nodeOperations?: boolean;
 }
 
 /** `access` determines the prompt: a user name and password for `login`, otherwise the link with the console token. */

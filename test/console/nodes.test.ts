@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { cells, link, rows, shows } from './parts.ts';
+import { openEmptyShop } from './shop.ts';
+import { visitConsole } from './visit.ts';
+
+const SOON = { timeout: 30_000 };
+
+test('the nodes page explains an unsafe restart, a blocked repair and the move that follows', async () => {
+  await using shop = await openEmptyShop(3, {
+    'unstable.feature.versions.enable': true,
+    'balancer.node.lost.ms': 1000,
+    'balancer.disk.max.percent': 100,
+  });
+  await shop.client.admin.createTopic({ name: 'web', partitions: 1, replicationFactor: 3 });
+  await using visit = await visitConsole(shop.address);
+  const { page } = visit;
+  const list = (name: string) => page.getByRole('list', { name, exact: true });
+  await visit.click(link(page.getByRole('navigation', { name: 'Pages' }), 'Nodes'));
+  const safety = async () => (await cells(rows(page, 'Nodes'))).map((row) => row[3]);
+  await expect.poll(safety, SOON).toEqual(['yes', 'yes', 'yes']);
+
+  await shop.cluster.kill(3);
+  await shows(list('Node notes'), /node 2 must not stop now/);
+  await shows(list('Waits'), /web-0 waits: broker 3 is lost/);
+  expect(await visit.axe()).toEqual([]);
+
+  await shop.cluster.addNode();
+  await shows(list('Recent moves'), /web-0 moved from broker 3 to broker 4/);
+});
