@@ -51,15 +51,7 @@ export const majorityLost: Scenario = {
 
     const before = await stateOf(client, ledger.topic);
     await startReady(...lost);
-    // Until then the former cluster would send its clients to the survivor, which rightly serves them.
-    const probe = await nodes.connect([lost[0]]);
-    await until('the former cluster has fenced the survivor', async () => {
-      const { brokers } = await probe.admin.metadata();
-      return brokers.some(({ id, state }) => id === survivor.id && state === 'fenced');
-    });
-    const former = await nodes.connect(lost);
-    await former.admin.createTopic({ name: 'former', replicationFactor: 2 });
-    await former.producer().send({ topic: ledger.topic, partition: 0, value: 'only the former cluster has this' });
+    await createTopicAt(lost[0], 'former');
     const doctor = await runAsProcess(['doctor', '--as-node', survivor.file]);
     if (doctor.code !== 1 || !doctor.stdout.includes('has 2 histories'))
       throw new Error(`doctor says: ${doctor.stdout}`);
@@ -148,6 +140,15 @@ async function write(client: Cluster, ledger: Ledger): Promise<void> {
   await load.done();
   await load.producer.close();
   if (load.failures.size > 0) throw new Error(`sends failed after the recovery: ${[...load.failures.keys()]}`);
+}
+
+/** Uses one connection. The SDK would also learn the survivor's client address, and rightly be served there. */
+async function createTopicAt({ client }: ConfiguredNode, name: string): Promise<void> {
+  const broker = await KafkaConversation.open(Number(client.split(':')[1]));
+  const topics = [{ name, numPartitions: 1, replicationFactor: 2, assignments: [], configs: [] }];
+  const response = await broker.request('createTopics', { topics, timeoutMs: 30_000 }).finally(() => broker.close());
+  if (response.topics[0]!.errorCode !== Errors.NONE)
+    throw new Error(`the former cluster does not work: ${response.topics[0]!.errorMessage}`);
 }
 
 /** Takes a producer id from each broker, so that each has a block of them. */
