@@ -27,7 +27,7 @@ import { BrokerRegistrationControl } from './brokers/broker-registration-control
 import { BrokerSessions } from './brokers/broker-sessions.ts';
 import { ConfigurationControl } from './configuration/configuration-control.ts';
 import { bootstrapRecords, updateFeatures } from './configuration/feature-control.ts';
-import { type FeatureGates, featureGates, type VoterFeatures } from './configuration/feature-gate.ts';
+import { type FeatureGates, featureGates, type VoterFeatureSource } from './configuration/feature-gate.ts';
 import { type Decision, NO_OUTCOME, type Outcome } from './decision.ts';
 import type { QuorumProgress } from './nodes/cluster-nodes.ts';
 import { NodeControl } from './nodes/node-control.ts';
@@ -60,7 +60,7 @@ export interface ControllerOptions extends VoterControlOptions {
   /** The audit log for authorization. It may be omitted only if no client requests are submitted. */
   readonly audit?: AuditLog;
   /** Returns the features that each other voter supports. Omit it when this node is the only voter. */
-  readonly voterFeatures?: () => VoterFeatures;
+  readonly voterFeatures?: VoterFeatureSource;
   /** The progress of the quorum, and the wall clock. They may be omitted only if no node goals are submitted. */
   readonly quorumProgress?: () => QuorumProgress;
   readonly wall?: () => Timestamp;
@@ -237,7 +237,7 @@ function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates:
         },
       ),
     assignNodeId: (request) => {
-      const voters = [configuration['node.id'], ...(options.voterFeatures?.().keys() ?? [])];
+      const voters = [configuration['node.id'], ...(options.voterFeatures?.(false).keys() ?? [])];
       return assignNodeId(request, { clusterId: options.clusterId, image, gate: gates[OPERATIONS_VERSION], voters });
     },
     updateFeatures: (request) => updateFeatures(request, image, configuration, gates),

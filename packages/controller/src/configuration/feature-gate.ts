@@ -14,6 +14,9 @@ import { NO_OUTCOME, type Outcome } from '../decision.ts';
 /** The features that each other voter has announced to this leader. They are undefined until the voter fetches. */
 export type VoterFeatures = ReadonlyMap<NodeId, FeatureLevels | undefined>;
 
+/** With `mustRun`, a voter that has stopped fetching counts as one that has announced nothing. */
+export type VoterFeatureSource = (mustRun: boolean) => VoterFeatures;
+
 /**
  * Guards the first metadata record of a feature. An older node stops at an unknown record, or ignores it, so that
  * record is written only after every broker and voter has announced support. The level is raised together with it.
@@ -22,9 +25,9 @@ export class FeatureGate {
   readonly #feature: GatedFeature;
   readonly #image: ClusterImage;
   readonly #isSupportedHere: boolean;
-  readonly #voters: () => VoterFeatures;
+  readonly #voters: VoterFeatureSource;
 
-  constructor(feature: GatedFeature, image: ClusterImage, configuration: Configuration, voters: () => VoterFeatures) {
+  constructor(feature: GatedFeature, image: ClusterImage, configuration: Configuration, voters: VoterFeatureSource) {
     this.#feature = feature;
     this.#image = image;
     this.#isSupportedHere = supportedLevel(supportedFeatures(configuration), feature) > 0;
@@ -43,7 +46,7 @@ export class FeatureGate {
     const enable = `set ${UNSTABLE_FEATURES_SETTING}=true on every node`;
     if (!this.#isSupportedHere) return `the feature ${this.#feature} is unstable: to try it, ${enable}`;
     const { brokers } = this.#image;
-    const voters = [...this.#voters()];
+    const voters = [...this.#voters(needsRunningVoters)];
     const announced = [...voters, ...[...brokers.values()].map(({ id, features }) => [id, features] as const)];
     const old = announced.filter(([, features]) => features && supportedLevel(features, this.#feature) === 0);
     if (old.length > 0)
@@ -67,7 +70,7 @@ export type FeatureGates = Readonly<Record<GatedFeature, FeatureGate>>;
 export function featureGates(
   image: ClusterImage,
   configuration: Configuration,
-  voters: () => VoterFeatures,
+  voters: VoterFeatureSource,
 ): FeatureGates {
   const names = Object.keys(gatedFeatures) as GatedFeature[];
   const gates = names.map((name) => [name, new FeatureGate(name, image, configuration, voters)]);

@@ -187,7 +187,7 @@ export class ControllerHost {
       if (offset === undefined) return;
       image.advance({ offset, epoch });
     }
-    const voterFeatures = () => this.#voterFeatures();
+    const voterFeatures = (mustRun: boolean) => this.#voterFeatures(mustRun);
     const quorumProgress = () => replica.status();
     const machine = new QuorumController(
       image,
@@ -219,9 +219,13 @@ export class ControllerHost {
     };
   }
 
-  #voterFeatures(): VoterFeatures {
-    const others = this.#ports.replica.status().voters.filter(({ id }) => id !== this.#options.nodeId);
-    return new Map(others.map(({ id }) => [id, this.#announced.get(id)]));
+  #voterFeatures(mustRun: boolean): VoterFeatures {
+    const { replica, clock } = this.#ports;
+    const { nodeId, configuration } = this.#options;
+    const others = replica.status().voters.filter(({ id }) => id !== nodeId);
+    const counts = (lastFetch = Number.NEGATIVE_INFINITY) =>
+      !mustRun || clock.now() - lastFetch <= configuration['broker.session.timeout.ms'];
+    return new Map(others.map(({ id, lastFetch }) => [id, counts(lastFetch) ? this.#announced.get(id) : undefined]));
   }
 
   #deactivate(): void {

@@ -144,8 +144,11 @@ export class VoterControl implements PeriodicTask {
   #identityChange(members: readonly Member[]): MetadataRecord | undefined {
     const identity = this.#image.quorum;
     const voters = members.filter(({ isVoter }) => isVoter).length;
-    if (identity === undefined)
-      return quorumRecord({ id: this.#quorumId(), firstVoters: voters, awaitsFounders: false });
+    if (identity === undefined) {
+      // A recovery leaves one voter, so only the static list still shows how many there were.
+      const firstVoters = Math.max(voters, this.#options.configuration['controller.quorum.voters'].length);
+      return quorumRecord({ id: this.#quorumId(), firstVoters, awaitsFounders: false });
+    }
     const { quorumId: id = identity.id } = this.#options.quorum!.status();
     if (id !== identity.id) return quorumRecord({ ...identity, id, awaitsFounders: false });
     // This record follows the VotersRecord of the last founder, so the new set commits it.

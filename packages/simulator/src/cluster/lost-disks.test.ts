@@ -1,16 +1,17 @@
 import type { Instant } from '@moldau/core';
+import { hasOperations } from '@moldau/metadata';
 import { QuorumRecovery, recoveryPeers } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
 import { PEER_PORT } from './node-options.ts';
-import { ScriptedNodes } from './scripted-nodes.ts';
+import { ScriptedNodes, seeds } from './scripted-nodes.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const THREE = ['a', 'b', 'c'];
 
-function listed(name: string) {
-  const voters = THREE.map((voter, index) => `${index + 1}@${voter}:${PEER_PORT}`);
-  return { 'node.id': THREE.indexOf(name) + 1, 'controller.quorum.voters': voters.join() };
+function listed(name: string, names: readonly string[] = THREE) {
+  const voters = names.map((voter, index) => `${index + 1}@${voter}:${PEER_PORT}`);
+  return { 'node.id': names.indexOf(name) + 1, 'controller.quorum.voters': voters.join() };
 }
 
 function recover(nodes: ScriptedNodes, survivor: string, lost: number[]) {
@@ -46,4 +47,44 @@ test('a running client accepts the metadata of a recovery from a much shorter lo
   await recover(nodes, 'a', [2, 3]);
   await nodes.pass(40_000);
   expect(acknowledged).toBeGreaterThan(before);
+});
+
+/** Starts a cluster with static voters and a topic, and then stops all its nodes at once. */
+async function formerCluster(names: readonly string[]): Promise<ScriptedNodes> {
+  const nodes = new ScriptedNodes();
+  for (const name of names) nodes.start(name, { ...listed(name, names), 'unstable.feature.versions.enable': false });
+  await nodes.ready(...names);
+  await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: 'orders', replicationFactor: names.length }));
+  await nodes.pass(1000);
+  for (const name of names) nodes.machine(name).crash('power');
+  return nodes;
+}
+
+test('a node that joins does not begin a migration while a static voter is down', async () => {
+  const nodes = await formerCluster(THREE);
+  for (const name of THREE) nodes.start(name, listed(name));
+  await nodes.ready(...THREE);
+  const { quorum, loader } = nodes.node('a')!;
+  const down = quorum.status().leader === 3 ? 'b' : 'c';
+  nodes.machine(down).crash('power');
+  await nodes.pass(5000);
+  nodes.start('d', { 'node.id': 4, ...seeds('a') });
+  await nodes.pass(8000);
+  expect(hasOperations(loader.image)).toBe(false);
+  expect(nodes.logged).toContainEqual(expect.stringContaining(`has not heard from node ${listed(down)['node.id']}`));
+  nodes.start(down, listed(down));
+  await nodes.until('the voters are recorded', () => loader.image.voters?.length === 3);
+});
+
+test('five static voters are five again after a recovery', async () => {
+  const five = [...THREE, 'd', 'e'];
+  const nodes = await formerCluster(five);
+  for (const name of ['a', 'b']) nodes.start(name, listed(name, five));
+  await nodes.pass(1000);
+  await recover(nodes, 'a', [3, 4, 5]);
+  for (const name of ['c', 'd', 'e']) {
+    nodes.machine(name).loseDisk();
+    nodes.start(name, listed(name, five));
+  }
+  await nodes.until('five nodes vote', () => nodes.node('a')!.loader.image.voters?.length === 5);
 });
