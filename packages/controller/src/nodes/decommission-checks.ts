@@ -30,8 +30,12 @@ export function brokerShortage(
     (id) => nodes.isActiveBroker(id) && mayReceiveReplicas(image, id) && !isDrained(image, id),
   );
   const factorOf = ({ replicas, removing }: PartitionRegistration) => replicas.length - removing.length;
-  const hostsOf = ({ replicas }: PartitionRegistration) =>
-    new Set([...targets, ...replicas.filter((id) => !leaving.has(id))]).size;
+  // A replica that is down does not count, because a move completes only when its whole target is in sync (P23).
+  // A partition without a leader waits for such a replica anyway, which `leaderlessProblem` reports.
+  const hostsOf = ({ replicas, leader }: PartitionRegistration) => {
+    const staying = replicas.filter((id) => !leaving.has(id) && (leader === NO_LEADER || nodes.isActiveBroker(id)));
+    return new Set([...targets, ...staying]).size;
+  };
   // An earlier decommission may rely on one of these nodes as its target, so its partitions count too.
   const partitions = new Set([...leaving].flatMap((id) => [...image.partitionsOn(id)]));
   const short = [...partitions].filter((partition) => factorOf(partition) > hostsOf(partition));

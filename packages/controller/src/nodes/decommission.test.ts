@@ -64,6 +64,13 @@ describe('a decommission is rejected as a whole', () => {
     expectRejection(cluster, [3], /web-0: replication factor 3 exceeds the 2 usable brokers; add a broker/);
   });
 
+  test('if the move could not complete, because a replica that stays is down and no broker can replace it', () => {
+    const cluster = new OperatorHarness([1, 2, 3, 4]);
+    cluster.assign('web', 1, 2, 3);
+    cluster.crash(3);
+    expectRejection(cluster, [2], /factor 3 exceeds the 2 usable brokers \(down, cordoned or drained: node 3\)/);
+  });
+
   test('if it would take away the broker to which an earlier decommission moves its replicas', () => {
     const cluster = new OperatorHarness([1, 2, 3, 4]);
     cluster.assign('web', 2, 3, 4);

@@ -45,6 +45,24 @@ describe('a grant (O10)', () => {
     expect(granted(cluster)).toEqual([3]);
   });
 
+  test.each([
+    [1, 4],
+    [4, 1],
+  ])('to node %i holds up node %i, because the completion of a move would leave too few replicas', (first, second) => {
+    const cluster = threeBrokers();
+    cluster.start(4);
+    cluster.operate('DecommissionNodes', { nodeIds: [3] });
+    cluster.run(1_000);
+    expect(cluster.partition()).toMatchObject({ adding: [4], removing: [3], isr: [1, 2, 3] });
+    expect(cluster.operate('AlterMaintenance', { nodeId: first }).granted).toBe(true);
+    expect(cluster.operate('AlterMaintenance', { nodeId: second }).restart?.blockers).toEqual([
+      `web-0 would fall below min.insync.replicas: node ${first} is in maintenance or restarting`,
+    ]);
+    cluster.crash(4);
+    cluster.run(500);
+    expect(cluster.requestRestart(4).mayStop).toBe(true);
+  });
+
   test('keeps a majority of the voters', () => {
     const cluster = new OperatorHarness([1, 2, 3, 4, 5]);
     cluster.voterIds = [1, 2, 3, 4, 5];

@@ -1,5 +1,6 @@
 import type { NodeId } from '@moldau/core';
 import { effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
+import { isReassigning, targetReplicas } from '../partitions/reassignment.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import { counted, nodeList, partitionList } from './node-sentences.ts';
 
@@ -43,7 +44,10 @@ function checkPartitions(nodes: ClusterNodes, id: NodeId, isGranted: IsGranted, 
   const awaited = new Set<NodeId>();
   for (const partition of image.partitionsOn(id)) {
     const { replicas, isr, adding, topicId } = partition;
-    if (!isr.includes(id)) continue;
+    const rivals = rivalsAfterMove(nodes, partition, id, isGranted);
+    if (rivals.length > 0) blocked.push(partition);
+    for (const other of rivals) awaited.add(other);
+    if (rivals.length > 0 || !isr.includes(id)) continue;
     const stays = (other: NodeId) => other !== id && isr.includes(other) && !isGranted(other);
     const minimum = effectiveMinInsyncReplicas(image, image.topics.get(topicId)!.name, partition);
     if (isr.filter(stays).length >= minimum) continue;
@@ -59,6 +63,26 @@ function checkPartitions(nodes: ClusterNodes, id: NodeId, isGranted: IsGranted, 
     safety.warnings.push(
       `writes to ${partitionList(image, neverSafe)} stop while node ${id} is down: the replication factor does not exceed min.insync.replicas`,
     );
+}
+
+/**
+ * The granted nodes without which the target of a reassignment cannot spare this one. The reassignment may complete
+ * while they all still run, and then drops replicas that the present ISR has.
+ */
+function rivalsAfterMove(
+  nodes: ClusterNodes,
+  partition: PartitionRegistration,
+  id: NodeId,
+  isGranted: IsGranted,
+): NodeId[] {
+  if (!isReassigning(partition) || !nodes.isActiveBroker(id)) return [];
+  const { image } = nodes;
+  const replicas = targetReplicas(partition);
+  if (!replicas.includes(id)) return [];
+  const granted = replicas.filter((other) => other !== id && isGranted(other) && nodes.isActiveBroker(other));
+  const topic = image.topics.get(partition.topicId)!.name;
+  const minimum = effectiveMinInsyncReplicas(image, topic, { replicas, adding: [] });
+  return replicas.length - 1 - granted.length < minimum ? granted : [];
 }
 
 function causes(nodes: ClusterNodes, ids: readonly NodeId[], isGranted: IsGranted): string {
