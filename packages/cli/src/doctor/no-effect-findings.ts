@@ -1,4 +1,6 @@
 import { formatSetting, idleListenerRow, idleSettings, nodeSettings } from '@moldau/core';
+import { CORDONED_LOG_DIRS } from '@moldau/metadata';
+import { cordonWithoutEffect } from '../terminal/note-without-effect.ts';
 import type { ExaminedBroker } from './security-findings.ts';
 
 /** Kafka features that UpdateFeatures accepts for compatibility, each with the kind of group that Moldau lacks. */
@@ -15,8 +17,11 @@ export function noEffectFindings(
       ([name, groups]) =>
         `${name}=${features[name]} is finalized but has no effect: brokers do not serve the APIs of ${groups}`,
     );
+  const idleCordon = cordonWithoutEffect(features);
   const changed = brokers.flatMap(({ id, settings }) =>
     [...settings].flatMap(([name, value]) => {
+      if (name === CORDONED_LOG_DIRS && value !== '' && idleCordon !== undefined)
+        return { id, name, meaning: `Changes nothing: ${idleCordon}.` };
       const row = Object.hasOwn(nodeSettings, name) ? undefined : (idleSettings[name] ?? idleListenerRow(name));
       return row === undefined || value === (formatSetting(row, row.default) ?? '')
         ? []

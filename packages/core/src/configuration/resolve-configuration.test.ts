@@ -21,6 +21,21 @@ describe('sources', () => {
     expect([resolved.notes, resolved.errors]).toEqual([[], []]);
   });
 
+  test.each([
+    'cordoned.log.dirs=*',
+    'balancer.mode=heal',
+    'controller.quorum.size=5',
+    'controller.quorum.founding=all',
+    'controller.quorum.auto.join.enable=true',
+    'controller.quorum.bootstrap.servers=localhost:9093',
+  ])('%s causes a warning unless unstable features are on', (properties) => {
+    const enable = 'unstable.feature.versions.enable=true';
+    expect(resolveConfiguration({ properties }).notes).toEqual([
+      `${properties.split('=')[0]}: no effect without ${enable}`,
+    ]);
+    expect(resolveConfiguration({ properties, sets: [enable] }).notes).toEqual([]);
+  });
+
   test('a standalone node defaults to one replica of the internal topics', () => {
     const replicas = (...sets: string[]) =>
       resolveConfiguration({ sets }).configuration['offsets.topic.replication.factor'];

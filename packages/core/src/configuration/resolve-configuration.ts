@@ -20,6 +20,7 @@ import {
 } from './security-checks.ts';
 import { aliasNames, legacyAddressNames, toCanonicalName, withCanonicalNames } from './setting-aliases.ts';
 import { type SettingNames, settingNames, typoOf, withCanonicalSpelling } from './setting-names.ts';
+import { unstableSettingNotes } from './unstable-settings.ts';
 
 export interface ConfigurationSources {
   /** The contents of an installation's default `.properties` file. Every other source overrides it. */
@@ -85,6 +86,7 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
       ...securityWarnings(given),
       ...impliedFlushes(configuration, given),
       ...contradictingLags(configuration),
+      ...unstableSettingNotes(configuration, given),
     ],
     errors: [
       ...errors,

@@ -2,8 +2,9 @@ import { groupOwnSettings, nodeSettings, ownNameOf, topicSettings } from '@molda
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { noteWithoutEffect } from '../../terminal/note-without-effect.ts';
+import { cordonWithoutEffect, noteWithoutEffect } from '../../terminal/note-without-effect.ts';
 import { parseSettings } from '../../terminal/parse-settings.ts';
+import { printNotice } from '../../terminal/print.ts';
 import { configResource } from './config-resource.ts';
 
 export const options = {
@@ -41,4 +42,7 @@ export async function run(args: Arguments<typeof options, Words>): Promise<void>
   await using cluster = await connectCluster(args);
   await cluster.admin.alterConfigs(resource, { set, remove });
   noteWithoutEffect(set);
+  const cordon = set['cordoned.log.dirs'];
+  const reason = cordon && cordonWithoutEffect(await cluster.admin.describeFeatures().catch(() => ({})));
+  if (reason) printNotice(`cordoned.log.dirs=${cordon} has no effect: ${reason}`);
 }
