@@ -59,7 +59,7 @@ test('a number that overflows its protocol field is rejected, not truncated', as
   await running('produce web --partition 4294967296').rejects.toThrow('the maximum is 2147483647');
 });
 
-test('the only command of a group need not be named', async () => {
+test('the only or the default command of a group need not be named', async () => {
   for (const group of ['quorum', 'brokers'])
     await running(`${group} --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
   await running('quorum dscribe').rejects.toThrow("unknown command 'dscribe'; did you mean describe?");

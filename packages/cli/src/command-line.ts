@@ -30,7 +30,7 @@ export async function runCommandLine(words: readonly string[]): Promise<number> 
 export async function parseCommandLine(words: readonly string[]): Promise<Invocation | undefined> {
   let invocation: Invocation | undefined;
   const reached: ParseContext = { form: 'moldau', commands: commandTree, options: {} };
-  const parser = yargs(withOnlyCommand(words))
+  const parser = yargs(withDefaultCommand(words))
     .scriptName('moldau')
     .usage('Usage: moldau <command>\n\nAdd --help to a command for its options and examples.')
     .parserConfiguration({
@@ -59,11 +59,13 @@ export async function parseCommandLine(words: readonly string[]): Promise<Invoca
   return invocation;
 }
 
-/** Lets the only command of a group be omitted: `moldau quorum` means `moldau quorum describe`. */
-function withOnlyCommand([group, ...rest]: readonly string[]): string[] {
-  const [only, ...others] = commandTree.find(({ usage }) => usage === group)?.commands ?? [];
-  const isMeant = only !== undefined && others.length === 0 && !only.usage.includes('<');
-  const words = isMeant && (rest[0]?.startsWith('-') ?? true) ? [only.usage, ...rest] : rest;
+/** Lets the default command of a group be omitted: `moldau quorum` means `moldau quorum describe`. */
+function withDefaultCommand([group, ...rest]: readonly string[]): string[] {
+  const commands = commandTree.find(({ usage }) => usage === group)?.commands ?? [];
+  const wantsList = rest.includes('--help') || rest.includes('-h');
+  const meant = commands.length === 1 ? commands[0] : commands.find(({ isDefault }) => isDefault && !wantsList);
+  const isMeant = meant !== undefined && !meant.usage.includes('<');
+  const words = isMeant && (rest[0]?.startsWith('-') ?? true) ? [meant.usage, ...rest] : rest;
   return group === undefined ? words : [group, ...words];
 }
 

@@ -74,7 +74,7 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'list', summary: 'List brokers with their addresses, states and partition counts', load: () => import('./commands/brokers/list.ts') },
   ] },
   { usage: 'quorum', summary: 'Inspect and recover the metadata quorum', commands: [
-    { usage: 'describe', summary: "Show the quorum's leader, voters and observers", load: () => import('./commands/quorum/describe.ts') },
+    { usage: 'describe', summary: "Show the quorum's leader, voters and observers", isDefault: true, load: () => import('./commands/quorum/describe.ts') },
     { usage: 'recover <file>', summary: 'Rebuild the quorum after a majority of its voters is lost for good', load: () => import('./commands/quorum/recover.ts') },
   ] },
   { usage: 'configs', summary: 'Manage the settings of topics, groups and brokers', commands: [

@@ -34,4 +34,6 @@ export interface CommandEntry {
   readonly summary: string;
   readonly load?: () => Promise<Command>;
   readonly commands?: readonly CommandEntry[];
+  /** It runs when its group is given without a command. The only command of a group does so anyway. */
+  readonly isDefault?: true;
 }
