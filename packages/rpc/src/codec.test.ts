@@ -18,6 +18,9 @@ describe('a decoded message', () => {
       lastEpochEndOffset: 0,
       preVote: false,
       voterId: 0,
+      voterDirectoryId: Buffer.alloc(0),
+      candidateAddress: '',
+      quorumId: '',
     });
     expect(QuorumFetchResponse.decode(Buffer.alloc(0)).diverging).toBeUndefined();
   });
