@@ -69,9 +69,14 @@ test('a voter that is down, or that has another directory, leaves no spare one',
 });
 
 test('a founder without seeds and an open peer port are warnings', () => {
-  expect(find(node(1, {}, { hasSeeds: false }), node(2, {}, { isPeerPortOpen: true }), node(3))).toEqual(
+  const founder = node(1, { supportsOperations: true }, { hasSeeds: false });
+  expect(find(founder, node(2, {}, { isPeerPortOpen: true }), node(3))).toEqual(
     only('warnings', 'node 1 has no seeds', 'the peer port of node 2 is open'),
   );
+});
+
+test('seeds are not recommended to a node that would ignore them', () => {
+  expect(find(node(1, {}, { hasSeeds: false }), node(2), node(3))).toEqual(only('warnings'));
 });
 
 test('a recovery is shown for seven days', () => {

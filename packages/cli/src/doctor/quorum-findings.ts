@@ -115,11 +115,12 @@ function spareVoters(members: readonly Member[], older: readonly string[]): stri
   ];
 }
 
-/** A controller without seeds founds a new cluster if it ever starts with an empty directory. */
+/** A controller without seeds founds a new cluster if it ever starts empty. Seeds need `operations.version`. */
 function loneFounders(members: readonly Member[], older: readonly string[]): string[] {
   if (members.length + older.length < 2) return [];
   return members
-    .filter(({ roles, report }) => roles.includes('controller') && report?.hasSeeds === false)
+    .filter(({ roles, supportsOperations }) => roles.includes('controller') && supportsOperations)
+    .filter(({ report }) => report?.hasSeeds === false)
     .map(
       ({ nodeId }) =>
         `node ${nodeId} has no seeds, so with an empty disk it would found a second cluster: list the other nodes in its controller.quorum.bootstrap.servers`,
