@@ -4,6 +4,7 @@ import {
   knowsOfCluster,
   nameSeeds,
   type RespondingSeed,
+  responding,
 } from './founding-view.ts';
 import { UNSUPPORTED_HINT } from './join-rejections.ts';
 
@@ -29,6 +30,11 @@ export function joinStep(view: FoundingView, all: readonly RespondingSeed[]): Fo
     };
   const [leader] = leaders;
   if (leader !== undefined) return stepWithLeader(view, leader);
+  if (hasLostMajority(view, members))
+    return {
+      kind: 'wait',
+      reason: `waiting to join cluster ${members[0]!.state.clusterId}: a majority of its voters has no metadata; run \`moldau quorum recover\` on a node that has its data`,
+    };
   const member = staticQuorumToJoin(view, members);
   if (member !== undefined) return { kind: 'join', member, isStatic: true };
   return {
@@ -87,6 +93,19 @@ function hasSameVoters({ staticVoters }: FoundingView, { state }: RespondingSeed
     ids.length === staticVoters.length &&
     staticVoters.every((id) => ids.includes(id))
   );
+}
+
+/**
+ * Whether records were committed, and yet a majority of the static voters is empty. Their votes would elect a survivor
+ * without the precautions of a recovery (R33, R34), and the recovery would then be rejected.
+ */
+function hasLostMajority(
+  { isFounder, staticVoters, seeds }: FoundingView,
+  members: readonly RespondingSeed[],
+): boolean {
+  const empty = responding(seeds).filter(({ id, state }) => id !== undefined && state.logEndOffset === 0);
+  const isMajority = isFounder && staticVoters.length > 0 && empty.length + 1 > staticVoters.length / 2;
+  return isMajority && members.some(({ state }) => state.highWatermark > 0);
 }
 
 /**

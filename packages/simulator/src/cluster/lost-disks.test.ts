@@ -88,3 +88,18 @@ test('five static voters are five again after a recovery', async () => {
   }
   await nodes.until('five nodes vote', () => nodes.node('a')!.loader.image.voters?.length === 5);
 });
+
+test.each([0, 3000])('two empty static voters that start %i ms apart wait for the recovery', async (gapMs) => {
+  const nodes = await formerCluster(THREE);
+  nodes.start('a', listed('a'));
+  for (const name of ['b', 'c']) {
+    nodes.machine(name).loseDisk();
+    nodes.start(name, listed(name));
+    await nodes.pass(gapMs);
+  }
+  await nodes.pass(12_000);
+  await recover(nodes, 'a', [2, 3]);
+  const inSync = () => nodes.node('a')?.loader.image.topicNamed('orders')?.partitions[0]?.isr.length;
+  await nodes.until('all replicas are in sync', () => inSync() === 3);
+  expect(nodes.logged).toContainEqual(expect.stringContaining('a majority of its voters has no metadata'));
+});
