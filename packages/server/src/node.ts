@@ -22,7 +22,6 @@ import {
   activeControllerOf,
   knownVoters,
   logOutdatedVoterList,
-  mayBeVoter,
   quorumMembership,
   staticVoterIds,
 } from './founding/quorum-membership.ts';
@@ -43,6 +42,7 @@ import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
 import { fetchFields, ownAnnouncement } from './quorum/node-announcement.ts';
 import { NodeVersions } from './quorum/node-versions.ts';
+import { rememberPossibleVoter } from './quorum/possible-voter.ts';
 import { QuorumChannelCounts } from './quorum/quorum-channel-counts.ts';
 import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
@@ -167,8 +167,9 @@ export class MoldauNode {
     const settings = resolveTopicConfiguration(configuration, METADATA_LOG_SETTINGS);
     const { files, state, clock, timers, metrics } = ports;
     const loader = new MetadataLoader(given.partitionsPerTurn);
+    const isVoter = await rememberPossibleVoter(stored, state);
     const logs = await openLogs(stored, settings, loader, ports);
-    const metadata = await openMetadata(logs, settings, { isVoter: mayBeVoter(stored) });
+    const metadata = await openMetadata(logs, settings, { isVoter });
     logs.reserveSpaceFor(metadata);
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
     const log = new MetadataLog(metadata, snapshots, clock, ports.halt);

@@ -13,13 +13,6 @@ export function staticVoterIds({ identity, voters }: Established): readonly Node
   return hasStaticVoters(identity) ? voters.map(({ id }) => id) : identity.voters!;
 }
 
-/** Whether the node may have acknowledged metadata records as a voter, so that it must not lose them (R13). */
-export function mayBeVoter(node: Established): boolean {
-  const { identity, configuration } = node;
-  const isController = configuration['process.roles'].includes('controller');
-  return staticVoterIds(node).includes(identity.nodeId) || (!hasStaticVoters(identity) && isController);
-}
-
 /** Raft's options for a quorum whose voters can change, or undefined if this node does not support that. */
 export function quorumMembership(
   node: Established,

@@ -2,6 +2,7 @@ import type { Instant } from '@moldau/core';
 import { hasOperations } from '@moldau/metadata';
 import { QuorumRecovery, recoveryPeers } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
+import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { PEER_PORT } from './node-options.ts';
 import { ScriptedNodes, seeds } from './scripted-nodes.ts';
 
@@ -102,4 +103,21 @@ test.each([0, 3000])('two empty static voters that start %i ms apart wait for th
   const inSync = () => nodes.node('a')?.loader.image.topicNamed('orders')?.partitions[0]?.isr.length;
   await nodes.until('all replicas are in sync', () => inSync() === 3);
   expect(nodes.logged).toContainEqual(expect.stringContaining('a majority of its voters has no metadata'));
+});
+
+test('a voter that has lost its metadata log does not start, even without the controller role', async () => {
+  const nodes = new ScriptedNodes();
+  for (const name of THREE) nodes.start(name, { 'node.id': THREE.indexOf(name) + 1, ...seeds(...THREE) });
+  nodes.start('d', { 'node.id': 4, 'process.roles': 'broker', ...seeds('a') });
+  await nodes.ready(...THREE, 'd');
+  await nodes.pass(1000);
+  for (const [name, id] of Object.entries({ c: 3, d: 4 })) {
+    nodes.machine(name).crash('power');
+    nodes.machine(name).disk.tree.lose(`${LOG_DIRECTORY}/__cluster_metadata-0`);
+    nodes.start(name, { 'node.id': id, 'process.roles': 'broker', ...seeds('a') });
+  }
+  await nodes.pass(1000);
+  await nodes.ready('d');
+  expect(nodes.node('c')?.identity).toBeUndefined();
+  expect(nodes.logged).toContainEqual(expect.stringMatching(/^c: .*__cluster_metadata-0 cannot be used/));
 });
