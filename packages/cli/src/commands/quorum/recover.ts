@@ -82,7 +82,7 @@ function* summaryLines(
   yield 'warning: the latest changes to topics, settings, ACLs and passwords may be undone';
   yield 'warning: the former disks must stay off, because together they can still serve clients; empty them before reuse';
   yield isDone
-    ? 'the quorum is recovered; start empty nodes in place of the lost ones, and the quorum and the replicas grow back'
+    ? 'the quorum is recovered; start empty nodes with the node.id of the lost ones, and the quorum and the replicas grow back; if the new nodes have other ids, run moldau node decommission for the lost ones'
     : 'nothing has changed; to recover, repeat the command with --execute';
 }
 

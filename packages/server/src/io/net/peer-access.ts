@@ -1,6 +1,7 @@
-import type { Configuration, Logger, Metrics, Transport } from '@moldau/core';
+import { type Configuration, type Logger, type Metrics, StartRefused, type Transport } from '@moldau/core';
 import { NetworkTransport } from '@moldau/rpc/grpc';
 import { nodeListeners, wildcards } from '../../listeners.ts';
+import { isSecured } from '../../port-security.ts';
 import { openPortSecurity } from '../authentication/open-port-security.ts';
 import { systemClock } from '../process/clock.ts';
 import { systemRandom } from '../process/random.ts';
@@ -36,7 +37,14 @@ export class PeerAccess {
 
   /** Throws StartRefused if the listeners or the security settings are invalid. It opens no port and no directory. */
   static async open(configuration: Configuration, logger: Logger): Promise<PeerAccess> {
-    const security = await openPortSecurity({ configuration, logger }, nodeListeners(configuration), NO_METRICS);
+    const listeners = nodeListeners(configuration);
+    // Such a node authenticates to itself with a secret that only its process knows.
+    if (isSecured(listeners) && listeners.peerSecurity.protocol === 'PLAINTEXT')
+      throw new StartRefused(
+        'the peer port of this secured node has no credentials, so it accepts only the node itself',
+        'set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT, and restart the node',
+      );
+    const security = await openPortSecurity({ configuration, logger }, listeners, NO_METRICS);
     return new PeerAccess(configuration, security);
   }
 
