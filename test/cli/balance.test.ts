@@ -31,10 +31,10 @@ afterAll(async () => {
 
 test('an explicit assignment pins a topic until --unpin, and an unknown topic is rejected', async () => {
   await run('configs alter broker --set balancer.mode=heal');
-  await run('topics create manual --partitions 2 --replication-factor 1');
+  await run('topics create manual --partitions 3 --replication-factor 1');
   await run('reassign topic manual --replicas-to 1 --execute --wait');
-  expect((await json('balance')).pinnedPartitions).toBeGreaterThan(0);
-  expect((await run('balance --unpin manual')).stdout).toMatch(/^unpinned [12] partitions of manual\n/);
+  expect((await json('balance')).pinnedPartitions).toBe(3); // One of them was on broker 1 already.
+  expect((await run('balance --unpin manual')).stdout).toMatch(/^unpinned 3 partitions of manual\n/);
   expect((await json('balance')).pinnedPartitions).toBe(0);
   expect((await run('balance --unpin nothing')).stderr).toContain("there is no topic 'nothing'");
   await run('topics delete manual');

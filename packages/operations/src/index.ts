@@ -30,6 +30,7 @@ export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-lay
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
 export { markDrainedBrokers, pinsReplicas } from './plan/drained-brokers.ts';
 export { parseAssignments } from './plan/parse-assignments.ts';
+export { pinInPlace } from './plan/pin-in-place.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';
 export { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from './plan/plan-reset.ts';
 export {

@@ -3,6 +3,7 @@ import {
   MIN_THROTTLE_RATE,
   markDrainedBrokers,
   type PlanRequest,
+  pinInPlace,
   pinsReplicas,
   plannedRows,
   planRequest,
@@ -49,7 +50,10 @@ export async function runPlan(cluster: Cluster, request: PlanRequest, args: Reas
   const say = (line: string) => void (args.json || printLine(line));
   const planned = await plannedRows(cluster, moves);
   const size = sizeOf(planned);
-  if (args.execute) await markDrainedBrokers(cluster, layout, request);
+  if (args.execute) {
+    await markDrainedBrokers(cluster, layout, request);
+    await pinInPlace(cluster, layout, request, moves);
+  }
   if (moves.length === 0 || !args.execute) {
     printReassignments(planned, args);
     say(moves.length === 0 ? 'nothing to move' : `${size} to copy; add --execute to start`);
