@@ -1,7 +1,7 @@
 // Drains a broker of a real cluster while records are being produced.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -46,6 +46,10 @@ test('a drained broker ends empty, and nothing sent meanwhile is lost', async ()
   expect(brokers).toContainEqual(expect.objectContaining({ id: 2, leaders: 0, replicas: 0 }));
   expect(readdirSync(join(directory, 'node-2')).filter((name) => /^web-\d+$/.test(name))).toEqual([]);
   expect((await run('configs describe topic web')).stdout).not.toContain('throttled');
+  const logs = readdirSync(directory).filter((name) => name.endsWith('.log'));
+  const audited = logs.map((name) => readFileSync(join(directory, name), 'utf8')).join('');
+  expect(audited).toContain('request = AlterPartitionReassignments');
+  expect(audited).not.toContain('request = AlterBalancer');
 
   const sent = await load.end();
   const { stdout } = await run(`consume web --from-beginning --max-messages ${sent.length} --timeout 10000`);

@@ -1,5 +1,6 @@
-import { type Cluster, MoldauError } from '@moldau/client';
+import type { Cluster } from '@moldau/client';
 import type { ClusterLayout } from './cluster-layout.ts';
+import { hasBalancer } from './has-balancer.ts';
 import type { PlanRequest } from './plan-request.ts';
 
 /** Whether the plan states where replicas belong, so that the balancer must leave them there (O7). */
@@ -21,9 +22,5 @@ export async function markDrainedBrokers(
   const named = request.brokers ?? all;
   const changes =
     request.kind === 'drain' ? { drain: named } : { undrain: named, drain: all.filter((id) => !named.includes(id)) };
-  try {
-    await cluster.admin.alterBalancer(changes);
-  } catch (error) {
-    if (!(error instanceof MoldauError && error.error === 'UNSUPPORTED_VERSION')) throw error;
-  }
+  if (await hasBalancer(cluster)) await cluster.admin.alterBalancer(changes);
 }

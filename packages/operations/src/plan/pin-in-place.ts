@@ -1,6 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import type { Reassignment } from '@moldau/placement';
 import type { ClusterLayout } from './cluster-layout.ts';
+import { hasBalancer } from './has-balancer.ts';
 import type { PlanRequest } from './plan-request.ts';
 
 /**
@@ -20,10 +21,7 @@ export async function pinInPlace(
     .filter(({ topic }) => request.kind === 'assign' || request.topics.includes(topic))
     .filter(({ topic, partition }) => !moving.has(`${topic}-${partition}`))
     .map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
-  if (inPlace.length === 0) return;
-  // An older broker lacks the method, and has no balancer either.
-  const features: Record<string, number> = await cluster.admin.describeFeatures().catch(() => ({}));
-  if (!features['operations.version']) return;
+  if (inPlace.length === 0 || !(await hasBalancer(cluster))) return;
   const results = await cluster.admin.alterPartitionReassignments(inPlace, { pin: true });
   const failure = results.find(({ error }) => error !== undefined)?.error;
   if (failure !== undefined) throw failure;
