@@ -29,6 +29,8 @@ export function verifyParts(freshSeed: string): Part[] {
     part('sim', 'sim --seeds 1000 --start 1 --hashes test/simulation/hashes.json'),
     part('sim', `sim --seeds 100 --start ${freshSeed}`),
     part('models', 'models'),
+    part('sim', `sim --profile operations --seeds 100 --start ${freshSeed}`),
+    part('sim', `sim --profile disaster --seeds 50 --start ${freshSeed}`),
     part('mutants', 'sim:mutants'),
     part('mutants', 'models --mutants --states 100000'),
     part('mutants', 'costs:plants'),
