@@ -43,10 +43,11 @@ export function activeControllerOf(
   return () => {
     const status = quorum.status();
     const leader = leaderAddress(status, voters);
-    const isLive = quorum.own().hasLiveLeader;
-    isConfirmed ||= isLive;
-    const isForeign = !isLive && status.foreignNodes?.some(({ id }) => id === leader?.id);
-    return isConfirmed && !isForeign ? leader : undefined;
+    const wasForeign = status.foreignNodes?.some(({ id }) => id === leader?.id);
+    if (isConfirmed && !wasForeign) return leader;
+    if (!quorum.own().hasLiveLeader) return undefined;
+    isConfirmed = true;
+    return leader;
   };
 }
 
