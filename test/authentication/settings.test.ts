@@ -77,8 +77,9 @@ test("a node reads users from its listener's JAAS section and keys from a file, 
   await using b = await client({ saslMechanism: 'PLAIN', username: 'b', password: ' b ' });
   const staticNames =
     /(?:location|url|class|classes|class\.name|config|file|dirs|providers)$|^(?:super\.users|sasl\.|peer\.)/;
+  // `cordoned.log.dirs` is dynamic, as in Kafka. A node never opens the paths in it.
   const guarded = Object.entries(nodeSettings as Settings).filter(
-    ([name, row]) => row.sensitive || staticNames.test(name),
+    ([name, row]) => row.sensitive || (staticNames.test(name) && name !== 'cordoned.log.dirs'),
   );
   const names = guarded.flatMap(([name, { per, reloads }]) => [
     name,
