@@ -60,6 +60,9 @@ importers:
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
+      '@moldau/kafka-client':
+        specifier: workspace:*
+        version: link:../kafka-client
       '@moldau/kafka-protocol':
         specifier: workspace:*
         version: link:../kafka-protocol
@@ -99,6 +102,9 @@ importers:
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
+      '@moldau/kafka-client':
+        specifier: workspace:*
+        version: link:../kafka-client
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
@@ -219,6 +225,18 @@ importers:
         version: link:../records
 
   packages/core: {}
+
+  packages/kafka-client:
+    dependencies:
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../kafka-protocol
+      '@moldau/security':
+        specifier: workspace:*
+        version: link:../security
 
   packages/kafka-protocol:
     dependencies:
@@ -341,6 +359,9 @@ importers:
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
+      '@moldau/kafka-client':
+        specifier: workspace:*
+        version: link:../kafka-client
       '@moldau/kafka-protocol':
         specifier: workspace:*
         version: link:../kafka-protocol

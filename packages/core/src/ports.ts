@@ -4,6 +4,7 @@
 
 import type { Identity } from './identity.ts';
 import type { Instant, Timestamp, Uuid } from './ids.ts';
+import type { Secret } from './secret.ts';
 
 export interface Clock {
   /** Monotonic milliseconds, possibly fractional. It never goes backward and never pauses. */
@@ -289,6 +290,36 @@ export interface ByteStream {
   destroy(): void;
 }
 
+/** The TLS settings of a connection to another cluster. They hold the keys themselves, never the path of a file. */
+export interface ClientTls {
+  /** The trusted CAs as PEM. Without them, the public CAs are trusted. */
+  readonly trustedCertificates?: string | undefined;
+  /** The client's own certificate and its issuers as PEM, for mutual TLS. */
+  readonly certificateChain?: string | undefined;
+  /** The unencrypted private key of that certificate as PEM. */
+  readonly key?: Secret | undefined;
+  /** Whether the server's certificate must name the host of the address. */
+  readonly checksHost: boolean;
+  /** The values of `ssl.enabled.protocols` and `ssl.cipher.suites`. An empty list stands for the defaults. */
+  readonly protocols: readonly string[];
+  readonly cipherSuites: readonly string[];
+}
+
+/** Why a connection could not be made. A retry cannot fix the kind `tls`. */
+export interface DialFailure {
+  readonly kind: 'unreachable' | 'tls';
+  readonly message: string;
+}
+
+/** A connection that this process opened. Call `receive` first. Writes are held until it is established. */
+export interface OutgoingStream extends ByteStream {
+  /** Set before the receiver's `closed` if the peer was unreachable or the TLS handshake failed. */
+  readonly failure: DialFailure | undefined;
+}
+
+/** Opens a raw connection to `host:port`. It never throws, and has no timeout of its own. */
+export type Dial = (address: string, tls: ClientTls | undefined) => OutgoingStream;
+
 /** The structured fields of a log line. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
@@ -338,6 +369,7 @@ export interface Ports {
   readonly files: FileSystem;
   readonly state: StateStore;
   readonly transport: Transport;
+  readonly dial: Dial;
   readonly frames: FrameMemory;
   readonly logger: Logger;
   readonly metrics: Metrics;

@@ -23,16 +23,17 @@ export function encodeResponse<F extends Fields>(api: Api<Fields, F>, version: n
 }
 
 /**
- * Unlike requests, responses have no limit on array items. They come from a broker that the caller chose, and can be
- * very large, such as the configs of 3,000 topics.
+ * Unlike requests, responses have no limit on array items unless the caller sets one. They come from a broker that the
+ * caller chose, and can be very large, such as the configs of 3,000 topics.
  */
 export function decodeResponse<F extends Fields>(
   api: Api<Fields, F>,
   version: number,
   body: Buffer,
   at = 0,
+  itemsMax = Number.POSITIVE_INFINITY,
 ): Message<F> {
-  return decode(api, api.response, version, new MessageReader(body, at, Number.POSITIVE_INFINITY));
+  return decode(api, api.response, version, new MessageReader(body, at, itemsMax));
 }
 
 function encode<F extends Fields>(api: Api, codec: MessageCodec<F>, version: number, value: MessageInput<F>): Buffer {

@@ -14,10 +14,15 @@ export function clientTls(
   configuration: ClientConfiguration,
   onRejected: (error: MoldauError) => void = () => {},
 ): (socket: Socket, address: string) => Promise<Socket> {
+  const context = clientTlsContext(configuration);
+  return (socket, address) => startTls(socket, address, { context, onRejected: (fault) => onRejected(asError(fault)) });
+}
+
+/** Reads the key files of a client. Throws INVALID_CONFIG if they are unusable. */
+export function clientTlsContext(configuration: ClientConfiguration): TlsContext {
   for (const [name, value] of Object.entries(configuration))
     if (name.startsWith('ssl.') && value instanceof Secret) rejectPlaceholder(name, value);
-  const context = contextOf({ value: (name) => configuration[name] as never, nameOf: (name) => name });
-  return (socket, address) => startTls(socket, address, { context, onRejected: (fault) => onRejected(asError(fault)) });
+  return contextOf({ value: (name) => configuration[name] as never, nameOf: (name) => name });
 }
 
 function contextOf(source: TlsSource): TlsContext {

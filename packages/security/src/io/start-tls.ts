@@ -11,6 +11,8 @@ export interface OutgoingTlsOptions {
    * The node's own certificate, which is accepted for any host name, because a node may reach itself by any address.
    */
   readonly own?: Buffer | undefined;
+  /** If set, the client does not offer HTTP/2 by ALPN. */
+  readonly isKafkaProtocol?: boolean;
   readonly onRejected: (fault: TlsFault) => void;
 }
 
@@ -21,7 +23,7 @@ export interface OutgoingTlsOptions {
 export function startTls(
   socket: Socket,
   address: string,
-  { context, own, onRejected }: OutgoingTlsOptions,
+  { context, own, isKafkaProtocol, onRejected }: OutgoingTlsOptions,
 ): Promise<TLSSocket> {
   const host = address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return new Promise((resolve, reject) => {
@@ -30,7 +32,7 @@ export function startTls(
       host,
       ...(isIP(host) === 0 && { servername: host }),
       secureContext: context.outgoing,
-      ALPNProtocols: ['h2'],
+      ...(!isKafkaProtocol && { ALPNProtocols: ['h2'] }),
       rejectUnauthorized: true, // regardless of NODE_TLS_REJECT_UNAUTHORIZED
       checkServerIdentity: (name, presented) =>
         context.checksHost && !own?.equals(presented.raw) ? checkServerIdentity(name, presented) : undefined,

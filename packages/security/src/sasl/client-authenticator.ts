@@ -75,22 +75,46 @@ function exchangeFactoryOf(
   token: TokenSource | undefined,
   random: Pick<Random, 'bytes'>,
 ): ExchangeFactory | undefined {
+  const { 'security.protocol': protocol, 'sasl.mechanism': mechanism } = configuration;
+  if (!hasSasl(protocol) && token !== undefined) throw credentialsWithoutSasl(protocol);
+  if (hasSasl(protocol) && (token !== undefined || mechanism === 'OAUTHBEARER')) {
+    jaasOf(configuration['sasl.jaas.config']);
+    if (mechanism === null || mechanism === 'OAUTHBEARER') return tokenExchangeFactory(token);
+    throw invalid(`a token is set, but sasl.mechanism is ${mechanism}`, 'tokens need OAUTHBEARER');
+  }
+  const login = passwordLogin(configuration);
+  if (login === undefined) return undefined;
+  const { username, password } = login;
+  return async () => ({
+    exchange:
+      login.mechanism === 'PLAIN'
+        ? plainClient(username, password)
+        : scramClient(login.mechanism, username, password, random),
+    secret: password,
+  });
+}
+
+/** The credentials of a client that uses PLAIN or SCRAM. */
+export interface PasswordLogin {
+  readonly mechanism: Exclude<SaslMechanism, 'OAUTHBEARER'>;
+  readonly username: string;
+  readonly password: Secret;
+}
+
+/**
+ * Returns the credentials in a configuration without a token, or undefined without SASL. Throws INVALID_CONFIG for
+ * contradictory settings (W12).
+ */
+export function passwordLogin(configuration: ClientConfiguration): PasswordLogin | undefined {
   const { 'security.protocol': protocol, username, password: given } = configuration;
   if (!hasSasl(protocol)) {
     // Kafka client files often keep a JAAS configuration even with a protocol that does not use it.
-    if (username === null && given === null && token === undefined) return undefined;
-    throw invalid(
-      `credentials are set, but security.protocol=${protocol} does not use SASL`,
-      'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS',
-    );
+    if (username === null && given === null) return undefined;
+    throw credentialsWithoutSasl(protocol);
   }
   const jaas = jaasOf(configuration['sasl.jaas.config']);
-  const mechanism: SaslMechanism =
-    configuration['sasl.mechanism'] ??
-    (token !== undefined ? 'OAUTHBEARER' : jaas?.isPlain ? 'PLAIN' : 'SCRAM-SHA-512');
-  if (mechanism === 'OAUTHBEARER') return tokenExchangeFactory(token);
-  if (token !== undefined)
-    throw invalid(`a token is set, but sasl.mechanism is ${mechanism}`, 'tokens need OAUTHBEARER');
+  const mechanism = configuration['sasl.mechanism'] ?? (jaas?.isPlain ? 'PLAIN' : 'SCRAM-SHA-512');
+  if (mechanism === 'OAUTHBEARER') throw invalid('sasl.mechanism is OAUTHBEARER', 'passwords need PLAIN or SCRAM');
   const { user = username, password = given } = (username === null && jaas?.own) || {
     user: undefined,
     password: undefined,
@@ -103,10 +127,14 @@ function exchangeFactoryOf(
   const origin = username === null ? ' in sasl.jaas.config' : '';
   rejectPlaceholder(`username${origin}`, user);
   rejectPlaceholder(`password${origin}`, password);
-  return async () => ({
-    exchange: mechanism === 'PLAIN' ? plainClient(user, password) : scramClient(mechanism, user, password, random),
-    secret: password,
-  });
+  return { mechanism, username: user, password };
+}
+
+function credentialsWithoutSasl(protocol: string): MoldauError {
+  return invalid(
+    `credentials are set, but security.protocol=${protocol} does not use SASL`,
+    'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS',
+  );
 }
 
 function tokenExchangeFactory(source: TokenSource | undefined): ExchangeFactory {

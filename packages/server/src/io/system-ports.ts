@@ -1,4 +1,5 @@
 import type { FileSystem, FrameMemory, Halt, Logger, Metrics, Ports, StateStore, Transport } from '@moldau/core';
+import { socketDial } from '@moldau/kafka-client/sockets';
 import { systemFiles } from './disk/file-system.ts';
 import { systemClock } from './process/clock.ts';
 import { systemOffload } from './process/offload.ts';
@@ -21,6 +22,7 @@ export function systemPorts(own: {
     timers: new SystemTimers(systemClock),
     random: systemRandom,
     files: own.files ?? systemFiles,
+    dial: socketDial,
     offload: systemOffload,
     pause: () => new Promise((resolve) => setImmediate(resolve)),
   };

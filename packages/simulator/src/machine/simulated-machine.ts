@@ -13,6 +13,7 @@ import { Halted, type Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedClock, WallClock } from '../kernel/simulated-clock.ts';
+import { simulatedDial } from '../network/simulated-dial.ts';
 import type { SimulatedNetwork } from '../network/simulated-network.ts';
 
 /** The tasks of the `Offload` port by name. They are the same pure functions that production runs in workers. */
@@ -105,6 +106,7 @@ export class SimulatedMachine {
       files: this.disk.mount(incarnation),
       state: this.state.mount(incarnation),
       transport: network.transport(incarnation),
+      dial: simulatedDial(network.transport(incarnation)),
       frames: new FramePool({ clock, timers: clock, metrics, frameBytesMin: FRAME_BYTES_MIN, poisons: true }),
       logger: logger(scheduler, incarnation, {}),
       metrics,

@@ -1,0 +1,71 @@
+import {
+  type ClientConfiguration,
+  type ClientTls,
+  hasSasl,
+  MoldauError,
+  resolveClientConfiguration,
+  Secret,
+} from '@moldau/core';
+import type { KafkaClientSettings, SaslSettings } from '@moldau/kafka-client';
+import { passwordLogin } from '@moldau/security';
+import { clientTlsContext } from '@moldau/security/tls';
+import { CommandFailure } from '../command-failure.ts';
+import { readPropertiesFile } from '../properties-file.ts';
+import { printNotice } from '../terminal/print.ts';
+
+/** The settings of a client file that have an effect on a Kafka protocol connection. */
+const applied =
+  /^(?:bootstrap\.servers|client\.id|request\.timeout\.ms|socket\.connection\.setup\.timeout\.ms|security\.protocol|username|password|ssl\..*|sasl\..*)$/;
+
+/**
+ * Reads a Kafka client `.properties` file, with the key stores that it names. Without a file the connection is
+ * plaintext. `option` names the file in messages. Settings without effect are reported on stderr.
+ */
+export function readKafkaClientFile(path: string | undefined, option: string): Omit<KafkaClientSettings, 'clusterId'> {
+  if (path === undefined) return { bootstrapServers: [] };
+  const where = `${option} ${path}`;
+  const { configuration, given, notes, errors } = resolveClientConfiguration({ properties: readPropertiesFile(path) });
+  if (errors.length > 0) throw new CommandFailure('rejected', `${where}: ${errors.join('; ')}`);
+  const ignored = [...given].filter((name) => !applied.test(name));
+  for (const note of notes) printNotice(`${where}: ${note}`);
+  if (ignored.length > 0) printNotice(`${where}: only connection settings apply, so not ${ignored.join(', ')}`);
+  const ifGiven = <Name extends keyof ClientConfiguration>(name: Name) =>
+    given.has(name) ? configuration[name] : undefined;
+  try {
+    return {
+      bootstrapServers: ifGiven('bootstrap.servers') ?? [],
+      clientId: ifGiven('client.id'),
+      requestTimeoutMs: ifGiven('request.timeout.ms'),
+      connectionSetupTimeoutMs: ifGiven('socket.connection.setup.timeout.ms'),
+      sasl: saslOf(configuration),
+      tls: configuration['security.protocol'].endsWith('SSL') ? tlsOf(configuration) : undefined,
+    };
+  } catch (error) {
+    if (!(error instanceof MoldauError)) throw error;
+    throw new CommandFailure('rejected', `${where}: ${[error.parts().what, error.hint ?? []].flat().join('; ')}`);
+  }
+}
+
+function saslOf(configuration: ClientConfiguration): SaslSettings | undefined {
+  const usesToken =
+    configuration['sasl.mechanism'] === 'OAUTHBEARER' || configuration['sasl.oauthbearer.token.file'] !== null;
+  if (usesToken && hasSasl(configuration['security.protocol']))
+    throw new MoldauError('INVALID_CONFIG', 'OAUTHBEARER is not supported for this connection', {
+      hint: 'use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or a client certificate',
+    });
+  return passwordLogin(configuration);
+}
+
+function tlsOf(configuration: ClientConfiguration): ClientTls {
+  const { keystore, truststore, checksHost } = clientTlsContext(configuration);
+  const enabled = configuration['ssl.enabled.protocols'];
+  const isCapped = configuration['ssl.protocol'] === 'TLSv1.2' && (enabled.length === 0 || enabled.includes('TLSv1.2'));
+  return {
+    trustedCertificates: truststore?.join(''),
+    certificateChain: keystore?.chain.join(''),
+    key: keystore && new Secret(keystore.key.export({ type: 'pkcs8', format: 'pem' }).toString()),
+    checksHost,
+    protocols: isCapped ? ['TLSv1.2'] : enabled,
+    cipherSuites: configuration['ssl.cipher.suites'],
+  };
+}

@@ -1,0 +1,75 @@
+import { Errors } from '@moldau/core';
+import type { ResponseOf } from '@moldau/kafka-protocol';
+import type { KafkaClient } from './kafka-client.ts';
+import { brokerError } from './kafka-client-error.ts';
+import type { TopicPartition } from './partition-lists.ts';
+
+export interface ListedGroup {
+  readonly groupId: string;
+  /** `consumer` for consumer groups, and empty for a group that only stores offsets. */
+  readonly protocolType: string;
+  /** Such as `Stable` or `Empty`. It is an empty string before Kafka 2.6. */
+  readonly state: string;
+}
+
+export interface CommittedOffset extends TopicPartition {
+  readonly offset: number;
+  readonly metadata: string;
+}
+
+/** Lists the groups of all brokers that the principal may describe. */
+export async function listGroups(client: KafkaClient): Promise<ListedGroup[]> {
+  const { brokers } = await client.metadata([]);
+  const lists = [...brokers.values()].map(async (address) => {
+    const { errorCode, groups } = await (await client.shared(address)).request('listGroups', {});
+    if (errorCode !== Errors.NONE) throw brokerError(errorCode, `cannot list the groups of ${address}`);
+    return groups.map(({ groupId, protocolType, groupState }) => ({ groupId, protocolType, state: groupState }));
+  });
+  // While a coordinator moves, two brokers may list the same group.
+  return [...new Map((await Promise.all(lists)).flat().map((group) => [group.groupId, group])).values()];
+}
+
+/** Returns the number of members of a group of either protocol. An unknown group has none. */
+export async function groupMemberCount(client: KafkaClient, group: string): Promise<number> {
+  type Described = { readonly groups: readonly { readonly errorCode: number }[] };
+  const errorCodeOf = ({ groups: [found] }: Described) =>
+    found?.errorCode === Errors.GROUP_ID_NOT_FOUND || found?.errorCode === Errors.UNSUPPORTED_VERSION
+      ? Errors.NONE
+      : (found?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR);
+  const classic = await client.toCoordinator('group', group, 'describeGroups', { groups: [group] }, errorCodeOf);
+  const count = classic.groups[0]!.members.length;
+  if (count > 0 || (await client.coordinator('group', group)).versionOf('consumerGroupDescribe') === undefined)
+    return count;
+  const request = { groupIds: [group], includeAuthorizedOperations: false };
+  const { groups } = await client.toCoordinator('group', group, 'consumerGroupDescribe', request, errorCodeOf);
+  return groups[0]!.members.length;
+}
+
+/** Returns all offsets that a group has committed. Those of an open transaction are not among them. */
+export async function committedOffsets(client: KafkaClient, group: string): Promise<CommittedOffset[]> {
+  const ofGroup = (response: ResponseOf<'offsetFetch'>) => response.groups[0] ?? response;
+  const errorCodeOf = (response: ResponseOf<'offsetFetch'>) => {
+    const { errorCode, topics } = ofGroup(response);
+    const codes = topics.flatMap(({ partitions }) => partitions.map((partition) => partition.errorCode));
+    return errorCode === Errors.GROUP_ID_NOT_FOUND ? Errors.NONE : errorCode || (codes.find(Boolean) ?? Errors.NONE);
+  };
+  const response = await client.toCoordinator(
+    'group',
+    group,
+    'offsetFetch',
+    (version) => (version >= 8 ? { groups: [{ groupId: group, topics: null }] } : { groupId: group, topics: null }),
+    errorCodeOf,
+    // Version 10 names topics only by id.
+    { minVersion: 2, maxVersion: 9 },
+  );
+  return ofGroup(response).topics.flatMap(({ name, partitions }) =>
+    partitions
+      .filter(({ committedOffset }) => committedOffset >= 0)
+      .map(({ partitionIndex, committedOffset, metadata }) => ({
+        topic: name,
+        partition: partitionIndex,
+        offset: committedOffset,
+        metadata: metadata ?? '',
+      })),
+  );
+}

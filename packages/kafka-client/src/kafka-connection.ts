@@ -1,0 +1,156 @@
+import { Errors } from '@moldau/core';
+import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
+import { authenticate } from './authenticate.ts';
+import { brokerError, KafkaClientError } from './kafka-client-error.ts';
+import { RequestChannel } from './request-channel.ts';
+import {
+  DEFAULT_REQUEST_TIMEOUT_MS,
+  DEFAULT_SETUP_TIMEOUT_MS,
+  type KafkaClientPorts,
+  type KafkaClientSettings,
+  type SaslSettings,
+} from './settings.ts';
+
+/** A request, or a function that builds it for the negotiated version. */
+export type RequestFor<Name extends ApiName> = RequestInputOf<Name> | ((version: number) => RequestInputOf<Name>);
+
+export interface RequestOptions {
+  readonly minVersion?: number;
+  readonly maxVersion?: number;
+  /** Replaces the client's request timeout. */
+  readonly timeoutMs?: number;
+}
+
+/** The first version that names the client's software. Later ones add nothing that this client needs. */
+const API_VERSIONS_VERSION = 3;
+/**
+ * Older versions are never used: Metadata could not forbid the creation of topics, and SaslHandshake would be followed
+ * by raw tokens.
+ */
+const oldestVersions: { readonly [Name in ApiName]?: number } = { metadata: 4, saslHandshake: 1 };
+/** The part of a SASL session's lifetime after which the next request first authenticates again. */
+const SESSION_PART = 0.8;
+
+/** One connection to one broker. It never reconnects: once it has closed, every request fails with the same cause. */
+export class KafkaConnection {
+  readonly #ports: KafkaClientPorts;
+  readonly #settings: KafkaClientSettings;
+  readonly #channel: RequestChannel;
+  #versions = new Map<number, { readonly minVersion: number; readonly maxVersion: number }>();
+  #reauthenticateAt = Number.POSITIVE_INFINITY;
+  #reauthentication: Promise<void> | undefined;
+
+  /** Starts to connect. Use `KafkaClient.connect`, which also calls `setUp`. */
+  constructor(ports: KafkaClientPorts, settings: KafkaClientSettings, address: string) {
+    this.#ports = ports;
+    this.#settings = settings;
+    this.#channel = new RequestChannel(ports, settings, address);
+  }
+
+  get address(): string {
+    return this.#channel.address;
+  }
+
+  get isOpen(): boolean {
+    return this.#channel.isOpen;
+  }
+
+  /** Resolves with the cause when the connection has ended. */
+  get closed(): Promise<KafkaClientError> {
+    return this.#channel.closed;
+  }
+
+  /** Negotiates versions and authenticates. Returns the id of the broker's cluster. */
+  async setUp(): Promise<string | null> {
+    const { sasl } = this.#settings;
+    await this.#negotiateVersions();
+    if (sasl !== undefined) await this.#authenticate(sasl);
+    try {
+      return (await this.#send('metadata', { topics: [] }, { timeoutMs: this.#setupTimeoutMs })).clusterId;
+    } catch (error) {
+      if (sasl !== undefined || (error as KafkaClientError).kind !== 'disconnected') throw error;
+      const hint = 'it may require SASL: set security.protocol, sasl.mechanism and sasl.jaas.config';
+      throw new KafkaClientError('disconnected', `${(error as Error).message}; ${hint}`);
+    }
+  }
+
+  /** Returns the highest version of an API that both sides support, or undefined if there is none. */
+  versionOf(name: ApiName, maxVersion = Number.POSITIVE_INFINITY): number | undefined {
+    const { key, versions } = apis[name];
+    const offered = this.#versions.get(key);
+    if (offered === undefined) return undefined;
+    const version = Math.min(versions.max, offered.maxVersion, maxVersion);
+    return version >= Math.max(versions.min, offered.minVersion, oldestVersions[name] ?? 0) ? version : undefined;
+  }
+
+  /** Sends a request once. The caller checks the error codes in the response, and owns its buffers. */
+  request<Name extends ApiName>(
+    name: Name,
+    request: RequestFor<Name>,
+    options: RequestOptions = {},
+  ): Promise<ResponseOf<Name>> {
+    if (this.#ports.clock.now() >= this.#reauthenticateAt) this.#reauthentication ??= this.#reauthenticate();
+    const send = () => this.#send(name, request, options);
+    return this.#reauthentication?.then(send) ?? send();
+  }
+
+  close(): void {
+    this.#channel.close(new KafkaClientError('closed', `the client closed its connection to ${this.address}`));
+  }
+
+  async #send<Name extends ApiName>(
+    name: Name,
+    request: RequestFor<Name>,
+    { minVersion = 0, maxVersion, timeoutMs }: RequestOptions,
+  ): Promise<ResponseOf<Name>> {
+    const api = apis[name];
+    const version = this.versionOf(name, maxVersion);
+    if (version === undefined || version < minVersion) {
+      const offered = this.#versions.get(api.key);
+      const what = offered ? `only versions ${offered.minVersion} to ${offered.maxVersion}` : 'no version';
+      throw new KafkaClientError(
+        'unsupported',
+        `${this.address} supports ${what} of ${api.name}, which this client cannot use; it needs a broker of Kafka 2.0 or later`,
+      );
+    }
+    const given = typeof request === 'function' ? request(version) : request;
+    // By default a Metadata request creates the topics that it names.
+    const body = name === 'metadata' ? { ...given, allowAutoTopicCreation: false } : given;
+    const waitMs = timeoutMs ?? this.#settings.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS;
+    return (await this.#channel.send(api, version, body, waitMs)) as ResponseOf<Name>;
+  }
+
+  async #negotiateVersions(): Promise<void> {
+    const request = { clientSoftwareName: 'moldau-kafka-client', clientSoftwareVersion: '1' };
+    const send = (version: number) =>
+      this.#channel.send(apis.apiVersions, version, request, this.#setupTimeoutMs) as Promise<
+        ResponseOf<'apiVersions'>
+      >;
+    let response = await send(API_VERSIONS_VERSION);
+    if (response.errorCode === Errors.UNSUPPORTED_VERSION) response = await send(0);
+    if (response.errorCode !== Errors.NONE) throw brokerError(response.errorCode, `ApiVersions of ${this.address}`);
+    this.#versions = new Map(response.apiKeys.map((offered) => [offered.apiKey, offered]));
+  }
+
+  async #authenticate(sasl: SaslSettings): Promise<void> {
+    const { clock, random } = this.#ports;
+    // The first request of a re-authentication may wait behind others, but its timeout does not run meanwhile.
+    const options = { timeoutMs: this.#setupTimeoutMs };
+    const lifetimeMs = await authenticate((api, body) => this.#send(api, body, options), this.address, sasl, random);
+    this.#reauthenticateAt = lifetimeMs > 0 ? clock.now() + lifetimeMs * SESSION_PART : Number.POSITIVE_INFINITY;
+  }
+
+  /** Never rejects. A failure closes the connection, so the requests that wait for it fail with its cause. */
+  async #reauthenticate(): Promise<void> {
+    try {
+      await this.#authenticate(this.#settings.sasl!);
+    } catch (error) {
+      this.#channel.close(error as KafkaClientError);
+    }
+    this.#reauthentication = undefined;
+  }
+
+  get #setupTimeoutMs(): number {
+    return this.#settings.connectionSetupTimeoutMs ?? DEFAULT_SETUP_TIMEOUT_MS;
+  }
+}

@@ -1,0 +1,207 @@
+import {
+  type FrameError,
+  type FrameMemory,
+  FrameReader,
+  type Instant,
+  type OutgoingStream,
+  type Timer,
+} from '@moldau/core';
+import { type Api, apis, decodeResponse, readResponseHeader, requestFrame } from '@moldau/kafka-protocol';
+import { KafkaClientError } from './kafka-client-error.ts';
+import {
+  DEFAULT_CLIENT_ID,
+  DEFAULT_MAX_RESPONSE_BYTES,
+  type KafkaClientPorts,
+  type KafkaClientSettings,
+} from './settings.ts';
+
+/** The limit of a response until the peer has shown that it is a Kafka broker. */
+const FIRST_RESPONSE_BYTES_MAX = 1024 * 1024;
+/** Two bytes can decode to a 50-byte object, so the size of a response alone does not limit its memory. */
+const RESPONSE_ITEMS_MAX = 2_000_000;
+const IN_FLIGHT_MAX = 5;
+const THROTTLE_MS_MAX = 5 * 60_000;
+const CORRELATION_ID_MAX = 2 ** 31 - 1;
+const TLS_ALERT = 0x15;
+
+/** Gives a large response its whole buffer at once, which saves the copies of a growing buffer. */
+const unpooledMemory: FrameMemory = {
+  take: (bytes) => ({ bytes: Buffer.allocUnsafe(bytes), finish() {}, release() {} }),
+  hold: () => undefined,
+};
+
+interface Exchange {
+  readonly api: Api;
+  readonly version: number;
+  readonly correlationId: number;
+  readonly timeoutMs: number;
+  readonly resolve: (response: unknown) => void;
+  readonly reject: (error: KafkaClientError) => void;
+  /** Dropped once it is written. */
+  frame: Buffer | undefined;
+}
+
+/**
+ * Sends requests over one TCP connection and matches the responses, which arrive in order. A timeout or an invalid
+ * response closes it, and fails every request that is pending.
+ */
+export class RequestChannel {
+  readonly address: string;
+  /** Resolves with the cause when the connection has ended. */
+  readonly closed: Promise<KafkaClientError>;
+  readonly #ports: KafkaClientPorts;
+  readonly #settings: KafkaClientSettings;
+  readonly #stream: OutgoingStream;
+  readonly #frames = new FrameReader(FIRST_RESPONSE_BYTES_MAX);
+  readonly #waiting: Exchange[] = [];
+  readonly #inFlight: Exchange[] = [];
+  readonly #onClosed: (cause: KafkaClientError) => void;
+  #correlationId = 0;
+  #hasResponded = false;
+  #throttledUntil = 0;
+  /** The deadline of the oldest request in flight, or else the end of the throttle time. */
+  #timer: Timer | undefined;
+  #cause: KafkaClientError | undefined;
+
+  constructor(ports: KafkaClientPorts, settings: KafkaClientSettings, address: string) {
+    const { promise, resolve } = Promise.withResolvers<KafkaClientError>();
+    this.address = address;
+    this.closed = promise;
+    this.#onClosed = resolve;
+    this.#ports = ports;
+    this.#settings = settings;
+    this.#stream = ports.dial(address, settings.tls);
+    const frames = this.#frames;
+    const take = (frame: Buffer) => this.#onResponse(frame);
+    this.#stream.receive({
+      get room() {
+        return frames.room;
+      },
+      arrived: (bytes) => {
+        const invalid = this.isOpen ? frames.arrived(bytes, take) : undefined;
+        if (invalid !== undefined) this.close(this.#describeInvalidFrame(invalid));
+      },
+      drained() {},
+      closed: () => this.close(this.#describeEnd()),
+    });
+  }
+
+  get isOpen(): boolean {
+    return this.#cause === undefined;
+  }
+
+  /** The timeout begins when all earlier requests have their responses, because a broker handles one at a time. */
+  send(api: Api, version: number, request: object, timeoutMs: number): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      if (this.#cause !== undefined) return reject(this.#cause);
+      const correlationId = this.#correlationId;
+      this.#correlationId = (correlationId + 1) % CORRELATION_ID_MAX;
+      const header = { apiVersion: version, correlationId, clientId: this.#settings.clientId ?? DEFAULT_CLIENT_ID };
+      const frame = requestFrame(api, header, request as never);
+      this.#waiting.push({ api, version, correlationId, timeoutMs, frame, resolve, reject });
+      this.#write();
+    });
+  }
+
+  close(cause: KafkaClientError): void {
+    if (this.#cause !== undefined) return;
+    this.#cause = cause;
+    this.#timer?.cancel();
+    this.#frames.close();
+    this.#stream.destroy();
+    for (const { reject } of [...this.#inFlight.splice(0), ...this.#waiting.splice(0)]) reject(cause);
+    this.#onClosed(cause);
+  }
+
+  /** A throttled client must hold its requests back, because the broker does not read them meanwhile (KIP-219). */
+  #write(): void {
+    const { clock, timers } = this.#ports;
+    const isIdle = this.#inFlight.length === 0;
+    if (this.#waiting.length === 0) return;
+    if (isIdle) this.#timer?.cancel();
+    if (clock.now() < this.#throttledUntil) {
+      if (isIdle) this.#timer = timers.at(this.#throttledUntil as Instant, () => this.#write());
+      return;
+    }
+    for (const exchange of this.#waiting.splice(0, IN_FLIGHT_MAX - this.#inFlight.length)) {
+      this.#inFlight.push(exchange);
+      this.#stream.write([exchange.frame!]);
+      exchange.frame = undefined;
+    }
+    if (isIdle) this.#startDeadline();
+  }
+
+  #startDeadline(): void {
+    const { clock, timers } = this.#ports;
+    const oldest = this.#inFlight[0];
+    if (oldest === undefined) return;
+    const deadline = Math.max(clock.now(), this.#throttledUntil) + oldest.timeoutMs;
+    this.#timer = timers.at(deadline as Instant, () => this.close(this.#describeTimeout(oldest)));
+  }
+
+  #onResponse(frame: Buffer): void {
+    if (!this.isOpen) return;
+    const exchange = this.#inFlight[0];
+    let response: { readonly throttleTimeMs?: unknown };
+    try {
+      if (exchange === undefined) throw new Error('no request is pending');
+      response = decode(exchange, frame);
+    } catch (error) {
+      const what = exchange === undefined ? 'response' : `${exchange.api.name} response`;
+      const reason = (error as { parts?(): { what: string } }).parts?.().what ?? (error as Error).message;
+      this.close(new KafkaClientError('malformed', `${this.address} sent an invalid ${what}: ${reason}`));
+      return;
+    }
+    if (!this.#hasResponded) this.#frames.widen(this.#maxResponseBytes, unpooledMemory);
+    this.#hasResponded = true;
+    const { throttleTimeMs } = response;
+    if (typeof throttleTimeMs === 'number' && throttleTimeMs > 0)
+      this.#throttledUntil = this.#ports.clock.now() + Math.min(throttleTimeMs, THROTTLE_MS_MAX);
+    this.#inFlight.shift();
+    this.#timer?.cancel();
+    this.#startDeadline();
+    this.#write();
+    exchange.resolve(response);
+  }
+
+  get #maxResponseBytes(): number {
+    return this.#settings.maxResponseBytes ?? DEFAULT_MAX_RESPONSE_BYTES;
+  }
+
+  #describeInvalidFrame({ size, start }: FrameError): KafkaClientError {
+    const { address } = this;
+    if (this.#hasResponded)
+      return new KafkaClientError(
+        'malformed',
+        `${address} announced a response of ${size} bytes, but the limit is ${this.#maxResponseBytes}`,
+      );
+    return start[0] === TLS_ALERT && this.#settings.tls === undefined
+      ? new KafkaClientError('tls', `${address} requires TLS; set security.protocol to SSL or SASL_SSL`)
+      : new KafkaClientError('malformed', `${address} does not speak the Kafka protocol; check the port`);
+  }
+
+  #describeEnd(): KafkaClientError {
+    const { failure } = this.#stream;
+    if (failure !== undefined) return new KafkaClientError(failure.kind, failure.message);
+    const pending = this.#inFlight[0]?.api.name;
+    const when = pending === undefined ? '' : ` before it responded to ${pending}`;
+    const mayNeedTls = !this.#hasResponded && this.#settings.tls === undefined;
+    const hint = mayNeedTls ? '; it is not ready, or requires TLS (security.protocol)' : '';
+    return new KafkaClientError('disconnected', `${this.address} closed the connection${when}${hint}`);
+  }
+
+  #describeTimeout({ api, timeoutMs }: Exchange): KafkaClientError {
+    return this.#hasResponded
+      ? new KafkaClientError('timeout', `${this.address} did not respond to ${api.name} within ${timeoutMs} ms`)
+      : new KafkaClientError('unreachable', `cannot connect to ${this.address}: no response within ${timeoutMs} ms`);
+  }
+}
+
+function decode({ api, version, correlationId }: Exchange, frame: Buffer): object {
+  const header = readResponseHeader(api, version, frame);
+  if (header.correlationId !== correlationId)
+    throw new Error(`its correlation id is ${header.correlationId}, not ${correlationId}`);
+  // A broker that does not know this version of ApiVersions responds with an error in version 0.
+  const isFallback = api.key === apis.apiVersions.key && frame.length >= 6 && frame.readInt16BE(header.bodyAt) !== 0;
+  return decodeResponse(api, isFallback ? 0 : version, frame, header.bodyAt, RESPONSE_ITEMS_MAX);
+}

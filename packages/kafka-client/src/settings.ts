@@ -1,0 +1,29 @@
+import type { ClientTls, Ports, Secret } from '@moldau/core';
+
+export type KafkaClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'dial'>;
+
+export interface SaslSettings {
+  readonly mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
+  readonly username: string;
+  readonly password: Secret;
+}
+
+/** How to reach a cluster that speaks the Kafka protocol. */
+export interface KafkaClientSettings {
+  /** Each as `host:port`. */
+  readonly bootstrapServers: readonly string[];
+  readonly tls?: ClientTls | undefined;
+  readonly sasl?: SaslSettings | undefined;
+  readonly clientId?: string | undefined;
+  /** Each new connection must lead to this cluster. Without it, the client pins the first id that it sees. */
+  readonly clusterId?: string | undefined;
+  readonly requestTimeoutMs?: number | undefined;
+  /** Limits each step of a connection's setup. The first step includes the DNS lookup and the TLS handshake. */
+  readonly connectionSetupTimeoutMs?: number | undefined;
+  readonly maxResponseBytes?: number | undefined;
+}
+
+export const DEFAULT_CLIENT_ID = 'moldau';
+export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;
+export const DEFAULT_SETUP_TIMEOUT_MS = 10_000;
+export const DEFAULT_MAX_RESPONSE_BYTES = 128 * 1024 * 1024;
