@@ -14,6 +14,7 @@ import {
   ImageDelta,
   LOG_DIRS_VERSION,
   type LogPosition,
+  MIRROR_VERSION,
   OPERATIONS_VERSION,
   SECURITY_VERSION,
   type UserCredential,
@@ -30,6 +31,10 @@ import { ConfigurationControl } from './configuration/configuration-control.ts';
 import { bootstrapRecords, updateFeatures } from './configuration/feature-control.ts';
 import { type FeatureGates, featureGates, type VoterFeatureSource } from './configuration/feature-gate.ts';
 import { type Decision, NO_OUTCOME, type Outcome } from './decision.ts';
+import { alterMirrorTopics } from './mirrors/alter-mirror-topics.ts';
+import { MirrorControl, mirrorResponse } from './mirrors/mirror-control.ts';
+import { alterMirrorPartitions, cutMirrorPartitions } from './mirrors/mirror-partitions.ts';
+import { syncMirrorTopics } from './mirrors/sync-mirror-topics.ts';
 import type { QuorumProgress } from './nodes/cluster-nodes.ts';
 import { NodeControl } from './nodes/node-control.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
@@ -147,6 +152,7 @@ export class QuorumController {
       ...voterHandlers(image, options, gates, this.voters),
       ...topicHandlers(image, options, partitions),
       ...partitionHandlers(image, partitions),
+      ...mirrorHandlers(image, options, gates, partitions),
       operate: operatorHandler(configuration, this.#authorizer, operations),
       requestRestart: (request, at) => this.nodes.requestRestart(request, at),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
@@ -310,6 +316,23 @@ function topicHandlers(
       topics.deleteTopics(request, quotas.budget('deleteTopics', requester, at)),
     createPartitions: (request, at, requester) =>
       topics.createPartitions(request, quotas.budget('createPartitions', requester, at)),
+  } satisfies Partial<Handlers>;
+}
+
+function mirrorHandlers(
+  image: ClusterImage,
+  { clusterId, configuration, random, wall }: ControllerOptions,
+  gates: FeatureGates,
+  partitions: PartitionControl,
+) {
+  const mirrors = new MirrorControl(image, clusterId, gates[MIRROR_VERSION]);
+  const topics = new TopicControl(image, configuration, random, partitions.available);
+  return {
+    alterMirror: (request) => mirrors.alter(request),
+    syncMirrorTopics: (request) => syncMirrorTopics(request, image, topics.planner()),
+    alterMirrorTopics: (request) => mirrorResponse(alterMirrorTopics(request, image, wall?.() ?? (0 as Timestamp))),
+    cutMirrorPartitions: (request) => mirrorResponse(cutMirrorPartitions(request, image)),
+    alterMirrorPartitions: (request) => alterMirrorPartitions(request, image),
   } satisfies Partial<Handlers>;
 }
 

@@ -44,6 +44,44 @@ const recoveryFields = {
   firstProducerId: int64({ tag: 0 }),
 };
 
+const mirrorFields = {
+  name: string(),
+  id: uuid(),
+  sourceClusterId: string(),
+  bootstrapServers: array(string()),
+  settings: array({ name: string(), value: string() }),
+  sealedSecrets: bytes(),
+  topics: array(string()),
+  excludedTopics: array(string()),
+  groups: array(string()),
+  excludedGroups: array(string()),
+  prefix: string(),
+  replicationFactor: int16(),
+  maxBytesPerSecond: int64(),
+  start: int64(),
+  isDiscoveryStopped: bool(),
+};
+
+const mirrorTopicFields = {
+  topicId: uuid(),
+  mirror: string(),
+  sourceName: string(),
+  sourceTopicId: uuid(),
+  state: int8(),
+};
+
+const mirrorPartitionFields = {
+  promotedEpoch: int32(),
+  promotedOffset: int64(),
+  sequence: int64(),
+  start: int64(),
+  syncedAt: int64(),
+  /** At most one entry. */
+  faults: array({ reason: string(), offset: int64(), message: string() }),
+  sourceEpochs: array({ leaderEpoch: int32(), startOffset: int64(), sourceEpoch: int32() }),
+  cuts: array({ leaderEpoch: int32(), offset: int64(), isReset: bool() }),
+};
+
 /**
  * The records of the KRaft metadata log. Names, type IDs and fields match Kafka's, so that Kafka's tools can read the
  * log. Moldau's extensions are tagged fields numbered from 1000, which those tools skip.
@@ -83,6 +121,7 @@ export const metadataRecordTable = {
     pinned: bool({ tag: 1001 }),
     moveReason: int8({ tag: 1002 }),
     offline: array(int32(), { tag: 1003 }),
+    mirror: struct(mirrorPartitionFields, { nullable: true, default: null, tag: 1004 }),
   }),
   ConfigRecord: defineRecord(4, 0, {
     resourceType: int8(),
@@ -106,6 +145,7 @@ export const metadataRecordTable = {
     pinned: int8({ default: -1, tag: 1001 }),
     moveReason: int8({ default: -1, tag: 1002 }),
     offline: array(int32(), { nullable: true, default: null, tag: 1003 }),
+    mirror: struct(mirrorPartitionFields, { nullable: true, default: null, tag: 1004 }),
   }),
   FenceBrokerRecord: defineRecord(7, 0, { id: int32(), epoch: int64() }),
   UnfenceBrokerRecord: defineRecord(8, 0, { id: int32(), epoch: int64() }),
@@ -177,6 +217,11 @@ export const metadataRecordTable = {
     recovery: struct(recoveryFields, { nullable: true, default: null, tag: 1030 }),
     /** Reserves a node id, so that it is never assigned to another directory. */
     usedNodeId: struct({ nodeId: int32(), directoryId: uuid() }, { nullable: true, default: null, tag: 1040 }),
+    /** Creates a mirror, or replaces its definition. */
+    mirror: struct(mirrorFields, { nullable: true, default: null, tag: 1050 }),
+    /** Adds a topic to a mirror, or changes its state. */
+    mirrorTopic: struct(mirrorTopicFields, { nullable: true, default: null, tag: 1051 }),
+    removedMirror: string({ tag: 1052 }),
   }),
   ZkMigrationStateRecord: defineRecord(21, 0, { zkMigrationState: int8() }),
   RemoveUserScramCredentialRecord: defineRecord(22, 0, { name: string(), mechanism: int8() }),

@@ -20,6 +20,7 @@ import { type ControllerRegistration, controllerFromRecord } from './controller-
 import { CredentialImage, credentialFromRecord, mechanismOfRecord } from './credential-image.ts';
 import { hasOperations } from './features.ts';
 import type { ImageDelta } from './image-delta.ts';
+import { changesMirrors, MirrorImage } from './mirror-image.ts';
 import { goalsFromRecord, hasAnyGoal, type NodeGoals } from './node-goals.ts';
 import {
   changeFromRecord,
@@ -69,6 +70,7 @@ export class ClusterImage {
   #credentials = new CredentialImage();
   #quotas = new QuotaImage();
   #nodeGoals = new Map<NodeId, NodeGoals>();
+  #mirrors = new MirrorImage();
 
   /** All records below this offset are applied. */
   get endOffset(): Offset {
@@ -135,6 +137,9 @@ export class ClusterImage {
   get nodeGoals(): ReadonlyMap<NodeId, NodeGoals> {
     return this.#nodeGoals;
   }
+  get mirrors(): Pick<MirrorImage, 'all' | 'topic' | 'topics' | 'topicsOf'> {
+    return this.#mirrors;
+  }
 
   topicNamed(name: string): TopicImage | undefined {
     return this.#topicsByName.get(name);
@@ -167,7 +172,8 @@ export class ClusterImage {
       record.type === 'NoOpRecord' &&
       record.nodeGoals.length === 0 &&
       record.quorum === null &&
-      record.usedNodeId === null;
+      record.usedNodeId === null &&
+      !changesMirrors(record);
     if (!isIdle) this.#unchangedSince = this.#endOffset;
   }
 
@@ -218,6 +224,7 @@ export class ClusterImage {
     this.#credentials = other.#credentials.copy();
     this.#quotas = other.#quotas.copy();
     this.#nodeGoals = new Map(other.#nodeGoals);
+    this.#mirrors = other.#mirrors.copy();
   }
 
   #apply(record: MetadataRecord, delta: ImageDelta | undefined): void {
@@ -289,6 +296,7 @@ export class ClusterImage {
     if (record.recovery !== null) this.#recovery = record.recovery;
     if (record.usedNodeId !== null)
       this.#usedNodeIds.set(record.usedNodeId.nodeId as NodeId, record.usedNodeId.directoryId);
+    this.#mirrors.replay(record, delta);
   }
 
   #retireId(id: NodeId): void {
@@ -416,6 +424,7 @@ export class ClusterImage {
       delta?.notePartition(partition, undefined);
     }
     this.#topics.delete(id);
+    this.#mirrors.removeTopic(id, delta);
     this.#topicsByName.delete(topic.name);
     this.#topicsByMetricName.delete(metricName(topic.name));
     delta?.noteTopic(id, topic, undefined);

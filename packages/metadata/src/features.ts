@@ -16,6 +16,8 @@ export const SECURITY_VERSION = 'security.version';
 export const OPERATIONS_VERSION = 'operations.version';
 /** Level 1 allows offline replicas, and so replicas outside a broker's home directory. */
 export const LOG_DIRS_VERSION = 'log.dirs.version';
+/** Level 1 allows mirrors. An older node would accept writes to their topics. */
+export const MIRROR_VERSION = 'mirror.version';
 export const OPERATIONS_SETTING = 'operations.version.enable';
 export const UNSTABLE_FEATURES_SETTING = 'unstable.feature.versions.enable';
 
@@ -35,7 +37,11 @@ interface Gate {
   readonly setting?: keyof FeatureSettings;
 }
 
-export type GatedFeature = typeof SECURITY_VERSION | typeof OPERATIONS_VERSION | typeof LOG_DIRS_VERSION;
+export type GatedFeature =
+  | typeof SECURITY_VERSION
+  | typeof OPERATIONS_VERSION
+  | typeof LOG_DIRS_VERSION
+  | typeof MIRROR_VERSION;
 
 /**
  * Moldau's own features, whose metadata records older versions cannot read. The controller raises the level when it
@@ -58,6 +64,11 @@ export const gatedFeatures: Readonly<Record<GatedFeature, Gate>> = {
     firstUse: 'a broker first has several log directories',
     needsRunningVoters: false,
   },
+  [MIRROR_VERSION]: {
+    records: 'mirrors',
+    firstUse: 'the first mirror is created',
+    needsRunningVoters: false,
+  },
 };
 
 /**
@@ -72,6 +83,7 @@ const features: Readonly<Record<string, Feature>> = {
   'kraft.version': { min: 0, max: 1, first: 0, staysUp: true },
   [LOG_DIRS_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   'metadata.version': { min: 23, max: 33, first: 33 },
+  [MIRROR_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [OPERATIONS_VERSION]: { min: 0, max: 1, first: 1, staysUp: true },
   [SECURITY_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   'share.version': { min: 0, max: 2, first: 0 },

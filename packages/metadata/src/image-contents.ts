@@ -14,6 +14,8 @@ export function imageContents(image: ClusterImage): Set<string> {
     ...image.features,
     ...image.usedNodeIds,
     ...image.completedRequests.entries(),
+    ...image.mirrors.all.values(),
+    ...image.mirrors.topics(),
   ];
   const quotas = Array.from(image.quotas.entries(), ({ entity, limits }) => [entity, [...limits].sort()]);
   // Credentials are hashed, because callers print the strings that differ (W14).

@@ -10,7 +10,7 @@ export interface Changed<State> {
   readonly after: State | undefined;
 }
 
-const NO_USERS: ReadonlySet<string> = new Set();
+const NO_NAMES: ReadonlySet<string> = new Set();
 const NO_NODES: ReadonlySet<NodeId> = new Set();
 
 /**
@@ -24,6 +24,7 @@ export class ImageDelta {
   readonly #configs = new Map<string, ConfigResource>();
   #credentials: Set<string> | undefined;
   #nodeGoals: Set<NodeId> | undefined;
+  #mirrors: Set<string> | undefined;
   #clusterChanged = false;
 
   get brokers(): ReadonlyMap<NodeId, Changed<BrokerRegistration>> {
@@ -42,12 +43,17 @@ export class ImageDelta {
 
   /** The users whose credentials were created, changed or removed. */
   get credentials(): ReadonlySet<string> {
-    return this.#credentials ?? NO_USERS;
+    return this.#credentials ?? NO_NAMES;
   }
 
   /** The nodes whose goals changed. */
   get nodeGoals(): ReadonlySet<NodeId> {
     return this.#nodeGoals ?? NO_NODES;
+  }
+
+  /** The names of the mirrors whose definition or topics changed. */
+  get mirrors(): ReadonlySet<string> {
+    return this.#mirrors ?? NO_NAMES;
   }
 
   /** Every partition that changed, those of created and deleted topics included. */
@@ -69,6 +75,7 @@ export class ImageDelta {
     for (const resource of this.#configs.values()) part.noteConfig(resource);
     for (const user of this.credentials) part.noteCredential(user);
     for (const id of this.nodeGoals) part.noteGoals(id);
+    for (const name of this.mirrors) part.noteMirror(name);
     if (this.#clusterChanged) part.noteCluster();
     let remaining = partitionsMax;
     for (const { before, after } of this.partitions()) {
@@ -125,6 +132,12 @@ export class ImageDelta {
   noteGoals(id: NodeId): void {
     this.#nodeGoals ??= new Set();
     this.#nodeGoals.add(id);
+    this.noteCluster();
+  }
+
+  noteMirror(name: string): void {
+    this.#mirrors ??= new Set();
+    this.#mirrors.add(name);
     this.noteCluster();
   }
 

@@ -21,6 +21,7 @@ export function imageDifference(before: ClusterImage, after: ClusterImage): Imag
   for (const id of new Set([...before.nodeGoals.keys(), ...after.nodeGoals.keys()])) {
     if (!isDeepStrictEqual(before.nodeGoals.get(id), after.nodeGoals.get(id))) delta.noteGoals(id);
   }
+  for (const name of [...before.mirrors.all.keys(), ...after.mirrors.all.keys()]) delta.noteMirror(name);
   delta.noteCluster();
   return delta;
 }

@@ -23,6 +23,7 @@ export {
   hasSecurityRecords,
   isGatedFeature,
   LOG_DIRS_VERSION,
+  MIRROR_VERSION,
   type NamedFeature,
   OPERATIONS_SETTING,
   OPERATIONS_VERSION,
@@ -44,6 +45,26 @@ export { internedNodes } from './interned-nodes.ts';
 export { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
 export { type ImageListener, MetadataLoader } from './metadata-loader.ts';
 export { effectiveMinInsyncReplicas } from './min-insync-replicas.ts';
+export {
+  type Mirror,
+  type MirrorTopic,
+  type MirrorTopicState,
+  mirrorTopicToRecord,
+  mirrorToRecord,
+  removeMirrorRecord,
+} from './mirror-image.ts';
+export {
+  isReadOnly,
+  type LogCut,
+  type MirrorFault,
+  type MirrorFaultReason,
+  type MirrorPartition,
+  MirrorStart,
+  mirrorFaultReasons,
+  NEW_MIRROR_PARTITION,
+  type SourceEpoch,
+} from './mirror-partition.ts';
+export { isMirroredConfig, readOnlyReason } from './mirror-queries.ts';
 export {
   avoidsLeadership,
   changeGoals,

@@ -1,6 +1,7 @@
 import { type LeaderEpoch, type NodeId, type PartitionEpoch, type TopicId, type Uuid, ZERO_UUID } from '@moldau/core';
 import type { MetadataRecordOf } from '@moldau/kafka-protocol';
 import { internedNodes } from './interned-nodes.ts';
+import { type MirrorPartition, mirrorPartitionFromRecord, mirrorPartitionToRecord } from './mirror-partition.ts';
 
 type PartitionRecord = MetadataRecordOf<'PartitionRecord'>;
 type PartitionChangeRecord = MetadataRecordOf<'PartitionChangeRecord'>;
@@ -44,6 +45,8 @@ export interface PartitionRegistration {
   readonly pinned: boolean;
   /** Why the balancer started the reassignment in progress. It is `none` without one, and for an operator's. */
   readonly moveReason: MoveReason;
+  /** Only a partition that is or was mirrored has it. */
+  readonly mirror?: MirrorPartition;
 }
 
 /** The fields that a change may set. Setting the leader, even to the same one, starts a new leader epoch. */
@@ -82,6 +85,7 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
     removing: internedNodes(record.removingReplicas),
     pinned: record.pinned,
     moveReason: moveReasons[record.moveReason] ?? 'none',
+    ...(record.mirror && { mirror: mirrorPartitionFromRecord(record.mirror) }),
   };
 }
 
@@ -106,6 +110,7 @@ export function partitionToRecord(partition: PartitionRegistration): PartitionRe
     removingReplicas: partition.removing,
     pinned: partition.pinned,
     moveReason: moveReasons.indexOf(partition.moveReason),
+    mirror: mirrorPartitionToRecord(partition.mirror),
     directories: unassigned(partition.replicas),
   };
 }
@@ -132,6 +137,7 @@ export function changeFromRecord(record: PartitionChangeRecord): PartitionChange
     ...(record.removingReplicas && { removing: internedNodes(record.removingReplicas) }),
     ...(record.pinned >= 0 && { pinned: record.pinned === 1 }),
     ...(record.moveReason >= 0 && { moveReason: moveReasons[record.moveReason] ?? 'none' }),
+    ...(record.mirror && { mirror: mirrorPartitionFromRecord(record.mirror) }),
   };
 }
 
@@ -157,6 +163,7 @@ export function changeToRecord(
     removingReplicas: list(change.removing),
     pinned: change.pinned === undefined ? -1 : Number(change.pinned),
     moveReason: change.moveReason === undefined ? -1 : moveReasons.indexOf(change.moveReason),
+    mirror: mirrorPartitionToRecord(change.mirror),
     directories: change.replicas === undefined ? null : unassigned(change.replicas),
   };
 }

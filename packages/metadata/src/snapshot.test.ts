@@ -15,6 +15,7 @@ import { type BrokerRegistration, brokerFromRecord } from './broker-registration
 import { ClusterImage } from './cluster-image.ts';
 import { type ControllerRegistration, controllerToRecord } from './controller-registration.ts';
 import { imageDifference } from './image-difference.ts';
+import { type Mirror, type MirrorTopic, mirrorTopicToRecord, mirrorToRecord } from './mirror-image.ts';
 import { goalsToRecord, type NodeGoals } from './node-goals.ts';
 import { changeToRecord, type PartitionRegistration, partitionFromRecord } from './partition-registration.ts';
 import { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
@@ -25,6 +26,31 @@ import { usedNodeIdRecord } from './used-node-ids.ts';
 const nodes = (...ids: number[]) => ids as NodeId[];
 const uuid = (letter: string) => letter.repeat(21).concat('A') as Uuid;
 const topicId = uuid('t') as TopicId;
+
+const mirror: Mirror = {
+  name: 'old',
+  id: uuid('m'),
+  sourceClusterId: 'source',
+  bootstrapServers: ['kafka:9092'],
+  settings: [{ name: 'security.protocol', value: 'SSL' }],
+  sealedSecrets: Buffer.from('sealed'),
+  topics: ['.*'],
+  excludedTopics: ['tmp'],
+  groups: ['app.*'],
+  excludedGroups: ['app2'],
+  prefix: 'w',
+  replicationFactor: 2,
+  maxBytesPerSecond: 1000,
+  start: -1,
+  isDiscoveryStopped: true,
+};
+const mirrorTopic: MirrorTopic = {
+  topicId,
+  mirror: 'old',
+  sourceName: 'eb',
+  sourceTopicId: uuid('s'),
+  state: 'paused',
+};
 
 // The types require every field, and no field has its default, so a forgotten field is detected.
 const broker: BrokerRegistration = {
@@ -162,6 +188,8 @@ const records: MetadataRecord[] = [
   metadataRecord('ConfigRecord', { resourceType: 2, resourceName: 'web', name: 'retention.ms', value: '5' }),
   metadataRecord('FeatureLevelRecord', { name: 'metadata.version', featureLevel: 33 }),
   metadataRecord('NoOpRecord', { recovery }),
+  mirrorToRecord(mirror),
+  mirrorTopicToRecord(mirrorTopic),
   metadataRecord('ProducerIdsRecord', { brokerId: 7, nextProducerId: 4000 }),
   metadataRecord('NoOpRecord', { requestId: uuid('q'), responseVersion: 2, response: Buffer.from('done') }),
   metadataRecord('AccessControlEntryRecord', { id: uuid('g'), ...entry }),
@@ -186,6 +214,7 @@ type Values = {
 const whole: Values = {
   endOffset: records.length,
   lastEpoch: 4,
+  mirrors: [mirror, mirrorTopic],
   brokers: new Map([[7, broker]]),
   nodeGoals: new Map([[7, goals]]),
   controllers: new Map([[8, controller]]),
@@ -220,6 +249,7 @@ function valuesOf(image: ClusterImage): Values {
     usedNodeIds: image.usedNodeIds,
     ...security,
     nodeGoals: image.nodeGoals,
+    mirrors: [...image.mirrors.all.values(), ...image.mirrors.topics()],
     configs: [...configs.entries()],
     completedRequests: [...completedRequests.entries()],
   };

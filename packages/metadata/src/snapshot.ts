@@ -14,6 +14,7 @@ import { ClusterImage } from './cluster-image.ts';
 import { controllerToRecord } from './controller-registration.ts';
 import { credentialToRecord } from './credential-image.ts';
 import { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
+import { mirrorTopicToRecord, mirrorToRecord } from './mirror-image.ts';
 import { goalsToRecord } from './node-goals.ts';
 import { partitionToRecord } from './partition-registration.ts';
 import { quorumRecord } from './quorum-identity.ts';
@@ -43,6 +44,8 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
     yield { type: 'TopicRecord', name: topic.name, topicId: topic.id };
     for (const partition of topic.partitions) yield partitionToRecord(partition);
   }
+  for (const mirror of image.mirrors.all.values()) yield mirrorToRecord(mirror);
+  for (const topic of image.mirrors.topics()) yield mirrorTopicToRecord(topic);
   for (const { resource, settings } of image.configs.entries()) {
     for (const [name, value] of settings) {
       yield { type: 'ConfigRecord', resourceType: resource.type, resourceName: resource.name, name, value };

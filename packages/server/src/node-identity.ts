@@ -1,5 +1,5 @@
 import { type NodeId, type Random, StartRefused, type StateStore, type Uuid } from '@moldau/core';
-import { hasSecurityRecords, type MetadataLoader, quorumClusterId } from '@moldau/metadata';
+import { hasSecurityRecords, type MetadataLoader, MIRROR_VERSION, quorumClusterId } from '@moldau/metadata';
 
 /** The node and cluster that a directory belongs to. It is written at the first start. */
 export interface NodeIdentity {
@@ -55,10 +55,16 @@ const DYNAMIC = ' with a quorum id and changing voters, which need a later versi
 /** Blocks a downgrade to versions that would take the replicas in other log directories for lost. It has no digits. */
 const LOG_DIRS = ' with several log directories, which need a later version of Moldau';
 
-/** Once a node has a second log directory, older versions see an identity that they reject. This holds the real one. */
-interface WrappedIdentity {
-  readonly withLogDirs?: StoredIdentity;
-}
+/** Blocks a downgrade to versions that would accept writes to mirror topics. It has no digits. */
+const MIRRORS = ' with mirrors, which need a later version of Moldau';
+
+/** The marks that wrap the identity, innermost first, by the property that holds what they wrap. */
+const wrappers = { withLogDirs: LOG_DIRS, withMirrors: MIRRORS } as const;
+type Wrapper = keyof typeof wrappers;
+const wrapperNames = Object.keys(wrappers) as Wrapper[];
+
+/** Versions that do not know a wrapper see an identity that they reject. Its property holds the real one. */
+type WrappedIdentity = StoredIdentity & { readonly [Name in Wrapper]?: WrappedIdentity };
 
 /** While a journal may exist, older versions see an identity that they reject, and `actual` holds the real one. */
 interface StoredIdentity extends MarkedIdentity {
@@ -169,33 +175,58 @@ export async function unmarkJournal(state: StateStore): Promise<void> {
 }
 
 function hasJournalMark(state: StateStore): boolean {
-  return unwrapped(state)?.actual !== undefined;
+  return unwrap(state).identity?.actual !== undefined;
 }
 
 /** Blocks a downgrade to versions with one log directory. Call it before a second one is written. */
 export async function markLogDirs(state: StateStore): Promise<void> {
-  if (!hasLogDirsMark(state)) await flush(state, [[KEY, wrapped(unwrapped(state)!)]]);
+  const change = addWrapper(state, 'withLogDirs');
+  if (change.length > 0) await flush(state, change);
 }
 
-function hasLogDirsMark(state: StateStore): boolean {
-  return (state.get(KEY) as WrappedIdentity | undefined)?.withLogDirs !== undefined;
+/**
+ * Blocks a downgrade as soon as the metadata may hold mirrors. The state store keeps the order of its writes, so the
+ * mark is durable before any replica checkpoint that depends on it.
+ */
+export function markMirrors(state: StateStore, loader: MetadataLoader): void {
+  const stop = loader.listen((image) => {
+    if (!image.features.has(MIRROR_VERSION)) return;
+    stop();
+    const change = addWrapper(state, 'withMirrors');
+    if (change.length > 0) state.write(change);
+  });
 }
 
-/** Older versions take this for a static voter, and print its voters when they differ from the configured ones. */
-function wrapped(identity: StoredIdentity): StoredIdentity & WrappedIdentity {
-  const { clusterId, directoryId, nodeId } = identity;
-  const voters = [LOG_DIRS.trim()];
-  return { clusterId, directoryId, nodeId: [`${idIn(nodeId)}${LOG_DIRS}`], voters, withLogDirs: identity };
+function addWrapper(state: StateStore, name: Wrapper): [string, unknown][] {
+  const { identity, names } = unwrap(state);
+  return names.includes(name) ? [] : [[KEY, wrap(identity!, [...names, name])]];
 }
 
-function unwrapped(state: StateStore): StoredIdentity | undefined {
-  const stored = state.get(KEY) as (StoredIdentity & WrappedIdentity) | undefined;
-  return stored?.withLogDirs ?? stored;
+/** Older versions take a wrapper for a static voter, and print its voters when they differ from the configured ones. */
+function wrap(identity: StoredIdentity, names: readonly Wrapper[]): WrappedIdentity {
+  const { clusterId, directoryId } = identity;
+  let wrapped: WrappedIdentity = identity;
+  for (const name of wrapperNames.filter((each) => names.includes(each))) {
+    const nodeId = [`${idIn(identity.nodeId)}${wrappers[name]}`];
+    wrapped = { clusterId, directoryId, nodeId, voters: [wrappers[name].trim()], [name]: wrapped };
+  }
+  return wrapped;
+}
+
+function unwrap(state: StateStore): { readonly identity: StoredIdentity | undefined; readonly names: Wrapper[] } {
+  let identity = state.get(KEY) as WrappedIdentity | undefined;
+  const names: Wrapper[] = [];
+  for (const name of wrapperNames.toReversed()) {
+    if (identity?.[name] === undefined) continue;
+    names.push(name);
+    identity = identity[name];
+  }
+  return { identity, names };
 }
 
 /** The identity without the mark for the journal. Its node id may have a suffix. */
 function read(state: StateStore): MarkedIdentity | undefined {
-  const stored = unwrapped(state);
+  const stored = unwrap(state).identity;
   return stored?.actual ?? stored;
 }
 
@@ -250,7 +281,7 @@ function changeTo(
   hasJournal = hasJournalMark(state),
 ): [string, unknown][] {
   const stored = hasJournal ? withJournalMark(identity) : identity;
-  return [[KEY, hasLogDirsMark(state) ? wrapped(stored) : stored]];
+  return [[KEY, wrap(stored, unwrap(state).names)]];
 }
 
 function withJournalMark(identity: MarkedIdentity): StoredIdentity {

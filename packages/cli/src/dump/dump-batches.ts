@@ -82,13 +82,14 @@ function fieldsOf({ type, ...fields }: ReturnType<typeof decodeMetadataBatch>[nu
     !EMPTY_VALUES.some((empty) => isDeepStrictEqual(value, empty));
   // Salts and keys are never shown (W14).
   const shown = (bytes: Buffer) => (type === 'UserScramCredentialRecord' ? '(hidden)' : bytes.toString('base64'));
-  const used = Object.entries(fields).filter((field) => isUsed(field) && !isUnsetBalancerField(type, field));
+  const used = Object.entries(fields).filter((field) => isUsed(field) && !isUnsetPartitionField(type, field));
   const plain = used.map(([name, value]) => [name, Buffer.isBuffer(value) ? shown(value) : value]);
-  return JSON.stringify(Object.fromEntries(plain));
+  return JSON.stringify(Object.fromEntries(plain), (name, value) => (name === 'sealedSecrets' ? '(hidden)' : value));
 }
 
-/** Only clusters with a balancer set these fields of a partition. */
-function isUnsetBalancerField(type: string, [name, value]: [string, unknown]): boolean {
+/** Only clusters with a balancer or a mirror set these fields of a partition. */
+function isUnsetPartitionField(type: string, [name, value]: [string, unknown]): boolean {
+  if (name === 'mirror') return value === null;
   if (name !== 'pinned' && name !== 'moveReason') return false;
   return type === 'PartitionRecord' ? !value : value === -1;
 }

@@ -21,7 +21,9 @@ import {
   CORDONED_LOG_DIRS,
   type ConfigResource,
   groupSettingError,
+  isMirroredConfig,
   ResourceType,
+  readOnlyReason,
   supportsOperations,
   topicNameError,
   unknownLogDir,
@@ -98,7 +100,11 @@ export class ConfigurationControl {
       const wanted = duplicate ?? this.#validateResource(resource) ?? changesOf(resource, requested);
       const changes = 'error' in wanted ? wanted : this.#keepClusterMinIsr(resource, wanted);
       const failure =
-        'error' in changes ? changes : (this.#validateChanges(resource, changes) ?? lags.apply(resource, changes));
+        'error' in changes
+          ? changes
+          : (this.#validateChanges(resource, changes) ??
+            this.#validateMirrored(resource, changes) ??
+            lags.apply(resource, changes));
       if (failure !== undefined)
         return { errorCode: failure.error, errorMessage: failure.message, resourceType, resourceName };
       const changed = this.#effectiveChanges(resource, changes as Changes);
@@ -182,6 +188,15 @@ export class ConfigurationControl {
         );
     }
     return undefined;
+  }
+
+  /** The configs that a mirror copies cannot be changed here until the topic is promoted. */
+  #validateMirrored(resource: ConfigResource, changes: Changes): ApiError | undefined {
+    const topic = resource.type === ResourceType.TOPIC ? this.#image.topicNamed(resource.name) : undefined;
+    const reason = topic && readOnlyReason(this.#image, topic.id);
+    if (reason === undefined) return undefined;
+    const [name] = this.#effectiveChanges(resource, changes).find(([each]) => isMirroredConfig(each)) ?? [];
+    return name === undefined ? undefined : apiError(Errors.POLICY_VIOLATION, `${name}: ${reason}`);
   }
 
   #applyOperation(

@@ -185,7 +185,10 @@ function leaderInSync(
 /**
  * Returns only the fields that differ. An unchanged leader is omitted, because naming it would bump the leader epoch.
  */
-function difference(partition: PartitionRegistration, wanted: Required<PartitionChange>): PartitionChange | undefined {
+function difference(
+  partition: PartitionRegistration,
+  wanted: Required<Omit<PartitionChange, 'mirror'>>,
+): PartitionChange | undefined {
   let change: PartitionChange | undefined;
   for (const name of changeable) {
     const [value, current] = [wanted[name], partition[name]];

@@ -1,10 +1,11 @@
-import { type Configuration, Errors, type NodeId, pushAll, type Random, ZERO_UUID } from '@moldau/core';
+import { type Configuration, Errors, type NodeId, pushAll, type Random, type TopicId, ZERO_UUID } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
   hasOperations,
   metricName,
   ResourceType,
+  readOnlyReason,
   type TopicImage,
   topicNameError,
 } from '@moldau/metadata';
@@ -32,6 +33,12 @@ type CreatedTopic = ResponseInputOf<'createTopics'>['topics'][number];
 type NamedTopic = RequestOf<'deleteTopics'>['topics'][number];
 type DeletedTopic = ResponseInputOf<'deleteTopics'>['responses'][number];
 type CreatePartitionsResult = ResponseInputOf<'createPartitions'>['results'][number];
+
+/** Plans the new topics and partitions of one decision. It returns their records, or why they cannot be created. */
+export interface TopicPlanner {
+  create(topic: NewTopic): { readonly topicId: TopicId; readonly records: readonly MetadataRecord[] } | ApiError;
+  grow(topic: TopicImage, count: number): readonly MetadataRecord[] | ApiError;
+}
 
 /** Creates topics, adds partitions and deletes topics. Each topic of a request succeeds or fails independently. */
 export class TopicControl {
@@ -103,6 +110,8 @@ export class TopicControl {
     const results = distinct(request.topics).map(({ name, count, assignments }): CreatePartitionsResult => {
       const topic = this.#image.topicNamed(name);
       const assigned = assignments?.map(({ brokerIds }) => brokerIds);
+      const readOnly = topic && readOnlyReason(this.#image, topic.id);
+      if (readOnly !== undefined) return { name, errorCode: Errors.POLICY_VIOLATION, errorMessage: readOnly };
       const planned = duplicateNames.has(name)
         ? DUPLICATE_ERROR
         : this.#addPartitions(topic, count, assigned, placement);
@@ -113,6 +122,18 @@ export class TopicControl {
       return { name, errorCode: Errors.NONE };
     });
     return respond({ throttleTimeMs: budget.throttleTimeMs, results }, { records, reports: [] }, { everywhere: true });
+  }
+
+  planner(): TopicPlanner {
+    const placement = placementFor(this.#image, this.#available);
+    return {
+      create: (topic) => {
+        const failure = this.#validateNewTopic(topic, this.#image.topicWithMetricName(topic.name)?.name);
+        const planned = failure ?? this.#plan(topic, placement, () => []);
+        return 'error' in planned ? planned : { topicId: planned.created.topicId as TopicId, records: planned.records };
+      },
+      grow: (topic, count) => this.#addPartitions(topic, count, undefined, placement),
+    };
   }
 
   #validateNewTopic({ name, configs }: NewTopic, collidingName: string | undefined): ApiError | undefined {

@@ -65,6 +65,14 @@ export interface ControllerCalls extends AdminCalls {
   /** A node's metadata fetch has announced something new about it. */
   readonly nodeAnnounced: Call<undefined, undefined>;
   readonly alterPartition: Call<messages.peer.AlterPartitionRequest, messages.peer.AlterPartitionResponse>;
+  readonly alterMirror: Call<messages.peer.AlterMirrorRequest, messages.peer.MirrorResponse>;
+  readonly syncMirrorTopics: Call<messages.peer.SyncMirrorTopicsRequest, messages.peer.SyncMirrorTopicsResponse>;
+  readonly alterMirrorTopics: Call<messages.peer.AlterMirrorTopicsRequest, messages.peer.MirrorResponse>;
+  readonly cutMirrorPartitions: Call<messages.peer.CutMirrorPartitionsRequest, messages.peer.MirrorResponse>;
+  readonly alterMirrorPartitions: Call<
+    messages.peer.AlterMirrorPartitionsRequest,
+    messages.peer.AlterMirrorPartitionsResponse
+  >;
   readonly allocateProducerIds: Call<
     messages.peer.AllocateProducerIdsRequest,
     messages.peer.AllocateProducerIdsResponse

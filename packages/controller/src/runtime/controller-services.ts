@@ -39,6 +39,11 @@ export function controllerServices(host: ControllerHost): Services {
     unary(Controller.AlterPartition, 'alterPartition'),
     unary(Controller.AllocateProducerIds, 'allocateProducerIds'),
     unary(Controller.RequestRestart, 'requestRestart'),
+    unary(Controller.AlterMirror, 'alterMirror'),
+    unary(Controller.SyncMirrorTopics, 'syncMirrorTopics'),
+    unary(Controller.AlterMirrorTopics, 'alterMirrorTopics'),
+    unary(Controller.CutMirrorPartitions, 'cutMirrorPartitions'),
+    unary(Controller.AlterMirrorPartitions, 'alterMirrorPartitions'),
     [Controller.Operate.path, serveUnary(Controller.Operate, (request, _, reply) => operate(host, request, reply))],
     [
       Controller.AssignNodeId.path,

@@ -618,6 +618,245 @@ export const RestartResponse = message<RestartResponse>('RestartResponse', [
   [6, 'warnings', 'string', 'repeated'],
 ]);
 
+export interface MirrorSetting {
+  name: string;
+  value: string;
+}
+export const MirrorSetting = message<MirrorSetting>('MirrorSetting', [
+  [1, 'name', 'string'],
+  [2, 'value', 'string'],
+]);
+
+export interface MirrorDefinition {
+  name: string;
+  /** drawn by the broker that creates the mirror */
+  id: Buffer;
+  sourceClusterId: string;
+  bootstrapServers: string[];
+  /** the Kafka client settings that are not secret */
+  settings: MirrorSetting[];
+  sealedSecrets: Buffer;
+  topics: string[];
+  excludedTopics: string[];
+  groups: string[];
+  excludedGroups: string[];
+  prefix: string;
+  /** -1: the default */
+  replicationFactor: number;
+  /** for each broker; 0: no limit */
+  maxBytesPerSecond: number;
+  /** -2: earliest, -1: latest, or a timestamp */
+  start: number;
+  isDiscoveryStopped: boolean;
+}
+export const MirrorDefinition = message<MirrorDefinition>('MirrorDefinition', [
+  [1, 'name', 'string'],
+  [2, 'id', 'bytes'],
+  [3, 'sourceClusterId', 'string'],
+  [4, 'bootstrapServers', 'string', 'repeated'],
+  [5, 'settings', MirrorSetting, 'repeated'],
+  [6, 'sealedSecrets', 'bytes'],
+  [7, 'topics', 'string', 'repeated'],
+  [8, 'excludedTopics', 'string', 'repeated'],
+  [9, 'groups', 'string', 'repeated'],
+  [10, 'excludedGroups', 'string', 'repeated'],
+  [11, 'prefix', 'string'],
+  [12, 'replicationFactor', 'int32'],
+  [13, 'maxBytesPerSecond', 'int64'],
+  [14, 'start', 'int64'],
+  [15, 'isDiscoveryStopped', 'bool'],
+]);
+
+export interface AlterMirrorRequest {
+  /** create, alter, delete */
+  action: string;
+  /** to delete a mirror, its name is enough */
+  mirror?: MirrorDefinition | undefined;
+  validateOnly: boolean;
+}
+export const AlterMirrorRequest = message<AlterMirrorRequest>('AlterMirrorRequest', [
+  [1, 'action', 'string'],
+  [2, 'mirror', MirrorDefinition],
+  [3, 'validateOnly', 'bool'],
+]);
+
+export interface MirrorResponse {
+  error: number;
+  leaderId: number;
+  message: string;
+}
+export const MirrorResponse = message<MirrorResponse>('MirrorResponse', [
+  [1, 'error', 'int32'],
+  [2, 'leaderId', 'int32'],
+  [3, 'message', 'string'],
+]);
+
+export interface SourceTopic {
+  sourceName: string;
+  /** empty or zero: the source has no topic ids */
+  sourceTopicId: Buffer;
+  partitions: number;
+  configs: MirrorSetting[];
+  /** an existing topic with this name becomes a mirror topic */
+  adopt: boolean;
+}
+export const SourceTopic = message<SourceTopic>('SourceTopic', [
+  [1, 'sourceName', 'string'],
+  [2, 'sourceTopicId', 'bytes'],
+  [3, 'partitions', 'int32'],
+  [4, 'configs', MirrorSetting, 'repeated'],
+  [5, 'adopt', 'bool'],
+]);
+
+export interface SyncMirrorTopicsRequest {
+  mirror: string;
+  topics: SourceTopic[];
+  validateOnly: boolean;
+}
+export const SyncMirrorTopicsRequest = message<SyncMirrorTopicsRequest>('SyncMirrorTopicsRequest', [
+  [1, 'mirror', 'string'],
+  [2, 'topics', SourceTopic, 'repeated'],
+  [3, 'validateOnly', 'bool'],
+]);
+
+export interface SyncedMirrorTopic {
+  /** in this cluster */
+  name: string;
+  error: number;
+  message: string;
+}
+export const SyncedMirrorTopic = message<SyncedMirrorTopic>('SyncedMirrorTopic', [
+  [1, 'name', 'string'],
+  [2, 'error', 'int32'],
+  [3, 'message', 'string'],
+]);
+
+export interface SyncMirrorTopicsResponse {
+  error: number;
+  leaderId: number;
+  message: string;
+  /** in request order */
+  topics: SyncedMirrorTopic[];
+}
+export const SyncMirrorTopicsResponse = message<SyncMirrorTopicsResponse>('SyncMirrorTopicsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'leaderId', 'int32'],
+  [3, 'message', 'string'],
+  [4, 'topics', SyncedMirrorTopic, 'repeated'],
+]);
+
+export interface AlterMirrorTopicsRequest {
+  mirror: string;
+  /** pause, resume, promote */
+  action: string;
+  /** the names in this cluster */
+  topics: string[];
+  /** with resume: accept that deletions on the source may have been missed */
+  force: boolean;
+}
+export const AlterMirrorTopicsRequest = message<AlterMirrorTopicsRequest>('AlterMirrorTopicsRequest', [
+  [1, 'mirror', 'string'],
+  [2, 'action', 'string'],
+  [3, 'topics', 'string', 'repeated'],
+  [4, 'force', 'bool'],
+]);
+
+export interface MirrorCut {
+  topicId: Buffer;
+  partition: number;
+  /** in which the leader planned the cut */
+  leaderEpoch: number;
+  offset: number;
+}
+export const MirrorCut = message<MirrorCut>('MirrorCut', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'leaderEpoch', 'int32'],
+  [4, 'offset', 'int64'],
+]);
+
+export interface CutMirrorPartitionsRequest {
+  mirror: string;
+  cuts: MirrorCut[];
+}
+export const CutMirrorPartitionsRequest = message<CutMirrorPartitionsRequest>('CutMirrorPartitionsRequest', [
+  [1, 'mirror', 'string'],
+  [2, 'cuts', MirrorCut, 'repeated'],
+]);
+
+export interface SourceEpochStart {
+  leaderEpoch: number;
+  startOffset: number;
+  sourceEpoch: number;
+}
+export const SourceEpochStart = message<SourceEpochStart>('SourceEpochStart', [
+  [1, 'leaderEpoch', 'int32'],
+  [2, 'startOffset', 'int64'],
+  [3, 'sourceEpoch', 'int32'],
+]);
+
+export interface MirrorPartitionFault {
+  reason: string;
+  offset: number;
+  message: string;
+}
+export const MirrorPartitionFault = message<MirrorPartitionFault>('MirrorPartitionFault', [
+  [1, 'reason', 'string'],
+  [2, 'offset', 'int64'],
+  [3, 'message', 'string'],
+]);
+
+export interface MirrorPartitionUpdate {
+  topicId: Buffer;
+  partition: number;
+  leaderEpoch: number;
+  /** increases with each update of the partition */
+  sequence: number;
+  /** replaces the stored entries */
+  sourceEpochs: SourceEpochStart[];
+  syncedAt: number;
+  fault?: MirrorPartitionFault | undefined;
+  /** the leader has resolved the partition's start */
+  isPositioned: boolean;
+  /** all replicas empty their logs and go on at this offset; -1: none */
+  resetOffset: number;
+  /** the only field that counts for a promoted partition; -1 for any other */
+  promotedOffset: number;
+}
+export const MirrorPartitionUpdate = message<MirrorPartitionUpdate>('MirrorPartitionUpdate', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'leaderEpoch', 'int32'],
+  [4, 'sequence', 'int64'],
+  [5, 'sourceEpochs', SourceEpochStart, 'repeated'],
+  [6, 'syncedAt', 'int64'],
+  [7, 'fault', MirrorPartitionFault],
+  [8, 'isPositioned', 'bool'],
+  [9, 'resetOffset', 'int64'],
+  [10, 'promotedOffset', 'int64'],
+]);
+
+export interface AlterMirrorPartitionsRequest {
+  brokerId: number;
+  partitions: MirrorPartitionUpdate[];
+}
+export const AlterMirrorPartitionsRequest = message<AlterMirrorPartitionsRequest>('AlterMirrorPartitionsRequest', [
+  [1, 'brokerId', 'int32'],
+  [2, 'partitions', MirrorPartitionUpdate, 'repeated'],
+]);
+
+export interface AlterMirrorPartitionsResponse {
+  error: number;
+  leaderId: number;
+  /** in request order */
+  errors: number[];
+}
+export const AlterMirrorPartitionsResponse = message<AlterMirrorPartitionsResponse>('AlterMirrorPartitionsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'leaderId', 'int32'],
+  [3, 'errors', 'int32', 'repeated'],
+]);
+
 export interface NodeReportRequest {
   /** also settings, log lines, metrics, limits and disk space */
   withDetails: boolean;
@@ -1733,6 +1972,19 @@ export const Controller = {
   Operate: method('/moldau.peer.v1.Controller/Operate', 'unary', OperateRequest, OperateResponse),
   /** Checks whether a node may stop now, or requests the grant for that (O10). */
   RequestRestart: method('/moldau.peer.v1.Controller/RequestRestart', 'unary', RestartRequest, RestartResponse),
+  /**
+   * The calls for mirrors may be repeated. The calling broker has authorized them.
+   * Creates, alters or deletes a mirror.
+   */
+  AlterMirror: method('/moldau.peer.v1.Controller/AlterMirror', 'unary', AlterMirrorRequest, MirrorResponse),
+  /** Creates or adopts topics of a mirror, adds partitions to them, and copies their configs. */
+  SyncMirrorTopics: method('/moldau.peer.v1.Controller/SyncMirrorTopics', 'unary', SyncMirrorTopicsRequest, SyncMirrorTopicsResponse),
+  /** Pauses, resumes or promotes topics of a mirror. */
+  AlterMirrorTopics: method('/moldau.peer.v1.Controller/AlterMirrorTopics', 'unary', AlterMirrorTopicsRequest, MirrorResponse),
+  /** Makes all replicas of these partitions discard what the source does not have. */
+  CutMirrorPartitions: method('/moldau.peer.v1.Controller/CutMirrorPartitions', 'unary', CutMirrorPartitionsRequest, MirrorResponse),
+  /** A leader stores the state of mirror partitions that the next leader needs. */
+  AlterMirrorPartitions: method('/moldau.peer.v1.Controller/AlterMirrorPartitions', 'unary', AlterMirrorPartitionsRequest, AlterMirrorPartitionsResponse),
 };
 
 /** What `moldau doctor` collects from each node. It works without a quorum, and no decision of a node depends on it. */
