@@ -69,6 +69,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/mirror':
+        specifier: workspace:*
+        version: link:../mirror
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
@@ -261,6 +264,33 @@ importers:
       '@moldau/security':
         specifier: workspace:*
         version: link:../security
+
+  packages/mirror:
+    dependencies:
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/kafka-client':
+        specifier: workspace:*
+        version: link:../kafka-client
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../kafka-protocol
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../records
+      '@moldau/replication':
+        specifier: workspace:*
+        version: link:../replication
+      '@moldau/rpc':
+        specifier: workspace:*
+        version: link:../rpc
+      '@moldau/storage':
+        specifier: workspace:*
+        version: link:../storage
 
   packages/operations:
     dependencies:

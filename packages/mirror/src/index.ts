@@ -1,0 +1,1 @@
+export type { MirrorStatus, MirrorTotals } from './fetch/mirror-status.ts';
