@@ -321,7 +321,7 @@ function topicHandlers(
 
 function mirrorHandlers(
   image: ClusterImage,
-  { clusterId, configuration, random, wall }: ControllerOptions,
+  { clusterId, configuration, random }: ControllerOptions,
   gates: FeatureGates,
   partitions: PartitionControl,
 ) {
@@ -330,7 +330,7 @@ function mirrorHandlers(
   return {
     alterMirror: (request) => mirrors.alter(request),
     syncMirrorTopics: (request) => syncMirrorTopics(request, image, topics.planner()),
-    alterMirrorTopics: (request) => mirrorResponse(alterMirrorTopics(request, image, wall?.() ?? (0 as Timestamp))),
+    alterMirrorTopics: (request) => mirrorResponse(alterMirrorTopics(request, image)),
     cutMirrorPartitions: (request) => mirrorResponse(cutMirrorPartitions(request, image)),
     alterMirrorPartitions: (request) => alterMirrorPartitions(request, image),
   } satisfies Partial<Handlers>;

@@ -54,6 +54,7 @@ export {
   removeMirrorRecord,
 } from './mirror-image.ts';
 export {
+  GAPS_ACCEPTED,
   isReadOnly,
   type LogCut,
   type MirrorFault,

@@ -6,6 +6,9 @@ type Entry = NonNullable<MetadataRecordOf<'PartitionRecord'>['mirror']>;
 /** The ListOffsets timestamps at which a copy can start, besides a time. */
 export const MirrorStart = { EARLIEST: -2, LATEST: -1 } as const;
 
+/** The `syncedAt` of a partition whose operator accepts missed deletions until the copy is complete again. */
+export const GAPS_ACCEPTED = Number.MAX_SAFE_INTEGER as Timestamp;
+
 export const mirrorFaultReasons = [
   'diverged',
   'recreated',

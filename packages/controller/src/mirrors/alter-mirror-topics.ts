@@ -1,7 +1,8 @@
-import { Errors, type LeaderEpoch, pushAll, type Timestamp } from '@moldau/core';
+import { Errors, type LeaderEpoch, pushAll } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
+  GAPS_ACCEPTED,
   type Mirror,
   type MirrorPartition,
   type MirrorTopic,
@@ -28,7 +29,6 @@ const stateAfter = new Map<string, MirrorTopicState>([
 export function alterMirrorTopics(
   request: messages.peer.AlterMirrorTopicsRequest,
   image: ClusterImage,
-  wall: Timestamp,
 ): Outcome | ApiError {
   const mirror = image.mirrors.all.get(request.mirror);
   const state = stateAfter.get(request.action);
@@ -43,7 +43,7 @@ export function alterMirrorTopics(
       return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, `mirror '${mirror.name}' has no topic '${name}'`);
     if (known.state === 'promoted' && state !== 'promoted')
       return apiError(Errors.POLICY_VIOLATION, `topic '${name}' is promoted, and no longer follows the source`);
-    pushAll(records, changeState(mirror, topic, known, state, request.force ? wall : undefined));
+    pushAll(records, changeState(mirror, topic, known, state, request.force));
     if (known.state !== state) {
       const fields = { mirror: mirror.name, topic: name, state };
       reports.push({ type: 'report', level: 'info', message: 'a mirror topic has changed its state', fields });
@@ -57,14 +57,14 @@ function changeState(
   { partitions }: TopicImage,
   known: MirrorTopic,
   state: MirrorTopicState,
-  forcedAt: Timestamp | undefined,
+  force: boolean,
 ): MetadataRecord[] {
   const isChange = known.state !== state;
   const changed = partitions.filter((each) => isChange || (state === 'mirroring' && each.mirror!.fault !== undefined));
   const changes = changed.map((partition) => {
     const before = partition.mirror!;
     if (state === 'paused') return inNewEpoch(partition, before);
-    if (state === 'mirroring') return inNewEpoch(partition, resumed(before, mirror, forcedAt));
+    if (state === 'mirroring') return inNewEpoch(partition, resumed(before, mirror, force));
     const promotedEpoch = (partition.leaderEpoch + 1) as LeaderEpoch;
     return inNewEpoch(partition, { ...before, promotedEpoch, fault: undefined, sourceEpochs: [] });
   });
@@ -72,12 +72,12 @@ function changeState(
 }
 
 /** A partition that has met an old format goes on at the mirror's start, which the operator may have moved. */
-function resumed(partition: MirrorPartition, { start }: Mirror, forcedAt: Timestamp | undefined): MirrorPartition {
+function resumed(partition: MirrorPartition, { start }: Mirror, force: boolean): MirrorPartition {
   const reason = partition.fault?.reason;
   return {
     ...partition,
     fault: undefined,
     ...(reason === 'old-format' && { start }),
-    ...(reason === 'deletions-missed' && forcedAt !== undefined && { syncedAt: forcedAt }),
+    ...(reason === 'deletions-missed' && force && { syncedAt: GAPS_ACCEPTED }),
   };
 }

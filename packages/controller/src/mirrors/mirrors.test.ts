@@ -2,6 +2,7 @@ import { Errors, NO_EPOCH, type Timestamp, type Uuid, uuidToBytes } from '@molda
 import {
   decodeSnapshot,
   encodeSnapshot,
+  GAPS_ACCEPTED,
   imageContents,
   MIRROR_VERSION,
   ResourceType,
@@ -146,7 +147,7 @@ test('resume clears a fault, and accepts missed deletions only by force', () => 
     cluster.report({ fault, syncedAt: 1 });
     expect(cluster.partition().mirror?.fault).toEqual(fault);
     cluster.change('resume', ['web'], force);
-    expect(cluster.partition().mirror).toMatchObject({ fault: undefined, syncedAt: force ? cluster.now : 1 });
+    expect(cluster.partition().mirror).toMatchObject({ fault: undefined, syncedAt: force ? GAPS_ACCEPTED : 1 });
   }
 });
 

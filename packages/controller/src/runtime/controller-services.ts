@@ -45,12 +45,7 @@ export function controllerServices(host: ControllerHost): Services {
     unary(Controller.CutMirrorPartitions, 'cutMirrorPartitions'),
     unary(Controller.AlterMirrorPartitions, 'alterMirrorPartitions'),
     [Controller.Operate.path, serveUnary(Controller.Operate, (request, _, reply) => operate(host, request, reply))],
-    [
-      Controller.AssignNodeId.path,
-      serveUnary(Controller.AssignNodeId, (request, _, reply) =>
-        submit('assignNodeId', request, reply, peer.AssignNodeIdResponse.create()),
-      ),
-    ],
+    unary(Controller.AssignNodeId, 'assignNodeId'),
     ...[Controller.Forward, Controller.ForwardOnce].map(
       (method) => [method.path, serveUnary(method, (request, _, reply) => forward(host, request, reply))] as const,
     ),
