@@ -21,6 +21,15 @@ const installed = {
   hookTimeout: 300_000,
 };
 
+/** Starts real Apache Kafka brokers, so `npm run mirroring` selects it by name. */
+const apacheKafka = {
+  name: 'apache-kafka',
+  include: ['test/mirroring/apache-kafka/*.test.ts'],
+  fileParallelism: false, // one broker and one cluster fill two cores
+  testTimeout: 900_000,
+  hookTimeout: 900_000, // the first run downloads the brokers
+};
+
 /** Drives the console in Chromium, so `npm run console` selects it by name. */
 const browser = {
   name: 'console',
@@ -50,7 +59,7 @@ const slowFiles = [
 ];
 
 const unitFiles = ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'];
-const separateSuites = [...containers.include, ...browser.include, 'test/package/**'];
+const separateSuites = [...containers.include, ...browser.include, ...apacheKafka.include, 'test/package/**'];
 
 /**
  * `vi.mock` cannot replace a module that an earlier file has loaded, and the heap that earlier files leave behind slows a forced
@@ -94,6 +103,7 @@ export default defineConfig({
       ...[unit, isolated, integration, slow].map((test) => ({ test })),
       ...(process.env.MOLDAU_PACKAGE ? [{ test: installed }] : []),
       ...(process.env.MOLDAU_CONSOLE ? [{ test: browser }] : []),
+      ...(process.env.MOLDAU_APACHE_KAFKA ? [{ test: apacheKafka }] : []),
       ...(process.env.MOLDAU_CONTAINERS ? [{ test: containers }] : []),
     ],
   },
