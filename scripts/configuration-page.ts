@@ -36,6 +36,7 @@ const NODE_SUBJECTS: readonly Subject[] = [
   ['Balancer', nodeSettingTables.balancer],
   ['Consumer groups', nodeSettingTables.group],
   ['Transactions', nodeSettingTables.group, /transaction|txn/],
+  ['Mirroring', nodeSettingTables.mirror],
   ['TLS', nodeSettingTables.tls, /^ssl\./],
   ['Authentication of clients', nodeSettingTables.sasl],
   ['Authentication between nodes', nodeSettingTables.tls],

@@ -42,9 +42,10 @@ const impureGlobals: readonly (readonly [pattern: RegExp, instead: string])[] = 
   [/(?:await|return|=) fetch\(/, 'use the Transport port'],
 ];
 
-/** Node's modules that do no I/O. From node:crypto only the hash functions are allowed. */
+/** Node's modules that do no I/O. From node:crypto only the deterministic hash and cipher functions are allowed. */
 const pureModules = /^node:(?:assert|async_hooks|buffer|diagnostics_channel|events|module|stream|util|zlib)$/;
-const pureCrypto = /^(?:type )?(?:createHash|createHmac|hash|pbkdf2Sync|timingSafeEqual|Hash)$/;
+const pureCrypto =
+  /^(?:type )?(?:createCipheriv|createDecipheriv|createHash|createHmac|hash|pbkdf2Sync|timingSafeEqual|Hash)$/;
 
 /** `===` stops at the first difference, so its duration reveals part of a secret. */
 const secretName =

@@ -38,3 +38,4 @@ export {
 } from './sasl/scram-keys.ts';
 export { scramServer } from './sasl/scram-server.ts';
 export * from './scram-arguments.ts';
+export { SealingKeys } from './sealing-keys.ts';

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CommandFailure } from '../command-failure.ts';
@@ -6,6 +7,7 @@ import type { Cluster } from './cluster-file.ts';
 import { hostAndPort } from './host-and-port.ts';
 import type { CommonSettings } from './node-process.ts';
 import type { Layout, SettingsPlan, UserSettings } from './plan-settings.ts';
+import { mirrorSecretFile } from './security-files.ts';
 
 export interface GivenSettings {
   readonly file: string | undefined;
@@ -62,6 +64,7 @@ export async function writeCommonSettings(
     writeForOwner(join(directory, FILE), properties);
     writeForOwner(join(directory, SETS), JSON.stringify(given.sets));
     writeForOwner(join(directory, VARIABLES), JSON.stringify(plan?.environment ?? {}));
+    if (!plan?.hasMirrorSecretFile) createMirrorSecret(mirrorSecretFile(directory));
   } catch (error) {
     const { message } = error as Error;
     throw new CommandFailure(
@@ -88,6 +91,12 @@ export async function writeCommonSettings(
 function writeForOwner(path: string, text: string): void {
   rmSync(path, { force: true });
   writeFileSync(path, text, { mode: 0o600 });
+}
+
+/** Keeps an existing key, without which the credentials of mirrors could not be decrypted. */
+function createMirrorSecret(path: string): void {
+  if (statSync(path, { throwIfNoEntry: false })?.size) return;
+  writeFileSync(path, `${randomBytes(32).toString('base64')}\n`, { mode: 0o600, flush: true });
 }
 
 /** Replaces Node's recursive `mkdirSync`, which loops forever below /proc, where no directory can be created. */

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import type { Cluster, ClusterNode } from './cluster-file.ts';
 import type { SettingsPlan } from './plan-settings.ts';
 import { commandByPs, commandInProc, isProcessOf } from './process-command.ts';
-import { securitySettings } from './security-files.ts';
+import { mirrorSecretFile, securitySettings } from './security-files.ts';
 import { serverProgram } from './server-program.ts';
 import { v8Flags } from './v8-flags.ts';
 
@@ -46,7 +46,8 @@ export function allSetsOf(cluster: Cluster, node: ClusterNode, common: CommonSet
 /** Returns the settings that `moldau up` assigns. They override the user's. */
 export function assignedSets(cluster: Cluster, node: ClusterNode, { file, plan }: CommonSettings): string[] {
   const listener = plan?.listenerSets(node.client) ?? [`listeners=PLAINTEXT://${node.client}`];
-  return [...listener, ...settingsOf(cluster, node), ...securitySettings(dirname(file), cluster, node)];
+  const mirrorKeys = plan?.hasMirrorSecretFile ? [] : [`mirror.secret.file=${mirrorSecretFile(dirname(file))}`];
+  return [...listener, ...mirrorKeys, ...settingsOf(cluster, node), ...securitySettings(dirname(file), cluster, node)];
 }
 
 export function logFileOf(node: ClusterNode): string {

@@ -37,6 +37,7 @@ export interface SettingsPlan {
   readonly replicas: number;
   readonly minInSync: number;
   readonly supportsOperations: boolean;
+  readonly hasMirrorSecretFile: boolean;
   /** The environment variables that are settings. `moldau node start` needs them too. */
   readonly environment: Readonly<Record<string, string>>;
   /** The listener settings, as `name=value`, of the node with this client address. */
@@ -82,6 +83,7 @@ export async function planSettings(directory: string, user: UserSettings, layout
     replicas: configuration['default.replication.factor'],
     minInSync: configuration['min.insync.replicas'],
     supportsOperations: supportsOperations(configuration),
+    hasMirrorSecretFile: given.has('mirror.secret.file'),
     environment: settingVariables(user.environment),
     listenerSets: (client) => [
       `listeners=${listener.name}://${client}`,

@@ -27,6 +27,11 @@ export function securityFiles(directory: string) {
   };
 }
 
+/** The default `mirror.secret.file` of the nodes. `moldau up` creates it, whether or not the cluster is secured. */
+export function mirrorSecretFile(directory: string): string {
+  return join(directory, 'mirror.secret');
+}
+
 /** Reads the stage. A secured cluster whose stage file is lost stays secured, and never falls back to open (W12). */
 export function securityStage(directory: string): SecurityStage {
   const { stage, password } = securityFiles(directory);

@@ -1,3 +1,4 @@
+import type { Configuration } from './configuration.ts';
 import { doubtAboutDirectory } from './doubtful-value.ts';
 import type { GivenSetting } from './given-setting.ts';
 
@@ -23,6 +24,17 @@ export function checkLogDirs(
     (reason) => reason !== undefined,
   );
   return reasons.map((reason) => `${given.origin}=${reason}`);
+}
+
+/** Rejects a key file inside a log directory, because every copy of the data would then reveal the credentials. */
+export function secretInLogDirs(configuration: Configuration, given: ReadonlyMap<string, GivenSetting>): string[] {
+  const file = configuration['mirror.secret.file'];
+  const plain = (path: string) => `${path}/`.replace(/^(?:\.\/)+/, '').replace(/\/(?:\.?\/)+/g, '/');
+  const directory = configuration['log.dirs'].find((path) => file && plain(file).startsWith(plain(path)));
+  if (directory === undefined) return [];
+  return [
+    `${given.get('mirror.secret.file')?.origin}=${file}: the file is inside the log directory ${directory}, so a copy of the data would include its keys; move it`,
+  ];
 }
 
 function newDirectoryProblem(path: string, { lostBackslash }: GivenSetting, exists: PathExists): string | undefined {

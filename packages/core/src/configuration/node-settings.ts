@@ -3,6 +3,7 @@ import { balancerSettings } from './balancer-settings.ts';
 import { consoleSettings } from './console-settings.ts';
 import { groupSettings } from './group-settings.ts';
 import { logSettings } from './log-settings.ts';
+import { mirrorSettings } from './mirror-settings.ts';
 import { networkSettings } from './network-settings.ts';
 import { quorumSettings } from './quorum-settings.ts';
 import { replicationSettings } from './replication-settings.ts';
@@ -22,6 +23,7 @@ export const nodeSettingTables = {
   replication: replicationSettings,
   balancer: balancerSettings,
   group: groupSettings,
+  mirror: mirrorSettings,
 } as const;
 
 /** Every setting of a node, by Kafka's property name. */
@@ -36,4 +38,5 @@ export const nodeSettings = {
   ...replicationSettings,
   ...balancerSettings,
   ...groupSettings,
+  ...mirrorSettings,
 } as const satisfies Settings;

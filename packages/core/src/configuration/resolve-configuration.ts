@@ -1,4 +1,4 @@
-import { checkLogDirs, type PathExists } from './check-log-dirs.ts';
+import { checkLogDirs, type PathExists, secretInLogDirs } from './check-log-dirs.ts';
 import { type ClientConfiguration, defaultClientConfiguration } from './client-configuration.ts';
 import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
@@ -93,6 +93,7 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
       ...errors,
       ...read.errors,
       ...securityErrors(given),
+      ...secretInLogDirs(configuration, given),
       ...(isThere ? checkLogDirs(given.get('log.dirs'), defaults?.get('log.dirs'), isThere) : []),
     ],
   };
