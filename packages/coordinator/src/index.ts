@@ -1,5 +1,12 @@
 export type { Group, GroupProtocol, OffsetClient } from './group/group.ts';
-export type { GroupCallName, GroupCalls, GroupClient, GroupInput, GroupReply } from './group/group-calls.ts';
+export type {
+  CopiedOffset,
+  GroupCallName,
+  GroupCalls,
+  GroupClient,
+  GroupInput,
+  GroupReply,
+} from './group/group-calls.ts';
 export type { GroupPorts } from './group/group-ports.ts';
 export { GroupShard } from './group/group-shard.ts';
 export type { GroupSurvey, TopicCommits } from './group/group-survey.ts';

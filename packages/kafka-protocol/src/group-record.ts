@@ -41,6 +41,8 @@ export const groupRecordTable = {
       commitTimestamp: int64(),
       expireTimestamp: int64({ from: 1, to: 1, default: -1, ignorable: true }),
       topicId: uuid({ from: 4, tag: 0, ignorable: true }),
+      /** A Moldau extension that Kafka's tools skip. A mirror copied the offset from its source, and may replace it. */
+      isCopied: bool({ from: 4, default: false, tag: 1000, ignorable: true }),
     },
   }),
   GroupMetadata: recordKind({

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '@moldau/core';
+import type { ErrorCode, TopicId } from '@moldau/core';
 import type { ApiName, GroupRecord, RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { Caller, CoordinatorDecision, CoordinatorEffect } from '../runtime/coordinator-shard.ts';
 
@@ -8,6 +8,14 @@ interface Whole<Name extends ApiName> {
 }
 
 type FetchedGroup = RequestOf<'offsetFetch'>['groups'][number];
+
+/** A group's offset on the source of a mirror, for the topic that has this id here. */
+export interface CopiedOffset {
+  readonly topicId: TopicId;
+  readonly partition: number;
+  readonly offset: number;
+  readonly metadata: string;
+}
 
 /**
  * The requests that a group shard (the coordinator for one partition of `__consumer_offsets`) handles. Each concerns
@@ -28,6 +36,16 @@ export interface GroupCalls {
     readonly response: NonNullable<ResponseInputOf<'offsetFetch'>['groups']>[number];
   };
   readonly offsetDelete: Whole<'offsetDelete'>;
+  /** A mirror's call. `stored` is false for each offset that this cluster's own state of the group overrides. */
+  readonly copyOffsets: {
+    readonly request: {
+      readonly groupId: string;
+      readonly offsets: readonly CopiedOffset[];
+      /** Confirms that this broker is still the coordinator, even if nothing has to be written. */
+      readonly isProven: boolean;
+    };
+    readonly response: { readonly errorCode: ErrorCode; readonly stored: readonly boolean[] };
+  };
   readonly deleteGroup: { readonly request: { readonly groupId: string }; readonly response: { errorCode: ErrorCode } };
   readonly describeGroup: {
     readonly request: { readonly groupId: string };

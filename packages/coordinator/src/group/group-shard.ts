@@ -7,6 +7,7 @@ import { commitInTransaction } from './commit-in-transaction.ts';
 import { commitOffsets } from './commit-offsets.ts';
 import { ConsumerGroups } from './consumer/consumer-groups.ts';
 import { ProtocolSwitch } from './consumer/protocol-switch.ts';
+import { copyOffsets } from './copy-offsets.ts';
 import { deleteGroup } from './delete-groups.ts';
 import { deleteOffsets } from './delete-offsets.ts';
 import { describeGroup } from './describe-groups.ts';
@@ -63,6 +64,8 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
         return fetchOffsets(input, group, this.#offsets, image);
       case 'offsetDelete':
         return deleteOffsets(input, group, this.#offsets, image);
+      case 'copyOffsets':
+        return copyOffsets(input, group, this.#offsets, this.#ports, at);
       case 'deleteGroup':
         return deleteGroup(input, group, this.#offsets);
       case 'describeGroup':

@@ -70,6 +70,10 @@ export class Shards<Input, Entry, Reply extends object> {
     return [...this.#hosts.values()].flatMap(({ shard }) => shard ?? []);
   }
 
+  servingPartitions(): number[] {
+    return [...this.#hosts].flatMap(([partition, host]) => (host.isServing ? partition : []));
+  }
+
   /** The number of shards that are not serving yet. */
   get loading(): number {
     return [...this.#hosts.values()].filter((host) => !host.isServing).length;
