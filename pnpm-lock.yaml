@@ -267,6 +267,9 @@ importers:
 
   packages/mirror:
     dependencies:
+      '@moldau/coordinator':
+        specifier: workspace:*
+        version: link:../coordinator
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
@@ -288,6 +291,9 @@ importers:
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc
+      '@moldau/security':
+        specifier: workspace:*
+        version: link:../security
       '@moldau/storage':
         specifier: workspace:*
         version: link:../storage

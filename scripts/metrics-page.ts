@@ -19,6 +19,10 @@ const SECTIONS: Readonly<Record<Section, readonly [title: string, introduction: 
   ],
   replication: ['Replication, groups and metadata', 'A node reports those that belong to its roles.'],
   storage: ['Storage', 'A counter or histogram appears with its first event.'],
+  mirrors: [
+    'Mirrors',
+    'These exist while the cluster has a [mirror](../operations/mirroring.md). Each broker reports the partitions that it leads.',
+  ],
   process: ['Process', 'Every node reports these.'],
   cluster: ['Offsets and consumer lag', 'These are on `/metrics/cluster` of the active broker with the lowest id.'],
 };

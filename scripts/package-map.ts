@@ -17,7 +17,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   controller: 'core records kafka-protocol raft metadata rpc security placement',
   coordinator: 'core records kafka-protocol metadata',
   replication: 'core records kafka-protocol metadata storage rpc',
-  mirror: 'core records kafka-protocol metadata storage rpc replication kafka-client',
+  mirror: 'core records kafka-protocol metadata storage rpc replication coordinator security kafka-client',
   broker: 'core records kafka-protocol metadata storage rpc replication coordinator security kafka-client mirror',
   client: 'core records rpc security',
   placement: '',

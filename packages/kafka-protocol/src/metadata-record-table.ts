@@ -59,7 +59,6 @@ const mirrorFields = {
   replicationFactor: int16(),
   maxBytesPerSecond: int64(),
   start: int64(),
-  isDiscoveryStopped: bool(),
 };
 
 const mirrorTopicFields = {

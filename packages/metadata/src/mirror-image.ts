@@ -28,8 +28,6 @@ export interface Mirror {
   readonly maxBytesPerSecond: number;
   /** The ListOffsets timestamp at which the partitions of a new topic begin. */
   readonly start: number;
-  /** No more topics are added. */
-  readonly isDiscoveryStopped: boolean;
 }
 
 /** The position of a state is its code in the metadata log. */

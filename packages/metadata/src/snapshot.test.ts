@@ -42,7 +42,6 @@ const mirror: Mirror = {
   replicationFactor: 2,
   maxBytesPerSecond: 1000,
   start: -1,
-  isDiscoveryStopped: true,
 };
 const mirrorTopic: MirrorTopic = {
   topicId,

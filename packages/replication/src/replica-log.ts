@@ -120,6 +120,8 @@ export interface ReplicaLogReader {
   readParts?(from: Offset, maxBytes: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion>;
   /** Loads the batches at `from` from disk, so that the next `read` can serve them. */
   load(from: Offset, maxBytes: number, done: (error: IoError | null) => void): void;
+  /** Reads at least one batch, bypassing the cache. It is undefined if the offset is gone. In-memory logs omit it. */
+  readFromDisk?(from: Offset, maxBytes: number): Promise<{ readonly bytes: Buffer } | undefined>;
   /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp. */
   offsetForTimestamp(
     timestamp: Timestamp | 'largest',

@@ -1,5 +1,15 @@
 // All RPC methods that nodes serve, grouped by service. Example: `methods.Quorum.Vote`.
-export { Admin, Data, Diagnostics, Groups, Membership, Operations, Session, Transactions } from './generated/client.ts';
+export {
+  Admin,
+  Data,
+  Diagnostics,
+  Groups,
+  Membership,
+  Mirrors,
+  Operations,
+  Session,
+  Transactions,
+} from './generated/client.ts';
 export { Lanes } from './generated/lane.ts';
 export {
   Broker,
@@ -7,6 +17,7 @@ export {
   Diagnosis,
   Discovery,
   Figures,
+  MirrorReports,
   Participants,
   Quorum,
   Recovery,

@@ -1628,6 +1628,456 @@ export const CommittedResponse = message<CommittedResponse>('CommittedResponse',
   [2, 'offsets', CommittedOffset, 'repeated'],
 ]);
 
+export interface MirrorOptions {
+  bootstrapServers: string[];
+  /** this and the next three are lists of RE2 patterns that match whole names on the source */
+  topics: string[];
+  exclude: string[];
+  groups: string[];
+  excludeGroups: string[];
+  prefix: string;
+  /** -1: default.replication.factor */
+  replicationFactor: number;
+  /** bytes per second and broker; 0: unlimited */
+  maxRate: number;
+  /** a timestamp, -2 for the earliest offset, or -1 for the latest */
+  start: number;
+}
+export const MirrorOptions = message<MirrorOptions>('MirrorOptions', [
+  [1, 'bootstrapServers', 'string', 'repeated'],
+  [2, 'topics', 'string', 'repeated'],
+  [3, 'exclude', 'string', 'repeated'],
+  [4, 'groups', 'string', 'repeated'],
+  [5, 'excludeGroups', 'string', 'repeated'],
+  [6, 'prefix', 'string'],
+  [7, 'replicationFactor', 'int32'],
+  [8, 'maxRate', 'int64'],
+  [9, 'start', 'int64'],
+]);
+
+export interface MirrorTls {
+  /** PEM; empty: the CAs of the system */
+  trustedCertificates: string;
+  /** PEM, for mutual TLS */
+  certificateChain: string;
+  /** unencrypted PEM, for mutual TLS */
+  key: string;
+  skipsHostCheck: boolean;
+  protocols: string[];
+  cipherSuites: string[];
+}
+export const MirrorTls = message<MirrorTls>('MirrorTls', [
+  [1, 'trustedCertificates', 'string'],
+  [2, 'certificateChain', 'string'],
+  [3, 'key', 'string'],
+  [4, 'skipsHostCheck', 'bool'],
+  [5, 'protocols', 'string', 'repeated'],
+  [6, 'cipherSuites', 'string', 'repeated'],
+]);
+
+export interface MirrorSasl {
+  /** PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 */
+  mechanism: string;
+  username: string;
+  password: string;
+}
+export const MirrorSasl = message<MirrorSasl>('MirrorSasl', [
+  [1, 'mechanism', 'string'],
+  [2, 'username', 'string'],
+  [3, 'password', 'string'],
+]);
+
+export interface MirrorSecurity {
+  /** absent: no TLS */
+  tls?: MirrorTls | undefined;
+  /** absent: no SASL */
+  sasl?: MirrorSasl | undefined;
+}
+export const MirrorSecurity = message<MirrorSecurity>('MirrorSecurity', [
+  [1, 'tls', MirrorTls],
+  [2, 'sasl', MirrorSasl],
+]);
+
+export interface MirrorChangeRequest {
+  name: string;
+  options?: MirrorOptions | undefined;
+  /** the fields of options that apply, in camel case; the others keep their values or defaults */
+  given: string[];
+  /** absent: plaintext for a new mirror, and otherwise unchanged */
+  security?: MirrorSecurity | undefined;
+  /** existing topics with a matching name become mirror topics */
+  adopt: boolean;
+  validateOnly: boolean;
+  /** a UUID in base64url that makes CreateMirror safe to repeat; empty: the broker draws one */
+  id: string;
+}
+export const MirrorChangeRequest = message<MirrorChangeRequest>('MirrorChangeRequest', [
+  [1, 'name', 'string'],
+  [2, 'options', MirrorOptions],
+  [3, 'given', 'string', 'repeated'],
+  [4, 'security', MirrorSecurity],
+  [5, 'adopt', 'bool'],
+  [6, 'validateOnly', 'bool'],
+  [7, 'id', 'string'],
+]);
+
+export interface PlannedMirrorTopic {
+  name: string;
+  sourceName: string;
+  partitions: number;
+  /** create, adopt, keep or skip */
+  action: string;
+  /** why it is skipped */
+  reason: string;
+  /** set on the source's topic, and not copied */
+  omittedConfigs: string[];
+}
+export const PlannedMirrorTopic = message<PlannedMirrorTopic>('PlannedMirrorTopic', [
+  [1, 'name', 'string'],
+  [2, 'sourceName', 'string'],
+  [3, 'partitions', 'int32'],
+  [4, 'action', 'string'],
+  [5, 'reason', 'string'],
+  [6, 'omittedConfigs', 'string', 'repeated'],
+]);
+
+export interface MirrorPlanResponse {
+  error: number;
+  message: string;
+  sourceClusterId: string;
+  /** sorted by name */
+  topics: PlannedMirrorTopic[];
+  /** the source's groups that match */
+  groups: string[];
+  warnings: string[];
+}
+export const MirrorPlanResponse = message<MirrorPlanResponse>('MirrorPlanResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'sourceClusterId', 'string'],
+  [4, 'topics', PlannedMirrorTopic, 'repeated'],
+  [5, 'groups', 'string', 'repeated'],
+  [6, 'warnings', 'string', 'repeated'],
+]);
+
+export interface DeleteMirrorRequest {
+  name: string;
+}
+export const DeleteMirrorRequest = message<DeleteMirrorRequest>('DeleteMirrorRequest', [
+  [1, 'name', 'string'],
+]);
+
+export interface DeleteMirrorResponse {
+  error: number;
+  message: string;
+}
+export const DeleteMirrorResponse = message<DeleteMirrorResponse>('DeleteMirrorResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+]);
+
+export interface DescribeMirrorsRequest {
+  /** empty: all */
+  names: string[];
+  withGroups: boolean;
+}
+export const DescribeMirrorsRequest = message<DescribeMirrorsRequest>('DescribeMirrorsRequest', [
+  [1, 'names', 'string', 'repeated'],
+  [2, 'withGroups', 'bool'],
+]);
+
+/** A number is -1 while it is unknown. */
+export interface MirrorPartitionStatus {
+  partition: number;
+  leader: number;
+  startOffset: number;
+  /** the high watermark */
+  endOffset: number;
+  sourceEndOffset: number;
+  lagRecords: number;
+  /** since the partition last had all that the source had */
+  lagMs: number;
+  /** empty: none */
+  fault: string;
+  /** explains the fault, or why the last attempt to fetch failed */
+  message: string;
+  /** the end of the copied records; -1 until promotion */
+  promotedOffset: number;
+  /** how far the source's end is beyond promoted_offset */
+  lateRecords: number;
+  /** those of the source, which a failover aborts */
+  openTransactions: number;
+}
+export const MirrorPartitionStatus = message<MirrorPartitionStatus>('MirrorPartitionStatus', [
+  [1, 'partition', 'int32'],
+  [2, 'leader', 'int32'],
+  [3, 'startOffset', 'int64'],
+  [4, 'endOffset', 'int64'],
+  [5, 'sourceEndOffset', 'int64'],
+  [6, 'lagRecords', 'int64'],
+  [7, 'lagMs', 'int64'],
+  [8, 'fault', 'string'],
+  [9, 'message', 'string'],
+  [10, 'promotedOffset', 'int64'],
+  [11, 'lateRecords', 'int64'],
+  [12, 'openTransactions', 'int32'],
+]);
+
+export interface MirrorTopicStatus {
+  name: string;
+  sourceName: string;
+  /** mirroring, paused or promoted */
+  state: string;
+  partitions: MirrorPartitionStatus[];
+}
+export const MirrorTopicStatus = message<MirrorTopicStatus>('MirrorTopicStatus', [
+  [1, 'name', 'string'],
+  [2, 'sourceName', 'string'],
+  [3, 'state', 'string'],
+  [4, 'partitions', MirrorPartitionStatus, 'repeated'],
+]);
+
+/** Counts the partitions of one topic in which the group has an offset on the source. */
+export interface MirrorGroupStatus {
+  group: string;
+  topic: string;
+  /** the offset equals the source's */
+  copied: number;
+  /** the source's offset is beyond the copied records */
+  behind: number;
+  /** not copied, because the group has members here or has committed here */
+  local: number;
+  hasSourceMembers: boolean;
+}
+export const MirrorGroupStatus = message<MirrorGroupStatus>('MirrorGroupStatus', [
+  [1, 'group', 'string'],
+  [2, 'topic', 'string'],
+  [3, 'copied', 'int32'],
+  [4, 'behind', 'int32'],
+  [5, 'local', 'int32'],
+  [6, 'hasSourceMembers', 'bool'],
+]);
+
+export interface MirrorStatus {
+  name: string;
+  sourceClusterId: string;
+  options?: MirrorOptions | undefined;
+  securityProtocol: string;
+  /** sorted by name */
+  topics: MirrorTopicStatus[];
+  /** with_groups; sorted by group and topic */
+  groups: MirrorGroupStatus[];
+  /** what keeps topics, settings or group offsets from being copied */
+  problems: string[];
+}
+export const MirrorStatus = message<MirrorStatus>('MirrorStatus', [
+  [1, 'name', 'string'],
+  [2, 'sourceClusterId', 'string'],
+  [3, 'options', MirrorOptions],
+  [4, 'securityProtocol', 'string'],
+  [5, 'topics', MirrorTopicStatus, 'repeated'],
+  [6, 'groups', MirrorGroupStatus, 'repeated'],
+  [7, 'problems', 'string', 'repeated'],
+]);
+
+export interface DescribeMirrorsResponse {
+  error: number;
+  message: string;
+  /** sorted by name */
+  mirrors: MirrorStatus[];
+}
+export const DescribeMirrorsResponse = message<DescribeMirrorsResponse>('DescribeMirrorsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'mirrors', MirrorStatus, 'repeated'],
+]);
+
+export interface AlterMirrorTopicsRequest {
+  name: string;
+  /** empty: all that are not promoted */
+  topics: string[];
+  /** pause, resume or failover */
+  action: string;
+  /** with resume: accepts the fault deletions-missed */
+  force: boolean;
+}
+export const AlterMirrorTopicsRequest = message<AlterMirrorTopicsRequest>('AlterMirrorTopicsRequest', [
+  [1, 'name', 'string'],
+  [2, 'topics', 'string', 'repeated'],
+  [3, 'action', 'string'],
+  [4, 'force', 'bool'],
+]);
+
+export interface AlterMirrorTopicsResponse {
+  error: number;
+  message: string;
+  /** those that the action applied to */
+  topics: string[];
+}
+export const AlterMirrorTopicsResponse = message<AlterMirrorTopicsResponse>('AlterMirrorTopicsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'topics', 'string', 'repeated'],
+]);
+
+export interface MirrorTopicEnds {
+  topic: string;
+  /** the source's, by partition */
+  endOffsets: number[];
+}
+export const MirrorTopicEnds = message<MirrorTopicEnds>('MirrorTopicEnds', [
+  [1, 'topic', 'string'],
+  [2, 'endOffsets', 'int64', 'repeated'],
+]);
+
+export interface PromoteMirrorTopicsRequest {
+  name: string;
+  /** empty: all that are not promoted */
+  topics: string[];
+  validateOnly: boolean;
+  /** from an earlier response; if not empty, any other end is an obstacle */
+  expected: MirrorTopicEnds[];
+}
+export const PromoteMirrorTopicsRequest = message<PromoteMirrorTopicsRequest>('PromoteMirrorTopicsRequest', [
+  [1, 'name', 'string'],
+  [2, 'topics', 'string', 'repeated'],
+  [3, 'validateOnly', 'bool'],
+  [4, 'expected', MirrorTopicEnds, 'repeated'],
+]);
+
+export interface PromoteMirrorTopicsResponse {
+  error: number;
+  message: string;
+  /** empty: the topics are promoted, or could be with validate_only */
+  obstacles: string[];
+  /** an obstacle cannot end unless an operator acts */
+  isBlocked: boolean;
+  /** of the topics that were not promoted before */
+  ends: MirrorTopicEnds[];
+  warnings: string[];
+}
+export const PromoteMirrorTopicsResponse = message<PromoteMirrorTopicsResponse>('PromoteMirrorTopicsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'obstacles', 'string', 'repeated'],
+  [4, 'isBlocked', 'bool'],
+  [5, 'ends', MirrorTopicEnds, 'repeated'],
+  [6, 'warnings', 'string', 'repeated'],
+]);
+
+export interface VerifyMirrorPartitionRequest {
+  name: string;
+  topic: string;
+  partition: number;
+  /** the client chooses it; an id that the leader does not know starts a new comparison */
+  verificationId: string;
+  /** compares about this much at the end of the log; 0: the whole log */
+  tailBytes: number;
+}
+export const VerifyMirrorPartitionRequest = message<VerifyMirrorPartitionRequest>('VerifyMirrorPartitionRequest', [
+  [1, 'name', 'string'],
+  [2, 'topic', 'string'],
+  [3, 'partition', 'int32'],
+  [4, 'verificationId', 'string'],
+  [5, 'tailBytes', 'int64'],
+]);
+
+export interface VerifyMirrorPartitionResponse {
+  error: number;
+  message: string;
+  isDone: boolean;
+  fromOffset: number;
+  /** exclusive */
+  toOffset: number;
+  position: number;
+  /** read here so far */
+  bytes: number;
+  /** empty: none so far */
+  difference: string;
+  /** -1: none */
+  differenceOffset: number;
+  /** what could not be compared */
+  note: string;
+}
+export const VerifyMirrorPartitionResponse = message<VerifyMirrorPartitionResponse>('VerifyMirrorPartitionResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'isDone', 'bool'],
+  [4, 'fromOffset', 'int64'],
+  [5, 'toOffset', 'int64'],
+  [6, 'position', 'int64'],
+  [7, 'bytes', 'int64'],
+  [8, 'difference', 'string'],
+  [9, 'differenceOffset', 'int64'],
+  [10, 'note', 'string'],
+]);
+
+export interface ResyncMirrorPartitionRequest {
+  name: string;
+  topic: string;
+  partition: number;
+  validateOnly: boolean;
+}
+export const ResyncMirrorPartitionRequest = message<ResyncMirrorPartitionRequest>('ResyncMirrorPartitionRequest', [
+  [1, 'name', 'string'],
+  [2, 'topic', 'string'],
+  [3, 'partition', 'int32'],
+  [4, 'validateOnly', 'bool'],
+]);
+
+export interface ResyncMirrorPartitionResponse {
+  error: number;
+  message: string;
+  /** the first offset that is discarded */
+  cutOffset: number;
+  /** the end of the log before the cut */
+  endOffset: number;
+}
+export const ResyncMirrorPartitionResponse = message<ResyncMirrorPartitionResponse>('ResyncMirrorPartitionResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'cutOffset', 'int64'],
+  [4, 'endOffset', 'int64'],
+]);
+
+export interface DescribeSourceAclsRequest {
+  name: string;
+}
+export const DescribeSourceAclsRequest = message<DescribeSourceAclsRequest>('DescribeSourceAclsRequest', [
+  [1, 'name', 'string'],
+]);
+
+/** It has the words of AccessEntry. */
+export interface SourceAcl {
+  permission: string;
+  principal: string;
+  host: string;
+  operation: string;
+  resourceType: string;
+  resourceName: string;
+  pattern: string;
+}
+export const SourceAcl = message<SourceAcl>('SourceAcl', [
+  [1, 'permission', 'string'],
+  [2, 'principal', 'string'],
+  [3, 'host', 'string'],
+  [4, 'operation', 'string'],
+  [5, 'resourceType', 'string'],
+  [6, 'resourceName', 'string'],
+  [7, 'pattern', 'string'],
+]);
+
+export interface DescribeSourceAclsResponse {
+  error: number;
+  message: string;
+  acls: SourceAcl[];
+}
+export const DescribeSourceAclsResponse = message<DescribeSourceAclsResponse>('DescribeSourceAclsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'acls', SourceAcl, 'repeated'],
+]);
+
 export interface DescribeNodesRequest {
   /** also queries each running node for its version, uptime and disk */
   withDetails: boolean;
@@ -2291,6 +2741,31 @@ export const Membership = {
   Member: method('/moldau.client.v1.Membership/Member', 'stream', MemberRequest, MemberResponse),
   /** Returns the group's committed offsets. */
   Committed: method('/moldau.client.v1.Membership/Committed', 'unary', CommittedRequest, CommittedResponse),
+};
+
+/**
+ * Manages mirrors, which copy topics from another cluster, the source, and keep their offsets. Any broker serves a call.
+ * DescribeMirrors needs Describe on the cluster, and the other methods need Alter.
+ */
+export const Mirrors = {
+  /** Connects to every broker of the source, creates the mirror, and adds the topics that match. */
+  CreateMirror: method('/moldau.client.v1.Mirrors/CreateMirror', 'unary', MirrorChangeRequest, MirrorPlanResponse),
+  /** Changes the named options, adds the topics that match now, and encrypts the credentials with the newest key. */
+  AlterMirror: method('/moldau.client.v1.Mirrors/AlterMirror', 'unary', MirrorChangeRequest, MirrorPlanResponse),
+  /** Deletes a mirror whose topics are all promoted or deleted. */
+  DeleteMirror: method('/moldau.client.v1.Mirrors/DeleteMirror', 'unary', DeleteMirrorRequest, DeleteMirrorResponse),
+  /** Reports what the partition leaders and group coordinators know. It does not contact the source. */
+  DescribeMirrors: method('/moldau.client.v1.Mirrors/DescribeMirrors', 'unary', DescribeMirrorsRequest, DescribeMirrorsResponse),
+  /** Pauses or resumes topics, or makes them writable without any check. */
+  AlterMirrorTopics: method('/moldau.client.v1.Mirrors/AlterMirrorTopics', 'unary', AlterMirrorTopicsRequest, AlterMirrorTopicsResponse),
+  /** Checks whether topics have all of the source's records and group offsets. If so, it can make them writable. */
+  PromoteMirrorTopics: method('/moldau.client.v1.Mirrors/PromoteMirrorTopics', 'unary', PromoteMirrorTopicsRequest, PromoteMirrorTopicsResponse),
+  /** Compares a partition with the source for about a second. Repeat the request until it is done. */
+  VerifyMirrorPartition: method('/moldau.client.v1.Mirrors/VerifyMirrorPartition', 'unary', VerifyMirrorPartitionRequest, VerifyMirrorPartitionResponse),
+  /** Finds the end of the prefix that a diverged partition shares with the source, and can discard all later records. */
+  ResyncMirrorPartition: method('/moldau.client.v1.Mirrors/ResyncMirrorPartition', 'unary', ResyncMirrorPartitionRequest, ResyncMirrorPartitionResponse),
+  /** Lists the source's ACLs for the mirrored topics and groups, with the names that they have here. */
+  DescribeSourceAcls: method('/moldau.client.v1.Mirrors/DescribeSourceAcls', 'unary', DescribeSourceAclsRequest, DescribeSourceAclsResponse),
 };
 
 /**

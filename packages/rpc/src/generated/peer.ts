@@ -647,7 +647,6 @@ export interface MirrorDefinition {
   maxBytesPerSecond: number;
   /** -2: earliest, -1: latest, or a timestamp */
   start: number;
-  isDiscoveryStopped: boolean;
 }
 export const MirrorDefinition = message<MirrorDefinition>('MirrorDefinition', [
   [1, 'name', 'string'],
@@ -664,7 +663,6 @@ export const MirrorDefinition = message<MirrorDefinition>('MirrorDefinition', [
   [12, 'replicationFactor', 'int32'],
   [13, 'maxBytesPerSecond', 'int64'],
   [14, 'start', 'int64'],
-  [15, 'isDiscoveryStopped', 'bool'],
 ]);
 
 export interface AlterMirrorRequest {
@@ -1192,6 +1190,89 @@ export interface CoordinatedGroups {
 export const CoordinatedGroups = message<CoordinatedGroups>('CoordinatedGroups', [
   [1, 'groups', GroupFigures, 'repeated'],
   [2, 'loading', 'bool'],
+]);
+
+export interface MirrorReportRequest {
+  mirror: string;
+  withPartitions: boolean;
+  withGroups: boolean;
+  /** copies the group offsets first, instead of reporting the last round */
+  copiesGroups: boolean;
+  /** the ids of topics whose leaders first fill a gap at the end of the source's log */
+  completes: string[];
+}
+export const MirrorReportRequest = message<MirrorReportRequest>('MirrorReportRequest', [
+  [1, 'mirror', 'string'],
+  [2, 'withPartitions', 'bool'],
+  [3, 'withGroups', 'bool'],
+  [4, 'copiesGroups', 'bool'],
+  [5, 'completes', 'string', 'repeated'],
+]);
+
+/** A number is -1 while it is unknown. */
+export interface MirrorLeaderReport {
+  topicId: string;
+  partition: number;
+  leaderEpoch: number;
+  startOffset: number;
+  highWatermark: number;
+  /** all in-sync replicas have the source's records below it; -1 unless the leader is copying */
+  replicatedOffset: number;
+  sourceEndOffset: number;
+  lagMs: number;
+  /** why the last attempt to fetch failed */
+  message: string;
+  promotedOffset: number;
+  openTransactions: number;
+  /** one that only this broker has, and that is not in the metadata */
+  fault: string;
+}
+export const MirrorLeaderReport = message<MirrorLeaderReport>('MirrorLeaderReport', [
+  [1, 'topicId', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'leaderEpoch', 'int32'],
+  [4, 'startOffset', 'int64'],
+  [5, 'highWatermark', 'int64'],
+  [6, 'replicatedOffset', 'int64'],
+  [7, 'sourceEndOffset', 'int64'],
+  [8, 'lagMs', 'int64'],
+  [9, 'message', 'string'],
+  [10, 'promotedOffset', 'int64'],
+  [11, 'openTransactions', 'int32'],
+  [12, 'fault', 'string'],
+]);
+
+/** See moldau.client.v1.MirrorGroupStatus. */
+export interface MirrorGroupReport {
+  group: string;
+  topic: string;
+  copied: number;
+  behind: number;
+  local: number;
+  hasSourceMembers: boolean;
+}
+export const MirrorGroupReport = message<MirrorGroupReport>('MirrorGroupReport', [
+  [1, 'group', 'string'],
+  [2, 'topic', 'string'],
+  [3, 'copied', 'int32'],
+  [4, 'behind', 'int32'],
+  [5, 'local', 'int32'],
+  [6, 'hasSourceMembers', 'bool'],
+]);
+
+export interface MirrorReport {
+  /** those that this broker leads */
+  partitions: MirrorLeaderReport[];
+  groups: MirrorGroupReport[];
+  /** the partitions of __consumer_offsets whose groups were all copied in that round */
+  groupShards: number[];
+  problems: string[];
+}
+export const MirrorReport = message<MirrorReport>('MirrorReport', [
+  [1, 'partitions', MirrorLeaderReport, 'repeated'],
+  [2, 'groups', MirrorGroupReport, 'repeated'],
+  [3, 'groupShards', 'int32', 'repeated'],
+  [4, 'problems', 'string', 'repeated'],
 ]);
 
 export interface VoteRequest {
@@ -2013,6 +2094,14 @@ export const Figures = {
   Offsets: method('/moldau.peer.v1.Figures/Offsets', 'stream', LedOffsetsRequest, LedOffsets),
   /** Returns the lag of the groups that the broker coordinates. */
   Groups: method('/moldau.peer.v1.Figures/Groups', 'stream', GroupFiguresRequest, CoordinatedGroups),
+};
+
+/**
+ * Lets a broker collect the state of a mirror from the partition leaders and group coordinators. The peer port also
+ * serves VerifyMirrorPartition and ResyncMirrorPartition of moldau.client.v1.Mirrors, for the partitions that it leads.
+ */
+export const MirrorReports = {
+  Report: method('/moldau.peer.v1.MirrorReports/Report', 'unary', MirrorReportRequest, MirrorReport),
 };
 
 /**

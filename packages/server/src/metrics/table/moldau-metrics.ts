@@ -110,3 +110,16 @@ export const storageMetrics = {
   moldau_log_dirty_ratio_max: gauge('Largest uncompacted share of a compacted log, from 0 to 1.'),
   moldau_log_last_cleaned_age_seconds: gauge('Time since the last log compaction, or since the node started.'),
 };
+
+/** Mirrors. A broker reports the partitions that it leads. */
+export const mirrorMetrics = {
+  moldau_mirror_lag_records: gauge('Offsets that the source has and that are not copied yet.', ['mirror', 'topic']),
+  moldau_mirror_lag_seconds: gauge(
+    'Time since the partition that is furthest behind had all that the source had. It grows while the source is unreachable.',
+    ['mirror', 'topic'],
+  ),
+  moldau_mirror_late_records: gauge('Offsets that the source has beyond the point of promotion.', ['mirror', 'topic']),
+  moldau_mirror_faults: gauge('Partitions that have stopped copying.', ['mirror', 'reason']),
+  moldau_mirror_bytes_total: counter('Bytes copied from the source.', ['mirror']),
+  moldau_mirror_skipped_offsets_total: counter('Offsets that the source deleted before they were copied.', ['mirror']),
+};

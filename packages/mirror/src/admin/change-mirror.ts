@@ -1,0 +1,154 @@
+// Creates and alters mirrors. Nothing is stored before this broker has reached every broker of the source.
+import { Errors, type Secret, type Uuid, uuidToBytes } from '@moldau/core';
+import { EARLIEST, type KafkaClient, KafkaClientError, listOffsets } from '@moldau/kafka-client';
+import { type Mirror, MirrorStart } from '@moldau/metadata';
+import { magicOf } from '@moldau/records';
+import { type messages, methods } from '@moldau/rpc';
+import { expected, MirrorError } from '../mirror-error.ts';
+import { callController, findMirror, type MirrorHost, mapConcurrently } from '../mirror-host.ts';
+import { PROMPT_TIMEOUTS } from '../source/mirror-sources.ts';
+import { fetchOnce } from '../source/source-partitions.ts';
+import { splitSecurity } from '../source/stored-security.ts';
+import { matchingGroups } from '../sync/group-sync.ts';
+import { NameFilter } from '../sync/name-filter.ts';
+import { applyTopics, type PlannedTopic, planTopics, topicProblem } from '../sync/topic-sync.ts';
+
+type Request = messages.client.MirrorChangeRequest;
+type Options = messages.client.MirrorOptions;
+type Plan = Omit<messages.client.MirrorPlanResponse, 'error' | 'message'>;
+
+const PROBES_AT_ONCE = 8;
+const PROBES_MAX = 1000;
+const MAGIC_END = 17;
+
+const defaults: Options = {
+  ...{ bootstrapServers: [], topics: [], exclude: ['__.*'], groups: ['.*'], excludeGroups: [] },
+  ...{ prefix: '', replicationFactor: -1, maxRate: 0, start: MirrorStart.EARLIEST },
+};
+
+export function optionsOf(mirror: Mirror): Options {
+  const { prefix, replicationFactor, start, maxBytesPerSecond: maxRate } = mirror;
+  return {
+    ...{ prefix, replicationFactor, start, maxRate, bootstrapServers: [...mirror.bootstrapServers] },
+    ...{ topics: [...mirror.topics], exclude: [...mirror.excludedTopics] },
+    ...{ groups: [...mirror.groups], excludeGroups: [...mirror.excludedGroups] },
+  };
+}
+
+export async function changeMirror(host: MirrorHost, action: 'create' | 'alter', request: Request): Promise<Plan> {
+  const { image, sources } = host;
+  const existing = action === 'alter' ? findMirror(image, request.name) : undefined;
+  const draft = definitionOf(host, request, existing);
+  const { settings, secrets } = await securityOf(host, request, draft, existing);
+  const sealedSecrets = await sources.seal({ ...draft, settings }, secrets);
+  const client = sources.clientFor({ ...draft, settings }, secrets, PROMPT_TIMEOUTS);
+  try {
+    const { clusterId: sourceClusterId } = await client.checkBrokers();
+    const mirror = { ...draft, settings, sealedSecrets, sourceClusterId };
+    const store = (validateOnly: boolean) => {
+      const definition = { ...mirror, id: uuidToBytes(mirror.id) };
+      return callController(host, methods.Controller.AlterMirror, { action, mirror: definition, validateOnly });
+    };
+    await store(true);
+    const planned = await planTopics(client, mirror, image, request.adopt);
+    if (action === 'create' && planned.length > 0 && planned.every((topic) => topic.action === 'skip'))
+      throw new MirrorError(Errors.INVALID_REQUEST, topicProblem(planned[0]!));
+    const { groups, warnings } = await surveySource(client, mirror, planned);
+    if (!request.validateOnly) await store(false);
+    const topics = request.validateOnly ? planned : await applyTopics(host, mirror, planned);
+    const stale = topics.filter((topic) => topic.action === 'keep' && topic.reason !== '').map(topicProblem);
+    return { sourceClusterId, topics, groups, warnings: [...stale, ...warnings] };
+  } catch (error) {
+    // The client must not retry, because the address or the credentials are most likely wrong.
+    throw error instanceof KafkaClientError ? new MirrorError(Errors.INVALID_CONFIG, expected(error).message) : error;
+  } finally {
+    client.close();
+  }
+}
+
+/** Applies the given options to the existing mirror or to the defaults. */
+function definitionOf({ image, random }: MirrorHost, request: Request, existing: Mirror | undefined): Mirror {
+  const invalid = (message: string) => new MirrorError(Errors.INVALID_REQUEST, message);
+  const { name, given } = request;
+  const unknown = given.find((field) => !Object.hasOwn(request.options ?? {}, field));
+  if (unknown !== undefined) throw invalid(`the request has no option '${unknown}'`);
+  const changes = Object.fromEntries(given.map((field) => [field, request.options![field as keyof Options]]));
+  const { exclude, excludeGroups, maxRate, ...options } = {
+    ...(existing ? optionsOf(existing) : defaults),
+    ...changes,
+  };
+  const id = existing?.id ?? (/^[\w-]{21}[AQgw]$/.test(request.id) ? (request.id as Uuid) : random.uuid());
+  if ((image.mirrors.all.get(name)?.id ?? id) !== id)
+    throw invalid(`mirror '${name}' exists already; change it with moldau mirror alter`);
+  const malformed = options.bootstrapServers.find((address) => !/^\S+:\d{1,5}$/.test(address));
+  if (malformed !== undefined) throw invalid(`the source address '${malformed}' is not HOST:PORT`);
+  if (options.bootstrapServers.length === 0) throw invalid('the mirror has no source address');
+  if (given.includes('replicationFactor') && options.replicationFactor > image.brokers.size)
+    throw invalid(`the replication factor ${options.replicationFactor} exceeds the ${image.brokers.size} brokers`);
+  new NameFilter([...options.topics, ...exclude, ...options.groups, ...excludeGroups]);
+  return {
+    ...options,
+    ...{ name, id, excludedTopics: exclude, excludedGroups: excludeGroups, maxBytesPerSecond: maxRate },
+    ...{ sourceClusterId: existing?.sourceClusterId ?? '', settings: [], sealedSecrets: Buffer.alloc(0) },
+  };
+}
+
+/** Stored secrets are never sent to another address, where the caller could read them. */
+async function securityOf(
+  { sources }: MirrorHost,
+  { security }: Request,
+  draft: Mirror,
+  existing: Mirror | undefined,
+): Promise<{ readonly settings: Mirror['settings']; readonly secrets: Secret | undefined }> {
+  if (security !== undefined || existing === undefined) return splitSecurity(security ?? {});
+  if (existing.sealedSecrets.length > 0 && String(existing.bootstrapServers) !== String(draft.bootstrapServers))
+    throw new MirrorError(
+      Errors.INVALID_REQUEST,
+      'a new source address needs the credentials again; add --source-config',
+    );
+  return { settings: existing.settings, secrets: await sources.unseal(existing) };
+}
+
+/** Looks for what would keep records or group offsets from being copied. */
+async function surveySource(
+  client: KafkaClient,
+  mirror: Mirror,
+  planned: readonly PlannedTopic[],
+): Promise<Pick<Plan, 'groups' | 'warnings'>> {
+  const unmatched = mirror.topics.filter((pattern) => {
+    const filter = new NameFilter([pattern]);
+    return !planned.some(({ sourceName }) => filter.accepts(sourceName));
+  });
+  const added = planned.filter(({ action }) => action === 'create' || action === 'adopt').slice(0, PROBES_MAX);
+  const warnings = [
+    ...unmatched.map(
+      (pattern) =>
+        `no topic matches '${pattern}' so far; a pattern is a regular expression for the whole name, and the source hides the topics for which it denies Describe`,
+    ),
+    ...(await probeTopics(client, mirror, added)),
+  ];
+  try {
+    return { groups: (await matchingGroups(client, mirror)).map(({ groupId }) => groupId), warnings };
+  } catch (error) {
+    return { groups: [], warnings: [...warnings, `cannot list the groups: ${expected(error).message}`] };
+  }
+}
+
+/** Reads the first batch of each topic's first partition. A failure that may pass is left to the fetchers. */
+async function probeTopics(client: KafkaClient, mirror: Mirror, topics: readonly PlannedTopic[]): Promise<string[]> {
+  const partitions = topics.map(({ sourceName }) => ({ topic: sourceName, partition: 0 }));
+  const starts = await listOffsets(client, partitions, EARLIEST).catch((error) => void expected(error));
+  if (starts === undefined) return [];
+  const warnings = await mapConcurrently([...partitions.entries()], PROBES_AT_ONCE, async ([index, source]) => {
+    try {
+      const { records } = await fetchOnce(client, source, starts[index]!, 1);
+      const isOld = records.length >= MAGIC_END && magicOf(records) < 2 && mirror.start === MirrorStart.EARLIEST;
+      return isOld ? [`${source.topic} begins in a message format from before Kafka 0.11; choose a later --start`] : [];
+    } catch (error) {
+      if (!(error instanceof KafkaClientError)) throw error;
+      const isDenied = error.error === 'TOPIC_AUTHORIZATION_FAILED';
+      return isDenied ? [`the source denies Read on ${source.topic}; its copy begins when you add that ACL there`] : [];
+    }
+  });
+  return warnings.flat();
+}

@@ -1,0 +1,137 @@
+// Finds the topics that a mirror copies, and has the controller create them, add partitions and copy their configs.
+import { Errors, uuidToBytes } from '@moldau/core';
+import { brokerError, type KafkaClient, type TopicMetadata } from '@moldau/kafka-client';
+import { type ClusterImage, isInternalTopic, isMirroredConfig, type Mirror, ResourceType } from '@moldau/metadata';
+import { type messages, methods } from '@moldau/rpc';
+import { callController, type MirrorHost } from '../mirror-host.ts';
+import { sourceTopicProblem } from '../source/source-partitions.ts';
+import { NameFilter } from './name-filter.ts';
+
+export type PlannedTopic = messages.client.PlannedMirrorTopic & {
+  /** What the controller must apply, or undefined if the topic is skipped or up to date. */
+  readonly change?: messages.peer.SourceTopic | undefined;
+};
+
+type SourceConfigs = { readonly copied: messages.peer.MirrorSetting[]; readonly omitted: string[] };
+
+const TOPICS_PER_REQUEST = 100;
+/** The `configSource` of a value that is set on the topic itself. */
+const DYNAMIC_TOPIC_CONFIG = 1;
+/** Kafka 4 has replaced this config by `message.timestamp.before.max.ms` and `message.timestamp.after.max.ms`. */
+const REMOVED_CONFIG = 'message.timestamp.difference.max.ms';
+
+/** Compares the source's topics with this cluster's. A topic that the mirror has stays, even if it no longer matches. */
+export async function planTopics(
+  client: KafkaClient,
+  mirror: Mirror,
+  image: ClusterImage,
+  adopt: boolean,
+): Promise<PlannedTopic[]> {
+  const metadata = await client.metadata(null);
+  const filter = new NameFilter(mirror.topics, mirror.excludedTopics);
+  const ownOf = (sourceName: string) => {
+    const id = image.topicNamed(mirror.prefix + sourceName)?.id;
+    const known = id && image.mirrors.topic(id);
+    return known?.mirror === mirror.name ? known : undefined;
+  };
+  const sources = [...metadata.topics.values()]
+    .filter(({ name, isInternal }) => !isInternal && !isInternalTopic(name))
+    .filter(({ name }) => ownOf(name) !== undefined || filter.accepts(name))
+    .sort((one, other) => (one.name < other.name ? -1 : 1));
+  const active = sources.filter(({ name }) => (ownOf(name)?.state ?? 'mirroring') === 'mirroring');
+  const configs = await readConfigs(client, active);
+  return sources.map((source): PlannedTopic => {
+    const [own, found] = [ownOf(source.name), configs.get(source.name)];
+    const name = mirror.prefix + source.name;
+    const topic = { name, sourceName: source.name, partitions: source.partitions.length, omittedConfigs: [] };
+    // The leaders report a topic that was created again as a fault.
+    if (found === undefined || (own !== undefined && sourceTopicProblem(metadata, own) !== undefined))
+      return { ...topic, action: 'keep', reason: '' };
+    const conflict = own === undefined ? conflictOf(image, name, source, adopt) : undefined;
+    if (conflict !== undefined) return { ...topic, action: 'skip', reason: conflict };
+    if (typeof found === 'string') return { ...topic, action: own === undefined ? 'skip' : 'keep', reason: found };
+    const change = {
+      ...{ sourceName: source.name, sourceTopicId: uuidToBytes(source.topicId) },
+      ...{ partitions: topic.partitions, configs: found.copied, adopt },
+    };
+    const described = { ...topic, reason: '', omittedConfigs: found.omitted };
+    if (own === undefined) return { ...described, action: image.topicNamed(name) ? 'adopt' : 'create', change };
+    return { ...described, action: 'keep', change: isCurrent(image, name, change) ? undefined : change };
+  });
+}
+
+/** Sends the changes of a plan, and returns it with the controller's rejections. */
+export async function applyTopics(
+  host: MirrorHost,
+  mirror: Mirror,
+  plan: readonly PlannedTopic[],
+): Promise<PlannedTopic[]> {
+  const changes = plan.flatMap(({ change }) => change ?? []);
+  const rejected = new Map<string, string>();
+  for (let at = 0; at < changes.length; at += TOPICS_PER_REQUEST) {
+    const request = { mirror: mirror.name, topics: changes.slice(at, at + TOPICS_PER_REQUEST), validateOnly: false };
+    const { topics } = await callController(host, methods.Controller.SyncMirrorTopics, request);
+    for (const { name, error, message } of topics) if (error !== Errors.NONE) rejected.set(name, message);
+  }
+  return plan.map((topic) => {
+    const reason = rejected.get(topic.name);
+    return reason === undefined ? topic : { ...topic, action: topic.action === 'keep' ? 'keep' : 'skip', reason };
+  });
+}
+
+/** One round of topic discovery, partition growth and config sync. */
+export async function syncTopics(host: MirrorHost, mirror: Mirror): Promise<PlannedTopic[]> {
+  return applyTopics(host, mirror, await planTopics(await host.sources.shared(mirror), mirror, host.image, false));
+}
+
+/** Explains why a topic is skipped, or why its partitions and configs do not follow the source. */
+export function topicProblem({ name, action, reason }: PlannedTopic): string {
+  return `${action === 'skip' ? `${name} is not copied` : `the partitions and configs of ${name} are not updated`}: ${reason}`;
+}
+
+function conflictOf(image: ClusterImage, name: string, source: TopicMetadata, adopt: boolean): string | undefined {
+  if (source.errorCode !== Errors.NONE) return brokerError(source.errorCode, 'the source cannot describe it').message;
+  const local = image.topicNamed(name);
+  if (local === undefined) return undefined;
+  const other = image.mirrors.topic(local.id);
+  if (other !== undefined && other.state !== 'promoted') return `mirror '${other.mirror}' already copies it`;
+  if (!adopt) return 'a topic with this name exists here; use --adopt if it has the same records, or else --prefix';
+  if (local.partitions.length <= source.partitions.length) return undefined;
+  return `it has ${local.partitions.length} partitions here, but only ${source.partitions.length} on the source`;
+}
+
+function isCurrent(image: ClusterImage, name: string, { partitions, configs }: messages.peer.SourceTopic): boolean {
+  const current = image.configs.of(ResourceType.TOPIC, name);
+  const hasPartitions = image.topicNamed(name)!.partitions.length >= partitions;
+  return hasPartitions && configs.every((config) => current.get(config.name) === config.value.trim());
+}
+
+/** Reads the effective configs, because a default of the source, such as endless retention, may differ from ours. */
+async function readConfigs(
+  client: KafkaClient,
+  topics: readonly TopicMetadata[],
+): Promise<Map<string, SourceConfigs | string>> {
+  const found = new Map<string, SourceConfigs | string>(
+    topics.map(({ name }) => [name, 'the source omits its configs']),
+  );
+  const isCopied = (name: string) => isMirroredConfig(name) && name !== REMOVED_CONFIG;
+  for (let at = 0; at < topics.length; at += TOPICS_PER_REQUEST) {
+    const resources = topics
+      .slice(at, at + TOPICS_PER_REQUEST)
+      .map(({ name }) => ({ resourceType: ResourceType.TOPIC, resourceName: name, configurationKeys: null }));
+    for (const { resourceName, errorCode, configs } of (await client.request('describeConfigs', { resources }))
+      .results) {
+      const copied = configs.flatMap(({ name, value }) => (isCopied(name) && value !== null ? { name, value } : []));
+      const own = configs.filter(({ name, configSource }) => configSource === DYNAMIC_TOPIC_CONFIG && !isCopied(name));
+      const omitted = own.map(({ name }) => name).sort();
+      found.set(resourceName, errorCode === Errors.NONE ? { copied, omitted } : configsProblem(errorCode));
+    }
+  }
+  return found;
+}
+
+function configsProblem(errorCode: number): string {
+  return errorCode === Errors.TOPIC_AUTHORIZATION_FAILED
+    ? 'the source denies DescribeConfigs on the topic; add that ACL there'
+    : brokerError(errorCode, 'the source cannot describe its configs').message;
+}

@@ -1,0 +1,35 @@
+import { type ComparedLogs, LogComparison } from './log-comparison.ts';
+
+/**
+ * Returns the end of the last batch before which a range of both logs is equal, or undefined if they have none in
+ * common. It bisects, because the leader epochs of two clusters are unrelated. A producer that retries can write the
+ * same batch into both histories, so the `window` offsets before the result are then compared in full.
+ */
+export async function findCommonPrefix(
+  logs: ComparedLogs,
+  from: number,
+  to: number,
+  window: number,
+): Promise<number | undefined> {
+  for (let limit = to; ; ) {
+    const end = await bisect(logs, from, limit);
+    if (end === undefined) return undefined;
+    const confirmation = new LogComparison(logs, Math.max(from, end - window), end);
+    await confirmation.run();
+    if (confirmation.difference === undefined) return end;
+    limit = Math.min(limit - 1, confirmation.difference.offset);
+  }
+}
+
+async function bisect(logs: ComparedLogs, from: number, to: number): Promise<number | undefined> {
+  let equalEnd: number | undefined;
+  for (let [low, high] = [from, to]; low < high; ) {
+    const middle = Math.floor((low + high) / 2);
+    const probe = new LogComparison(logs, middle, high);
+    await probe.run(() => probe.matchedEnd >= 0);
+    if (probe.matchedEnd >= 0) low = equalEnd = probe.matchedEnd;
+    if (probe.matchedEnd < 0) high = middle;
+    else if (probe.difference !== undefined) high = Math.min(high, probe.difference.offset);
+  }
+  return equalEnd;
+}

@@ -1,0 +1,120 @@
+import { Errors, type IoError, type Offset } from '@moldau/core';
+import { EARLIEST, type KafkaClient, LATEST, listOffsets } from '@moldau/kafka-client';
+import { type Partition, topicConfiguration } from '@moldau/replication';
+import { MirrorError } from '../mirror-error.ts';
+import { findMirror, findTopic, type LocalTopic, type MirrorHost } from '../mirror-host.ts';
+import { fetchOnce, sourceTopicProblem } from '../source/source-partitions.ts';
+import { InvalidBatchError } from './batch-cursor.ts';
+import type { ComparedLogs } from './log-comparison.ts';
+
+export interface PartitionName {
+  /** The mirror's name. */
+  readonly name: string;
+  readonly topic: string;
+  readonly partition: number;
+}
+
+/** The offsets of both logs at one time. `end` is that of the committed records that came from the source. */
+export interface Bounds {
+  readonly start: number;
+  readonly end: number;
+  readonly sourceStart: number;
+  readonly sourceEnd: number;
+}
+
+/** A partition that this broker leads in one leader epoch, and its counterpart on the source. */
+export class PartitionPair {
+  readonly topic: LocalTopic;
+  readonly replica: Partition;
+  readonly leaderEpoch: number;
+  readonly #host: MirrorHost;
+  readonly #client: KafkaClient;
+  readonly #source: { readonly topic: string; readonly partition: number };
+
+  private constructor(host: MirrorHost, client: KafkaClient, topic: LocalTopic, replica: Partition) {
+    this.#host = host;
+    this.#client = client;
+    this.topic = topic;
+    this.replica = replica;
+    this.leaderEpoch = replica.leaderEpoch;
+    this.#source = { topic: topic.sourceName, partition: replica.partition };
+  }
+
+  static async open(host: MirrorHost, { name, topic, partition }: PartitionName): Promise<PartitionPair> {
+    const client = await host.sources.shared(findMirror(host.image, name));
+    const local = findTopic(host.image, name, topic);
+    const replica = host.replicas.partition(local.topicId, partition);
+    if (replica === undefined) throw notLeader(topic, partition);
+    return new PartitionPair(host, client, local, replica);
+  }
+
+  /** The number of offsets that take about this many bytes here. */
+  offsetsIn(bytes: number): number {
+    const { log } = this.replica;
+    return Math.ceil(((log.endOffset - log.startOffset) * bytes) / Math.max(1, log.bytes));
+  }
+
+  /** Returns a sentence instead if the source's topic is not the one that was copied. */
+  async bounds(): Promise<Bounds | string> {
+    const { topicId, name, state, sourceName } = this.topic;
+    const { partition, log } = this.replica;
+    this.#checkLeadership();
+    // This end is read first, so that a healthy source's end cannot be lower.
+    const latest = this.replica.latestOffset();
+    const end =
+      state === 'promoted' ? (this.#host.fetchers.status(topicId, partition)?.promotionOffset ?? -1) : latest.offset;
+    if (latest.error !== Errors.NONE || end < 0) throw notLeader(name, partition);
+    const metadata = await this.#client.metadata([sourceName]);
+    const problem = sourceTopicProblem(metadata, this.topic);
+    if (problem !== undefined) return problem;
+    if (partition >= metadata.topics.get(sourceName)!.partitions.length) return 'the source has no such partition';
+    const [sourceStart] = await listOffsets(this.#client, [this.#source], EARLIEST);
+    const [sourceEnd] = await listOffsets(this.#client, [this.#source], LATEST);
+    return { start: log.startOffset, end, sourceStart: sourceStart!, sourceEnd: sourceEnd! };
+  }
+
+  /** Each read returns about `readBytes`. It throws OFFSET_OUT_OF_RANGE if a log no longer has the offset. */
+  logs(readBytes: number): ComparedLogs {
+    const { image, nodeId, configuration } = this.#host;
+    const policy = topicConfiguration(image, nodeId, configuration, this.topic.name)['cleanup.policy'];
+    const { cleaned, startOffset } = this.replica.log;
+    return {
+      local: (from) => this.#readLocal(from, readBytes),
+      source: (from) => this.#readSource(from, readBytes),
+      isCompacted: policy.includes('compact') || cleaned.gapsBelow > startOffset,
+    };
+  }
+
+  async #readLocal(from: number, bytes: number): Promise<Buffer> {
+    const chunk = await this.replica.log.reader.readFromDisk!(from as Offset, bytes).catch(({ message }: IoError) => {
+      throw new InvalidBatchError(from, `the log here cannot be read at offset ${from}: ${message}`);
+    });
+    this.#checkLeadership();
+    if (chunk === undefined)
+      throw new MirrorError(Errors.OFFSET_OUT_OF_RANGE, `offset ${from} is no longer in the log`);
+    return chunk.bytes;
+  }
+
+  async #readSource(from: number, bytes: number): Promise<Buffer> {
+    for (;;) {
+      const { records, isThrottled } = await fetchOnce(this.#client, this.#source, from, bytes);
+      if (records.length > 0) return records;
+      if (isThrottled) continue;
+      // Compaction may have left a gap at the end. But a new leader of the source may also have a lower high watermark.
+      const [sourceEnd] = await listOffsets(this.#client, [this.#source], LATEST);
+      if (sourceEnd! <= from)
+        throw new MirrorError(Errors.OFFSET_OUT_OF_RANGE, `the source ends before offset ${from}`);
+      const again = await fetchOnce(this.#client, this.#source, from, bytes);
+      if (again.records.length > 0 || !again.isThrottled) return again.records;
+    }
+  }
+
+  #checkLeadership(): void {
+    const { role, leaderEpoch, topicName, partition } = this.replica;
+    if (role.kind !== 'leader' || leaderEpoch !== this.leaderEpoch) throw notLeader(topicName, partition);
+  }
+}
+
+export function notLeader(topic: string, partition: number): MirrorError {
+  return new MirrorError(Errors.NOT_LEADER_OR_FOLLOWER, `${topic}-${partition} has no leader that is ready`);
+}

@@ -1,0 +1,99 @@
+import { Errors } from '@moldau/core';
+import { KafkaClientError } from '@moldau/kafka-client';
+import type { messages } from '@moldau/rpc';
+import { MirrorError } from '../mirror-error.ts';
+import { type Difference, LogComparison } from './log-comparison.ts';
+import type { Bounds, PartitionPair } from './partition-pair.ts';
+import { UnmatchedKeys } from './unmatched-keys.ts';
+
+export type VerificationProgress = Omit<messages.client.VerifyMirrorPartitionResponse, 'error' | 'message'>;
+
+const READ_BYTES = 1024 * 1024;
+
+/** Compares the range that a partition and its source both have. It works in steps, so that a client can show progress. */
+export class PartitionVerification {
+  readonly #pair: PartitionPair;
+  readonly #tailBytes: number;
+  /** Undefined before the first step, and after a log's start has passed the position. */
+  #pass: { readonly bounds: Bounds; readonly comparison: LogComparison; readonly keys?: UnmatchedKeys } | undefined;
+  #progress: VerificationProgress = {
+    ...{ isDone: false, fromOffset: -1, toOffset: -1, position: -1, bytes: 0 },
+    ...{ difference: '', differenceOffset: -1, note: '' },
+  };
+  #earlierBytes = 0;
+
+  /** `tailBytes` is 0 for the whole log. */
+  constructor(pair: PartitionPair, tailBytes: number) {
+    this.#pair = pair;
+    this.#tailBytes = tailBytes;
+  }
+
+  /** Works until it is done or `pauses` returns true. */
+  async step(pauses: () => boolean): Promise<VerificationProgress> {
+    if (this.#progress.isDone) return this.#progress;
+    if (this.#pass === undefined) {
+      const bounds = await this.#pair.bounds();
+      if (typeof bounds === 'string') return this.#finish({ offset: -1, message: bounds });
+      this.#begin(bounds);
+    }
+    const { comparison, bounds, keys } = this.#pass!;
+    const isDone = await comparison.run(pauses).catch((error) => this.#interrupted(error));
+    const position = Math.max(this.#progress.position, comparison.position);
+    this.#progress = { ...this.#progress, position, bytes: this.#earlierBytes + comparison.bytes };
+    if (this.#pass === undefined) this.#earlierBytes = this.#progress.bytes;
+    if (!isDone) return this.#progress;
+    const { end, sourceEnd } = bounds;
+    if (comparison.difference !== undefined) return this.#finish(comparison.difference);
+    if (sourceEnd < end)
+      return this.#finish({
+        offset: sourceEnd,
+        message: `the source ends at offset ${sourceEnd}, and the copy at ${end}`,
+      });
+    return keys === undefined ? this.#finish(undefined) : this.#compareKeys(keys, bounds);
+  }
+
+  #begin(bounds: Bounds): void {
+    const logs = this.#pair.logs(READ_BYTES);
+    const toOffset = Math.min(bounds.end, bounds.sourceEnd);
+    const tail = this.#tailBytes > 0 ? toOffset - this.#pair.offsetsIn(this.#tailBytes) : 0;
+    const position = Math.min(toOffset, Math.max(bounds.start, bounds.sourceStart, tail, this.#progress.position));
+    const { fromOffset } = this.#progress;
+    // After a promotion, new records here replace the copied ones.
+    const keys = logs.isCompacted && this.#pair.topic.state !== 'promoted' ? new UnmatchedKeys() : undefined;
+    this.#pass = { bounds, comparison: new LogComparison(logs, position, toOffset, keys), ...(keys && { keys }) };
+    this.#progress = { ...this.#progress, fromOffset: fromOffset < 0 ? position : fromOffset, toOffset, position };
+  }
+
+  async #interrupted(error: unknown): Promise<false> {
+    const isOutOfRange =
+      (error instanceof KafkaClientError && error.error === 'OFFSET_OUT_OF_RANGE') ||
+      (error instanceof MirrorError && error.code === Errors.OFFSET_OUT_OF_RANGE);
+    if (isOutOfRange) this.#pass = undefined;
+    // Reading the bounds also finds the source's new leader.
+    else if (error instanceof KafkaClientError && error.kind === 'broker' && error.retriable) await this.#pair.bounds();
+    else throw error;
+    return false;
+  }
+
+  /** A record that one side lacks may be replaced by one that only the source has so far. */
+  async #compareKeys(keys: UnmatchedKeys, { end }: Bounds): Promise<VerificationProgress> {
+    const unmatched = keys.first();
+    const skipped = 'the newest value of each key was not compared, because';
+    if (keys.hasOverflowed) return this.#finish(undefined, `${skipped} one side has compacted too many more keys`);
+    if (unmatched === undefined) return this.#finish(undefined);
+    const now = await this.#pair.bounds();
+    if (typeof now === 'string') return this.#finish({ offset: -1, message: now });
+    if (now.sourceEnd !== end) return this.#finish(undefined, `${skipped} the source has newer records`);
+    const { offset, side } = unmatched;
+    return this.#finish({
+      offset,
+      message: `the record at offset ${offset}, the newest of its key, exists only ${side}`,
+    });
+  }
+
+  #finish(difference: Difference | undefined, note = ''): VerificationProgress {
+    const { message = '', offset = -1 } = difference ?? {};
+    this.#progress = { ...this.#progress, isDone: true, difference: message, differenceOffset: offset, note };
+    return this.#progress;
+  }
+}
