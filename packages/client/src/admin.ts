@@ -41,6 +41,29 @@ import type {
   ListGroupsOptions,
   NewGroupOffset,
 } from './admin/group-contract.ts';
+import {
+  alterMirrorTopics,
+  changeMirror,
+  deleteMirror,
+  describeMirrors,
+  listSourceAcls,
+  resyncMirror,
+} from './admin/mirror-admin.ts';
+import type {
+  DescribeMirrorsOptions,
+  MirrorChangeOptions,
+  MirrorChanges,
+  MirrorCut,
+  MirrorDescription,
+  MirrorPlan,
+  MirrorPromotion,
+  MirrorTopicsOptions,
+  MirrorVerification,
+  NewMirror,
+  PromoteMirrorOptions,
+  ResumeMirrorOptions,
+  VerifyMirrorOptions,
+} from './admin/mirror-contract.ts';
 import { NodeAdmin } from './admin/node-admin.ts';
 import type {
   DecommissionOptions,
@@ -50,6 +73,7 @@ import type {
   MaintenanceResult,
   NodesDescription,
 } from './admin/node-contract.ts';
+import { promoteMirror } from './admin/promote-mirror.ts';
 import type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 import { SecurityAdmin } from './admin/security-admin.ts';
 import type {
@@ -71,6 +95,7 @@ import type {
   OpenTransaction,
   TransactionDescription,
 } from './admin/transaction-contract.ts';
+import { verifyMirror } from './admin/verify-mirror.ts';
 import type { TopicPartition } from './record.ts';
 
 /**
@@ -401,5 +426,63 @@ export class Admin {
    */
   quotaUse(options: CallOptions = {}): Promise<QuotaUse[]> {
     return this.#security.quotaUse(options);
+  }
+
+  /**
+   * Creates a mirror, which copies topics and group offsets from another cluster and keeps their offsets.
+   * @throws `INVALID_CONFIG` if a broker cannot connect to every broker of the source with these settings.
+   */
+  createMirror({ name, ...mirror }: NewMirror, options: MirrorChangeOptions = {}): Promise<MirrorPlan> {
+    return changeMirror(this.#parts, 'CreateMirror', name, mirror, options);
+  }
+
+  /** Changes the given options of a mirror. Its topics stay, even if they no longer match. */
+  alterMirror(name: string, changes: MirrorChanges, options: MirrorChangeOptions = {}): Promise<MirrorPlan> {
+    return changeMirror(this.#parts, 'AlterMirror', name, changes, options);
+  }
+
+  /** Deletes a mirror whose topics are all promoted or deleted. The promoted topics stay. */
+  deleteMirror(name: string, options: CallOptions = {}): Promise<void> {
+    return deleteMirror(this.#parts, name, options);
+  }
+
+  /** Returns the mirrors, with the lag and the fault of each partition. */
+  describeMirrors(options: DescribeMirrorsOptions = {}): Promise<MirrorDescription[]> {
+    return describeMirrors(this.#parts, options);
+  }
+
+  /** Stops copying topics, which stay read-only, and returns their names. */
+  pauseMirror(name: string, options: MirrorTopicsOptions = {}): Promise<string[]> {
+    return alterMirrorTopics(this.#parts, name, 'pause', options);
+  }
+
+  /** Continues copying topics after a pause or a fault, and returns their names. */
+  resumeMirror(name: string, options: ResumeMirrorOptions = {}): Promise<string[]> {
+    return alterMirrorTopics(this.#parts, name, 'resume', options);
+  }
+
+  /** Compares topics with the source, by default all of them. Each result names the partition's first difference. */
+  verifyMirror(name: string, options: VerifyMirrorOptions = {}): Promise<MirrorVerification[]> {
+    return verifyMirror(this.#parts, name, options);
+  }
+
+  /** Makes topics writable once they have all of the source's records and group offsets. Check the result's `obstacles`. */
+  promoteMirror(name: string, options: PromoteMirrorOptions = {}): Promise<MirrorPromotion> {
+    return promoteMirror(this.#parts, name, options);
+  }
+
+  /** Makes topics writable at once, and returns their names. Records that are not copied yet never will be. */
+  failOverMirror(name: string, options: MirrorTopicsOptions = {}): Promise<string[]> {
+    return alterMirrorTopics(this.#parts, name, 'failover', options);
+  }
+
+  /** Discards the records of a topic's diverged partitions that follow the prefix which the source has too. */
+  resyncMirror(name: string, topic: string, options: ChangeOptions = {}): Promise<MirrorCut[]> {
+    return resyncMirror(this.#parts, name, topic, options);
+  }
+
+  /** Lists the source's ACLs for the topics and groups of a mirror, in the form that {@link Admin.addAcls} takes. */
+  listSourceAcls(name: string, options: CallOptions = {}): Promise<Acl[]> {
+    return listSourceAcls(this.#parts, name, options);
   }
 }

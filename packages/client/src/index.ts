@@ -22,6 +22,7 @@ export type {
 export type * from './admin/balancer-contract.ts';
 export type * from './admin/cluster-contract.ts';
 export type * from './admin/group-contract.ts';
+export type * from './admin/mirror-contract.ts';
 export type * from './admin/node-contract.ts';
 export type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 export type * from './admin/security-contract.ts';

@@ -1,0 +1,167 @@
+import { checkIsList, checkOptions, invalidCall, type MoldauError } from '@moldau/core';
+import { type messages, methods, type Sendable } from '@moldau/rpc';
+import type { Acl } from '@moldau/security';
+import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
+import type { AdminParts } from './admin-parts.ts';
+import { callOperation } from './call-operation.ts';
+import type {
+  DescribeMirrorsOptions,
+  MirrorChangeOptions,
+  MirrorChanges,
+  MirrorCut,
+  MirrorDescription,
+  MirrorOptions,
+  MirrorPlan,
+  MirrorSecurity,
+  MirrorTopicDescription,
+  ResumeMirrorOptions,
+} from './mirror-contract.ts';
+
+const { Mirrors } = methods;
+const [EARLIEST, LATEST] = [-2, -1];
+
+const NO_OPTIONS: MirrorOptions = {
+  ...{ bootstrapServers: [], topics: [], exclude: [], groups: [], excludeGroups: [] },
+  ...{ prefix: '', replicationFactor: -1, maxRate: 0, start: 'earliest' },
+};
+const changeFields = {
+  ...({ bootstrapServers: true, topics: true, exclude: true, groups: true, excludeGroups: true } as const),
+  ...({ prefix: true, replicationFactor: true, maxRate: true, start: true, security: true } as const),
+};
+
+export async function changeMirror(
+  parts: AdminParts,
+  method: 'CreateMirror' | 'AlterMirror',
+  name: string,
+  changes: MirrorChanges,
+  options: MirrorChangeOptions,
+): Promise<MirrorPlan> {
+  checkOptions(changes, changeFields);
+  checkOptions(options, { ...callOptions, validateOnly: true, adopt: true });
+  const { security, ...rest } = changes;
+  const given = Object.entries(rest).filter(([, value]) => value !== undefined);
+  for (const [field, value] of given)
+    if (Array.isArray(NO_OPTIONS[field as keyof MirrorOptions])) checkIsList(value, `${field}: ['…']`);
+  const all: MirrorOptions = { ...NO_OPTIONS, ...Object.fromEntries(given) };
+  const request = {
+    name,
+    id: parts.ports.random.uuid(),
+    options: { ...all, start: startToSend(all.start) },
+    given: given.map(([field]) => field),
+    security: security && securityToSend(security),
+    adopt: options.adopt ?? false,
+    validateOnly: options.validateOnly ?? false,
+  };
+  const { error, message, ...plan } = await callOperation(parts, Mirrors[method], request, options);
+  return plan;
+}
+
+function startToSend(start: MirrorOptions['start']): number {
+  if (start === 'earliest' || start === 'latest') return start === 'earliest' ? EARLIEST : LATEST;
+  if (Number.isSafeInteger(start) && start >= 0) return start;
+  throw invalidCall(`start is ${start}`, { hint: "write 'earliest', 'latest' or milliseconds since 1970" });
+}
+
+function securityToSend(security: MirrorSecurity): Sendable<messages.client.MirrorSecurity> {
+  checkOptions(security, { tls: true, sasl: true });
+  const { tls, sasl } = security;
+  if (sasl !== undefined) checkOptions(sasl, { mechanism: true, username: true, password: true });
+  if (tls === undefined) return { tls, sasl };
+  checkOptions(tls, {
+    ...({ trustedCertificates: true, certificateChain: true, key: true } as const),
+    ...({ checksHost: true, protocols: true, cipherSuites: true } as const),
+  });
+  const { trustedCertificates = '', certificateChain = '', key = '', protocols = [], cipherSuites = [] } = tls;
+  const skipsHostCheck = tls.checksHost === false;
+  return { sasl, tls: { trustedCertificates, certificateChain, key, skipsHostCheck, protocols, cipherSuites } };
+}
+
+export async function deleteMirror(parts: AdminParts, name: string, options: CallOptions): Promise<void> {
+  checkOptions(options, callOptions);
+  await callOperation(parts, Mirrors.DeleteMirror, { name }, options);
+}
+
+export async function describeMirrors(
+  parts: AdminParts,
+  options: DescribeMirrorsOptions,
+): Promise<MirrorDescription[]> {
+  checkOptions(options, { ...callOptions, names: true, groups: true });
+  const { names = [], groups: withGroups = false } = options;
+  checkIsList(names, "names: ['old']");
+  const { mirrors } = await callOperation(parts, Mirrors.DescribeMirrors, { names, withGroups }, options);
+  return mirrors.map((mirror) => {
+    const { start } = mirror.options!;
+    const named = start === EARLIEST ? 'earliest' : 'latest';
+    return { ...mirror, options: { ...mirror.options!, start: start < 0 ? named : start } };
+  });
+}
+
+/** The mirror topics that are not promoted. It finds none on older brokers, or without Describe on the cluster. */
+export async function readOnlyTopics(parts: AdminParts, options: CallOptions): Promise<Set<string>> {
+  const mirrors = await describeMirrors(parts, options).catch((error: MoldauError) => {
+    if (error.error === 'UNSUPPORTED_VERSION' || error.error === 'CLUSTER_AUTHORIZATION_FAILED') return [];
+    throw error;
+  });
+  const topics = mirrors.flatMap((mirror) => mirror.topics).filter(({ state }) => state !== 'promoted');
+  return new Set(topics.map(({ name }) => name));
+}
+
+/** Describes the named topics of a mirror, or all those that `byDefault` accepts. */
+export async function selectTopics(
+  parts: AdminParts,
+  name: string,
+  { topics, timeoutMs = parts.timeoutMs, signal }: ResumeMirrorOptions,
+  byDefault: (topic: MirrorTopicDescription) => boolean,
+): Promise<MirrorTopicDescription[]> {
+  const wanted = topicsToSend(topics);
+  const [mirror] = await describeMirrors(parts, { names: [name], timeoutMs, ...(signal && { signal }) });
+  if (wanted.length === 0) return mirror!.topics.filter(byDefault);
+  const byName = new Map(mirror!.topics.map((topic) => [topic.name, topic]));
+  const unknown = wanted.find((topic) => !byName.has(topic));
+  if (unknown !== undefined) throw invalidCall(`the mirror '${name}' has no topic '${unknown}'`);
+  return wanted.map((topic) => byName.get(topic)!);
+}
+
+/** The protocol takes no names for all topics, which a caller's empty list must not mean. */
+export function topicsToSend(topics: readonly string[] | undefined): readonly string[] {
+  if (topics === undefined) return [];
+  checkIsList(topics, "topics: ['orders']");
+  if (topics.length === 0) throw invalidCall('topics is empty', { hint: 'name topics, or omit it for all of them' });
+  return [...new Set(topics)];
+}
+
+export async function alterMirrorTopics(
+  parts: AdminParts,
+  name: string,
+  action: 'pause' | 'resume' | 'failover',
+  options: ResumeMirrorOptions,
+): Promise<string[]> {
+  const known = { ...callOptions, topics: true } as const;
+  if (action === 'resume') checkOptions(options, { ...known, force: true });
+  else checkOptions<Omit<ResumeMirrorOptions, 'force'>>(options, known);
+  const request = { name, action, topics: topicsToSend(options.topics), force: options.force ?? false };
+  return (await callOperation(parts, Mirrors.AlterMirrorTopics, request, options)).topics;
+}
+
+export async function resyncMirror(
+  parts: AdminParts,
+  name: string,
+  topic: string,
+  options: ChangeOptions,
+): Promise<MirrorCut[]> {
+  checkOptions(options, { ...callOptions, validateOnly: true });
+  const { validateOnly = false, ...call } = options;
+  const [described] = await selectTopics(parts, name, { ...call, topics: [topic] }, () => true);
+  const cuts: MirrorCut[] = [];
+  for (const { partition } of described!.partitions.filter(({ fault }) => fault === 'diverged')) {
+    const request = { name, topic, partition, validateOnly };
+    const { cutOffset, endOffset } = await callOperation(parts, Mirrors.ResyncMirrorPartition, request, call);
+    cuts.push({ topic, partition, cutOffset, endOffset });
+  }
+  return cuts;
+}
+
+export async function listSourceAcls(parts: AdminParts, name: string, options: CallOptions): Promise<Acl[]> {
+  checkOptions(options, callOptions);
+  return (await callOperation(parts, Mirrors.DescribeSourceAcls, { name }, options)).acls;
+}
