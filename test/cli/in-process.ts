@@ -14,6 +14,7 @@ const inProcessCommands: ReadonlySet<string | undefined> = new Set([
   'groups',
   'grpc',
   'log',
+  'mirror',
   'produce',
   'quorum',
   'quotas',

@@ -51,6 +51,21 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'find-hanging [topic]', summary: 'Find hanging transactions', load: () => import('./commands/transactions/find-hanging.ts') },
   ] },
 
+  { usage: 'mirror', summary: 'Copy topics from another cluster, with the same offsets', commands: [
+    { usage: 'create <name>', summary: 'Start copying topics and group offsets from another cluster', load: () => import('./commands/mirror/create.ts') },
+    { usage: 'list', summary: 'List the mirrors', load: () => import('./commands/mirror/list.ts') },
+    { usage: 'describe <name>', summary: 'Show the state, lag and faults of a mirror', load: () => import('./commands/mirror/describe.ts') },
+    { usage: 'alter <name>', summary: 'Change the options or credentials of a mirror', load: () => import('./commands/mirror/alter.ts') },
+    { usage: 'pause <name> [topics..]', summary: 'Stop copying topics', load: () => import('./commands/mirror/pause.ts') },
+    { usage: 'resume <name> [topics..]', summary: 'Continue copying after a pause or a fault', load: () => import('./commands/mirror/resume.ts') },
+    { usage: 'verify <name> [topics..]', summary: 'Compare the records with those of the source', load: () => import('./commands/mirror/verify.ts') },
+    { usage: 'promote <name> [topics..]', summary: 'Make topics writable once their copy is complete', load: () => import('./commands/mirror/promote.ts') },
+    { usage: 'failover <name> [topics..]', summary: 'Make topics writable at once, because the source is lost', load: () => import('./commands/mirror/failover.ts') },
+    { usage: 'resync <name> <topic>', summary: 'Discard the records in which a topic differs from the source', load: () => import('./commands/mirror/resync.ts') },
+    { usage: 'acls <name>', summary: 'Show or copy the ACLs of the source', load: () => import('./commands/mirror/acls.ts') },
+    { usage: 'delete <name>', summary: 'Delete a mirror whose topics are promoted', load: () => import('./commands/mirror/delete.ts') },
+  ] },
+
   { usage: 'users', summary: 'Manage SCRAM users and their roles', commands: [
     { usage: 'add <name>', summary: 'Create a user, or change its password or roles', load: () => import('./commands/users/add.ts') },
     { usage: 'list', summary: 'List users with their SCRAM mechanisms and roles', load: () => import('./commands/users/list.ts') },

@@ -6,6 +6,7 @@ export { BrokerLoads } from './describe/broker-loads.ts';
 export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
+export { mirrorRow, mirrorTopicRow } from './describe/describe-mirrors.ts';
 export { describeNodes, nodeNotes, nodeRow, voterNotes } from './describe/describe-nodes.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export { balancerFindings } from './findings/balancer-findings.ts';
@@ -16,6 +17,7 @@ export {
   leaderImbalanceFinding,
   type Observations,
 } from './findings/findings.ts';
+export { mirrorFindings, mirrorRemedy } from './findings/mirror-findings.ts';
 export { PartitionSurvey, surveyTopics } from './findings/partition-survey.ts';
 export {
   aclProblem,

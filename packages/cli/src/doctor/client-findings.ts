@@ -6,6 +6,8 @@ import {
   findingsOf,
   hasLeaderImbalance,
   leaderImbalanceFinding,
+  mirrorFindings,
+  mirrorRow,
   surveyTopics,
   throttledTopics,
   voterFindings,
@@ -41,6 +43,10 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
   const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
   if (hasController) pushAll(findings, await balancerFindings(cluster));
+  // Older brokers lack the method, and a missing permission is reported with the brokers' settings.
+  const described = await cluster.admin.describeMirrors({ timeoutMs: TIMEOUT_MS }).catch(() => []);
+  const mirrors = mirrorFindings(described.map(mirrorRow));
+  pushAll(findings, mirrors.problems);
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
   const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, TIMEOUT_MS)));
   const open = securityFindings(
@@ -66,6 +72,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   const warnings = [
     ...(hasController ? await voterFindings(cluster) : []),
     ...(hasLeaderImbalance(survey) ? [`${what}: run ${command}`] : []),
+    ...mirrors.warnings,
     ...open,
     ...unmatchable,
     ...singleReplicaFindings({ brokers, topics }),

@@ -35,6 +35,8 @@ export interface Session {
   readonly schemaRegistry: boolean;
   /** Whether the node serves `GET nodes` and `GET balance`. */
   readonly nodeOperations?: boolean;
+  /** Set if the cluster has a mirror that the user may see. */
+  readonly hasMirrors?: boolean;
 }
 
 /** `access` determines the prompt: a user name and password for `login`, otherwise the link with the console token. */

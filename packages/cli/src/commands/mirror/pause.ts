@@ -1,0 +1,25 @@
+import { connectCluster } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import {
+  changedLine,
+  type SelectionWords,
+  selectedTopics,
+  selectionOptions,
+  selectionPositionals,
+} from '../../mirror/selected-topics.ts';
+import { printJson, printLine } from '../../terminal/print.ts';
+
+export const options = selectionOptions;
+
+export const help: Help = {
+  positionals: selectionPositionals,
+  examples: [['Stop copying one topic', 'moldau mirror pause old orders']],
+};
+
+export async function run(args: Arguments<typeof options, SelectionWords>): Promise<void> {
+  const selected = selectedTopics(args);
+  await using cluster = await connectCluster(args);
+  const topics = await cluster.admin.pauseMirror(args.name, { topics: selected });
+  if (args.json) printJson({ topics });
+  else printLine(changedLine('paused', topics));
+}

@@ -1,0 +1,51 @@
+import { formatByteSize } from '@moldau/operations';
+import { connectCluster } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import {
+  changedLine,
+  type SelectionWords,
+  selectedTopics,
+  selectionOptions,
+  selectionPositionals,
+} from '../../mirror/selected-topics.ts';
+import { parseDuration } from '../../terminal/parse-duration.ts';
+import { printJson, printLine, printNotice } from '../../terminal/print.ts';
+import { ProgressBar } from '../../terminal/progress-bar.ts';
+
+export const options = {
+  ...selectionOptions,
+  timeout: { type: 'string', default: '1m', describe: 'How long to wait for the copy to be complete' },
+} as const;
+
+export const help: Help = {
+  positionals: selectionPositionals,
+  examples: [['Make all topics writable after their producers have stopped', 'moldau mirror promote old --all']],
+};
+
+const OBSTACLES_SHOWN = 20;
+
+export async function run(args: Arguments<typeof options, SelectionWords>): Promise<void> {
+  const [topics, timeoutMs] = [selectedTopics(args), parseDuration('timeout', args.timeout)];
+  await using cluster = await connectCluster(args);
+  using bar = new ProgressBar();
+  const result = await cluster.admin.promoteMirror(args.name, {
+    topics,
+    timeoutMs,
+    onWait: ([first]) => bar.show(0, `waiting: ${first}`),
+    onProgress: (fraction, bytes) => bar.show(fraction, `${formatByteSize(bytes)} compared with the source`),
+  });
+  bar.end();
+  const { promoted, obstacles, warnings } = result;
+  if (args.json) printJson(result);
+  for (const warning of warnings) printNotice(`warning: ${warning}`);
+  if (obstacles.length > 0) {
+    const more = obstacles.length > OBSTACLES_SHOWN ? [`and ${obstacles.length - OBSTACLES_SHOWN} more`] : [];
+    const lines = [...obstacles.slice(0, OBSTACLES_SHOWN), ...more].map((line) => `  ${line}`);
+    throw new CommandFailure('failed', [
+      'no topic was promoted; run the command again when this is resolved:',
+      ...lines,
+    ]);
+  }
+  if (!args.json) printLine(changedLine('promoted', promoted));
+}

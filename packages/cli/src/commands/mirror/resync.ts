@@ -1,0 +1,39 @@
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { printJson, printLine, printTable } from '../../terminal/print.ts';
+
+export const options = {
+  ...connectOptions,
+  yes: { type: 'boolean', default: false, describe: 'Discard the records; without this option they are only shown' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON: { isApplied, cuts }' },
+} as const;
+
+export const help: Help = {
+  positionals: { name: 'The name of the mirror', topic: 'A topic with the fault diverged' },
+  examples: [
+    ['Show which records only this cluster has', 'moldau mirror resync back orders'],
+    ['Discard them, and continue copying', 'moldau mirror resync back orders --yes'],
+  ],
+};
+
+const TIMEOUT_MS = 60_000;
+
+export async function run(
+  args: Arguments<typeof options, { readonly name: string; readonly topic: string }>,
+): Promise<void> {
+  const { name, topic, yes } = args;
+  await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
+  const cuts = await cluster.admin.resyncMirror(name, topic, { validateOnly: !yes, timeoutMs: TIMEOUT_MS });
+  if (args.json) return printJson({ isApplied: yes, cuts });
+  if (cuts.length === 0) return printLine(`no partition of ${topic} has the fault diverged`);
+  const rows = cuts.map(({ partition, cutOffset, endOffset }) => [
+    ...[topic, partition],
+    cutOffset < endOffset ? `${cutOffset} to ${endOffset - 1}` : 'none',
+  ]);
+  printTable([['topic', 'partition', 'discarded offsets'], ...rows]);
+  printLine(
+    yes
+      ? 'the records are discarded, and copying continues'
+      : 'nothing has changed; this cluster may have the only copy of these records, so save them before you add --yes',
+  );
+}

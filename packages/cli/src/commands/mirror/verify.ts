@@ -1,0 +1,41 @@
+import { formatByteSize } from '@moldau/operations';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { Exit } from '../../command-failure.ts';
+import { namedTopics, type SelectionWords } from '../../mirror/selected-topics.ts';
+import { printJson, printLine } from '../../terminal/print.ts';
+import { ProgressBar } from '../../terminal/progress-bar.ts';
+
+export const options = {
+  ...connectOptions,
+  full: {
+    type: 'boolean',
+    default: false,
+    describe: 'Read all records on both sides, instead of about the last 64 MiB of each partition',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON: { isEqual, partitions }' },
+} as const;
+
+export const help: Help = {
+  positionals: { name: 'The name of the mirror', topics: 'The topics to compare; by default all' },
+  examples: [['Compare every record with the source', 'moldau mirror verify old --full']],
+};
+
+export async function run(args: Arguments<typeof options, SelectionWords>): Promise<number> {
+  await using cluster = await connectCluster(args);
+  using bar = new ProgressBar();
+  const onProgress = (fraction: number, bytes: number) => bar.show(fraction, `${formatByteSize(bytes)} compared`);
+  const request = { topics: namedTopics(args), full: args.full, onProgress };
+  const partitions = await cluster.admin.verifyMirror(args.name, request);
+  bar.end();
+  const different = partitions.filter(({ difference }) => difference !== '').length;
+  if (args.json) printJson({ isEqual: different === 0, partitions });
+  else {
+    for (const { topic, partition, difference, note } of partitions)
+      if (difference || note) printLine(`${topic}-${partition}: ${difference || note}`);
+    const bytes = formatByteSize(partitions.reduce((sum, { bytes }) => sum + bytes, 0));
+    const outcome = different === 0 ? 'no differences' : `differences in ${different}`;
+    printLine(`compared ${bytes} in ${partitions.length} partitions: ${outcome}`);
+  }
+  return different === 0 ? 0 : Exit.failed;
+}

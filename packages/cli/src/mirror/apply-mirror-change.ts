@@ -1,0 +1,41 @@
+import type { Cluster, MirrorChangeOptions, MirrorPlan } from '@moldau/client';
+import { connectCluster } from '../client/connect-options.ts';
+import { Exit } from '../command-failure.ts';
+import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
+import { confirmAdoption, deleteLocalOffsets } from './adopt-topics.ts';
+import { awaitCopy } from './await-copy.ts';
+import type { MirrorArguments } from './mirror-options.ts';
+
+/** A broker connects to every broker of the source, and may have to create many partitions. */
+const TIMEOUT_MS = 60_000;
+
+type Change = (cluster: Cluster, options: MirrorChangeOptions) => Promise<MirrorPlan>;
+
+/** Runs `moldau mirror create` or `alter`, and resolves to the exit code. */
+export async function applyMirrorChange(args: MirrorArguments, done: string, change: Change): Promise<number> {
+  const { name, adopt, dryRun, json } = args;
+  await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
+  const send = (validateOnly: boolean) => change(cluster, { adopt, validateOnly, timeoutMs: TIMEOUT_MS });
+  const local = adopt && !dryRun ? await confirmAdoption(cluster, await send(true), args.yes) : new Map();
+  const plan = await send(dryRun);
+  if (json) printJson(plan);
+  else printPlan(plan, dryRun ? 'nothing has changed; omit --dry-run to apply this' : `${done} mirror ${name}`);
+  for (const { name, reason } of plan.topics.filter(({ action }) => action === 'skip'))
+    printNotice(`warning: ${name} is not copied: ${reason}`);
+  for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
+  const isComplete = await deleteLocalOffsets(cluster, local, plan);
+  if (args.wait) await awaitCopy(cluster, name);
+  return isComplete ? 0 : Exit.failed;
+}
+
+function printPlan({ sourceClusterId, topics, groups }: MirrorPlan, closingLine: string): void {
+  printLine(`source cluster ${sourceClusterId}; matching topics: ${topics.length}, matching groups: ${groups.length}`);
+  const rows = topics.map(({ name, partitions, action, omittedConfigs }) => [
+    name,
+    partitions,
+    action,
+    omittedConfigs.join(',') || '-',
+  ]);
+  if (rows.length > 0) printTable([['topic', 'partitions', 'action', 'configs left out'], ...rows]);
+  printLine(closingLine);
+}

@@ -1,0 +1,53 @@
+import type { MirrorRow, MirrorTopicRow } from '../shapes/index.ts';
+import { formatDuration } from '../text/duration.ts';
+
+/** A mirror counts as lagging beyond this time, like in the alert. */
+const LAG_MS_MAX = 5 * 60_000;
+
+/** What an operator does about each fault. */
+export function mirrorRemedy(fault: string, mirror: string, topic: string): string {
+  const copyAgain = `delete the topic here to copy it again, or keep it with moldau mirror failover ${mirror} ${topic}`;
+  const remedies: Readonly<Record<string, string>> = {
+    diverged: `moldau mirror resync ${mirror} ${topic} shows which records must be discarded to continue`,
+    recreated: copyAgain,
+    unsupported: copyAgain,
+    'old-format': `set a later start with moldau mirror alter ${mirror} --start TIME, and run moldau mirror resume ${mirror} ${topic}`,
+    'deletions-missed': `delete the topic here to copy it again, or accept stale keys with moldau mirror resume ${mirror} ${topic} --force`,
+    secret: `give all brokers the same mirror.secret.file, or send the credentials again with moldau mirror alter ${mirror} --source-config FILE`,
+  };
+  return remedies[fault] ?? `moldau mirror resume ${mirror} ${topic} tries again`;
+}
+
+/** Returns one line, with its remedy, for each kind of trouble in each mirror. */
+export function mirrorFindings(mirrors: readonly MirrorRow[]): { problems: string[]; warnings: string[] } {
+  const [problems, warnings]: [string[], string[]] = [[], []];
+  for (const { name, topics, problems: reported } of mirrors) {
+    for (const fault of new Set(topics.flatMap(({ faults }) => faults))) {
+      const stopped = topics.filter(({ faults }) => faults.includes(fault));
+      const remedy = mirrorRemedy(fault, name, stopped[0]!.name);
+      problems.push(`mirror ${name} has stopped copying ${namesOf(stopped)} with the fault ${fault}: ${remedy}`);
+    }
+    const late = topics.filter(({ lateRecords }) => lateRecords > 0);
+    if (late.length > 0)
+      problems.push(
+        `the source of mirror ${name} has records in ${namesOf(late)} that were not copied before the promotion: stop its producers, and send those records again`,
+      );
+    const copying = topics.filter(({ state, faults }) => state === 'mirroring' && faults.length === 0);
+    const failing = copying.filter(({ message }) => message !== '');
+    if (failing.length > 0) warnings.push(`mirror ${name} cannot fetch ${namesOf(failing)}: ${failing[0]!.message}`);
+    const lagging = copying.filter(({ lagMs }) => (lagMs ?? 0) > LAG_MS_MAX);
+    if (lagging.length > 0)
+      warnings.push(
+        `mirror ${name} is more than ${formatDuration(LAG_MS_MAX)} behind in ${namesOf(lagging)}: moldau mirror describe ${name} shows its progress`,
+      );
+    const paused = topics.filter(({ state }) => state === 'paused');
+    if (paused.length > 0)
+      warnings.push(`mirror ${name} is paused for ${namesOf(paused)}: moldau mirror resume ${name} --all continues`);
+    for (const problem of reported) warnings.push(`mirror ${name}: ${problem}`);
+  }
+  return { problems, warnings };
+}
+
+function namesOf(topics: readonly MirrorTopicRow[]): string {
+  return `${topics[0]!.name}${topics.length > 1 ? ` and ${topics.length - 1} more` : ''}`;
+}
