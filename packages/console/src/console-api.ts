@@ -99,6 +99,7 @@ export class ConsoleApi {
       allowedOnSome: { topic: user.allowed('topic'), group: user.allowed('group') },
       schemaRegistry: Boolean(configuration['schema.registry.url']),
       nodeOperations: supportsOperations(configuration),
+      ...(this.#node.image.mirrors.all.size > 0 && user.may('describe', 'cluster') && { hasMirrors: true }),
     };
   }
 

@@ -1,6 +1,7 @@
 // All lazily loaded pages form one bundle. Separate bundles would split shared code into more files, and the first page
 // would need a request for each.
 export { Glass } from './pages/glass/glass.tsx';
+export { Mirrors } from './pages/mirrors.tsx';
 export { Nodes } from './pages/nodes.tsx';
 export { Reassignments } from './pages/reassignments/reassignments.tsx';
 export { Security } from './pages/security/security.tsx';

@@ -16,6 +16,7 @@ export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   brokers: () => Brokers,
   nodes: () => import('./late-pages.ts').then(({ Nodes }) => Nodes),
   moves: () => import('./late-pages.ts').then(({ Reassignments }) => Reassignments),
+  mirrors: () => import('./late-pages.ts').then(({ Mirrors }) => Mirrors),
   glass: () => import('./late-pages.ts').then(({ Glass }) => Glass),
   security: () => import('./late-pages.ts').then(({ Security }) => Security),
   clients: () => Clients,

@@ -6,6 +6,7 @@ import {
   describeNodes,
   describeQuorum,
   findingsOf,
+  mirrorRow,
   type Observations,
   rowError,
 } from '@moldau/operations';
@@ -43,6 +44,12 @@ export const clusterRoutes: readonly Route[] = [
     path: 'balance',
     needs,
     handle: async ({ cluster }) => balanceReport(await cluster.admin.describeBalancer()),
+  },
+  {
+    method: 'GET',
+    path: 'mirrors',
+    needs,
+    handle: async ({ cluster }) => ({ mirrors: (await cluster.admin.describeMirrors()).map(mirrorRow) }),
   },
   { method: 'GET', path: 'quorum', needs, handle: ({ cluster }) => describeQuorum(cluster) },
   { method: 'GET', path: 'clients', needs, handle: clients },

@@ -17,6 +17,7 @@ const places: readonly Section[] = [
   { path: 'brokers', name: 'Brokers', key: 'b' },
   { path: 'nodes', name: 'Nodes', key: 'n', isOpen: () => may('describe') && session.value?.nodeOperations === true },
   { path: 'moves', name: 'Reassignments', key: 'm' },
+  { path: 'mirrors', name: 'Mirrors', key: 'i', isOpen: () => may('describe') && session.value?.hasMirrors === true },
   { path: 'glass', name: 'Glass (replication)', key: 'l' },
   { path: 'clients', name: 'Connections', key: 'c' },
   { path: 'security', name: 'Security', key: 's' },
