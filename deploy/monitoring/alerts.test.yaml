@@ -547,3 +547,83 @@ tests:
       - { series: 'moldau_balancer_blocked_partitions{cluster="c",instance="a"}', values: 6x10 0x10 }
     alert_rule_test:
       - { alertname: HealingBlocked, eval_time: 16m, exp_alerts: [] }
+
+  - name: "MirrorFault fires: the source was truncated"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_faults{cluster="c",node="1",mirror="old",reason="diverged"}', values: 0 2x4 }
+    alert_rule_test:
+      - alertname: MirrorFault
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c, mirror: old, reason: diverged }
+            exp_annotations:
+              summary: Mirror old has stopped copying 2 partitions with the fault diverged.
+              runbook: docs/operations/runbook.md#stopped-or-lagging-mirror
+
+  - name: "MirrorFault is silent: an operator has resumed the topic"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_faults{cluster="c",node="1",mirror="old",reason="diverged"}', values: 0 2 0x3 }
+    alert_rule_test:
+      - { alertname: MirrorFault, eval_time: 3m, exp_alerts: [] }
+
+  - name: "MirrorLags fires: the source is unreachable"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_lag_seconds{cluster="c",node="1",mirror="old",topic="web"}', values: 0+60x15 }
+    alert_rule_test:
+      - alertname: MirrorLags
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, mirror: old }
+            exp_annotations:
+              summary: Mirror old is more than five minutes behind its source. A failover would lose those records.
+              runbook: docs/operations/runbook.md#stopped-or-lagging-mirror
+
+  - name: "MirrorLags is silent: the source returns after seven minutes"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_lag_seconds{cluster="c",node="1",mirror="old",topic="web"}', values: 0+60x7 0x8 }
+    alert_rule_test:
+      - { alertname: MirrorLags, eval_time: 12m, exp_alerts: [] }
+
+  - name: "MirrorSkippedRecords fires: retention has passed the copy"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_skipped_offsets_total{cluster="c",node="1",mirror="old"}', values: 0 0 500x5 }
+    alert_rule_test:
+      - alertname: MirrorSkippedRecords
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, mirror: old }
+            exp_annotations:
+              summary: The source of mirror old has deleted records before they were copied.
+              runbook: docs/operations/runbook.md#stopped-or-lagging-mirror
+
+  - name: "MirrorSkippedRecords is silent: that was long ago"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_skipped_offsets_total{cluster="c",node="1",mirror="old"}', values: 0 500x30 }
+    alert_rule_test:
+      - { alertname: MirrorSkippedRecords, eval_time: 25m, exp_alerts: [] }
+
+  - name: "MirrorLateRecords fires: a producer still writes to the source"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_late_records{cluster="c",node="1",mirror="old",topic="web"}', values: 0 0 7 9 }
+    alert_rule_test:
+      - alertname: MirrorLateRecords
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c, mirror: old, topic: web }
+            exp_annotations:
+              summary: The source of mirror old has records in web that were not copied before the promotion.
+              runbook: docs/operations/runbook.md#late-records-on-the-source-of-a-mirror
+
+  - name: "MirrorLateRecords is silent: all producers have moved"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_mirror_late_records{cluster="c",node="1",mirror="old",topic="web"}', values: 0x3 }
+    alert_rule_test:
+      - { alertname: MirrorLateRecords, eval_time: 3m, exp_alerts: [] }

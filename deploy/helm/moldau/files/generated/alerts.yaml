@@ -163,3 +163,32 @@ groups:
         annotations:
           summary: Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} read them.
           runbook: docs/operations/runbook.md#records-deleted-before-they-were-consumed
+
+  - name: moldau-mirrors
+    rules:
+      - alert: MirrorFault
+        expr: sum by (cluster, mirror, reason) (moldau_mirror_faults) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Mirror {{ $labels.mirror }} has stopped copying {{ $value }} partitions with the fault {{ $labels.reason }}.
+          runbook: docs/operations/runbook.md#stopped-or-lagging-mirror
+      - alert: MirrorLags
+        expr: max by (cluster, mirror) (moldau_mirror_lag_seconds) > 300
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Mirror {{ $labels.mirror }} is more than five minutes behind its source. A failover would lose those records.
+          runbook: docs/operations/runbook.md#stopped-or-lagging-mirror
+      - alert: MirrorSkippedRecords
+        expr: sum by (cluster, mirror) (increase(moldau_mirror_skipped_offsets_total[15m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The source of mirror {{ $labels.mirror }} has deleted records before they were copied.
+          runbook: docs/operations/runbook.md#stopped-or-lagging-mirror
+      - alert: MirrorLateRecords
+        expr: sum by (cluster, mirror, topic) (moldau_mirror_late_records) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The source of mirror {{ $labels.mirror }} has records in {{ $labels.topic }} that were not copied before the promotion.
+          runbook: docs/operations/runbook.md#late-records-on-the-source-of-a-mirror
