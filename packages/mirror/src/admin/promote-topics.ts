@@ -105,7 +105,6 @@ async function checkLeaders(
     }
 }
 
-/** The high watermark is not enough, because a reset of the log moves it without the followers. */
 function leaderObstacle(
   { partition }: PartitionRegistration,
   report: messages.peer.MirrorLeaderReport | undefined,

@@ -1,4 +1,4 @@
-import { errorFields, type Instant, minOf, type Timer, type TopicId } from '@moldau/core';
+import { Errors, errorFields, type Instant, minOf, type Timer, type TopicId } from '@moldau/core';
 import { KafkaClientError } from '@moldau/kafka-client';
 import type { Mirror } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
@@ -69,13 +69,16 @@ export class MirrorSync {
     if (status === undefined) return undefined;
     const { state, fault, leaderEpoch, lagMs, openTransactions } = status;
     const isCopying = state === 'mirroring' && fault === undefined;
+    // A new leader's high watermark may be too low, which would rewind the copied offsets of groups.
+    const latest = replicas.partition(topicId, partition)!.latestOffset();
+    const isSettled = latest.error === Errors.NONE;
     const watched = isCopying ? undefined : this.#watchedEnds.get(topicId);
     const watchedEnd = typeof watched === 'object' ? (watched[partition] ?? -1) : -1;
     return {
       ...{ topicId, partition, leaderEpoch, lagMs: Math.round(lagMs), openTransactions },
       startOffset: status.logStartOffset,
-      highWatermark: replicas.partition(topicId, partition)?.highWatermark ?? -1,
-      replicatedOffset: isCopying && status.isChecked ? status.committedOffset : -1,
+      highWatermark: latest.offset,
+      replicatedOffset: isCopying && status.isChecked && isSettled ? status.committedOffset : -1,
       sourceEndOffset: watchedEnd >= 0 ? watchedEnd : status.sourceEndOffset,
       promotedOffset: status.promotionOffset,
       message: status.problem ?? '',

@@ -14,7 +14,7 @@ export const help: Help = {
     ['See what would be copied', "moldau mirror create old --source kafka1:9092 --topics '.*' --dry-run"],
     [
       'Copy some topics from a secured cluster',
-      "moldau mirror create old --source kafka1:9093 --source-config client.properties --topics orders",
+      'moldau mirror create old --source kafka1:9093 --source-config client.properties --topics orders',
     ],
   ],
 };
