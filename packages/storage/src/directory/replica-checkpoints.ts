@@ -1,4 +1,5 @@
-import type { IoDone, IoError, Offset, StateStore, TopicId } from '@moldau/core';
+import type { IoDone, IoError, LeaderEpoch, Offset, StateStore, TopicId } from '@moldau/core';
+import type { Promotion } from '../producers/promotion.ts';
 
 /** How far a log has been compacted. Checkpoints of uncompacted logs and of older versions lack these fields. */
 export interface CompactionOffsets {
@@ -46,6 +47,10 @@ export interface ReplicaCheckpoint extends Partial<CompactionOffsets> {
   readonly journaledFrom?: Offset;
   /** The log directory that has the replica. Undefined for the home directory. */
   readonly directoryId?: string;
+  /** The leader epoch of the last cut that this replica of a mirror partition has applied. */
+  readonly cutEpoch?: LeaderEpoch;
+  /** Set if the partition was mirrored and then promoted. */
+  readonly promotion?: Promotion;
 }
 
 export interface OffsetRange {

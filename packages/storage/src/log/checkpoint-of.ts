@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/core';
+import type { LeaderEpoch, Offset } from '@moldau/core';
 import { type CompactionOffsets, NEVER_CLEANED, type ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 
 /** The fields of `Log` that go into its checkpoint. */
@@ -9,6 +9,8 @@ interface CheckpointedLog extends Pick<ReplicaCheckpoint, 'topicId' | 'topicName
   readonly startOffset: Offset;
   readonly cleaned: CompactionOffsets;
   readonly journalTag: number | undefined;
+  readonly cutEpoch: LeaderEpoch | undefined;
+  readonly producers: { readonly promotion: ReplicaCheckpoint['promotion'] };
 }
 
 /** The fields that come from parts of the log that may not exist. */
@@ -38,6 +40,8 @@ export function checkpointOf(
     ...(swap !== undefined && { swap }),
     ...(log.journalTag !== undefined && { journalTag: log.journalTag }),
     ...(segmentsFlushedOffset < log.flushedOffset && { journaledFrom: segmentsFlushedOffset }),
+    ...(log.cutEpoch !== undefined && { cutEpoch: log.cutEpoch }),
+    ...(log.producers.promotion !== undefined && { promotion: log.producers.promotion }),
     ...(log.cleaned !== NEVER_CLEANED && log.cleaned),
   };
 }

@@ -37,6 +37,7 @@ import type { LogSegment } from '../segment/log-segment.ts';
 import { checkpointOf } from './checkpoint-of.ts';
 import type { EpochEnd, LeaderEpochCache } from './leader-epoch-cache.ts';
 import { LogCleanup, type LogCleanupHost } from './log-cleanup.ts';
+import { LogMirroring } from './log-mirroring.ts';
 import type { LogOwner } from './log-owner.ts';
 import type { LogState } from './log-state.ts';
 import { LogTransactions, type LogTransactionsHost } from './log-transactions.ts';
@@ -67,6 +68,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** Whether the checkpoint records that the replica has a directory. */
   isMaterialized: boolean;
   isDeleting = false;
+  /** The leader epoch of the last cut that this replica of a mirror partition has applied. */
+  cutEpoch: LeaderEpoch | undefined;
   directory: LogDirectory;
   /** The following parts are created on first use, so that an unused replica takes little memory and has no files. */
   #lazyFiles: ReplicaFiles | undefined;
@@ -92,6 +95,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.partition = checkpoint.partition;
     this.settings = settings;
     this.journalTag = checkpoint.journalTag;
+    this.cutEpoch = checkpoint.cutEpoch;
     this.directory = directory;
     this.#lazyFiles = files;
     this.#epochs = state.epochs;
@@ -145,6 +149,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   get cleanup(): LogCleanup {
     this.#lazyCleanup ??= new LogCleanup(this.files, this.#writer, this);
     return this.#lazyCleanup;
+  }
+
+  get mirroring(): LogMirroring {
+    return new LogMirroring(this);
   }
 
   /** Increases on each truncation (in memory, and again on disk), reset, close, and swap of cleaned segments. */
@@ -213,12 +221,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const transactionsFrom = this.#transactions && this.files.transactionsFrom;
     const resetting = this.#lazyWriter?.isResetting ?? false;
     const segmentsFlushedOffset = this.#lazyWriter?.durability.segmentsFlushedOffset;
-    return checkpointOf(this, {
-      resetting,
-      swap: this.#lazyCleanup?.swapping,
-      transactionsFrom,
-      segmentsFlushedOffset,
-    });
+    const swap = this.#lazyCleanup?.swapping;
+    return checkpointOf(this, { resetting, swap, transactionsFrom, segmentsFlushedOffset });
   }
 
   /**
@@ -344,7 +348,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     if (offset > this.#endOffset) offset = this.#endOffset;
     if (offset <= this.#highWatermark) return;
     this.#highWatermark = offset;
-    this.#settleProducers();
+    this.producers.settle(this);
   }
 
   configure(settings: TopicConfiguration): void {
@@ -403,7 +407,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   advanced(): void {
     this.reader.cache.writtenOffset = this.#writer.writtenOffset;
     this.#transactions?.written(this.writtenOffset);
-    this.#settleProducers();
+    this.producers.settle(this);
     if (this.hasFiles) this.cleanup.deleteBelowStartOffset();
     this.owner.onAdvanced?.(this);
   }
@@ -467,8 +471,12 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   #append(batches: Buffer, next: Offset): void {
     const chunk = this.reader.cache.append(this.#endOffset, next, batches);
     const { bytes } = chunk;
+    const { promotion } = this.producers;
     for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) this.producers.replay(bytes, at);
     if (this.#transactions === undefined && this.producers.transactions !== undefined) this.#beginTransactions();
+    // Recovery must know where a promoted log's own producers begin (MI6).
+    if (this.producers.promotion !== promotion)
+      this.#writer.run(() => this.directory.checkpoints.flush(this.checkpoint));
     const writer = this.#writer;
     this.#endOffset = next;
     writer.write(chunk);
@@ -488,11 +496,5 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#epochs.truncateFromEnd(offset);
     this.producers.truncateTo(offset);
     this.#transactions?.truncateTo(offset);
-  }
-
-  /** Lets the producer state drop history that no truncation or snapshot can need any more. */
-  #settleProducers(): void {
-    this.producers.transactions?.committed(Math.min(this.#highWatermark, this.writtenOffset) as Offset);
-    this.producers.settledOffset = Math.min(this.#highWatermark, this.flushedOffset) as Offset;
   }
 }

@@ -15,6 +15,14 @@ export class OpenTransactions {
   /** Aborted transactions that are not in a transaction index yet, in marker order. */
   #aborted: AbortedTransaction[] = [];
 
+  get openCount(): number {
+    return this.#open.size;
+  }
+
+  isOpen(producerId: ProducerId): boolean {
+    return this.#open.has(producerId);
+  }
+
   begin(producerId: ProducerId, firstOffset: Offset): void {
     this.#open.set(producerId, firstOffset);
   }
@@ -55,6 +63,10 @@ export class OpenTransactions {
   /** The aborted transactions that `takeAborted` has not returned yet. */
   get aborted(): readonly AbortedTransaction[] {
     return this.#aborted;
+  }
+
+  replaceAborted(aborted: readonly AbortedTransaction[]): void {
+    this.#aborted = [...aborted];
   }
 
   /** Drops the markers at or above `endOffset`. `open` lists the transactions that are open after the truncation. */

@@ -8,6 +8,7 @@ import {
   type Timestamp,
 } from '@moldau/core';
 import {
+  baseOffset,
   baseSequenceOf,
   crc32c,
   decodeControlRecord,
@@ -20,6 +21,7 @@ import {
 import { OpenTransactions } from './open-transactions.ts';
 import { ProducerHistory } from './producer-history.ts';
 import { type ProducerStateEntry, producerAfter } from './producer-state-entry.ts';
+import { isOfLocalProducer, type Promotion, promotionBelow } from './promotion.ts';
 import { checkDataBatch, checkTransactionMarker, isMissingFirstBatch } from './transaction-checks.ts';
 
 /** Duplicates are detected among this many recent batches, the most that a producer has in flight (KIP-98). */
@@ -41,6 +43,8 @@ export class ProducerState {
   settledOffset = 0 as Offset;
   /** Counts the replayed batches. `limitProducerHistory` resets it. */
   untrimmedBatches = 0;
+  /** Set if the log was copied from another cluster and then promoted. */
+  promotion: Promotion | undefined;
   #transactions: OpenTransactions | undefined;
 
   get size(): number {
@@ -48,7 +52,22 @@ export class ProducerState {
   }
 
   knows(id: ProducerId): boolean {
-    return this.#producers.has(id);
+    return this.#local(id) !== undefined;
+  }
+
+  /** The history of a producer, unless its last entry is from a mirror's source, whose ids mean nothing here (MI6). */
+  #local(id: ProducerId): ProducerHistory | undefined {
+    const history = this.#producers.get(id);
+    return history === undefined || this.promotion === undefined || this.#isLocal(history.last) ? history : undefined;
+  }
+
+  #isLocal({ at }: ProducerStateEntry): boolean {
+    return this.promotion === undefined || at >= (this.promotion.producersFrom ?? NO_END);
+  }
+
+  /** A snapshot that reaches beyond the promotion leaves out the source's producers. */
+  #isInSnapshot(entry: ProducerStateEntry, endOffset: Offset): boolean {
+    return this.#isLocal(entry) || endOffset <= (this.promotion?.producersFrom ?? NO_END);
   }
 
   /** Undefined if no producer has started a transaction in this partition. */
@@ -58,7 +77,7 @@ export class ProducerState {
 
   /** Returns NONE if the batch is next in sequence, the original's entry if it is a duplicate, or else an error. */
   check(batch: Buffer, at: number, transactionVersion = 0): ErrorCode | ProducerStateEntry {
-    const known = this.#producers.get(producerIdOf(batch, at));
+    const known = this.#local(producerIdOf(batch, at));
     if (known === undefined)
       return isMissingFirstBatch(batch, at, transactionVersion) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : Errors.NONE;
     const { last } = known;
@@ -72,18 +91,19 @@ export class ProducerState {
     const lastSequence = lastSequenceOf(batch, at);
     const isThisOne = (each: ProducerStateEntry) =>
       each.epoch === epoch && each.firstSequence === first && each.lastSequence === lastSequence;
-    return known.findLast(isThisOne) ?? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    const original = known.findLast(isThisOne);
+    return original !== undefined && this.#isLocal(original) ? original : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
   }
 
   /** Checks a batch that the coordinator appends on behalf of a producer. Such a batch has no sequence numbers. */
   checkCoordinatorBatch(batch: Buffer, at: number): ErrorCode {
-    const last = this.#producers.get(producerIdOf(batch, at))?.last;
+    const last = this.#local(producerIdOf(batch, at))?.last;
     return last === undefined ? Errors.NONE : checkDataBatch(last, batch, at);
   }
 
   /** Returns NONE if the marker may be appended, the producer's entry if it is a duplicate, or else an error. */
   checkMarker(marker: Buffer, transactionVersion: number): ErrorCode | ProducerStateEntry {
-    return checkTransactionMarker(this.#producers.get(producerIdOf(marker))?.last, marker, transactionVersion);
+    return checkTransactionMarker(this.#local(producerIdOf(marker))?.last, marker, transactionVersion);
   }
 
   /** Updates the state for a batch that is in the log. */
@@ -92,7 +112,7 @@ export class ProducerState {
     if (id < 0) return;
     this.untrimmedBatches++;
     const batches = this.#producers.get(id);
-    const last = batches?.last;
+    const last = this.promotion === undefined ? batches?.last : this.#lastBefore(batches?.last, batch, at);
     const next = producerAfter(last, batch, at);
     const open = last?.transactionStart ?? NO_OFFSET;
     if (next.transactionStart !== open) this.#trackTransaction(id, open, next, batch, at);
@@ -103,6 +123,22 @@ export class ProducerState {
     }
     batches.push(next);
     batches.trim(this.settledOffset, DUPLICATE_WINDOW);
+  }
+
+  /** Notes where the promoted log's own producers begin, and returns the entry that this batch continues, if any. */
+  #lastBefore(last: ProducerStateEntry | undefined, batch: Buffer, at: number): ProducerStateEntry | undefined {
+    const promotion = this.promotion!;
+    if (promotion.producersFrom === undefined) {
+      if (!isOfLocalProducer(promotion, batch, at)) return last;
+      this.promotion = { epoch: promotion.epoch, producersFrom: baseOffset(batch, at) };
+    }
+    return last !== undefined && (this.#isLocal(last) || last.transactionStart !== NO_OFFSET) ? last : undefined;
+  }
+
+  /** Lets the state drop history that no truncation or snapshot of the log can need any more. */
+  settle(log: Readonly<Record<'highWatermark' | 'writtenOffset' | 'flushedOffset', Offset>>): void {
+    this.#transactions?.committed(Math.min(log.highWatermark, log.writtenOffset) as Offset);
+    this.settledOffset = Math.min(log.highWatermark, log.flushedOffset) as Offset;
   }
 
   /** Drops the settled batches of all producers. Otherwise only a producer's next batch does that. */
@@ -120,6 +156,7 @@ export class ProducerState {
   /** Restores the state at `endOffset`. A producer with no known batch below that offset is forgotten. */
   truncateTo(endOffset: Offset): void {
     if (this.settledOffset > endOffset) this.settledOffset = endOffset;
+    this.promotion = promotionBelow(this.promotion, endOffset);
     for (const [id, batches] of this.#producers) if (!batches.truncateTo(endOffset)) this.#producers.delete(id);
     this.#transactions?.truncateTo(endOffset, this.#openTransactions());
   }
@@ -144,6 +181,14 @@ export class ProducerState {
     }
   }
 
+  /** Takes the producers of a state that was rebuilt for the log's end. The transaction indexes stay as they are. */
+  become(rebuilt: ProducerState): void {
+    const unindexed = this.#transactions?.aborted ?? [];
+    this.#producers = rebuilt.#producers;
+    this.#transactions = rebuilt.#transactions ?? new OpenTransactions();
+    this.#transactions.replaceAborted(unindexed);
+  }
+
   clear(): void {
     this.#producers.clear();
     this.#transactions = undefined;
@@ -162,7 +207,7 @@ export class ProducerState {
     const last = new Map<ProducerId, ProducerStateEntry>();
     for (const [id, batches] of this.#producers) {
       const [batch] = batches.below(endOffset, 1);
-      if (batch !== undefined) last.set(id, batch);
+      if (batch !== undefined && this.#isInSnapshot(batch, endOffset)) last.set(id, batch);
     }
     return last;
   }
@@ -179,7 +224,7 @@ export class ProducerState {
   encodeRecent(endOffset: Offset): Buffer | undefined {
     const recent: (readonly [ProducerId, ProducerStateEntry])[] = [];
     for (const [id, batches] of this.#producers) {
-      const before = batches.below(endOffset, DUPLICATE_WINDOW);
+      const before = batches.below(endOffset, DUPLICATE_WINDOW).filter((each) => this.#isInSnapshot(each, endOffset));
       for (const batch of before) if (batch.epoch === before.at(-1)!.epoch) recent.push([id, batch]);
     }
     return recent.length === 0 ? undefined : encodeEntries(recent);

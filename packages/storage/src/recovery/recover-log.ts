@@ -7,6 +7,7 @@ import { ReplicaFiles } from '../directory/replica-files.ts';
 import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
 import type { LogState } from '../log/log-state.ts';
 import { ProducerState } from '../producers/producer-state.ts';
+import { promotionBelow } from '../producers/promotion.ts';
 import { TransactionIndex } from '../producers/transaction-index.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
@@ -77,7 +78,10 @@ class Recovery {
         corruption: `its first segment begins at offset ${beginning}, above log start offset ${logStartOffset}`,
       };
 
-    for (let i = await this.#loadState(); i < segments.length; i++) {
+    const first = await this.#loadState();
+    // Beyond the snapshot, the replay finds again where a promoted log's own producers begin.
+    this.#producers.promotion = promotionBelow(this.#checkpoint.promotion, this.#snapshotOffset);
+    for (let i = first; i < segments.length; i++) {
       const corruption = await this.#scan(segments[i]!, segments[i + 1]);
       const next = segments[i + 1]?.baseOffset ?? this.#endOffset;
       // Segments whose deletion was interrupted are scanned only for producer state. The log deletes them later.

@@ -1,0 +1,92 @@
+import { errorFields, type LeaderEpoch, type Offset } from '@moldau/core';
+import { baseOffset, nextOffset } from '@moldau/records';
+import type { LogDirectory } from '../directory/log-directory.ts';
+import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
+import type { ReplicaFiles } from '../directory/replica-files.ts';
+import { ProducerState } from '../producers/producer-state.ts';
+import { type ReadableLog, readBatches } from '../read/read-batches.ts';
+import { fileName } from '../segment/segment-files.ts';
+import type { LogCleanup } from './log-cleanup.ts';
+
+/** The controller's decision that a mirror partition discards its log from `offset` on, or restarts it there. */
+export interface Cut {
+  readonly leaderEpoch: LeaderEpoch;
+  readonly offset: Offset;
+  readonly isReset: boolean;
+}
+
+/** The parts of `Log` that a cut uses. */
+export interface CutLog extends ReadableLog {
+  readonly directory: LogDirectory;
+  readonly files: ReplicaFiles;
+  readonly cleanup: LogCleanup;
+  readonly producers: ProducerState;
+  readonly checkpoint: ReplicaCheckpoint;
+  readonly startOffset: Offset;
+  readonly gapsBelow: Offset;
+  readonly failure: unknown;
+  cutEpoch: LeaderEpoch | undefined;
+  pinned: number;
+  truncateTo(offset: Offset): void;
+  resetTo(offset: Offset): void;
+  runExclusive(work: () => Promise<void>): Promise<void>;
+}
+
+const READ_BYTES = 1024 * 1024;
+
+/** Resets or truncates the log. The files follow before its next job. */
+export async function cutLog(log: CutLog, { offset, isReset }: Cut): Promise<void> {
+  if (isReset || offset <= log.startOffset) log.resetTo(offset);
+  else if (offset < log.endOffset) await truncate(log, offset);
+}
+
+async function truncate(log: CutLog, wanted: Offset): Promise<void> {
+  log.pinned++;
+  const { offset, producers } = await planTruncation(log, wanted).finally(() => log.pinned--);
+  if (offset <= log.startOffset) return log.resetTo(log.startOffset);
+  log.truncateTo(offset);
+  if (log.endOffset !== offset) return; // The compacted log has started over.
+  if (producers !== undefined) log.producers.become(producers);
+  const { cleanup } = log;
+  if (cleanup.cleaned.cleanedTo > offset) cleanup.cleaned = { ...cleanup.cleaned, cleanedTo: offset };
+}
+
+/**
+ * Finds the batch boundary at or below `wanted`, and the producer state there. The state in memory goes back only five
+ * committed batches of each producer, so a plain truncation could forget a transaction that is open at the cut.
+ */
+async function planTruncation(
+  log: CutLog,
+  wanted: Offset,
+): Promise<{ readonly offset: Offset; readonly producers: ProducerState | undefined }> {
+  let offset = wanted;
+  try {
+    const [batch] = await readBatches(log, wanted, 1);
+    if (batch !== undefined && baseOffset(batch) < wanted) offset = baseOffset(batch);
+    const isNeeded = log.producers.transactions !== undefined && offset >= log.gapsBelow;
+    return { offset, producers: isNeeded ? await producersAt(log, offset) : undefined };
+  } catch (error) {
+    if (log.failure !== undefined) throw error;
+    const fields = { path: log.files.path, offset, ...errorFields(error) };
+    log.directory.logger.error('cannot read the log below a cut; its open transactions may be incomplete', fields);
+    return { offset, producers: undefined };
+  }
+}
+
+/** Replays the batches between the newest snapshot that is early enough, if any, and `endOffset`. */
+async function producersAt(log: CutLog, endOffset: Offset): Promise<ProducerState> {
+  const { files, directory, startOffset } = log;
+  const snapshotOffset = files.snapshots.findLast((offset) => offset <= endOffset);
+  const path = snapshotOffset === undefined ? undefined : `${files.path}/${fileName(snapshotOffset, 'snapshot')}`;
+  const bytes = path === undefined || snapshotOffset! < startOffset ? undefined : await directory.files.readFile(path);
+  const snapshot = bytes && ProducerState.decode(bytes, snapshotOffset!);
+  const producers = snapshot ?? new ProducerState();
+  for (let next = snapshot ? snapshotOffset! : startOffset; next < endOffset; ) {
+    const batches = await readBatches(log, next, READ_BYTES);
+    for (const batch of batches) if (nextOffset(batch) <= endOffset) producers.replay(batch, 0);
+    next = batches.length === 0 ? endOffset : nextOffset(batches.at(-1)!);
+    producers.settledOffset = Math.min(next, log.producers.settledOffset) as Offset;
+    await directory.pause();
+  }
+  return producers;
+}

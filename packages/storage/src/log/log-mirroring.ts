@@ -1,0 +1,52 @@
+import type { LeaderEpoch, ProducerId } from '@moldau/core';
+import type { ProducerStateEntry } from '../producers/producer-state-entry.ts';
+import { type Cut, type CutLog, cutLog } from './cut-log.ts';
+
+/** What a log does only if its partition is, or once was, mirrored from another cluster. */
+export class LogMirroring {
+  readonly #log: CutLog;
+
+  constructor(log: CutLog) {
+    this.#log = log;
+  }
+
+  /** The leader epoch of the last cut that the log has applied. */
+  get cutEpoch(): LeaderEpoch | undefined {
+    return this.#log.cutEpoch;
+  }
+
+  /** The transactions that are open at the log end. */
+  get openTransactions(): number {
+    return this.#log.producers.transactions?.openCount ?? 0;
+  }
+
+  hasOpenTransaction(producerId: ProducerId): boolean {
+    return this.#log.producers.transactions?.isOpen(producerId) ?? false;
+  }
+
+  /**
+   * Applies a cut, and resolves when it is durable. The replica must neither lead nor follow meanwhile. If the node
+   * stops before the checkpoint has the cut's epoch, it applies the cut again, which changes nothing.
+   */
+  async cut(cut: Cut): Promise<void> {
+    const log = this.#log;
+    await cutLog(log, cut);
+    await log.runExclusive(() => {
+      log.cutEpoch = cut.leaderEpoch;
+      return log.directory.checkpoints.flush(log.checkpoint);
+    });
+  }
+
+  /** Called before the replica leads or follows in `epoch` or later: the producers of earlier epochs are the source's. */
+  promote(epoch: LeaderEpoch): void {
+    const { producers } = this.#log;
+    if (producers.promotion?.epoch !== epoch) producers.promotion = { epoch };
+  }
+
+  /** The last batches of the source's producers that have an open transaction. */
+  sourceTransactions(): [ProducerId, ProducerStateEntry][] {
+    const { producers, endOffset } = this.#log;
+    if (producers.promotion?.producersFrom !== undefined || this.openTransactions === 0) return [];
+    return [...producers.lastBatches(endOffset)].filter(([id]) => this.hasOpenTransaction(id));
+  }
+}
