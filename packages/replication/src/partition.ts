@@ -19,18 +19,13 @@ import type { BatchInspection } from '@moldau/storage';
 import { divergence } from './divergence.ts';
 import type { Durability } from './durability-codes.ts';
 import { FanOutDetector } from './leader/fan-out-detector.ts';
-import { type IsrProposal, type IsrResult, Leadership, type ReplicaPeers } from './leader/leadership.ts';
+import { type IsrProposal, type IsrResult, Leadership } from './leader/leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './leader/parked-appends.ts';
-import {
-  isOutOfRange,
-  type OtherReplicas,
-  type PartitionFetch,
-  type PartitionRead,
-  readPartition,
-} from './leader/read-partition.ts';
+import { isOutOfRange, type PartitionFetch, type PartitionRead, readPartition } from './leader/read-partition.ts';
 import { rejectedAppend } from './leader/rejected-append.ts';
-import type { RejectedBatches } from './leader/rejected-batches.ts';
 import type { FollowerReport } from './leader/replica-progress.ts';
+import type { MirrorReplica } from './mirror/mirror-replica.ts';
+import type { HostOf } from './partition-host.ts';
 import { type PartitionEvent, PartitionWatchers, type Watcher } from './partition-watchers.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
 import type { ReplicaRole } from './replica-role.ts';
@@ -38,21 +33,7 @@ import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
 
 export type PartitionWatcher = Watcher<Partition>;
-
-/** What a partition needs from its broker. */
-export interface PartitionHost extends OtherReplicas {
-  readonly peers: ReplicaPeers;
-  readonly nodeId: NodeId;
-  readonly brokerEpoch: BrokerEpoch;
-  /** The value of `replica.lag.time.max.ms`. */
-  readonly lagMaxMs: number;
-  /** The rejected batches of idempotent producers, shared by all partitions. */
-  readonly rejectedBatches: RejectedBatches;
-  /** Queues the partition's pending ISR change for the next AlterPartition request. */
-  scheduleIsrProposal(partition: Partition): void;
-  /** Called when this broker gains or loses the leadership of the partition. */
-  onLeadershipChange(partition: Partition): void;
-}
+export type PartitionHost = HostOf<Partition>;
 
 /**
  * A partition's replica on this broker: its role, its high watermark and the requests that wait for it. The time is
@@ -77,6 +58,8 @@ export class Partition {
   producedBytes = 0;
   /** Whether the topic has `compression.type=zstd`. */
   isZstd = false;
+  /** Set if the partition is, or once was, a copy of one in another cluster. */
+  mirror: MirrorReplica | undefined;
   #settings: TopicConfiguration | undefined;
   /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
   #leaderNeedsFlush = false;
@@ -138,6 +121,11 @@ export class Partition {
     this.#watchers.remove(watcher);
   }
 
+  /** Called after a mirror has appended to the log. */
+  logGrew(): void {
+    this.#notifyWatchers('log-end');
+  }
+
   // --- producers and consumers
 
   /**
@@ -177,6 +165,8 @@ export class Partition {
   ): LeaderAppend {
     const role = this.#role;
     if (role.kind !== 'leader') return rejectedAppend(Errors.NOT_LEADER_OR_FOLLOWER);
+    const rejection = this.mirror?.checkAppend();
+    if (rejection !== undefined) return rejection;
     if (this.#host.rejectedBatches.isBlocked(batches, this, this.log.producers))
       return rejectedAppend(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     if (acks === -1 && role.isr.isr.length < this.#minInsyncReplicas) {
@@ -209,6 +199,7 @@ export class Partition {
     wall: Timestamp,
     done: (error: ErrorCode) => void,
   ): LeaderAppend {
+    if (this.mirror?.isReadOnly && leaderEpoch === this.leaderEpoch) return this.mirror.skipMarker(done);
     const append = this.#appendMarkerIfAllowed(marker, leaderEpoch, wall);
     if (append.error !== Errors.NONE) {
       done(append.error);
@@ -226,6 +217,8 @@ export class Partition {
     if (role.kind !== 'leader' || role.leaderEpoch !== leaderEpoch)
       return rejectedAppend(Errors.NOT_LEADER_OR_FOLLOWER);
     if (role.isr.isr.length < this.#minInsyncReplicas) return rejectedAppend(Errors.NOT_ENOUGH_REPLICAS);
+    const rejection = this.mirror?.checkAppend();
+    if (rejection !== undefined) return rejection;
     const { transactionVersion } = marker;
     return this.log.appendAsLeader(encodeMarker(marker, wall), leaderEpoch, wall, 'marker', transactionVersion);
   }
@@ -375,6 +368,7 @@ export class Partition {
       // Consumers may send the new epoch before it has a record. An empty log cannot diverge, so it needs no entry.
       if (this.log.endOffset > 0) this.log.beginEpoch(role.leaderEpoch);
       this.#reportSelf(role, now);
+      this.mirror?.abortSourceTransactions();
       if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);
       this.#notifyWatchers('role');
       this.#host.onLeadershipChange(this);
@@ -413,6 +407,7 @@ export class Partition {
   reviewIsr(now: Instant): void {
     const role = this.#role;
     if (role.kind !== 'leader') return;
+    this.mirror?.abortSourceTransactions(); // The log may have rejected the first attempt.
     role.shrink(this.log.endOffset, this.#host.lagMaxMs, this.#host.peers, now);
     this.#expandIsr(now);
     if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);

@@ -12,7 +12,7 @@ import type {
   TopicId,
 } from '@moldau/core';
 import type { DecompressionMeter } from '@moldau/records';
-import type { BatchInspection, DirectorySet, LogOwner } from '@moldau/storage';
+import type { BatchInspection, DirectorySet, LogMirroring, LogOwner } from '@moldau/storage';
 
 /** The compaction progress of a log. */
 export interface CompactionState {
@@ -71,6 +71,8 @@ export interface ReplicaLog {
     /** The last batch of each producer before `endOffset`. */
     lastBatches(endOffset: Offset): ReadonlyMap<ProducerId, ProducerBatch>;
   };
+  /** In-memory logs omit it, and cannot belong to a mirror topic. */
+  readonly mirroring?: LogMirroring;
   /** The leader epoch of the record at `offset`, or NO_EPOCH if it is unknown. */
   epochAt(offset: Offset): LeaderEpoch;
   /** Starts a leader epoch at the log end offset, before the epoch has any record. */
@@ -193,5 +195,6 @@ export type LogRead<Piece = Buffer> =
       /** References that keep the pooled memory of `batches` from being reused until they are released. */
       readonly holds?: readonly Hold[] | undefined;
     }
-  | { readonly kind: 'cold' }
+  /** The records must be loaded from disk: at `from` if it is set, and otherwise where the read began. */
+  | { readonly kind: 'cold'; readonly from?: Offset }
   | { readonly kind: 'error'; readonly error: ErrorCode };

@@ -45,6 +45,7 @@ import { preferredReadReplica } from './leader/preferred-read-replica.ts';
 import { type FollowerStream, proveLeadership } from './leader/prove-leadership.ts';
 import { RejectedBatches } from './leader/rejected-batches.ts';
 import { ReplicaFetchSession, type ReplicaSource } from './leader/replica-fetch-session.ts';
+import { MirrorRoles, withoutOwnRetention } from './mirror/mirror-roles.ts';
 import { OfflineReplicas } from './offline-replicas.ts';
 import { Partition, type PartitionHost } from './partition.ts';
 import { PeerBrokers } from './peer-brokers.ts';
@@ -91,6 +92,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly #proposals: IsrProposals;
   readonly #leadershipChecks: LeadershipChecks;
   readonly #fetchers: ReplicaFetchers;
+  readonly #mirrors: MirrorRoles;
   readonly lagMaxMs: number;
   #brokerEpoch = -1 as BrokerEpoch;
   /** True when the image contains this broker's current registration and its roles have been applied. */
@@ -124,6 +126,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
       // The offsets of a previous incarnation no longer count (P16). Visit all partitions, because the image may be
       // ahead of the replica assignments that they have applied.
       for (const partition of this.#partitions) partition.onPeerEpochChange(id, epoch);
+    });
+    this.#mirrors = new MirrorRoles(options.image, this, {
+      configure: (partition) => partition.configure(this.#settings(partition.topicName)),
+      onCut: (partition) => this.#partitionOf(partition.log) && this.#reconfigure(partition, scheduler.now()),
     });
     this.throttle = new ReplicationThrottle(options.nodeId, configuration);
     this.#proposals = new IsrProposals(this, controller, scheduler, (partition, now) => partition.reviewIsr(now));
@@ -266,6 +272,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** Stops replication and fails the waiting requests. The logs stay open. */
   close(): void {
     this.#proposals.close();
+    this.#mirrors.close();
     this.#fetchers.close();
     for (const partition of this.#partitions) partition.stop(partition.leaderEpoch);
   }
@@ -343,7 +350,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     if (this.offline.staysOffline(registration)) return;
     const { leader, leaderEpoch } = registration;
     const partition = this.#getOrCreate(registration);
-    if (leader === this.nodeId) {
+    if (!this.#mirrors.prepare(partition, registration)) {
+      this.#fetchers.unfollow(partition);
+      partition.stop(leaderEpoch);
+    } else if (leader === this.nodeId) {
       this.#fetchers.unfollow(partition);
       const { image } = this.#options;
       const minimum = effectiveMinInsyncReplicas(image, partition.topicName, registration);
@@ -477,7 +487,8 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   #settings(topicName: string): TopicConfiguration {
     const { image, nodeId, configuration } = this.#options;
     const settings =
-      this.#settingsByTopic.get(topicName) ?? topicConfiguration(image, nodeId, configuration, topicName);
+      this.#settingsByTopic.get(topicName) ??
+      withoutOwnRetention(topicConfiguration(image, nodeId, configuration, topicName), image, topicName);
     this.#settingsByTopic.set(topicName, settings);
     return settings;
   }

@@ -150,7 +150,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
       if (read.kind === 'cold') {
         // Records loaded for this fetch may have been evicted again. Do not load twice if other partitions have data.
         if (bytes + promisedBytes === 0 || (!this.#hasLoaded && maxBytes > 0)) {
-          this.#load(partition!, requested.fetchOffset, maxBytes);
+          this.#load(partition!, read.from ?? requested.fetchOffset, maxBytes);
           promisedBytes += maxBytes;
         }
         read = { kind: 'served', batches: [], bytes: 0, next: requested.fetchOffset };

@@ -1,5 +1,6 @@
 import { type ErrorCode, Errors, type FileRegion, type LeaderEpoch, type NodeId, type Offset } from '@moldau/core';
 import { divergence } from '../divergence.ts';
+import type { EmptyBatches } from '../mirror/empty-batches.ts';
 import type { EpochEnd, LogRead, ReplicaLog } from '../replica-log.ts';
 import type { ReplicaRole } from '../replica-role.ts';
 import type { Leadership } from './leadership.ts';
@@ -42,6 +43,7 @@ interface ReadablePartition {
   readonly leaderEpoch: LeaderEpoch;
   readonly highWatermark: Offset;
   readonly isZstd: boolean;
+  readonly mirror?: { readonly emptyBatches: EmptyBatches } | undefined;
   checkLeader(leaderEpoch: LeaderEpoch, orFollows?: boolean): ErrorCode;
 }
 
@@ -89,7 +91,16 @@ function readOnFollower(partition: ReadablePartition, fetch: PartitionFetch): Lo
   return readVisible(partition, fetch);
 }
 
-function readVisible({ log, highWatermark }: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
+function readVisible(partition: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
+  const { mirror } = partition;
+  if (mirror === undefined) return readBatches(partition, fetch);
+  const end = fetch.readCommitted ? partition.log.lastStableOffset : partition.highWatermark;
+  return mirror.emptyBatches.readPast(fetch.fetchOffset, end, (fetchOffset) =>
+    readBatches(partition, { ...fetch, fetchOffset }),
+  );
+}
+
+function readBatches({ log, highWatermark }: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
   const { fetchOffset, maxBytes, atLeastOne, readCommitted } = fetch;
   const end = readCommitted ? log.lastStableOffset : highWatermark;
   if (fetchOffset >= end || (maxBytes <= 0 && !atLeastOne)) {

@@ -72,6 +72,7 @@ function deleteBelow(
   wait: { readonly scheduler: DeadlineScheduler; readonly timeoutMs: number },
   done: Done,
 ): void {
+  if (partition.mirror?.isReadOnly) return done(Errors.POLICY_VIOLATION);
   const offset = (below === ALL ? partition.highWatermark : below) as Offset;
   const error = partition.deleteRecords(offset);
   if (error === Errors.NONE) new DelayedDeletion(partition, offset, wait, done);
