@@ -11,6 +11,7 @@ import type {
   Uuid,
 } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
+import { KafkaClient } from '@moldau/kafka-client';
 import {
   type ClusterImage,
   type ImageDelta,
@@ -18,6 +19,7 @@ import {
   supportedFeatures,
   supportsOperations,
 } from '@moldau/metadata';
+import { MirrorFetchers } from '@moldau/mirror';
 import type { ReplicaLogs } from '@moldau/replication';
 import { ReplicaManager } from '@moldau/replication';
 import { type messages, methods, serveUnary, withHistoryPaths } from '@moldau/rpc';
@@ -75,8 +77,10 @@ export interface BrokerOptions {
   readonly quorum: QuorumView;
 }
 
-type BrokerPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'frames' | 'logger' | 'metrics'> &
+type BrokerPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'dial' | 'frames' | 'logger' | 'metrics'> &
   Pick<ApiBroker, 'files'>;
+
+const MIRROR_UPDATE = { timeoutMs: 2000 };
 
 /** A broker: it hosts replicas, stays registered with the controller, and serves Kafka and gRPC clients. */
 export class Broker implements ApiBroker {
@@ -98,6 +102,7 @@ export class Broker implements ApiBroker {
   readonly quotas: ClientQuotas;
   readonly controller: ControllerChannel;
   readonly replicas: ReplicaManager;
+  readonly mirrors: MirrorFetchers;
   readonly traffic = new ClientTraffic((topicId) => this.image.topics.has(topicId));
   readonly deletedTopics = new DeletedTopics({ now: () => this.clock.now() });
   readonly stats: BrokerStats;
@@ -138,6 +143,7 @@ export class Broker implements ApiBroker {
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
     this.#operations = new OperationsRelay(this.controller, ports);
     const { scheduler, requestScheduler } = this;
+    this.mirrors = this.#mirrorFetchers(ports);
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
     this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.stats.watchLag() });
@@ -180,7 +186,21 @@ export class Broker implements ApiBroker {
       onLeadershipChange: (partition) => {
         this.groups.onLeadershipChange(partition);
         this.transactions.onLeadershipChange(partition);
+        this.mirrors.onLeadershipChange(partition);
       },
+    });
+  }
+
+  #mirrorFetchers(ports: BrokerPorts): MirrorFetchers {
+    const { nodeId, configuration, image, scheduler, clock, timers, logger } = this;
+    return new MirrorFetchers({
+      ...{ nodeId, configuration, image, scheduler, clock, timers, logger },
+      openSource: async ({ bootstrapServers, sourceClusterId }) =>
+        new KafkaClient(ports, { bootstrapServers, clusterId: sourceClusterId }),
+      alterMirrorPartitions: (request, done) =>
+        this.controller.call(methods.Controller.AlterMirrorPartitions, request, MIRROR_UPDATE, (_, response) =>
+          done(response),
+        ),
     });
   }
 
@@ -221,6 +241,7 @@ export class Broker implements ApiBroker {
   /** Applies a metadata change that `image` already contains. */
   imageChanged(delta: ImageDelta): void {
     this.#newestBroker = newestBrokerOf(this.image);
+    this.mirrors.imageChanged(delta);
     this.replicas.imageChanged(delta);
     this.groups.imageChanged(delta);
     this.traffic.imageChanged(delta);
@@ -301,6 +322,7 @@ export class Broker implements ApiBroker {
     this.lifecycle.close();
     this.groups.close();
     this.transactions.close();
+    this.mirrors.close();
     this.replicas.close();
     this.#connections.end();
     this.scheduler.close();

@@ -209,6 +209,9 @@ export class TestedBroker {
         files: { space: (_, done) => void world.after(1, node, () => done(null, this.space)) },
         frames: new FramePool({ ...node, metrics: cluster.metrics, frameBytesMin: 64, poisons: true }),
         random: sequence(),
+        dial: () => {
+          throw new Error('these brokers have no mirror');
+        },
         logger: loggerInto(cluster.log),
         metrics: cluster.metrics,
       },
