@@ -11,7 +11,6 @@ import type {
   Uuid,
 } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
-import { KafkaClient } from '@moldau/kafka-client';
 import {
   type ClusterImage,
   type ImageDelta,
@@ -19,7 +18,7 @@ import {
   supportedFeatures,
   supportsOperations,
 } from '@moldau/metadata';
-import { MirrorFetchers } from '@moldau/mirror';
+import { MirrorFetchers, MirrorManager, MirrorSources } from '@moldau/mirror';
 import type { ReplicaLogs } from '@moldau/replication';
 import { ReplicaManager } from '@moldau/replication';
 import { type messages, methods, serveUnary, withHistoryPaths } from '@moldau/rpc';
@@ -31,6 +30,7 @@ import { apiHandlers } from './api/api-handlers.ts';
 import { ClientTraffic } from './api/client-traffic.ts';
 import { adminService } from './api/cluster/admin-service.ts';
 import { DeletedTopics } from './api/cluster/deleted-topics.ts';
+import { mirrorsService } from './api/cluster/mirrors-service.ts';
 import { OperationsRelay } from './api/cluster/operations-relay.ts';
 import { operationsService } from './api/cluster/operations-service.ts';
 import { groupsService } from './api/groups/groups-service.ts';
@@ -40,6 +40,7 @@ import { FetchSessions } from './api/records/fetch-sessions.ts';
 import { transactionsService } from './api/transactions/transactions-service.ts';
 import { registerBrokerMetrics } from './broker-metrics.ts';
 import { GroupCoordinator } from './coordination/groups/group-coordinator.ts';
+import { mirrorGroups } from './coordination/groups/mirror-groups.ts';
 import { ProducerIds } from './coordination/transactions/producer-ids.ts';
 import { Transactions } from './coordination/transactions/transactions.ts';
 import { ClientMethods } from './grpc/client-methods.ts';
@@ -77,8 +78,10 @@ export interface BrokerOptions {
   readonly quorum: QuorumView;
 }
 
-type BrokerPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'dial' | 'frames' | 'logger' | 'metrics'> &
-  Pick<ApiBroker, 'files'>;
+type BrokerPorts = Pick<
+  Ports,
+  'clock' | 'timers' | 'random' | 'transport' | 'dial' | 'frames' | 'logger' | 'metrics'
+> & { readonly files: Pick<Ports['files'], 'space' | 'readFile'> };
 
 const MIRROR_UPDATE = { timeoutMs: 2000 };
 
@@ -111,6 +114,7 @@ export class Broker implements ApiBroker {
   readonly producerIds: ProducerIds;
   readonly transactions: Transactions;
   readonly lifecycle: BrokerLifecycle;
+  readonly #mirrorManager: MirrorManager;
   readonly #operations: OperationsRelay;
   readonly #pipeline: RequestPipeline;
   readonly #connections: ClientConnections;
@@ -143,7 +147,8 @@ export class Broker implements ApiBroker {
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
     this.#operations = new OperationsRelay(this.controller, ports);
     const { scheduler, requestScheduler } = this;
-    this.mirrors = this.#mirrorFetchers(ports);
+    const sources = new MirrorSources({ ...ports, nodeId, configuration });
+    this.mirrors = this.#mirrorFetchers(sources, ports);
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
     this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.stats.watchLag() });
@@ -152,6 +157,7 @@ export class Broker implements ApiBroker {
     const { groups, producerIds } = this;
     this.transactions = new Transactions({ ...coordination, nodeId, brokerEpoch, groups, producerIds, transport });
     this.lifecycle = this.#lifecycle(options, ports);
+    this.#mirrorManager = this.#manageMirrors(sources, ports);
     this.#pipeline = new RequestPipeline({
       handlers: apiHandlers(this),
       rules: accessRules,
@@ -191,16 +197,31 @@ export class Broker implements ApiBroker {
     });
   }
 
-  #mirrorFetchers(ports: BrokerPorts): MirrorFetchers {
+  #mirrorFetchers(sources: MirrorSources, { metrics }: BrokerPorts): MirrorFetchers {
     const { nodeId, configuration, image, scheduler, clock, timers, logger } = this;
     return new MirrorFetchers({
-      ...{ nodeId, configuration, image, scheduler, clock, timers, logger },
-      openSource: async ({ bootstrapServers, sourceClusterId }) =>
-        new KafkaClient(ports, { bootstrapServers, clusterId: sourceClusterId }),
+      ...{ nodeId, configuration, image, scheduler, clock, timers, logger, metrics },
+      openSource: (mirror) => sources.open(mirror),
       alterMirrorPartitions: (request, done) =>
         this.controller.call(methods.Controller.AlterMirrorPartitions, request, MIRROR_UPDATE, (_, response) =>
           done(response),
         ),
+    });
+  }
+
+  #manageMirrors(sources: MirrorSources, ports: BrokerPorts): MirrorManager {
+    const { nodeId, configuration, image, controller, replicas, mirrors: fetchers } = this;
+    const groups = mirrorGroups(this);
+    return new MirrorManager({
+      ...ports,
+      nodeId,
+      configuration,
+      image,
+      controller,
+      replicas,
+      fetchers,
+      sources,
+      groups,
     });
   }
 
@@ -242,6 +263,7 @@ export class Broker implements ApiBroker {
   imageChanged(delta: ImageDelta): void {
     this.#newestBroker = newestBrokerOf(this.image);
     this.mirrors.imageChanged(delta);
+    this.#mirrorManager.imageChanged(delta);
     this.replicas.imageChanged(delta);
     this.groups.imageChanged(delta);
     this.traffic.imageChanged(delta);
@@ -261,6 +283,7 @@ export class Broker implements ApiBroker {
       ],
       ...this.transactions.peerServices(),
       ...this.stats.peerServices(),
+      ...this.#mirrorManager.peerServices(),
     ];
   }
 
@@ -291,6 +314,7 @@ export class Broker implements ApiBroker {
       ...dataService(clients, () => this.#newestBroker),
       ...adminService(this, clients),
       ...operationsService(this, this.#operations, clients),
+      ...mirrorsService(this, this.#mirrorManager, clients),
       ...groupsService(this, clients),
       ...membershipService(this, clients),
       ...transactionsService(clients),
@@ -323,6 +347,7 @@ export class Broker implements ApiBroker {
     this.groups.close();
     this.transactions.close();
     this.mirrors.close();
+    this.#mirrorManager.close();
     this.replicas.close();
     this.#connections.end();
     this.scheduler.close();

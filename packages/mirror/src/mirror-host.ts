@@ -32,7 +32,6 @@ export interface MirrorGroups {
 /** What the management of mirrors needs from its broker. */
 export interface MirrorHost extends Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'logger' | 'metrics'> {
   readonly nodeId: NodeId;
-  readonly clusterId: string;
   readonly configuration: Configuration;
   readonly image: ClusterImage;
   readonly sources: MirrorSources;

@@ -206,7 +206,10 @@ export class TestedBroker {
       },
       {
         ...node,
-        files: { space: (_, done) => void world.after(1, node, () => done(null, this.space)) },
+        files: {
+          space: (_, done) => void world.after(1, node, () => done(null, this.space)),
+          readFile: async () => undefined,
+        },
         frames: new FramePool({ ...node, metrics: cluster.metrics, frameBytesMin: 64, poisons: true }),
         random: sequence(),
         dial: () => {

@@ -8,6 +8,7 @@ import type { AdminParts } from './admin-parts.ts';
 import { errorOf, partitionError } from './admin-responses.ts';
 import { type CoordinatorCallOptions, CoordinatorCalls, type CoordinatorReply } from './coordinator-calls.ts';
 import { byTopicPartition } from './measure-lag.ts';
+import { readOnlyTopics } from './mirror-admin.ts';
 import { queryAllCoordinators } from './query-all-coordinators.ts';
 import type {
   ListedTransaction,
@@ -108,7 +109,10 @@ export class TransactionAdmin {
       .sort(byTopicPartition);
   }
 
-  async hangingTransactions(open: readonly OpenTransaction[], options: CallOptions): Promise<OpenTransaction[]> {
+  async hangingTransactions(all: readonly OpenTransaction[], options: CallOptions): Promise<OpenTransaction[]> {
+    // The transactions of a read-only mirror topic have their coordinators on the source.
+    const mirrored = all.length === 0 ? new Set<string>() : await readOnlyTopics(this.#parts, options);
+    const open = all.filter(({ topic }) => !mirrored.has(topic));
     if (open.length === 0) return [];
     const producerIds = [...new Set(open.map(({ producerId }) => producerId))];
     const listed = await this.listTransactions({ ...options, producerIds });

@@ -1,6 +1,7 @@
 import {
   type Configuration,
   type DeadlineScheduler,
+  type Metrics,
   NO_OFFSET,
   type NodeId,
   ReplicaMap,
@@ -9,7 +10,7 @@ import {
 } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { type Partition, topicConfiguration } from '@moldau/replication';
-import type { MirrorStatus, MirrorTotals } from './mirror-status.ts';
+import type { MirrorStatus } from './mirror-status.ts';
 import { PartitionCopy, type PartitionCopyHost } from './partition-copy.ts';
 import { type AlterMirrorPartitions, PartitionUpdates } from './partition-updates.ts';
 import { SourceFetcher, type SourceFetcherPorts } from './source-fetcher.ts';
@@ -18,6 +19,7 @@ export interface MirrorFetchersOptions extends SourceFetcherPorts {
   readonly nodeId: NodeId;
   readonly configuration: Configuration;
   readonly image: ClusterImage;
+  readonly metrics: Metrics;
   readonly scheduler: DeadlineScheduler;
   readonly alterMirrorPartitions: AlterMirrorPartitions;
 }
@@ -32,15 +34,14 @@ export class MirrorFetchers {
   readonly #copies = new ReplicaMap<PartitionCopy>();
   /** By the mirror's name. */
   readonly #sources = new Map<string, SourceFetcher>();
-  readonly #totals = new Map<string, MirrorTotals>();
   /** Each topic's effective config, until the image changes. */
   readonly #settings = new Map<string, TopicConfiguration>();
 
   constructor(options: MirrorFetchersOptions) {
-    const { nodeId, clock, logger, scheduler, alterMirrorPartitions } = options;
+    const { nodeId, clock, logger, metrics, scheduler, alterMirrorPartitions } = options;
     this.#options = options;
     const updates = new PartitionUpdates(nodeId, alterMirrorPartitions, scheduler);
-    this.#host = { clock, logger, updates, settingsOf: (name) => this.#settingsOf(name) };
+    this.#host = { clock, logger, metrics, updates, settingsOf: (name) => this.#settingsOf(name) };
   }
 
   /** Called when this broker gains or loses a leadership, also from one leader epoch to the next. */
@@ -72,10 +73,6 @@ export class MirrorFetchers {
     for (const copy of this.#copies) yield this.#statusOf(copy);
   }
 
-  totals(mirror: string): Readonly<MirrorTotals> {
-    return this.#totals.get(mirror) ?? { bytes: 0, skippedOffsets: 0 };
-  }
-
   /**
    * Lets a compacted partition reach the source's end although the source has no batch there. Only a promotion needs
    * that, for otherwise the source's next batch fills the gap.
@@ -93,9 +90,7 @@ export class MirrorFetchers {
     const { mirrors } = this.#options.image;
     const topic = mirrors.topic(partition.topicId);
     if (topic === undefined) return;
-    const totals = this.#totals.get(topic.mirror) ?? { bytes: 0, skippedOffsets: 0 };
-    this.#totals.set(topic.mirror, totals);
-    const copy = new PartitionCopy(partition, topic, totals, this.#host);
+    const copy = new PartitionCopy(partition, topic, this.#host);
     this.#copies.set(partition.topicId, partition.partition, copy);
     if (!copy.replica.isReadOnly) copy.reportPromotion();
     if (!copy.isActive) return;
@@ -110,7 +105,6 @@ export class MirrorFetchers {
       this.#sources.get(name)?.remove(copy);
     }
     this.#sources.delete(name);
-    this.#totals.delete(name);
   }
 
   #statusOf(copy: PartitionCopy): MirrorStatus {

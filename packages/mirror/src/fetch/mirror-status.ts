@@ -34,10 +34,3 @@ export interface MirrorStatus {
   /** The source's open transactions that this leader has aborted after a failover. */
   readonly abortedTransactions: number;
 }
-
-/** What one broker has done for one mirror since it started. */
-export interface MirrorTotals {
-  bytes: number;
-  /** The offsets that the source deleted before they were copied. */
-  skippedOffsets: number;
-}

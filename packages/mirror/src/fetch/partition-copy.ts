@@ -3,6 +3,7 @@ import {
   Errors,
   type LeaderEpoch,
   type Logger,
+  type Metrics,
   NO_EPOCH,
   NO_OFFSET,
   type Offset,
@@ -15,7 +16,6 @@ import { batchBytes } from '@moldau/records';
 import type { MirrorReplica, Partition, ReplicaLog } from '@moldau/replication';
 import type { messages } from '@moldau/rpc';
 import { CopyProgress } from './copy-progress.ts';
-import type { MirrorTotals } from './mirror-status.ts';
 import type { PartitionUpdates } from './partition-updates.ts';
 import { type BatchRun, type BatchStop, checkGap, fault, fillers, selectBatches } from './source-batches.ts';
 import { announce, isAnnounced, lastSourceEpoch } from './source-epochs.ts';
@@ -23,6 +23,7 @@ import { announce, isAnnounced, lastSourceEpoch } from './source-epochs.ts';
 export interface PartitionCopyHost {
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly metrics: Metrics;
   readonly updates: PartitionUpdates;
   settingsOf(topicName: string): TopicConfiguration;
 }
@@ -73,7 +74,6 @@ export class PartitionCopy {
   /** The operator waits for the end of the source, even if compaction has left no batch there. */
   wantsTrailingGap = false;
   readonly #host: PartitionCopyHost;
-  readonly #totals: MirrorTotals;
   #sourceEpochs: readonly SourceEpoch[];
   #storedSyncedAt: Timestamp;
   #sequence: number;
@@ -81,7 +81,7 @@ export class PartitionCopy {
   #isStoring = false;
   #failures = 0;
 
-  constructor(local: Partition, mirrorTopic: MirrorTopic, totals: MirrorTotals, host: PartitionCopyHost) {
+  constructor(local: Partition, mirrorTopic: MirrorTopic, host: PartitionCopyHost) {
     this.local = local;
     this.replica = local.mirror!;
     const { state } = this.replica;
@@ -91,7 +91,6 @@ export class PartitionCopy {
     this.start = state.start;
     this.fault = state.fault;
     this.#host = host;
-    this.#totals = totals;
     this.#sourceEpochs = state.sourceEpochs;
     this.#storedSyncedAt = state.syncedAt;
     this.#sequence = state.sequence;
@@ -192,8 +191,8 @@ export class PartitionCopy {
     const { endOffset } = this.log;
     this.#store({ resetOffset: offset });
     if (endOffset === 0) return;
-    this.#totals.skippedOffsets += offset - endOffset;
     const { mirror } = this.mirrorTopic;
+    this.#host.metrics.count('mirror_skipped_offsets_total', offset - endOffset, { mirror });
     const fields = { mirror, topic: this.local.topicName, partition: this.partition, from: endOffset, upTo: offset };
     this.#host.logger.warn('the source deleted records before they were copied; the mirror skips them', fields);
   }
@@ -242,7 +241,7 @@ export class PartitionCopy {
       const { error, message = 'the leader has changed' } = this.replica.append(batches, leaderEpoch, run.from);
       if (error !== Errors.NONE) return { retry: `cannot append: ${message}` };
       this.progress.appended(run.next, batches.length);
-      this.#totals.bytes += batches.length;
+      this.#host.metrics.count('mirror_bytes_total', batches.length, { mirror: this.mirrorTopic.mirror });
     }
     this.wantsTrailingGap = false;
     return 'done';
