@@ -12,6 +12,7 @@ import { measureFlushMethods } from './measure-flush-methods.ts';
 import { measureGroups } from './measure-groups.ts';
 import { measureHalfOpenConnections } from './measure-half-open-connections.ts';
 import { measureMetrics } from './measure-metrics.ts';
+import { measureMirroring } from './measure-mirroring.ts';
 import { measureTls } from './measure-tls.ts';
 import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
@@ -51,6 +52,7 @@ const {
   'floor',
   'flush-methods',
   'balancer',
+  'mirroring',
 ]);
 
 if (words[0] === 'groups') {
@@ -60,6 +62,8 @@ if (words[0] === 'groups') {
 } else if (words[0] === 'balancer') {
   const args = [...v8Flags(), join(import.meta.dirname, 'measure-balancer.ts'), String(partitions)];
   process.stdout.write(`${machine()}\n${execFileSync(process.execPath, args)}`);
+} else if (words[0] === 'mirroring') {
+  process.stdout.write(`${machine()}\n${await measureMirroring(2048)}`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);

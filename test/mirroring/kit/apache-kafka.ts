@@ -28,6 +28,8 @@ export interface KafkaOptions {
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /** Adds listeners with TLS and SASL. The plaintext listener stays, for the test's own setup. */
   readonly secured?: boolean;
+  /** The broker's JVM options. The default suits short runs, and would distort a measurement. */
+  readonly jvmOptions?: readonly string[];
 }
 
 const SHORT_RUN = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
@@ -116,7 +118,14 @@ export class ApacheKafka implements AsyncDisposable {
   async start(): Promise<void> {
     const path = join(this.directory, 'output');
     const output = openSync(path, 'a');
-    const args = [...SHORT_RUN, '-Xmx768M', '-cp', this.classPath, 'kafka.Kafka', this.#file];
+    const args = [
+      ...(this.#options.jvmOptions ?? SHORT_RUN),
+      '-Xmx768M',
+      '-cp',
+      this.classPath,
+      'kafka.Kafka',
+      this.#file,
+    ];
     const child = spawn('java', args, { stdio: ['ignore', output, output] });
     closeSync(output);
     this.#process = child;
