@@ -9,6 +9,7 @@ const inProcessCommands: ReadonlySet<string | undefined> = new Set([
   'brokers',
   'configs',
   'consume',
+  'copy',
   'doctor',
   'elect-leaders',
   'groups',

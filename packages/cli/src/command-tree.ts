@@ -34,6 +34,7 @@ export const commandTree: readonly CommandEntry[] = [
   ] },
   { usage: 'produce <topic>', summary: 'Produce each line of stdin as a record', load: () => import('./commands/produce.ts') },
   { usage: 'consume <topic>', summary: 'Consume records and print one per line', load: () => import('./commands/consume.ts') },
+  { usage: 'copy', summary: 'Copy topics and group offsets from one cluster to another, exactly once', load: () => import('./commands/copy.ts') },
   { usage: 'redrive <topic>', summary: 'Send dead letters back to their original topics', load: () => import('./commands/redrive.ts') },
 
   { usage: 'groups', summary: 'Manage consumer groups', commands: [

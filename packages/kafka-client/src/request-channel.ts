@@ -185,8 +185,11 @@ export class RequestChannel {
     if (failure !== undefined) return new KafkaClientError(failure.kind, failure.message);
     const pending = this.#inFlight[0]?.api.name;
     const when = pending === undefined ? '' : ` before it responded to ${pending}`;
-    const mayNeedTls = !this.#hasResponded && this.#settings.tls === undefined;
-    const hint = mayNeedTls ? '; it is not ready, or requires TLS (security.protocol)' : '';
+    const cause =
+      this.#settings.tls === undefined
+        ? 'requires TLS (security.protocol)'
+        : 'requires a client certificate that it trusts (ssl.keystore.location)';
+    const hint = this.#hasResponded ? '' : `; it is not ready, or ${cause}`;
     return new KafkaClientError('disconnected', `${this.address} closed the connection${when}${hint}`);
   }
 

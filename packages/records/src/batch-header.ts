@@ -125,6 +125,16 @@ export function stampBatch(batch: Buffer, at: number, offset: Offset, leaderEpoc
   batch.writeInt32BE(leaderEpoch, at + Field.leaderEpoch);
 }
 
+/** Turns a batch from a log into one that a transactional producer sends, and updates the checksum. */
+export function stampTransactional(batch: Buffer, producerId: ProducerId, epoch: number, baseSequence: number): void {
+  stampBatch(batch, 0, 0 as Offset, -1 as LeaderEpoch);
+  batch.writeInt16BE(attributesOf(batch) | Attribute.transactional, Field.attributes);
+  writeInt64(batch, producerId, Field.producerId);
+  batch.writeInt16BE(epoch, Field.producerEpoch);
+  batch.writeInt32BE(baseSequence, Field.baseSequence);
+  sealBatch(batch, 0);
+}
+
 /** Marks the batch as LogAppendTime, so that all of its records have this timestamp. */
 export function stampAppendTime(batch: Buffer, at: number, timestamp: Timestamp): void {
   batch.writeInt16BE(attributesOf(batch, at) | Attribute.logAppendTime, at + Field.attributes);

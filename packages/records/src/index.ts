@@ -1,5 +1,5 @@
 export { AbortedBatches, type AbortedTransaction } from './aborted-batches.ts';
-export { BatchBuilder, type BatchMemory, type RecordContent } from './batch-builder.ts';
+export { BatchBuilder, type BatchMemory, type RecordContent, recordBytes } from './batch-builder.ts';
 export {
   Attribute,
   attributesOf,
@@ -28,6 +28,7 @@ export {
   stampAppendTime,
   stampBatch,
   stampMaxTimestamp,
+  stampTransactional,
 } from './batch-header.ts';
 export { ByteReader } from './byte-reader.ts';
 export { ByteWriter } from './byte-writer.ts';

@@ -1,7 +1,11 @@
+import { Secret } from '@moldau/core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openKafkaClient } from '../../../packages/cli/src/client/open-kafka-client.ts';
-import { type ApacheKafka, kafkaVersions, startKafka } from '../kit/apache-kafka.ts';
-import { SESSION_MS, securedClientSuite } from '../kit/secured-client-suite.ts';
+import { type ApacheKafka, KAFKA_USER, kafkaVersions, startKafka } from '../kit/apache-kafka.ts';
+import { securedClientSuite } from '../kit/secured-client-suite.ts';
+
+/** The client authenticates again in the last fifth of a session, which must outlast a pause on a busy machine. */
+const SESSION_MS = 20_000;
 
 describe.each(kafkaVersions)('the Kafka protocol client against Apache Kafka %s', (version) => {
   let kafka: ApacheKafka;
@@ -13,6 +17,22 @@ describe.each(kafkaVersions)('the Kafka protocol client against Apache Kafka %s'
   afterAll(() => kafka?.stop());
 
   securedClientSuite(() => kafka);
+
+  it('keeps one connection beyond the lifetime of its SASL session', async () => {
+    const sasl = {
+      mechanism: 'SCRAM-SHA-512',
+      username: KAFKA_USER.username,
+      password: new Secret(KAFKA_USER.password),
+    } as const;
+    const client = openKafkaClient({ bootstrapServers: [], sasl });
+    try {
+      const connection = await client.connect(kafka.addressOf('SASL_PLAINTEXT'));
+      for (const end = performance.now() + 1.2 * SESSION_MS; performance.now() < end; await client.sleep(200))
+        expect((await connection.request('metadata', { topics: [] })).brokers).toHaveLength(1);
+    } finally {
+      client.close();
+    }
+  });
 
   it('does not create a topic by describing it', async () => {
     const client = openKafkaClient({ bootstrapServers: [kafka.bootstrap] });

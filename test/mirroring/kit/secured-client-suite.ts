@@ -7,9 +7,6 @@ import type { KafkaClient } from '../../../packages/kafka-client/src/index.ts';
 import { type Authority, makeAuthority } from '../../kit/certificates.ts';
 import { KAFKA_USER } from './apache-kafka.ts';
 
-/** A broker's SASL sessions must expire after this time. */
-export const SESSION_MS = 4000;
-
 /** Brokers with one listener for each protocol, and the user KAFKA_USER. `SSL` requires a client certificate. */
 export interface SecuredBrokers {
   readonly directory: string;
@@ -64,13 +61,6 @@ export function securedClientSuite(brokers: () => SecuredBrokers): void {
       certificate(brokers().authority),
     ];
     expect((await open('SSL', lines).checkBrokers()).brokers.size).toBe(1);
-  });
-
-  it('keeps one connection beyond the lifetime of its SASL session', async () => {
-    const client = open('SASL_SSL', saslSsl('SCRAM-SHA-512'));
-    const connection = await client.connect(brokers().addressOf('SASL_SSL'));
-    for (const end = performance.now() + 1.5 * SESSION_MS; performance.now() < end; await client.sleep(50))
-      expect((await connection.request('metadata', { topics: [] })).brokers).toHaveLength(1);
   });
 
   it.each([

@@ -1,0 +1,127 @@
+import { Errors } from '@moldau/core';
+import { byTopic, type CommittedOffset, committedOffsets, KafkaClientError, listGroups } from '@moldau/kafka-client';
+import type { ResponseOf } from '@moldau/kafka-protocol';
+import { partitionName } from './checkpoints.ts';
+import type { CopyOptions } from './copy-options.ts';
+import type { PartitionCopy } from './partition-copy.ts';
+import { translateOffset } from './translate-offset.ts';
+
+export interface GroupResult {
+  readonly group: string;
+  /** The number of partitions in which the group's offset on the target is the translated one, or a later one. */
+  readonly partitions: number;
+  /** Why the group cannot continue exactly where it stopped. Null if it can. */
+  readonly problem: string | null;
+}
+
+const CONCURRENT_GROUPS = 8;
+/** The last version of OffsetCommit that names topics. */
+const COMMIT_BY_NAME = 9;
+/** How a coordinator rejects a commit from outside a group that has members. */
+const memberErrors: ReadonlySet<unknown> = new Set([
+  'UNKNOWN_MEMBER_ID',
+  'ILLEGAL_GENERATION',
+  'REBALANCE_IN_PROGRESS',
+  'STALE_MEMBER_EPOCH',
+]);
+
+/** Translates the offsets of the selected groups and commits them on the target: only forward, and only without members. */
+export class GroupSync {
+  readonly #options: CopyOptions;
+  readonly #copies: ReadonlyMap<string, PartitionCopy>;
+  /** The translations of the last round, so that an idle group costs no reads. */
+  #translated = new Map<string, Promise<number>>();
+
+  /** `copies` has the partitions by their names on the source. */
+  constructor(options: CopyOptions, copies: ReadonlyMap<string, PartitionCopy>) {
+    this.#options = options;
+    this.#copies = copies;
+  }
+
+  /** Runs one round, and retries each step for `retryMs`. Groups without an offset in a copied partition are left out. */
+  async run(retryMs: number): Promise<GroupResult[]> {
+    const { source, groups } = this.#options;
+    if (groups === undefined) return [];
+    const listed = await source.retrying(retryMs, () => listGroups(source));
+    const waiting = listed
+      .filter(({ groupId, protocolType }) => groups.includes(groupId) && ['', 'consumer'].includes(protocolType))
+      .map(({ groupId }) => groupId);
+    const previous = this.#translated;
+    this.#translated = new Map();
+    const results: GroupResult[] = [];
+    const work = async () => {
+      for (let group = waiting.pop(); group !== undefined; group = waiting.pop()) {
+        const result = await this.#syncOrExplain(group, previous, retryMs);
+        if (result.partitions > 0 || result.problem !== null) results.push(result);
+      }
+    };
+    await Promise.all(Array.from({ length: CONCURRENT_GROUPS }, work));
+    return results.sort((a, b) => (a.group < b.group ? -1 : 1));
+  }
+
+  async #syncOrExplain(group: string, previous: Map<string, Promise<number>>, retryMs: number): Promise<GroupResult> {
+    try {
+      return await this.#options.target.retrying(retryMs, () => this.#sync(group, previous));
+    } catch (error) {
+      if (!(error instanceof KafkaClientError) || error.kind === 'closed') throw error;
+      const problem = memberErrors.has(error.error) ? 'it has members on the target' : error.message;
+      return { group, partitions: 0, problem };
+    }
+  }
+
+  async #sync(group: string, previous: Map<string, Promise<number>>): Promise<GroupResult> {
+    const { source, target } = this.#options;
+    const wanted: CommittedOffset[] = [];
+    let problem: string | null = null;
+    for (const { topic, partition, offset, metadata } of await committedOffsets(source, group)) {
+      const copy = this.#copies.get(partitionName(topic, partition));
+      if (copy?.committed === undefined) continue;
+      if (copy.committed.isShared) {
+        problem = `another producer writes to ${partitionName(copy.plan.target.topic, partition)} on the target`;
+        continue;
+      }
+      if (offset > copy.committed.sourceOffset && !copy.isDrained)
+        problem ??= `it is ahead of the copy in ${copy.name}`;
+      wanted.push({ ...copy.plan.target, offset: await this.#translate(copy, offset, previous), metadata });
+    }
+    if (wanted.length === 0) return { group, partitions: 0, problem };
+    const present = new Map(
+      (await committedOffsets(target, group)).map((each) => [partitionName(each.topic, each.partition), each.offset]),
+    );
+    const forward = wanted.filter(
+      (each) => each.offset > (present.get(partitionName(each.topic, each.partition)) ?? -1),
+    );
+    if (forward.length > 0) await this.#commit(group, forward);
+    return { group, partitions: wanted.length, problem };
+  }
+
+  #translate(copy: PartitionCopy, offset: number, previous: Map<string, Promise<number>>): Promise<number> {
+    const located = copy.locate(offset);
+    if (typeof located === 'number') return Promise.resolve(located);
+    const key = `${copy.name} ${offset}`;
+    const translation = this.#translated.get(key) ?? previous.get(key) ?? translateOffset(this.#options, copy, offset);
+    this.#translated.set(key, translation);
+    return translation.catch((error) => {
+      this.#translated.delete(key);
+      throw error;
+    });
+  }
+
+  async #commit(group: string, offsets: readonly CommittedOffset[]): Promise<void> {
+    const topics = byTopic(offsets).map(([name, own]) => ({
+      name,
+      partitions: own.map(({ partition, offset, metadata }) => ({
+        partitionIndex: partition,
+        committedOffset: offset,
+        committedMetadata: metadata,
+      })),
+    }));
+    const firstError = (response: ResponseOf<'offsetCommit'>) =>
+      response.topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode)).find(Boolean) ??
+      Errors.NONE;
+    const request = { groupId: group, memberId: '', topics };
+    await this.#options.target.toCoordinator('group', group, 'offsetCommit', request, firstError, {
+      maxVersion: COMMIT_BY_NAME,
+    });
+  }
+}

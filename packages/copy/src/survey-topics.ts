@@ -1,0 +1,189 @@
+// Decides, without changing anything, where the copy of each partition begins or continues.
+import { Errors, ZERO_UUID } from '@moldau/core';
+import {
+  brokerError,
+  EARLIEST,
+  type KafkaClient,
+  KafkaClientError,
+  LATEST,
+  listOffsets,
+  type TopicMetadata,
+  type TopicPartition,
+  topicConfigs,
+} from '@moldau/kafka-client';
+import { CHECKPOINT_TOPIC, type Position, partitionName, type StoredCopy } from './checkpoints.ts';
+import type { CopyOptions } from './copy-options.ts';
+import { configsOfCopy, type MissingTopic } from './create-topics.ts';
+import type { PartitionPlan } from './partition-copy.ts';
+
+/** The outcome for one topic of the source. `rejected` needs other options or permissions, and `broken` a repair. */
+export type TopicSurvey = { readonly topic: string } & (
+  | { readonly kind: 'ready'; readonly plans: readonly PartitionPlan[] }
+  | { readonly kind: 'missing'; readonly missing: MissingTopic }
+  | { readonly kind: 'rejected' | 'broken'; readonly message: string }
+);
+
+interface LogRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** What one cluster reports about a topic. */
+interface TopicState {
+  readonly metadata: TopicMetadata;
+  readonly configs: ReadonlyMap<string, string>;
+  readonly ranges: readonly LogRange[];
+}
+
+/** Returns the topics of the source that the copy selects. */
+export async function selectedTopics({ source, topics: selection }: CopyOptions): Promise<TopicMetadata[]> {
+  const { topics } = await source.metadata(null);
+  return [...topics.values()].filter(
+    ({ name, isInternal }) => !isInternal && name !== CHECKPOINT_TOPIC && selection.includes(name),
+  );
+}
+
+export function targetTopicOf({ promoted, prefix }: CopyOptions, topic: string): string {
+  return promoted.get(topic)?.targetTopic ?? prefix + topic;
+}
+
+export function recreatedMessage(sourceTopic: string, targetTopic: string): string {
+  return `topic '${sourceTopic}' was deleted and created again on the source; to copy the new topic, delete '${targetTopic}' on the target and restart the copy`;
+}
+
+export async function surveyTopics(
+  options: CopyOptions,
+  topics: readonly TopicMetadata[],
+  stored: StoredCopy,
+): Promise<TopicSurvey[]> {
+  const names = topics.map(({ name }) => targetTopicOf(options, name));
+  const described = [...(await options.target.metadata(names)).topics.values()];
+  const existing = described.filter(({ errorCode }) => errorCode !== Errors.UNKNOWN_TOPIC_OR_PARTITION);
+  const [sources, targets] = await Promise.all([statesOf(options.source, topics), statesOf(options.target, existing)]);
+  const users = Map.groupBy(names, (name) => name);
+  return topics.map(({ name: topic }, index): TopicSurvey => {
+    const name = names[index]!;
+    const [source, target] = [sources.get(topic)!, targets.get(name)];
+    const rejected = (message: string) => ({ topic, kind: 'rejected', message }) as const;
+    if (source instanceof KafkaClientError) return rejected(`on the source, ${source.message}`);
+    if (target instanceof KafkaClientError) return rejected(`on the target, ${target.message}`);
+    if (name === CHECKPOINT_TOPIC || users.get(name)!.length > 1)
+      return rejected(`topic '${topic}' would be copied to '${name}', which is already in use; exclude it`);
+    if (options.promoted.has(topic) && options.promoted.get(topic)!.offsets === undefined)
+      return rejected(`topic '${topic}' still mirrors the target; promote it first, or exclude it`);
+    const partitions = source.ranges.length;
+    if (target === undefined && options.promoted.has(topic))
+      return rejected(`the target no longer has topic '${name}'; copy it whole, without --after-promotion`);
+    if (target === undefined)
+      return { topic, kind: 'missing', missing: { name, partitions, configs: configsOfCopy(source.configs) } };
+    const plans: PartitionPlan[] = [];
+    for (let partition = 0; partition < Math.min(partitions, target.ranges.length); partition++) {
+      const plan = planPartition(options, source, target, partition, stored);
+      if ('message' in plan) return { topic, ...plan };
+      plans.push(plan);
+    }
+    return plans.length < partitions
+      ? { topic, kind: 'missing', missing: { name, partitions, configs: undefined } }
+      : { topic, kind: 'ready', plans };
+  });
+}
+
+type Problem = { readonly kind: 'rejected' | 'broken'; readonly message: string };
+
+function planPartition(
+  options: CopyOptions,
+  source: TopicState,
+  target: TopicState,
+  partition: number,
+  stored: StoredCopy,
+): PartitionPlan | Problem {
+  const found = stored.partitions.get(partitionName(target.metadata.name, partition));
+  const isSame = (one: string, other: string) => one === other || one === ZERO_UUID || other === ZERO_UUID;
+  // The checkpoints of a deleted target topic are obsolete.
+  const last =
+    found?.position && isSame(found.position.targetTopicId, target.metadata.topicId) ? found.position : undefined;
+  if (last !== undefined && !isSame(last.sourceTopicId, source.metadata.topicId))
+    return { kind: 'broken', message: recreatedMessage(source.metadata.name, target.metadata.name) };
+  if (last !== undefined && target.ranges[partition]!.end < last.targetOffset)
+    return {
+      kind: 'broken',
+      message: lostRecordsMessage({ topic: target.metadata.name, partition }, last.targetOffset),
+    };
+  const position = last ?? firstPosition(options, source, target, partition);
+  if ('message' in position) return position;
+  return {
+    source: { topic: source.metadata.name, partition },
+    target: { topic: target.metadata.name, partition },
+    isSourceCompacted: source.configs.get('cleanup.policy')?.includes('compact') ?? false,
+    maxBatchBytes: Number(target.configs.get('max.message.bytes') ?? Number.POSITIVE_INFINITY),
+    position,
+    isStored: last !== undefined,
+    history: found?.history ?? new Map(),
+    sourceEnd: source.ranges[partition]!.end,
+  };
+}
+
+export function lostRecordsMessage({ topic, partition }: TopicPartition, copiedEnd: number): string {
+  return `${topic}-${partition} on the target has lost records below offset ${copiedEnd} that were copied to it; to copy them again, delete '${topic}' on the target and restart the copy`;
+}
+
+function firstPosition(
+  options: CopyOptions,
+  source: TopicState,
+  target: TopicState,
+  partition: number,
+): Position | Problem {
+  const name = partitionName(target.metadata.name, partition);
+  const { start, end } = target.ranges[partition]!;
+  const promotionOffset = options.promoted.get(source.metadata.name)?.offsets?.get(partition);
+  const isShared = promotionOffset === undefined ? end > start : end > promotionOffset;
+  const rejected = (message: string) => ({ kind: 'rejected', message }) as const;
+  if (promotionOffset !== undefined && end < promotionOffset)
+    return rejected(
+      `${name} ends at offset ${end} on the target, below its promotion offset ${promotionOffset}; delete the topic there, and copy it without --after-promotion`,
+    );
+  if (isShared && !options.mayAppend)
+    return rejected(
+      promotionOffset === undefined
+        ? `${name} on the target already holds records that this copy did not write; use --prefix for new topics, --append to add to them, or --after-promotion if the source was a mirror of it`
+        : `${name} on the target has records at offsets ${promotionOffset} to ${end - 1} that the mirror never copied; use --append to keep them and copy behind them`,
+    );
+  return {
+    sourceTopicId: source.metadata.topicId,
+    targetTopicId: target.metadata.topicId,
+    sourceOffset: promotionOffset ?? source.ranges[partition]!.start,
+    sourceEpoch: -1,
+    targetOffset: end,
+    producerId: -1,
+    hasRecords: false,
+    isShared,
+    promotionOffset: promotionOffset ?? 0,
+  };
+}
+
+/** Returns the state of each topic, or the error that a retry cannot fix. Other errors are thrown. */
+async function statesOf(client: KafkaClient, topics: readonly TopicMetadata[]) {
+  const states = new Map<string, TopicState | KafkaClientError>();
+  const configs = await topicConfigs(
+    client,
+    topics.filter(({ errorCode }) => errorCode === Errors.NONE).map(({ name }) => name),
+  );
+  const usable = topics.filter(({ name, errorCode }) => {
+    const found = configs.get(name) ?? brokerError(errorCode, `cannot describe topic '${name}'`);
+    if (!(found instanceof KafkaClientError)) return true;
+    if (found.retriable) throw found;
+    states.set(name, found);
+    return false;
+  });
+  const partitions = usable.flatMap(({ name, partitions }) =>
+    partitions.map(({ partition }) => ({ topic: name, partition })),
+  );
+  const starts = await listOffsets(client, partitions, EARLIEST);
+  const ends = await listOffsets(client, partitions, LATEST);
+  let next = 0;
+  for (const metadata of usable) {
+    const ranges = metadata.partitions.map(() => ({ start: starts[next]!, end: ends[next++]! }));
+    states.set(metadata.name, { metadata, configs: configs.get(metadata.name) as Map<string, string>, ranges });
+  }
+  return states;
+}
