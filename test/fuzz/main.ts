@@ -1,19 +1,24 @@
-// Sends thousands of malformed Kafka requests to a real node. A well-behaved client must be unaffected.
+// Sends thousands of malformed Kafka requests to a real node. A well-behaved client must be unaffected. Before that, it
+// feeds malformed responses to the client that mirrors and `moldau copy` use.
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { fuzzBeforeAuthentication, SASL_SETTINGS } from './before-authentication.ts';
 import { type Check, fuzz } from './fuzz.ts';
+import { fuzzResponses } from './malformed-responses.ts';
 import { WatchedNode } from './watched-node.ts';
 
 /** Long enough for the well-behaved client on a busy machine, where it shares this process with the fuzzing clients. */
 const IDLE_MS = 10_000;
 /** Authentication attempts are fewer than frames, because each needs its own connection. */
 const FRAMES_PER_AUTHENTICATION = 40;
+/** Each malformed response needs a new client. */
+const FRAMES_PER_RESPONSE = 4;
 
-const { frames, seed, port, onlyLogins } = commandLine('fuzz', {
+const { frames, seed, port, onlyLogins, onlyResponses } = commandLine('fuzz', {
   frames: { type: 'number', default: 20_000, describe: 'the number of malformed requests to send' },
   seed: { type: 'string', default: '1', describe: 'the seed of the mutations' },
   port: { type: 'number', default: 27_000, describe: 'the first of six ports for the nodes' },
   'only-logins': { type: 'boolean', default: false, describe: 'fuzz only the SASL authentication' },
+  'only-responses': { type: 'boolean', default: false, describe: 'fuzz only the Kafka protocol client' },
 });
 if (!Number.isInteger(frames) || frames < 1) exitWithUsageError('--frames must be a positive integer');
 
@@ -35,9 +40,12 @@ async function against(sets: readonly string[], attack: (node: WatchedNode) => P
   await node.stop({ keep: failed > 0 });
 }
 
-if (!onlyLogins) await against([`connections.max.idle.ms=${IDLE_MS}`], (node) => fuzz(node, { frames, seed }, check));
-await against(SASL_SETTINGS, (node) =>
-  fuzzBeforeAuthentication(node, Math.ceil(frames / FRAMES_PER_AUTHENTICATION), seed, check),
-);
+if (!onlyLogins) await fuzzResponses(Math.ceil(frames / FRAMES_PER_RESPONSE), seed, check);
+if (!onlyLogins && !onlyResponses)
+  await against([`connections.max.idle.ms=${IDLE_MS}`], (node) => fuzz(node, { frames, seed }, check));
+if (!onlyResponses)
+  await against(SASL_SETTINGS, (node) =>
+    fuzzBeforeAuthentication(node, Math.ceil(frames / FRAMES_PER_AUTHENTICATION), seed, check),
+  );
 process.stdout.write(`${passed} passed, ${failed} failed\n`);
 process.exit(failed > 0 ? 1 : 0);

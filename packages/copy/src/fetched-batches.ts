@@ -1,3 +1,4 @@
+import { MoldauError } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { AbortedBatches, batchBytes, checkBatch, isControl, nextOffset } from '@moldau/records';
 
@@ -29,10 +30,20 @@ export function fetchedBatches(
     if (fault !== undefined) return { batches, problem: fault.reason };
     const bytes = records.subarray(at, at + size);
     at += size;
-    const isVisible = !aborted.includes(bytes, 0) && !isControl(bytes);
+    const isVisible = visibilityOf(bytes, aborted);
+    if (isVisible === undefined) return { batches, problem: 'its transaction marker cannot be decoded' };
     if (nextOffset(bytes) > end) batches.push({ bytes, isVisible });
     else if (batches.length > 0) return { batches, problem: 'its offsets go back' };
     end = Math.max(end, nextOffset(bytes));
   }
   return { batches };
+}
+
+function visibilityOf(batch: Buffer, aborted: AbortedBatches): boolean | undefined {
+  try {
+    return !aborted.includes(batch, 0) && !isControl(batch);
+  } catch (error) {
+    if (error instanceof MoldauError) return undefined;
+    throw error;
+  }
 }
