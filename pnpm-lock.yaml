@@ -102,6 +102,9 @@ importers:
       '@moldau/console':
         specifier: workspace:*
         version: link:../console
+      '@moldau/copy':
+        specifier: workspace:*
+        version: link:../copy
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
@@ -223,6 +226,24 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../records
+
+  packages/copy:
+    dependencies:
+      '@moldau/coordinator':
+        specifier: workspace:*
+        version: link:../coordinator
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/kafka-client':
+        specifier: workspace:*
+        version: link:../kafka-client
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../kafka-protocol
       '@moldau/records':
         specifier: workspace:*
         version: link:../records

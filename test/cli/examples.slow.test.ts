@@ -39,6 +39,8 @@ const RESIZING = [
   'storage mark-restored',
   'quorum recover',
 ];
+/** These need a second cluster. Their tests are in test/mirroring. */
+const TWO_CLUSTERS = /^(?:copy$|mirror )/;
 const TIMEOUT_MS = 300_000;
 
 const cwd = mkdtempSync(join(tmpdir(), 'moldau-examples-'));
@@ -62,11 +64,12 @@ afterAll(() => {
   rmSync(cwd, { recursive: true, force: true, maxRetries: 5 });
 });
 
-test('only the commands that resize a cluster and those that stay in the foreground are not in the list', () => {
-  expect([...examples.keys()].filter((name) => !ORDER.includes(name) && !RESIZING.includes(name))).toEqual([
-    'up',
-    'server',
-  ]);
+test('only the commands that resize a cluster, need two, or stay in the foreground are not in the list', () => {
+  expect(
+    [...examples.keys()].filter(
+      (name) => !ORDER.includes(name) && !RESIZING.includes(name) && !TWO_CLUSTERS.test(name),
+    ),
+  ).toEqual(['up', 'server']);
 });
 
 test('up starts the cluster on free ports', { timeout: TIMEOUT_MS }, async () => {

@@ -168,7 +168,7 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
         prefix: '',
         replicationFactor: undefined,
         mayAppend: false,
-        promoted: new Map(),
+
         untilEnd: undefined,
         notify() {},
       },
@@ -272,6 +272,30 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
       [expect.stringMatching(/^tight-0 stops at offset 40: .*MESSAGE_TOO_LARGE/)],
     ]);
     expect(values(await target.records('tight'))).toEqual(texts.slice(0, 40));
+  });
+
+  it('returns to the source of a promoted mirror with only the records since the promotion', async () => {
+    await to.admin.createTopic({ name: 'return', partitions: 1 });
+    await write(to, 'return', numbers(0, 5));
+    const mirror = (...words: string[]) => moldau(['mirror', ...words], '', source.bootstrap);
+    const back = () => copy('return', '--topics', 'old\\.return', '--groups', 'return\\..*', '--after-promotion');
+    expect(await back()).toMatchObject({ code: 2, stderr: expect.stringContaining('the source has no mirror') });
+    const selection = ['--topics', 'return', '--groups', 'return\\..*', '--prefix', 'old.'];
+    expect(await mirror('create', 'old', '--source', target.bootstrap, ...selection, '--wait')).toMatchObject({
+      code: 0,
+    });
+    expect(await back()).toMatchObject({ code: 2, stderr: expect.stringContaining('promote it first') });
+    expect(await mirror('promote', 'old', '--all')).toMatchObject({ code: 0 });
+    await write(from, 'old.return', numbers(5, 9));
+    for (const [group, offset] of [
+      ['return.before', 2],
+      ['return.after', 7],
+    ] as const)
+      await from.admin.alterGroupOffsets(group, [{ topic: 'old.return', partition: 0, offset }]);
+    expect(await back()).toMatchObject({ code: 0, report: { topics: [{ targetTopic: 'return', records: 4 }] } });
+    expect(values(await target.records('return'))).toEqual(numbers(0, 9));
+    expect(await to.admin.groupOffsets('return.before')).toMatchObject([{ topic: 'return', offset: 2 }]);
+    expect(await to.admin.groupOffsets('return.after')).toMatchObject([{ topic: 'return', offset: 7 }]);
   });
 
   it('reports the offsets that the source deleted before they were copied', async () => {

@@ -1,4 +1,8 @@
-import { afterAll, beforeAll, describe } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { readKafkaClientFile } from '../../packages/cli/src/client/kafka-client-file.ts';
+import { promotedTopics } from '../../packages/cli/src/copy/promoted-topics.ts';
 import { SecuredNodes } from '../tls/secured-nodes.ts';
 import { KAFKA_USER } from './kit/apache-kafka.ts';
 import { securedClientSuite } from './kit/secured-client-suite.ts';
@@ -32,6 +36,38 @@ describe('the Kafka protocol client against Moldau', () => {
 
   afterAll(async () => {
     for (const nodes of clusters) await nodes[Symbol.asyncDispose]();
+  });
+
+  function readFile(lines: readonly string[]) {
+    const path = join(clusters[0]!.directory, 'own.properties');
+    writeFileSync(path, lines.join('\n'));
+    return readKafkaClientFile(path, '--from-config');
+  }
+
+  it.each(['SSL', 'SASL_SSL'] as const)('looks up promotion offsets with the same %s settings', async (protocol) => {
+    const { authority } = clusters[0]!;
+    const identity =
+      protocol === 'SSL'
+        ? [`ssl.keystore.location=${authority.issue({ name: 'copy' }).keystore}`]
+        : [`username=${KAFKA_USER.username}`, `password=${KAFKA_USER.password}`];
+    const settings = readFile([
+      `bootstrap.servers=${clusters[protocols.indexOf(protocol)]!.bootstrap()}`,
+      `security.protocol=${protocol}`,
+      `ssl.truststore.location=${authority.file}`,
+      ...identity,
+    ]);
+    await expect(promotedTopics({ ...settings, connectionSetupTimeoutMs: 50_000 }, 'other')).rejects.toThrow(
+      'the source has no mirror',
+    );
+  });
+
+  it.each([
+    [['security.protocol=SASL_SSL', 'sasl.mechanism=OAUTHBEARER'], 'OAUTHBEARER is not supported'],
+    [['security.protocol=SASL_SSL', 'sasl.mechanism=GSSAPI'], 'GSSAPI'],
+    [['security.protocol=SASL_PLAINTEXT'], 'no credentials are set'],
+    [['security.protocol=SSL', 'ssl.truststore.location=missing.pem'], 'missing.pem cannot be read'],
+  ])('rejects a client file with %s', (lines, cause) => {
+    expect(() => readFile(lines)).toThrow(new RegExp(`^--from-config .*own.properties: .*${cause}`));
   });
 
   securedClientSuite(() => ({

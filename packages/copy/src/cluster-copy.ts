@@ -7,7 +7,7 @@ import { CopySession, RETRY_MS, throwRejections } from './copy-session.ts';
 import { CopyState } from './copy-state.ts';
 import { provideTopic } from './create-topics.ts';
 import type { GroupResult } from './group-sync.ts';
-import { selectedTopics, surveyTopics } from './survey-topics.ts';
+import { type SurveyOptions, selectedTopics, surveyTopics } from './survey-topics.ts';
 import { BatchRejected, TransactionalWriter } from './transactional-writer.ts';
 
 export interface CopyProgress {
@@ -61,24 +61,25 @@ const sessionErrors: ReadonlySet<unknown> = new Set([
 
 /** Copies topics and group offsets from one cluster to another, exactly once for `read_committed` consumers. */
 export class ClusterCopy {
-  readonly #options: CopyOptions;
+  #options: SurveyOptions;
   readonly #state: CopyState;
   readonly #owner: string;
   #session: CopySession | undefined;
 
   constructor(options: CopyOptions) {
-    this.#options = options;
+    this.#options = { ...options, promoted: new Map() };
     this.#state = new CopyState(options);
     this.#owner = options.random.uuid();
   }
 
   /** Resolves when the copy has reached its end or was stopped. Throws a CopyError if it cannot continue. */
   async run(): Promise<CopyReport> {
-    const { source, target, name } = this.#options;
+    const { source, target, name, findPromoted } = this.#options;
     try {
       const [from, to] = await Promise.all([firstContact(source, 'source'), firstContact(target, 'target')]);
       if (from === to)
         throw new CopyError('rejected', `the source and the target are the same cluster, with the id ${from}`);
+      if (findPromoted !== undefined) this.#options = { ...this.#options, promoted: await findPromoted(to) };
       await source.retrying(RETRY_MS, () => this.#checkPatterns());
       await target.retrying(RETRY_MS, () => this.#provideCheckpointTopic());
       return this.#report(await this.#runSessions(`moldau-copy-${from}-${name}`));

@@ -26,8 +26,8 @@ export interface CopyOptions {
   readonly replicationFactor: number | undefined;
   /** Whether the copy may write to a partition that holds records from elsewhere. */
   readonly mayAppend: boolean;
-  /** By their names on the source. These are copied from their promotion offsets on. */
-  readonly promoted: ReadonlyMap<string, PromotedTopic>;
+  /** Returns the topics that are copied from their promotion offsets on, by their names on the source. */
+  readonly findPromoted?: ((targetClusterId: string) => Promise<ReadonlyMap<string, PromotedTopic>>) | undefined;
   /** If set, the copy ends at the offsets where the source ended at the start, or after this long without progress. */
   readonly untilEnd: { readonly timeoutMs: number } | undefined;
   /** Receives a line for the operator. */

@@ -4,14 +4,19 @@ import { isControl, producerIdOf, type RecordContent, recordCountOf } from '@mol
 import { CHECKPOINT_PARTITION, ownerRecord, partitionName, type StoredCopy } from './checkpoints.ts';
 import { BatchEncoder } from './convert-batches.ts';
 import { CopyError, SessionLost } from './copy-error.ts';
-import type { CopyOptions } from './copy-options.ts';
 import type { CopyState } from './copy-state.ts';
 import { provideTopic } from './create-topics.ts';
 import { type GroupResult, GroupSync } from './group-sync.ts';
 import { PartitionCopy } from './partition-copy.ts';
 import { scanLog } from './scan-log.ts';
 import { type ReadBatch, SourceReader } from './source-reader.ts';
-import { lostRecordsMessage, selectedTopics, surveyTopics, type TopicSurvey } from './survey-topics.ts';
+import {
+  lostRecordsMessage,
+  type SurveyOptions,
+  selectedTopics,
+  surveyTopics,
+  type TopicSurvey,
+} from './survey-topics.ts';
 import { BatchRejected, type TransactionalWriter } from './transactional-writer.ts';
 
 const COMMIT_INTERVAL_MS = 1000;
@@ -20,7 +25,7 @@ const DISCOVERY_INTERVAL_MS = 30_000;
 export const RETRY_MS = 20_000;
 
 export interface SessionOptions {
-  readonly options: CopyOptions;
+  readonly options: SurveyOptions;
   readonly state: CopyState;
   readonly copyId: string;
   /** Identifies this process in the checkpoint topic. */
@@ -37,7 +42,7 @@ export class CopySession {
   /** By their names on the source. */
   readonly copies = new Map<string, PartitionCopy>();
   readonly #session: SessionOptions;
-  readonly #options: CopyOptions;
+  readonly #options: SurveyOptions;
   readonly #state: CopyState;
   readonly #reader: SourceReader;
   readonly #groups: GroupSync;

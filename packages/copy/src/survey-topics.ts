@@ -12,7 +12,7 @@ import {
   topicConfigs,
 } from '@moldau/kafka-client';
 import { CHECKPOINT_TOPIC, type Position, partitionName, type StoredCopy } from './checkpoints.ts';
-import type { CopyOptions } from './copy-options.ts';
+import type { CopyOptions, PromotedTopic } from './copy-options.ts';
 import { configsOfCopy, type MissingTopic } from './create-topics.ts';
 import type { PartitionPlan } from './partition-copy.ts';
 
@@ -22,6 +22,10 @@ export type TopicSurvey = { readonly topic: string } & (
   | { readonly kind: 'missing'; readonly missing: MissingTopic }
   | { readonly kind: 'rejected' | 'broken'; readonly message: string }
 );
+
+export interface SurveyOptions extends CopyOptions {
+  readonly promoted: ReadonlyMap<string, PromotedTopic>;
+}
 
 interface LogRange {
   readonly start: number;
@@ -43,7 +47,7 @@ export async function selectedTopics({ source, topics: selection }: CopyOptions)
   );
 }
 
-export function targetTopicOf({ promoted, prefix }: CopyOptions, topic: string): string {
+function targetTopicOf({ promoted, prefix }: SurveyOptions, topic: string): string {
   return promoted.get(topic)?.targetTopic ?? prefix + topic;
 }
 
@@ -52,7 +56,7 @@ export function recreatedMessage(sourceTopic: string, targetTopic: string): stri
 }
 
 export async function surveyTopics(
-  options: CopyOptions,
+  options: SurveyOptions,
   topics: readonly TopicMetadata[],
   stored: StoredCopy,
 ): Promise<TopicSurvey[]> {
@@ -91,7 +95,7 @@ export async function surveyTopics(
 type Problem = { readonly kind: 'rejected' | 'broken'; readonly message: string };
 
 function planPartition(
-  options: CopyOptions,
+  options: SurveyOptions,
   source: TopicState,
   target: TopicState,
   partition: number,
@@ -128,7 +132,7 @@ export function lostRecordsMessage({ topic, partition }: TopicPartition, copiedE
 }
 
 function firstPosition(
-  options: CopyOptions,
+  options: SurveyOptions,
   source: TopicState,
   target: TopicState,
   partition: number,

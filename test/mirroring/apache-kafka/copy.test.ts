@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { openKafkaClient } from '../../../packages/cli/src/client/open-kafka-client.ts';
 import { moldau } from '../../cli/moldau.ts';
 import { until } from '../../kit/until.ts';
 import { type ApacheKafka, KAFKA_USER, startKafka } from '../kit/apache-kafka.ts';
@@ -11,6 +12,14 @@ import { recordValue, runKilledCopy } from '../kit/killed-copy.ts';
 
 const PARTITIONS = 4;
 const TIMEOUT_MS = 400_000;
+/** The plaintext listener may do anything. KAFKA_USER gets only the permissions that docs/operations/copy.md lists. */
+const AUTHORIZER = {
+  'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+  'super.users': 'User:ANONYMOUS',
+};
+const Resource = { topic: 2, group: 3, transactionalId: 5 };
+const Operation = { read: 3, write: 4, create: 5, alter: 7, describe: 8, describeConfigs: 10 };
+const [PREFIXED, ALLOW] = [4, 3];
 
 describe.each([
   ['4.4.0', 1_008_000],
@@ -21,7 +30,7 @@ describe.each([
   let client: Cluster;
 
   beforeAll(async () => {
-    kafka = await startKafka({ version, secured: true });
+    kafka = await startKafka({ version, secured: true, settings: AUTHORIZER });
     cluster = await startCluster({ brokers: 1 });
     client = await cluster.client();
   });
@@ -41,6 +50,21 @@ describe.each([
   function firstWrongRecord(partition: number, values: readonly string[]): string | undefined {
     const index = values.findIndex((value, number) => value !== recordValue(partition, number));
     return index === -1 ? undefined : `record ${index} of partition ${partition} is ${values[index]}`;
+  }
+
+  async function allow(resource: keyof typeof Resource, prefix: string, ...operations: (keyof typeof Operation)[]) {
+    const creations = operations.map((operation) => ({
+      resourceType: Resource[resource],
+      resourceName: prefix,
+      resourcePatternType: PREFIXED,
+      principal: `User:${KAFKA_USER.username}`,
+      host: '*',
+      operation: Operation[operation],
+      permissionType: ALLOW,
+    }));
+    const admin = openKafkaClient({ bootstrapServers: [kafka.bootstrap] });
+    const { results } = await admin.request('createAcls', { creations }).finally(() => admin.close());
+    expect(results.map(({ errorCode }) => errorCode)).toEqual(operations.map(() => 0));
   }
 
   function clientFile(password: string): string {
@@ -82,6 +106,8 @@ describe.each([
       'back.',
       '--until-end',
     ];
+    await allow('topic', 'orders', 'read', 'describeConfigs');
+    await allow('group', 'orders.', 'describe');
     const rejected = await moldau(['copy', '--from-config', clientFile('wrong-password'), ...words]);
     expect(rejected).toMatchObject({
       code: 2,
@@ -105,16 +131,14 @@ describe.each([
     await using producer = client.producer();
     const send = (topic: string, partition: number, number: number) =>
       until('the partition exists', () => producer.send({ topic, partition, value: recordValue(partition, number) }));
-    using copy = new CopyProcess([
-      '--from',
-      cluster.bootstrap,
-      '--to',
-      kafka.bootstrap,
-      '--topics',
-      'live\\..*',
-      '--name',
-      'live',
-    ]);
+    for (const prefix of ['live.', '_moldau-copy'])
+      await allow('topic', prefix, 'create', 'write', 'read', 'describeConfigs');
+    await allow('topic', 'live.', 'alter');
+    await allow('transactionalId', 'moldau-copy-', 'write');
+    await allow('group', 'live', 'read');
+    await client.admin.alterGroupOffsets('live', [{ topic: 'live.first', partition: 0, offset: 1 }]);
+    const clusters = ['--from', cluster.bootstrap, '--to-config', clientFile(KAFKA_USER.password)];
+    using copy = new CopyProcess([...clusters, '--topics', 'live\\..*', '--groups', 'live', '--name', 'live']);
     let written = 0;
     const writeUntil = async (isDone: () => boolean) => {
       while (!isDone() && !copy.hasEnded)
@@ -142,6 +166,7 @@ describe.each([
     );
     const result = await copy.kill('SIGTERM');
     expect(result.code, result.stderr).toBe(0);
+    expect(result.stdout).toMatch(/live +1 +translated/);
     const values = (await readFromKafka('live.first')).get('record 0')!;
     expect([values.length, firstWrongRecord(0, values)]).toEqual([written, undefined]);
   });

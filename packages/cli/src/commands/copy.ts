@@ -5,6 +5,7 @@ import { kafkaClientPorts, openKafkaClient } from '../client/open-kafka-client.t
 import { type Arguments, type Help, INT16_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { printReport, showProgress } from '../copy/print-copy.ts';
+import { promotedTopics } from '../copy/promoted-topics.ts';
 import { parsePatterns } from '../mirror/parse-patterns.ts';
 import { parseDuration } from '../terminal/parse-duration.ts';
 import { printJson, printNotice } from '../terminal/print.ts';
@@ -29,6 +30,11 @@ export const options = {
     defaultDescription: "the target's default",
   },
   append: { type: 'boolean', default: false, describe: 'Also write to topics that hold records from elsewhere' },
+  'after-promotion': {
+    type: 'boolean',
+    default: false,
+    describe: 'The source was a mirror of the target: copy only the records since its promotion',
+  },
   'until-end': { type: 'boolean', default: false, describe: 'Exit after the records that the source has now' },
   timeout: {
     type: 'string',
@@ -78,7 +84,7 @@ export async function run(args: Copy): Promise<number> {
       topics: new NameSelection(parsePatterns(args.topics ?? []), parsePatterns(args.exclude ?? ['__.*'])),
       groups: args.groups && new NameSelection(parsePatterns(args.groups), parsePatterns(args.excludeGroups ?? [])),
       mayAppend: args.append,
-      promoted: new Map(),
+      findPromoted: args.afterPromotion ? (clusterId) => promotedTopics(from, clusterId) : undefined,
       notify(message) {
         bar.end();
         printNotice(message);

@@ -1,0 +1,55 @@
+import { Errors } from '@moldau/core';
+import type { Script } from '@moldau/kafka-client/testing';
+import { expect, it } from 'vitest';
+import type { Position } from './checkpoints.ts';
+import type { CopyOptions } from './copy-options.ts';
+import { CopyState } from './copy-state.ts';
+import { SourceReader } from './source-reader.ts';
+import { recordsAt, resumedCopy, scriptedLogs } from './testing/scripted-logs.ts';
+
+const LOG = [recordsAt({ 0: 'a', 1: 'b', 2: 'c' }), recordsAt({ 3: 'd', 4: 'e' })];
+
+async function read(log: Buffer[], position: Partial<Position>, script: Script = {}) {
+  const { brokers, client } = scriptedLogs([log], script);
+  const options = { source: client, clock: brokers.time, notify() {} } as unknown as CopyOptions;
+  const [state, copy] = [new CopyState(options), resumedCopy(position)];
+  const reader = new SourceReader(options, state, new Map([[copy.name, copy]]));
+  const ranges = [];
+  for (let polls = 0; polls < 10; polls++)
+    ranges.push(...(await brokers.run(reader.poll())).flatMap((batch) => batch.ranges));
+  return { ranges, faults: state.faults, position: copy.position.sourceOffset };
+}
+
+function epochEndsAt(endOffset: number): Script {
+  const partitions = [{ errorCode: Errors.NONE, partition: 0, endOffset }];
+  return { offsetForLeaderEpoch: () => ({ topics: [{ topic: 'orders', partitions }] }) };
+}
+
+it('continues when the source still has the last copied batch', async () => {
+  expect(await read(LOG, { sourceOffset: 3, sourceEpoch: 5 }, epochEndsAt(3))).toEqual({
+    ranges: [{ offset: 3, count: 2 }],
+    faults: [],
+    position: 5,
+  });
+});
+
+it('stops when the source was truncated, although it has grown past the position again', async () => {
+  expect(await read(LOG, { sourceOffset: 3, sourceEpoch: 5 }, epochEndsAt(2))).toEqual({
+    ranges: [],
+    faults: [expect.stringContaining('orders-0 stops at offset 3: the source has truncated its log to offset 2')],
+    position: 3,
+  });
+});
+
+it.each([
+  ['a wrong checksum', 30, 'the checksum does not match'],
+  ['an old message format', 16, 'message format v1 is not supported'],
+])('copies up to a batch with %s, and stops there', async (_, at, cause) => {
+  const damaged = Buffer.from(LOG[1]!);
+  damaged[at] = 1;
+  expect(await read([LOG[0]!, damaged], {})).toEqual({
+    ranges: [{ offset: 0, count: 3 }],
+    faults: [expect.stringMatching(new RegExp(`^orders-0 stops at offset 3: .*${cause}`))],
+    position: 3,
+  });
+});
