@@ -22,7 +22,7 @@ async function read(log: Buffer[], position: Partial<Position>, script: Script =
 
 function epochEndsAt(endOffset: number): Script {
   const partitions = [{ errorCode: Errors.NONE, partition: 0, endOffset }];
-  return { offsetForLeaderEpoch: () => ({ topics: [{ topic: 'orders', partitions }] }) };
+  return { offsetForLeaderEpoch: () => ({ throttleTimeMs: 0, topics: [{ topic: 'orders', partitions }] }) };
 }
 
 it('continues when the source still has the last copied batch', async () => {
