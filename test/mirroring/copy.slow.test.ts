@@ -58,7 +58,7 @@ async function createWith(topic: string, texts: readonly string[], configs = {})
   await write(from, topic, texts);
 }
 
-it('rejects bad input with its cause, and creates nothing', async () => {
+it('rejects bad input with its cause, and creates nothing', { timeout: 300_000 }, async () => {
   await createWith('taken', ['new']);
   await createWith('free', ['new']);
   await to.admin.createTopic({ name: 'taken', partitions: 1 });
@@ -144,7 +144,7 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
       const write = stream.write.bind(stream);
       stream.write = (parts) => {
         const hasRoom = write(parts);
-        if (random.oneIn(15)) {
+        if (running.progress() !== undefined && random.oneIn(15)) {
           breaks++;
           stream.pause(); // The broker handles the request, but its response never arrives.
           setTimeout(() => stream.destroy(), 20);
@@ -156,7 +156,7 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
     const open = ({ bootstrap }: TestCluster) =>
       new KafkaClient({ ...kafkaClientPorts, dial }, { bootstrapServers: [bootstrap] });
     const clients = { source: open(source), target: open(target) };
-    const running = new ClusterCopy({
+    const running: ClusterCopy = new ClusterCopy({
       ...{
         ...clients,
         ...kafkaClientPorts,

@@ -170,4 +170,59 @@ describe.each([
     const values = (await readFromKafka('live.first')).get('record 0')!;
     expect([values.length, firstWrongRecord(0, values)]).toEqual([written, undefined]);
   });
+
+  it('copies 100 partitions to Kafka and back while each broker of a cluster is killed in turn', async () => {
+    await using three = await startCluster({ brokers: 3 });
+    const own = await three.client();
+    await own.admin.createTopic({ name: 'wide', partitions: 100 });
+    await using producer = own.producer({ deliveryTimeoutMs: TIMEOUT_MS });
+    let written = 0;
+    const writeRound = async () => {
+      const records = Array.from({ length: 100 }, (_, partition) => ({
+        topic: 'wide',
+        partition,
+        value: recordValue(partition, written),
+      }));
+      await producer.sendMany(records);
+      written++;
+    };
+    await writeRound();
+    const words = ['--topics', 'wide', '--name', 'wide'];
+    const [there, back] = [
+      ['--from', three.bootstrap, '--to', kafka.bootstrap, ...words],
+      ['--from', kafka.bootstrap, '--to', three.bootstrap, '--prefix', 'back.', ...words],
+    ];
+    const copyToEnd = async (all: readonly string[]) => {
+      const result = await moldau(['copy', ...all, '--until-end']);
+      expect(result.code, result.stderr).toBe(0);
+    };
+    await copyToEnd(there);
+    await copyToEnd(back);
+    using outward = new CopyProcess(there);
+    using inward = new CopyProcess(back);
+    /** Writes until a new record has made the round trip. */
+    const roundTrip = async () => {
+      const wanted = 100 * (written + 1);
+      const hasArrived = async () => {
+        await writeRound();
+        return outward.hasEnded || inward.hasEnded || (await three.records('back.wide')).length >= wanted;
+      };
+      await until('a record has made the round trip', hasArrived, TIMEOUT_MS, 200);
+    };
+    for (const id of [1, 2, 3]) {
+      await roundTrip();
+      await three.kill(id);
+      await roundTrip();
+      await three.restart(id);
+    }
+    for (const { code, stderr } of await Promise.all([outward.kill('SIGTERM'), inward.kill('SIGTERM')]))
+      expect(code, stderr).toBe(0);
+    await copyToEnd(there);
+    await copyToEnd(back);
+    const copied = Map.groupBy(await three.records('back.wide'), ({ partition }) => partition);
+    for (let partition = 0; partition < 100; partition++) {
+      const values = copied.get(partition)!.map(({ value }) => String(value));
+      expect([values.length, firstWrongRecord(partition, values)]).toEqual([written, undefined]);
+    }
+  });
 });
