@@ -147,7 +147,7 @@ export class Broker implements ApiBroker {
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
     this.#operations = new OperationsRelay(this.controller, ports);
     const { scheduler, requestScheduler } = this;
-    const sources = new MirrorSources({ ...ports, nodeId, configuration });
+    const sources = new MirrorSources({ ...ports, nodeId, configuration, image });
     this.mirrors = this.#mirrorFetchers(sources, ports);
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };

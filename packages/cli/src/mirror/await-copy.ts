@@ -35,7 +35,7 @@ export async function awaitCopy(cluster: Cluster, name: string): Promise<void> {
     if (sums.unfinished === 0) {
       const { topic, partition, fault, message } = stopped!;
       const remedy = mirrorRemedy(fault, name, topic);
-      throw new CommandFailure('failed', `${topic}-${partition} has the fault ${fault}: ${message}; ${remedy}`);
+      throw new CommandFailure('failed', [`${topic}-${partition} has the fault ${fault}: ${message}`, `  ${remedy}`]);
     }
     const failure = all.find(({ fault, message }) => fault === '' && message !== '')?.message;
     const text = `${sums.left} records in ${sums.unfinished} partitions to copy`;

@@ -1,5 +1,5 @@
 import { defaultConfiguration, type NodeId } from '@moldau/core';
-import type { Mirror } from '@moldau/metadata';
+import { ClusterImage, type Mirror } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { SeededRandom, VirtualTime } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
@@ -13,6 +13,7 @@ function sourcesWith(file: { text?: string }, path: string | null = '/keys') {
   const time = new VirtualTime();
   return new MirrorSources({
     ...{ nodeId: 2 as NodeId, clock: time, timers: time, random: new SeededRandom(1) },
+    image: new ClusterImage(),
     configuration: defaultConfiguration({ 'mirror.secret.file': path }),
     files: { readFile: async () => (file.text === undefined ? undefined : Buffer.from(file.text)) },
     dial: () => expect.unreachable(),
@@ -58,4 +59,8 @@ test('a missing or invalid key file is named, and a repaired one works without a
 test('a private key is not accepted where it would be stored in clear text', () => {
   const certificateChain = '-----BEGIN PRIVATE KEY-----';
   expect(() => splitSecurity({ tls: { ...tls, certificateChain } })).toThrow('includes a private key');
+});
+
+test('work that outlives its mirror gets no client, which nothing would close', async () => {
+  await expect(sourcesWith({}).shared({ name: 'old' })).rejects.toThrow("mirror 'old' has been deleted");
 });

@@ -1,6 +1,6 @@
 import { type Configuration, Errors, type IoError, type NodeId, type Ports, Secret } from '@moldau/core';
 import { KafkaClient, type KafkaClientPorts, type KafkaClientSettings } from '@moldau/kafka-client';
-import type { Mirror } from '@moldau/metadata';
+import type { ClusterImage, Mirror } from '@moldau/metadata';
 import { SealingKeys } from '@moldau/security';
 import { MirrorError } from '../mirror-error.ts';
 import { clientSecurity, sealingContext } from './stored-security.ts';
@@ -17,6 +17,7 @@ export class SourceSecretError extends MirrorError {
 export interface MirrorSourcesOptions extends KafkaClientPorts {
   readonly nodeId: NodeId;
   readonly configuration: Configuration;
+  readonly image: ClusterImage;
   readonly files: Pick<Ports['files'], 'readFile'>;
 }
 
@@ -47,8 +48,11 @@ export class MirrorSources {
     return client;
   }
 
-  /** The client for everything but copying records. It stays open until `release`. */
-  shared(mirror: Mirror): Promise<KafkaClient> {
+  /** The client for everything but copying records. It has the mirror's current settings, and stays open until `release`. */
+  shared({ name }: Pick<Mirror, 'name'>): Promise<KafkaClient> {
+    const mirror = this.#options.image.mirrors.all.get(name);
+    if (mirror === undefined)
+      return Promise.reject(new MirrorError(Errors.RESOURCE_NOT_FOUND, `mirror '${name}' has been deleted`));
     const known = this.#shared.get(mirror.name);
     if (known?.mirror === mirror) return known.client;
     this.release(mirror.name);

@@ -9,6 +9,8 @@ import { UnmatchedKeys } from './unmatched-keys.ts';
 export type VerificationProgress = Omit<messages.client.VerifyMirrorPartitionResponse, 'error' | 'message'>;
 
 const READ_BYTES = 1024 * 1024;
+/** After this many failures at one position the client gets the error, and so waits before it tries again. */
+const FAILURES_MAX = 3;
 
 /** Compares the range that a partition and its source both have. It works in steps, so that a client can show progress. */
 export class PartitionVerification {
@@ -21,6 +23,7 @@ export class PartitionVerification {
     ...{ difference: '', differenceOffset: -1, note: '' },
   };
   #earlierBytes = 0;
+  #failures = 0;
 
   /** `tailBytes` is 0 for the whole log. */
   constructor(pair: PartitionPair, tailBytes: number) {
@@ -39,6 +42,7 @@ export class PartitionVerification {
     const { comparison, bounds, keys } = this.#pass!;
     const isDone = await comparison.run(pauses).catch((error) => this.#interrupted(error));
     const position = Math.max(this.#progress.position, comparison.position);
+    if (position > this.#progress.position) this.#failures = 0;
     this.#progress = { ...this.#progress, position, bytes: this.#earlierBytes + comparison.bytes };
     if (this.#pass === undefined) this.#earlierBytes = this.#progress.bytes;
     if (!isDone) return this.#progress;
@@ -65,6 +69,7 @@ export class PartitionVerification {
   }
 
   async #interrupted(error: unknown): Promise<false> {
+    if (++this.#failures > FAILURES_MAX) throw error;
     const isOutOfRange =
       (error instanceof KafkaClientError && error.error === 'OFFSET_OUT_OF_RANGE') ||
       (error instanceof MirrorError && error.code === Errors.OFFSET_OUT_OF_RANGE);

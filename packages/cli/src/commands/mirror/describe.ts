@@ -85,7 +85,7 @@ function notesOf(mirror: MirrorDescription): string[] {
   const notes = mirrorRow(mirror).topics.flatMap(({ name, faults: [fault], message, lateRecords }) => {
     if (lateRecords > 0)
       return `${name}: the source has ${lateRecords} offsets that were not copied before the promotion`;
-    if (fault !== undefined) return `${message}; ${mirrorRemedy(fault, mirror.name, name)}`;
+    if (fault !== undefined) return [message, `  ${mirrorRemedy(fault, mirror.name, name)}`];
     return message || [];
   });
   return [...notes, ...mirror.problems];
