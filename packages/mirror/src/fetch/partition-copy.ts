@@ -130,6 +130,11 @@ export class PartitionCopy {
     return this.#isStoring || lacksReplicas || this.progress.isBacklogged;
   }
 
+  /** False for an adopted log until the mirror appends to it. */
+  get hasCopied(): boolean {
+    return this.#sourceEpochs.length > 0;
+  }
+
   /** The source's epoch of the last batch, or NO_EPOCH if the log is empty or the epoch is unknown. */
   get lastSourceEpoch(): LeaderEpoch {
     const { log } = this;

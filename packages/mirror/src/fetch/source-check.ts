@@ -67,7 +67,7 @@ export function partitionError({ topic, partition }: PartitionCopy, code: number
   return brokerError(code, `cannot read ${topic}-${partition} on the source`);
 }
 
-/** A batch that the source has deleted or compacted away passes. */
+/** A batch below the source's log start offset passes, because this log is about to delete it too. */
 async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Promise<FetchOutcome> {
   const ours = await lastBatchWithRecords(copy.log);
   // An adopted or cut log was complete at about the time of its last record. Without one, it can miss no deletion.
@@ -81,7 +81,8 @@ async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Prom
   }
   const theirs = result.records as Buffer | null;
   if (theirs !== null && theirs.length > 0) return compare(ours, theirs, copy);
-  if (result.highWatermark >= next) return isThrottled ? { retry: 'the source throttles the mirror' } : 'done';
+  if (result.highWatermark >= next)
+    return isThrottled ? { retry: 'the source throttles the mirror' } : compactedAway(ours, copy);
   // An empty response proves nothing, for the source's log may reach beyond its high watermark.
   if ((await fetchOne(source, copy, next)).result.errorCode === Errors.NONE) return BEHIND;
   const cause = await causeOfOutOfRange(source, copy, next);
@@ -108,19 +109,31 @@ function compare(ours: Buffer, theirs: Buffer, copy: PartitionCopy): FetchOutcom
   const failure = checkBatch(theirs, 0, theirs.length);
   if (failure !== undefined)
     return copy.failed(fault('corrupt', base, `the source sent an invalid batch: ${failure.reason}`));
-  if (baseOffset(theirs) >= nextOffset(ours) || recordCountOf(theirs) === 0) return 'done';
+  if (baseOffset(theirs) >= nextOffset(ours) || recordCountOf(theirs) === 0) return compactedAway(ours, copy);
   if (baseOffset(theirs) !== base || nextOffset(theirs) !== nextOffset(ours)) return differs;
   if (crcOf(theirs) === crcOf(ours)) return 'done';
-  return copy.isCompacted && haveSameRecords(ours, theirs.subarray(0, batchBytes(theirs))) ? 'done' : differs;
+  const equal = copy.isCompacted ? compareRecords(ours, theirs.subarray(0, batchBytes(theirs))) : [false];
+  if (equal.length === 0) return compactedAway(ours, copy);
+  return equal.includes(false) ? differs : 'done';
 }
 
-/** Compares the records at the offsets that both batches still have. */
-function haveSameRecords(ours: Buffer, theirs: Buffer): boolean {
+/**
+ * A copied batch that the source has compacted away passes. The last batch of an adopted log does not: after a failover
+ * it may never have reached the source, whose own records at those offsets would then be skipped.
+ */
+function compactedAway(ours: Buffer, copy: PartitionCopy): FetchOutcome {
+  const base = baseOffset(ours);
+  return copy.hasCopied ? 'done' : diverged(base, `it has no batch at offset ${base} to compare`);
+}
+
+/** Whether the records are equal, for each offset that both batches still have. */
+function compareRecords(ours: Buffer, theirs: Buffer): boolean[] {
   try {
     const byOffset = new Map(decodeBatch(ours).map((record) => [record.offset, record]));
-    return decodeBatch(theirs).every((record) => isDeepStrictEqual(byOffset.get(record.offset) ?? record, record));
+    const shared = decodeBatch(theirs).filter(({ offset }) => byOffset.has(offset));
+    return shared.map((record) => isDeepStrictEqual(byOffset.get(record.offset), record));
   } catch (error) {
-    if (error instanceof MoldauError) return false;
+    if (error instanceof MoldauError) return [false];
     throw error;
   }
 }
