@@ -1,11 +1,12 @@
-import type { NodeId, TopicId, Transport } from '@moldau/core';
+import type { LeaderEpoch, NodeId, TopicId, Transport } from '@moldau/core';
 import type { Partition } from '@moldau/replication';
 import type { ClusterMember, RunningNode } from '../cluster/cluster-member.ts';
 import type { Incarnation } from '../kernel/incarnation.ts';
+import type { ImageCheck } from './image/image-check.ts';
 import { ImageMonitor } from './image/image-monitor.ts';
 import { LogView } from './log-view.ts';
 import type { InspectedLog } from './observed-log.ts';
-import type { Replica } from './partition/partition-check.ts';
+import type { PartitionCheck, Replica } from './partition/partition-check.ts';
 import { PartitionMonitor } from './partition/partition-monitor.ts';
 import { observeVoteRequests } from './quorum/observe-votes.ts';
 import { type MonitoredMember, QuorumMonitor } from './quorum/quorum-monitor.ts';
@@ -25,6 +26,8 @@ interface MonitoredNode {
 interface MonitoredReplica {
   readonly monitor: PartitionMonitor;
   readonly replica: Replica;
+  /** The last cut that the replica of a mirror partition had applied when it joined the monitor. */
+  readonly cutEpoch: LeaderEpoch | undefined;
 }
 
 /** Inspects a node after each of its events and runs the invariant checks on its state. */
@@ -35,6 +38,7 @@ export class ClusterMonitor {
   /** Maps every replica seen so far to its monitor. */
   readonly #replicas = new WeakMap<Partition, MonitoredReplica>();
   readonly #incarnations = new Map<Incarnation, MonitoredNode>();
+  #addedChecks: (partition: Partition) => readonly PartitionCheck[] = () => [];
 
   /** `agreed` is called for each new or changed partition once the change is committed. */
   constructor(agreed: ConstructorParameters<typeof ImageMonitor>[0]) {
@@ -52,6 +56,12 @@ export class ClusterMonitor {
     for (const { checks } of [this.#quorum, this.#image, ...this.#partitions.values()])
       for (const check of checks) compared.set(check.name, (compared.get(check.name) ?? 0) + check.compared);
     return [...compared].map(([name, count]) => ({ name, compared: count }));
+  }
+
+  /** Adds the checks of a profile, before any node has started. */
+  addChecks(ofImage: ImageCheck, ofPartition: (partition: Partition) => readonly PartitionCheck[]): void {
+    this.#image.add(ofImage);
+    this.#addedChecks = ofPartition;
   }
 
   /** Wraps the transport of a node so that the checks see its Vote requests. */
@@ -115,6 +125,10 @@ export class ClusterMonitor {
     this.#image.inspect(running.node, metadata, () => storedBatches(member.machine, METADATA.directory));
     let index = 0;
     for (const partition of running.node.broker?.replicas.partitions() ?? []) {
+      if (partition.mirror !== undefined) {
+        this.#inspectCopy(member, running, partition);
+        continue;
+      }
       if (replicas[index]?.replica.partition !== partition)
         replicas[index] = this.#replicas.get(partition) ?? this.#join(member, running, partition);
       const { monitor, replica } = replicas[index++]!;
@@ -122,13 +136,28 @@ export class ClusterMonitor {
     }
   }
 
+  /**
+   * A cut discards committed records, so each one begins a new monitor. A replica joins it when it has applied the cut,
+   * and is not inspected until then.
+   */
+  #inspectCopy(member: ClusterMember, running: RunningNode, partition: Partition): void {
+    const agreed = this.image.partition(partition.topicId, partition.partition)?.mirror;
+    const { cutEpoch } = partition.mirror!.log;
+    if (agreed === undefined || agreed.cuts.at(-1)?.leaderEpoch !== cutEpoch) return;
+    const known = this.#replicas.get(partition);
+    const { monitor, replica } = known && known.cutEpoch === cutEpoch ? known : this.#join(member, running, partition);
+    monitor.inspect(replica);
+  }
+
   #join(member: ClusterMember, running: RunningNode, partition: Partition): MonitoredReplica {
     const { topicId, topicName, partition: index } = partition;
-    const key = `${topicId} ${index}`;
+    const cutEpoch = partition.mirror?.log.cutEpoch;
+    const key = cutEpoch === undefined ? `${topicId} ${index}` : `${topicId} ${index} ${cutEpoch}`;
     const monitor =
-      this.#partitions.get(key) ?? new PartitionMonitor(topicName, () => this.image.partition(topicId, index));
+      this.#partitions.get(key) ??
+      new PartitionMonitor(topicName, () => this.image.partition(topicId, index), this.#addedChecks(partition));
     this.#partitions.set(key, monitor);
-    const joined = { monitor, replica: monitor.join(member, running, partition) };
+    const joined = { monitor, replica: monitor.join(member, running, partition), cutEpoch };
     this.#replicas.set(partition, joined);
     return joined;
   }

@@ -32,8 +32,11 @@ export class Digests {
   readonly #known = new Map<string, number>();
   /** The batches as they were written, before any compaction. */
   readonly #batches: Map<string, Buffer> | undefined;
+  /** False if a digest covers only its own batch, because the log may begin at an offset that no replica has reached. */
+  readonly isChained: boolean;
 
-  constructor({ keepsBatches = false } = {}) {
+  constructor({ keepsBatches = false, isChained = true } = {}) {
+    this.isChained = isChained;
     if (keepsBatches) this.#batches = new Map();
   }
 
@@ -110,7 +113,8 @@ export class ObservedLog {
       const known = this.#digests.find(epoch, endOffset);
       // There can be a gap before this batch, because a segment is missing or the log starts inside the batch. The
       // digest is then taken from the other replicas.
-      const follows = baseOffset(batches, at) === this.#end;
+      const follows = baseOffset(batches, at) === this.#end || !this.#digests.isChained;
+      if (!this.#digests.isChained) digest = 0;
       // Replicas compact independently, so the bytes of compacted batches may differ and are not hashed.
       const isCompacted = baseOffset(batches, at) < this.log.gapsBelow;
       digest =

@@ -1,4 +1,4 @@
-import type { ClusterImage } from '@moldau/metadata';
+import type { ClusterImage, MirrorFaultReason } from '@moldau/metadata';
 import type { MoldauNode } from '@moldau/server';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
@@ -26,7 +26,8 @@ export type Effect =
   | 'replica moved'
   | 'directory replaced'
   | 'replica offline'
-  | 'offline replica released';
+  | 'offline replica released'
+  | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'adopted' | 'promoted' | 'failed over'}`;
 
 /** The cluster as faults see it. */
 export interface FaultContext {

@@ -10,6 +10,7 @@ import { groupMutants } from './group-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
 import { journalMutants } from './journal-mutants.ts';
 import { logDirMutants } from './log-dir-mutants.ts';
+import { mirrorFetchMutants } from './mirror-fetch-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
@@ -35,6 +36,7 @@ export const mutants: readonly Mutant[] = [
   ...storageMutants,
   ...journalMutants,
   ...logDirMutants,
+  ...mirrorFetchMutants,
   ...compactionMutants,
   ...producerMutants,
   ...clientMutants,

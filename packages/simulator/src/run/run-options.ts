@@ -1,6 +1,7 @@
 import type { NodeOptions } from '@moldau/server';
 import type { BackgroundOptions } from '../client/background-clients.ts';
 import type { KeyedOptions } from '../client/compaction-workload.ts';
+import type { MirrorOptions } from '../client/mirror/mirror-workload.ts';
 import type { OperationsOptions } from '../client/operations-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
 import type { TransactionOptions } from '../client/transaction/transaction-workload.ts';
@@ -22,6 +23,8 @@ export interface RunOptions {
   readonly operations?: OperationsOptions;
   /** The mean pause between two moves of replicas between log directories, if the nodes have several. */
   readonly movePauseMs?: number;
+  /** Set if the cluster mirrors a scripted source. */
+  readonly mirror?: MirrorOptions;
   /** Undefined for a run without faults. */
   readonly faults: FaultOptions | undefined;
 }
@@ -30,9 +33,9 @@ export interface RunOptions {
  * `swarm` gives every run its own mix of settings and faults. `calm` is the same without faults. `operations` adds
  * operators who grow, shrink and restart the cluster. `disaster` also destroys a majority of the voters.
  * `transactional-run` is `swarm` with the SDK's transactional `run` in place of its loop. `log-dirs` gives
- * every node several log directories.
+ * every node several log directories. `mirror` adds a source cluster, and an operator who mirrors it.
  */
-export const profiles = ['swarm', 'calm', 'operations', 'disaster', 'transactional-run', 'log-dirs'] as const;
+export const profiles = ['swarm', 'calm', 'operations', 'disaster', 'transactional-run', 'log-dirs', 'mirror'] as const;
 export type Profile = (typeof profiles)[number];
 
 /** The cluster layouts to pick from. The one with three nodes is repeated, so that it is the most common. */

@@ -5,6 +5,7 @@ import { AclWorkload } from '../client/acl-workload.ts';
 import { BackgroundClients } from '../client/background-clients.ts';
 import { CompactionWorkload } from '../client/compaction-workload.ts';
 import { startMoves } from '../client/directory-moves.ts';
+import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
 import { OperationsWorkload } from '../client/operations-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
 import { TransactionWorkload } from '../client/transaction/transaction-workload.ts';
@@ -19,6 +20,7 @@ import { historyChecks } from '../history/history-checks.ts';
 import { EventLimitReached } from '../kernel/scheduler.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
 import { withDirectories } from './directory-options.ts';
+import { withMirror } from './mirror-options.ts';
 import { withOperations } from './operations-options.ts';
 import { drawRunOptions, type Profile, type RunOptions } from './run-options.ts';
 import { type Counts, missing, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
@@ -31,6 +33,8 @@ const LONGER_MS = 30_000;
 const RECOVERY_MS = 60_000;
 /** A cluster that has changed must also heal, even its load, and then stay at rest. */
 const BALANCING_MS = 240_000;
+/** A mirror finds new topics only every 30 s, and its topics are then promoted one by one. */
+const MIRRORING_MS = 180_000;
 const READING_MS = 10_000;
 /** The operator's pause between two unclean elections. */
 const ELECTION_MS = 2000;
@@ -60,10 +64,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
   const { profile = 'swarm', onLine, onlyFaults, until } = seedOptions;
   const random = new SeededRandom(seed);
   const common = drawRunOptions(random.fork('options'), profile);
-  const drawn =
-    profile === 'log-dirs'
-      ? withDirectories(common, random.fork('directories'))
-      : withOperations(common, random.fork('operations'), profile);
+  const drawn = withProfile(common, random, profile);
   const options = { ...drawn, faults: drawn.faults && { ...drawn.faults, ...(onlyFaults && { only: onlyFaults }) } };
   const run = new Run(random, options);
   if (until !== undefined) run.world.scheduler.lastEvent = until;
@@ -88,6 +89,12 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
   };
 }
 
+function withProfile(common: RunOptions, random: SeededRandom, profile: Profile): RunOptions {
+  if (profile === 'log-dirs') return withDirectories(common, random.fork('directories'));
+  if (profile === 'mirror') return withMirror(common, random.fork('mirror options'));
+  return withOperations(common, random.fork('operations'), profile);
+}
+
 type RunOutcome = Pick<SeedResult, 'outcome' | 'problem'>;
 
 class Run {
@@ -109,6 +116,8 @@ class Run {
   readonly acls: AclWorkload | undefined;
   /** Defined only in runs whose cluster changes. */
   readonly operations: OperationsWorkload | undefined;
+  /** Defined only in runs with a source cluster. */
+  readonly mirror: MirrorWorkload | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
@@ -124,6 +133,7 @@ class Run {
     this.acls = cluster.settings['authorizer.class.name'] ? new AclWorkload(this.world) : undefined;
     this.operations =
       options.operations && new OperationsWorkload(this.world, random.fork('operators'), options.operations);
+    this.mirror = options.mirror && new MirrorWorkload(this.world, random.fork('mirror'), options.mirror);
   }
 
   async execute(): Promise<RunOutcome> {
@@ -142,7 +152,7 @@ class Run {
 
   /** Resolves to what the run still waits for at the end, or to undefined if it completed. */
   async #runPhases(): Promise<string | undefined> {
-    const { world, plan, workload, keyed, transactions, pipeline, background, operations } = this;
+    const { world, plan, workload, keyed, transactions, pipeline, background, operations, mirror } = this;
     const { scheduler } = world;
     world.startAll();
     workload.start(world.addClient(), world.addresses);
@@ -152,12 +162,14 @@ class Run {
     pipeline.start();
     this.acls?.start();
     operations?.start(FAULTS_END);
+    mirror?.start();
     const { cluster, movePauseMs: pauseMs } = this.#options;
     if (pauseMs !== undefined) startMoves(world, { paths: logDirsOf(cluster), pauseMs, until: FAULTS_END });
     plan?.schedule(FAULTS_END);
     await scheduler.runUntil(FAULTS_END);
     plan?.repair();
     operations?.stop();
+    mirror?.stop();
     await scheduler.runUntil(FAULTS_END + QUIET_MS);
     const provesEnough = () =>
       this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged &&
@@ -166,9 +178,10 @@ class Run {
     await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
     for (const users of [workload, keyed, transactions, pipeline, background, this.acls]) users?.stop();
     // `transactions` comes last, because its search for open transactions needs logs that have stopped changing.
-    const parties = [...(operations ? [operations] : []), workload, keyed, pipeline, background, world, transactions];
+    const optional = [operations, mirror].filter((party) => party !== undefined);
+    const parties = [...optional, workload, keyed, pipeline, background, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
-    const end = FAULTS_END + RECOVERY_MS + (operations ? BALANCING_MS : 0);
+    const end = FAULTS_END + RECOVERY_MS + (operations ? BALANCING_MS : 0) + (mirror ? MIRRORING_MS : 0);
     await this.#runWithOperator(end, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
     const { members, monitor } = world;
@@ -195,7 +208,8 @@ class Run {
   compared(): Record<string, number> {
     const { workload, keyed, transactions, pipeline, background } = this;
     const users = [workload, keyed, transactions, pipeline, background].flatMap(({ checks }) => checks);
-    const checks = [...this.checks, ...this.world.monitor.checks, ...users, ...(this.acls?.checks ?? [])];
+    const optional = [...(this.acls?.checks ?? []), ...(this.mirror ? [this.mirror] : [])];
+    const checks = [...this.checks, ...this.world.monitor.checks, ...users, ...optional];
     return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));
   }
 

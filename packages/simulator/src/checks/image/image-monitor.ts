@@ -15,7 +15,7 @@ import { ValidIsrAndElr } from './valid-isr-and-elr.ts';
 /** Builds its own image from the committed metadata log, and checks it after each batch. */
 export class ImageMonitor {
   readonly #snapshots = new CompleteSnapshots();
-  readonly #deltaChecks: readonly ImageCheck[] = [
+  readonly #deltaChecks: ImageCheck[] = [
     new ValidIsrAndElr(),
     new CleanElections(),
     new CompleteReassignments(),
@@ -43,6 +43,11 @@ export class ImageMonitor {
         if (what !== undefined) throw new ViolationError({ check: check.name, what });
       }
     });
+  }
+
+  add(check: ImageCheck): void {
+    this.#deltaChecks.push(check);
+    this.checks.push(check);
   }
 
   /** The newest committed metadata that any node has loaded. */

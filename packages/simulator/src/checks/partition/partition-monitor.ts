@@ -3,6 +3,7 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import { onlyAdvances } from '../../client/rising-groups.ts';
 import type { ClusterMember, RunningNode } from '../../cluster/cluster-member.ts';
+import { isSourceTopic } from '../../source/source-topics.ts';
 import { isCompacted } from '../compacted-topics.ts';
 import { LogView } from '../log-view.ts';
 import { Digests, ObservedLog } from '../observed-log.ts';
@@ -31,10 +32,11 @@ export class PartitionMonitor {
   #mayLose = false;
 
   /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
-  constructor(topic: string, agreed: () => PartitionRegistration | undefined) {
-    this.#digests = new Digests({ keepsBatches: isCompacted(topic) });
+  constructor(topic: string, agreed: () => PartitionRegistration | undefined, added: readonly PartitionCheck[] = []) {
+    const isCopy = isSourceTopic(topic);
+    this.#digests = new Digests({ keepsBatches: isCopy || isCompacted(topic), isChained: !isCopy });
     const ofGroups = topic === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances)] : [];
-    this.checks = [...partitionChecks(agreed), ...ofGroups];
+    this.checks = [...partitionChecks(agreed), ...ofGroups, ...added];
     this.#whileLeading = this.checks.filter(({ leading }) => leading !== undefined);
   }
 

@@ -6,6 +6,7 @@ import {
   lastOffset,
   lastOffsetDelta,
   lastSequenceOf,
+  leaderEpochOf,
   maxTimestamp,
   nextOffset,
   producerEpochOf,
@@ -34,6 +35,8 @@ export class ProducersAsLogged implements PartitionCheck {
       for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
         const id = producerIdOf(batches, at);
         const next = nextOffset(batches, at);
+        // A promoted log forgets the producers of its source (MI6).
+        if (leaderEpochOf(batches, at) < (memory.producers.promotion?.epoch ?? 0)) continue;
         if (id >= 0 && next > startOffset && next <= writtenOffset) logged.set(id, describe(batches, at, timeAt));
       }
     const known = memory.producers.lastBatches(writtenOffset);

@@ -1,0 +1,63 @@
+import { type LeaderEpoch, NO_EPOCH, type Offset } from '@moldau/core';
+import type { PartitionRegistration } from '@moldau/metadata';
+import type { SourceBatch } from '../../source/source-log.ts';
+
+/** A batch that a leader of the copy has appended. */
+export interface AppendedBatch {
+  readonly endOffset: Offset;
+  /** The source's batch that it is, or whose offsets it fills. Undefined for a batch that was written here. */
+  readonly source: SourceBatch | undefined;
+  /** The source's transactions that are open after it, with the end offset of each one's last batch. */
+  readonly open: ReadonlyMap<number, Offset>;
+}
+
+/** What has happened to one partition of a mirror topic, as far as the checks need it. */
+export class CopyHistory {
+  readonly topic: string;
+  readonly partition: number;
+  /** By leader epoch and end offset. Those that a cut has discarded are removed. */
+  readonly appended = new Map<string, AppendedBatch>();
+  /** The highest committed offset that no cut has discarded, and the leader epoch that committed it. */
+  committed = { offset: 0, by: NO_EPOCH };
+  /** The highest offset that was ever committed, or at which the log was restarted. */
+  everCommittedTo = 0;
+  /** The source's end when its producers had stopped for a promotion. */
+  quietEnd: number | undefined;
+  /** The ranges of leader epochs in which the partition was promoted. */
+  readonly #promotions: { readonly from: LeaderEpoch; upTo: number }[] = [];
+
+  constructor(topic: string, partition: number) {
+    this.topic = topic;
+    this.partition = partition;
+  }
+
+  get label(): string {
+    return `${this.topic}-${this.partition}`;
+  }
+
+  get wasPromoted(): boolean {
+    return this.#promotions.length > 0;
+  }
+
+  /** The first epoch of the promotion to which `epoch` belongs, or undefined if the partition was read-only then. */
+  promotionOf(epoch: LeaderEpoch): LeaderEpoch | undefined {
+    return this.#promotions.find(({ from, upTo }) => from <= epoch && epoch < upTo)?.from;
+  }
+
+  /** Applies a committed change of the metadata. */
+  changed(before: PartitionRegistration | undefined, { mirror, leaderEpoch }: PartitionRegistration): void {
+    const [wasEpoch, { promotedEpoch, cuts }] = [before?.mirror?.promotedEpoch ?? NO_EPOCH, mirror!];
+    if (wasEpoch === NO_EPOCH && promotedEpoch !== NO_EPOCH)
+      this.#promotions.push({ from: promotedEpoch, upTo: Number.POSITIVE_INFINITY });
+    if (wasEpoch !== NO_EPOCH && promotedEpoch === NO_EPOCH) {
+      this.#promotions.at(-1)!.upTo = leaderEpoch;
+      this.quietEnd = undefined;
+    }
+    const cut = cuts.at(-1);
+    if (cut === undefined || cut.leaderEpoch === before?.mirror?.cuts.at(-1)?.leaderEpoch) return;
+    for (const [key, { endOffset }] of this.appended)
+      if (cut.isReset || endOffset > cut.offset) this.appended.delete(key);
+    this.committed = { ...this.committed, offset: Math.min(this.committed.offset, cut.offset) };
+    this.everCommittedTo = Math.max(this.everCommittedTo, cut.offset);
+  }
+}

@@ -1,0 +1,227 @@
+import { Cluster } from '@moldau/client';
+import type { Ports } from '@moldau/core';
+import { KafkaClient, KafkaClientError } from '@moldau/kafka-client';
+import { committedOffsets, differenceFromSource } from '../../checks/mirror/copies-at-rest.ts';
+import { MirrorChecks } from '../../checks/mirror/mirror-checks.ts';
+import { isSwapping, storedBatches } from '../../checks/stored-batches.ts';
+import { ViolationError } from '../../checks/violation.ts';
+import type { ClusterWorld } from '../../cluster/cluster-world.ts';
+import type { SeededRandom } from '../../kernel/seeded-random.ts';
+import { SourceCluster, type SourceVersion } from '../../source/source-cluster.ts';
+import { type SourceOptions, SourceScript } from '../../source/source-script.ts';
+import { SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
+import { sleep } from '../sleep.ts';
+import { attempt, type MirroredTopic, MirrorOperator, type MirrorOperatorOptions } from './mirror-operator.ts';
+import { PromotedWriter } from './promoted-writer.ts';
+import { readCopy } from './read-copy.ts';
+
+export interface MirrorOptions {
+  readonly version: SourceVersion;
+  readonly source: SourceOptions;
+  readonly operator: MirrorOperatorOptions;
+}
+
+const TRANSACTIONAL_ID = 'mirror writer';
+const CALL_TIMEOUT_MS = 4000;
+const POLL_MS = 500;
+const RUN_MS_MAX = 600_000;
+
+/**
+ * A scripted source, an operator who mirrors it, and producers that write to the copies once they may. After the
+ * faults every copy must equal its source. It is then promoted, written to and read.
+ */
+export class MirrorWorkload {
+  readonly name = 'MI1 MI5 MI6 a promoted copy has what was copied and acknowledged';
+  compared = 0;
+  /** After `stop`: describes what is unfinished, or is undefined. */
+  waitsFor: string | undefined = "the operator's last command has not ended";
+  readonly #world: ClusterWorld;
+  readonly #random: SeededRandom;
+  readonly #options: MirrorOptions;
+  readonly #source: SourceCluster;
+  readonly #script: SourceScript;
+  readonly #checks: MirrorChecks;
+  /** The writer of each partition, by topic id and partition. */
+  readonly #writers = new Map<string, PromotedWriter>();
+  /** How often a topic may have lost what was written here. Each time, its writers get another producer id. */
+  readonly #discards = new Map<string, number>();
+  /** The topics that a command in progress may empty, by name, with their id and mirror at that time. */
+  readonly #doomed = new Map<string, string>();
+  #ports!: Ports;
+  #client!: KafkaClient;
+  #operator: MirrorOperator | undefined;
+  #writes = true;
+
+  constructor(world: ClusterWorld, random: SeededRandom, options: MirrorOptions) {
+    this.#world = world;
+    this.#random = random;
+    this.#options = options;
+    this.#source = new SourceCluster(options.version, random.fork('source'));
+    this.#script = new SourceScript(world, this.#source, random.fork('script'), options.source);
+    this.#checks = new MirrorChecks(this.#source, {
+      startsEarliest: options.operator.start === 'earliest',
+      expiresTombstones: options.source.deleteRetentionMs < RUN_MS_MAX,
+      observed: (effect) => world.observed(effect),
+    });
+    world.monitor.addChecks(this.#checks, (partition) => this.#checks.checksOf(partition));
+  }
+
+  start(): void {
+    const world = this.#world;
+    this.#script.start();
+    world.addClient().start((ports) => {
+      const cluster = new Cluster({ bootstrap: world.addresses, defaultApiTimeoutMs: CALL_TIMEOUT_MS }, ports);
+      const timeouts = { requestTimeoutMs: CALL_TIMEOUT_MS, connectionSetupTimeoutMs: CALL_TIMEOUT_MS };
+      this.#ports = ports;
+      this.#client = new KafkaClient(ports, { bootstrapServers: world.addresses, ...timeouts });
+      const parts = { world, ports, admin: cluster.admin, source: this.#source, script: this.#script };
+      const beforeDiscarding = (topic: string) => this.#beforeDiscarding(topic);
+      const others = { checks: this.#checks, random: this.#random.fork('operator'), beforeDiscarding };
+      const operator = new MirrorOperator({ ...parts, ...others }, this.#options.operator);
+      this.#operator = operator;
+      const writing = this.#write(cluster, operator);
+      void operator.run().then(() => this.#finish(cluster, operator, writing));
+    });
+  }
+
+  /** Ends the incidents of the source and the random commands. */
+  stop(): void {
+    this.#script.stop();
+    this.#operator?.stop();
+  }
+
+  #beforeDiscarding(name: string): void {
+    const topic = this.#operator!.topics.find((each) => each.name === name)!;
+    this.#doomed.set(name, `${topic.topicId} ${topic.mirror}`);
+    this.#discards.set(name, (this.#discards.get(name) ?? 0) + 1);
+    for (const [key, writer] of this.#writers) {
+      if (writer.target.topic !== name) continue;
+      writer.stop();
+      this.#writers.delete(key);
+    }
+  }
+
+  /** Keeps a writer on each partition, and writes transactions, which abort while their topic is read-only. */
+  async #write(cluster: Cluster, operator: MirrorOperator): Promise<void> {
+    const producer = cluster.producer({
+      transactionalId: TRANSACTIONAL_ID,
+      transactionTimeoutMs: 6000,
+      deliveryTimeoutMs: 5000,
+    });
+    producer.on('error', () => {});
+    const { transactionalIds } = this.#script;
+    const known = transactionalIds.length;
+    while (this.#writes) {
+      await sleep(this.#ports, this.#random.between(0, 3000));
+      for (const topic of operator.topics) this.#addWriters(topic);
+      if (operator.topics.length === 0) continue;
+      const { name, partitions } = this.#random.pick(operator.topics);
+      const record = { topic: name, partition: this.#random.pick(partitions).partition, key: 'local', value: 'local' };
+      await attempt(producer.transaction((transaction) => transaction.send(record)));
+      if (transactionalIds.length > known) continue;
+      // From now on the source uses this producer's id too, with a higher epoch.
+      const [described] = (await attempt(cluster.admin.describeTransactions([TRANSACTIONAL_ID]))) ?? [];
+      if (described !== undefined && described.producerId >= 0) transactionalIds.push(described.producerId);
+    }
+  }
+
+  #addWriters({ name: topic, topicId, mirror, partitions }: MirroredTopic): void {
+    if (!this.#writes || this.#doomed.get(topic) === `${topicId} ${mirror}`) return;
+    const discards = this.#discards.get(topic) ?? 0;
+    const producerId = SOURCE_IDEMPOTENT_IDS[discards] ?? SOURCE_IDEMPOTENT_IDS[0]! + discards;
+    for (const { partition } of partitions)
+      if (!this.#writers.has(`${topicId} ${partition}`))
+        this.#writers.set(
+          `${topicId} ${partition}`,
+          new PromotedWriter(this.#ports, this.#client, { topic, partition, producerId }),
+        );
+  }
+
+  async #finish(cluster: Cluster, operator: MirrorOperator, writing: Promise<void>): Promise<void> {
+    await this.#until(() => this.#catchUp(cluster, operator));
+    await this.#until(async () => {
+      const [topic] = operator.topics.filter(({ state }) => state !== 'promoted');
+      if (topic === undefined) return undefined;
+      this.waitsFor = `${topic.name} is not promoted`;
+      const isPlanned = topic.name === SOURCE_TOPICS.lasting || topic.name === SOURCE_TOPICS.compacted;
+      await (isPlanned && !operator.forced.has(topic.name) ? operator.promote(topic) : operator.failOver(topic));
+      return this.waitsFor;
+    });
+    for (const topic of operator.topics) this.#addWriters(topic);
+    await this.#until(() => {
+      const idle = [...this.#writers.values()].find(({ acknowledged }) => acknowledged.size === 0);
+      return idle && `${JSON.stringify(idle.target)} cannot be written`;
+    });
+    this.#writes = false;
+    for (const writer of this.#writers.values()) writer.stop();
+    this.waitsFor = 'the last transaction on a mirror topic has not ended';
+    await writing;
+    for (const { name, partitions } of operator.topics)
+      for (const { partition } of partitions) await this.#until(() => this.#read(name, partition));
+    this.waitsFor = undefined;
+  }
+
+  async #until(missing: () => string | undefined | Promise<string | undefined>): Promise<void> {
+    for (let what = await missing(); what !== undefined; what = await missing()) {
+      this.waitsFor = what;
+      await sleep(this.#ports, POLL_MS);
+    }
+  }
+
+  /** Resumes and repairs the topics. Returns what keeps one of them from being equal to its source. */
+  async #catchUp({ admin }: Cluster, operator: MirrorOperator): Promise<string | undefined> {
+    const { members, image } = this.#world;
+    for (const { name, partitions: logs } of this.#source.topics.values()) {
+      const topic = operator.topics.find((each) => each.name === name);
+      if (topic === undefined) return `${name} is not mirrored`;
+      if (topic.state === 'promoted') continue;
+      if (topic.state === 'paused') await attempt(admin.resumeMirror(topic.mirror, { topics: [name] }));
+      const fault = topic.partitions.find(({ mirror }) => mirror?.fault)?.mirror?.fault;
+      if (fault !== undefined) await operator.repair(topic);
+      if (fault !== undefined || topic.state === 'paused') return `${name} is ${topic.state}: ${fault?.message}`;
+      const comparesKeys = name === SOURCE_TOPICS.compacted && !operator.forced.has(name);
+      for (const partition of logs.keys()) {
+        const registration = image.partition(topic.topicId, partition);
+        const difference = registration
+          ? differenceFromSource(members, name, registration, this.#source, comparesKeys)
+          : 'does not exist';
+        if (difference !== undefined) return `${name}-${partition} ${difference}`;
+      }
+    }
+    return undefined;
+  }
+
+  /** Compares what a consumer reads with the leader's files and with the acknowledgments. Returns why it cannot yet. */
+  async #read(topic: string, partition: number): Promise<string | undefined> {
+    const registration = this.#world.image.topicNamed(topic)!.partitions[partition]!;
+    const member = this.#world.members[registration.leader - 1];
+    const log = member?.running?.node.logs.get(registration.topicId, partition);
+    const label = `${topic}-${partition}`;
+    if (log === undefined || isSwapping(member!.machine, label)) return `${label} has no leader, or is being compacted`;
+    const { endOffset, generation } = log;
+    if (log.lastStableOffset < endOffset) return `${label} has a transaction open since ${log.lastStableOffset}`;
+    const expected = committedOffsets(storedBatches(member!.machine, label));
+    const read = await readCopy(this.#client, { topic, partition }, this.#random).catch(unlessClientError);
+    if (read?.endOffset !== endOffset || log.generation !== generation) return `${label} cannot be read`;
+    this.compared++;
+    const fail = (what: string) => new ViolationError({ check: this.name, what: `${label} ${what}` });
+    const isKept = (offset: number) => offset >= log.startOffset;
+    const [wanted, got] = [new Set(expected.filter(isKept)), new Set([...read.values.keys()].filter(isKept))];
+    const [missing, extra] = [[...wanted.difference(got)], [...got.difference(wanted)]];
+    if (missing.length + extra.length > 0) throw fail(`returns the offsets [${extra}], and lacks [${missing}]`);
+    const acknowledged = this.#writers.get(`${registration.topicId} ${partition}`)?.acknowledged ?? new Map();
+    for (const [offset, value] of acknowledged) {
+      const copies = [...read.values.values()].filter((each) => each === value).length;
+      if (isKept(offset) && (read.values.get(offset) !== value || copies > 1))
+        throw fail(
+          `acknowledged '${value}' at offset ${offset}, but has it ${copies} times, and '${read.values.get(offset)}' there`,
+        );
+    }
+    return undefined;
+  }
+}
+
+function unlessClientError(error: unknown): undefined {
+  if (!(error instanceof KafkaClientError)) throw error;
+  return undefined;
+}

@@ -1,0 +1,224 @@
+import type { Offset } from '@moldau/core';
+import { maxTimestamp } from '@moldau/records';
+import { expect, test } from 'vitest';
+import { COMPACTED, MIRROR, type MirrorScenario, OTHER, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+import { compactSource } from './compact-source.ts';
+import type { SourceLog } from './source-log.ts';
+
+const WRITER = { producerId: 7, producerEpoch: 0 };
+/** The source's timestamps are old, so with a shorter retention a gap after a cut may hide deletions. */
+const KEEPS_TOMBSTONES = { 'delete.retention.ms': String(2 ** 40) };
+
+/** Compacts twice, the second time after all tombstones and markers have expired. */
+function compact({ source }: MirrorScenario, log: SourceLog): void {
+  for (const now of [0, 1]) compactSource(log, now, 0, { chance: () => false });
+  source.changed();
+}
+
+test.each(['ids', 'epochs', 'neither'] as const)(
+  'a source with %s that is truncated and grows again diverges',
+  (version) =>
+    runScenario(version, async (s) => {
+      const [log, other] = [s.createSource(PLAIN), s.createSource(OTHER)];
+      s.write(log, ['a', 'b', 'c']);
+      await s.createMirror();
+      await s.caughtUp(PLAIN);
+      // No fetch is waiting, and with epochs the same broker leads again, so only the epoch shows the change.
+      s.source.silent.add(0);
+      await s.sleep(600);
+      log.elect(version === 'neither' ? 1 : 0, 1);
+      s.write(log, ['x', 'y', 'z']);
+      s.source.silent.clear();
+      s.source.changed();
+      expect((await s.faultOf(PLAIN)).reason).toBe('diverged');
+      expect(await s.read(PLAIN)).toEqual(['0:a', '1:b', '2:c']);
+      s.write(other, ['goes on']);
+      await s.caughtUp(OTHER);
+
+      expect(await s.admin.resyncMirror(MIRROR, PLAIN)).toMatchObject([{ cutOffset: 1, endOffset: 3 }]);
+      await s.caughtUp(PLAIN);
+      expect(await s.read(PLAIN)).toEqual(['0:a', '1:x', '2:y', '3:z']);
+    }),
+);
+
+test('a later leader detects by the stored epoch a divergence that compaction has hidden', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(COMPACTED, KEEPS_TOMBSTONES);
+    s.write(log, ['a=1', 'b=1']);
+    await s.createMirror();
+    await s.caughtUp(COMPACTED);
+    await s.whilePaused(() => {
+      log.elect(1, 1);
+      s.write(log, ['c=1', 'c=2']);
+      compact(s, log);
+    });
+    expect(await s.faultOf(COMPACTED)).toMatchObject({ reason: 'diverged', offset: 1 });
+    await s.admin.resyncMirror(MIRROR, COMPACTED);
+    await s.caughtUp(COMPACTED);
+    expect(await s.read(COMPACTED)).toEqual(['0:1', '2:2']);
+  }));
+
+test.each([
+  ['ids', 0, 'recreated'],
+  ['epochs', 3000, 'diverged'],
+] as const)('a topic that is created again on a source with %s is not copied on', (version, pauseMs, reason) =>
+  runScenario(version, async (s) => {
+    s.write(s.createSource(PLAIN), ['a', 'b']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    s.source.silent.add(0);
+    await s.sleep(600 + pauseMs);
+    s.source.silent.clear();
+    s.write(s.createSource(PLAIN), ['x', 'y', 'z']);
+    expect((await s.faultOf(PLAIN)).reason).toBe(reason);
+    expect(await s.read(PLAIN)).toEqual(['0:a', '1:b']);
+  }),
+);
+
+test('neither a lower high watermark nor a quota is taken for a divergence or a gap', () =>
+  runScenario('neither', async (s) => {
+    const log = s.createSource(COMPACTED);
+    s.write(log, ['a', 'b', 'c']);
+    await s.createMirror();
+    await s.caughtUp(COMPACTED);
+    log.elect(1, 3);
+    log.laggingWatermark = 1 as Offset;
+    await s.sleep(3000);
+    log.commit();
+    await s.sleep(3000);
+    s.source.isThrottling = true;
+    s.write(log, ['d']);
+    expect((await s.admin.promoteMirror(MIRROR, { timeoutMs: 3000 })).promoted).toEqual([]);
+    s.source.isThrottling = false;
+    await s.caughtUp(COMPACTED);
+    expect(await s.read(COMPACTED)).toEqual(['0:a', '1:b', '2:c', '3:d']);
+  }));
+
+test('gaps are filled, consumers read across them, and only a promotion fills one at the end', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(COMPACTED);
+    s.write(log, ['a=1', 'a=2', 'b=1', 'c=1', 'c=2', 'b=2', 'd=1', 'd=']);
+    compact(s, log);
+    await s.createMirror();
+    await s.sleep(3000);
+    expect([s.copyOf(COMPACTED)!.endOffset, s.copyOf(COMPACTED)!.gapsBelow]).toEqual([6, 0]);
+    for (let count = 0; count < 4; count++) expect(await s.read(COMPACTED)).toEqual(['1:2', '4:2', '5:2']);
+    expect((await s.admin.promoteMirror(MIRROR)).promoted).toEqual([COMPACTED]);
+    expect((await s.produce(COMPACTED, 1, 0)).baseOffset).toBe(8);
+  }));
+
+test('a gap after more than delete.retention.ms stops the copy until the operator accepts it', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(COMPACTED, { 'delete.retention.ms': '2000' });
+    s.write(log, ['a=1']);
+    await s.createMirror();
+    await s.caughtUp(COMPACTED);
+    await s.whilePaused(async () => {
+      s.write(log, ['a=', 'b=1']);
+      compact(s, log);
+      await s.sleep(3000);
+    });
+    expect((await s.faultOf(COMPACTED)).reason).toBe('deletions-missed');
+    await s.admin.resumeMirror(MIRROR, { force: true });
+    await s.caughtUp(COMPACTED);
+  }));
+
+test('an emptied marker does not end a transaction that is open here', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(COMPACTED);
+    s.write(log, ['a=aborted'], WRITER, true);
+    await s.createMirror();
+    await s.caughtUp(COMPACTED);
+    await s.whilePaused(() => {
+      log.endTransaction(WRITER.producerId, 'abort');
+      log.commit();
+      for (const now of [0, 1]) compactSource(log, now, 0, { chance: () => now === 1 });
+    });
+    expect((await s.faultOf(COMPACTED)).reason).toBe('deletions-missed');
+    expect(await s.read(COMPACTED)).toEqual([]);
+  }));
+
+test("the log start follows the source's, even past the copy and into a batch, and never the topic's retention", () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN, { 'retention.ms': '1000' });
+    s.write(log, ['a', 'b', 'c']);
+    await s.createMirror();
+    await s.sleep(35_000);
+    log.startOffset = 1 as Offset;
+    await s.until('the start has followed', () => s.copyOf(PLAIN)!.startOffset === 1);
+    await s.whilePaused(() => {
+      log.write(['d', 'e', 'f'].map((value) => ({ key: Buffer.from(value), value: Buffer.from(value) })));
+      log.commit();
+      log.startOffset = 4 as Offset;
+    });
+    await s.caughtUp(PLAIN);
+    await s.powerCycle(s.world.members);
+    expect(await s.read(PLAIN)).toEqual(['4:e', '5:f']);
+  }));
+
+test('an old format stops the copy, which goes on at a later start', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['old', 'new']);
+    log.batches[0]!.stored![16] = 1;
+    await s.createMirror();
+    expect(await s.faultOf(PLAIN)).toMatchObject({ reason: 'old-format', offset: 0 });
+    await s.admin.alterMirror(MIRROR, { start: maxTimestamp(log.batches[1]!.stored!) });
+    await s.admin.resumeMirror(MIRROR);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['1:new']);
+  }));
+
+test('a batch that is invalid once is fetched again, and one that stays so stops only its partition', () =>
+  runScenario('ids', async (s) => {
+    const [log, other] = [s.createSource(PLAIN), s.createSource(OTHER)];
+    await s.createMirror();
+    s.source.flipsBit = true;
+    s.write(log, ['a']);
+    await s.caughtUp(PLAIN);
+    s.write(log, ['b']);
+    log.batches[1]!.stored![65]! ^= 1;
+    s.source.flippedBits += 3;
+    expect(await s.faultOf(PLAIN)).toMatchObject({ reason: 'corrupt', offset: 1 });
+    s.write(other, ['goes on']);
+    await s.caughtUp(OTHER);
+    log.batches[1]!.stored![65]! ^= 1;
+    await s.admin.resumeMirror(MIRROR);
+    await s.caughtUp(PLAIN);
+  }));
+
+test('the rate limit spreads the copy over time, and a lack of in-sync replicas stops it', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, new Array<string>(50).fill(`key=${'v'.repeat(130)}`));
+    await s.createMirror({ maxRate: 1000 });
+    const begin = s.world.scheduler.now;
+    await s.caughtUp(PLAIN);
+    expect(s.world.scheduler.now - begin).toBeGreaterThan(9000);
+
+    await s.admin.alterConfigs({ type: 'topic', name: PLAIN }, { set: { 'min.insync.replicas': '3' } });
+    s.world.members.find((member) => member !== s.leaderOf(PLAIN))!.machine.crash('process');
+    await s.until('the ISR has shrunk', () => s.registration(PLAIN).isr.length === 2);
+    await s.sleep(1000);
+    s.write(log, ['waits']);
+    await s.sleep(2000);
+    expect(s.copyOf(PLAIN)!.endOffset).toBe(50);
+  }));
+
+test('an adopted log diverges if the source has compacted away the offsets of its last batch', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(COMPACTED, KEEPS_TOMBSTONES);
+    s.write(log, ['a=1']);
+    await s.createMirror();
+    await s.caughtUp(COMPACTED);
+    await s.admin.failOverMirror(MIRROR);
+    await s.produce(COMPACTED, 1, 0);
+    s.write(log, ['b=1', 'b=2']);
+    compact(s, log);
+    const back = { name: 'back', bootstrapServers: s.source.addresses, topics: [COMPACTED] };
+    await s.admin.createMirror(back, { adopt: true });
+    expect((await s.faultOf(COMPACTED)).reason).toBe('diverged');
+    await s.admin.resyncMirror('back', COMPACTED);
+    await s.caughtUp(COMPACTED);
+    expect(await s.read(COMPACTED)).toEqual(['0:1', '2:2']);
+  }));

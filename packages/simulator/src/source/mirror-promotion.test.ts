@@ -1,0 +1,129 @@
+import { Errors } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { MIRROR, OTHER, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+
+const WRITER = { producerId: 7, producerEpoch: 0 };
+
+test('a read-only topic takes no record, no deletion and no marker', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['a']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const rejected = await s.produce(PLAIN, 1, 0);
+    expect(rejected.errorCode).toBe(Errors.POLICY_VIOLATION);
+    expect(rejected.errorMessage).toContain(`mirror '${MIRROR}'`);
+    expect(await s.deleteRecords(PLAIN, 1)).toBe(Errors.POLICY_VIOLATION);
+
+    const producer = s.cluster.producer({ transactionalId: 'writer' });
+    const send = (topic: string) => producer.transaction((transaction) => transaction.send({ topic, value: 'local' }));
+    expect(await send(PLAIN).catch(({ error }) => error)).toBe('POLICY_VIOLATION');
+    // The next transaction begins only when the partition has acknowledged the abort marker.
+    await s.admin.createTopic({ name: 'own' });
+    await send('own');
+    s.write(log, ['b']);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['0:a', '1:b']);
+  }));
+
+test('a response that arrives after the failover is not appended', () =>
+  runScenario('ids', async (s) => {
+    s.createSource(PLAIN);
+    s.createSource(OTHER, {}, 3); // Its partitions keep the connections open.
+    await s.createMirror();
+    s.write(s.source.log(PLAIN, 0)!, ['a']);
+    await s.caughtUp(PLAIN);
+    s.source.silent.add(0);
+    await s.sleep(600);
+    await s.admin.failOverMirror(MIRROR, { topics: [PLAIN] });
+    s.source.silent.clear();
+    s.write(s.source.log(PLAIN, 0)!, ['late']);
+    await s.sleep(2000);
+    expect(await s.read(PLAIN)).toEqual(['0:a']);
+    expect(s.registration(PLAIN).mirror?.promotedOffset).toBe(1);
+  }));
+
+test("a producer with the id of one of the source's loses nothing, on any replica and after a power loss", () =>
+  runScenario('ids', async (s) => {
+    s.write(s.createSource(PLAIN), ['a', 'b'], WRITER);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    await s.admin.failOverMirror(MIRROR);
+    const send = async (sequence: number) => (await s.produce(PLAIN, WRITER.producerId, sequence)).baseOffset;
+    expect(await send(0)).toBe(2);
+    const first = s.leaderOf(PLAIN)!;
+    s.world.restart(first.machine);
+    await s.until('another replica leads', () => s.leaderOf(PLAIN) !== first);
+    expect([await send(0), await send(1)]).toEqual([2, 3]);
+    await s.powerCycle(s.world.members);
+    expect([await send(1), await send(2)]).toEqual([3, 4]);
+    expect(await s.read(PLAIN)).toEqual(['0:a', '1:b', '2:local 0', '3:local 1', '4:local 2']);
+  }));
+
+test('open transactions are aborted at a failover, also if its first leader is dead', () =>
+  runScenario('ids', async (s) => {
+    s.createSource(PLAIN, {}, 3);
+    const logs = s.source.topics.get(PLAIN)!.partitions;
+    for (const log of logs) {
+      s.write(log, ['open'], WRITER, true);
+      s.write(log, ['also open'], { producerId: 8, producerEpoch: 3 }, true);
+      s.write(log, ['plain']);
+    }
+    await s.createMirror();
+    for (const partition of logs.keys()) await s.caughtUp(PLAIN, partition);
+    const dead = s.world.members.find(({ machine }) => machine !== s.world.leader('quorum'))!;
+    dead.machine.crash('power');
+    await s.admin.failOverMirror(MIRROR);
+    s.world.start(dead.machine);
+    for (const partition of logs.keys()) expect(await s.read(PLAIN, partition)).toEqual(['2:plain']);
+  }));
+
+test('a cut restores the transaction that is open there, and no replica applies it twice', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['undecided'], WRITER, true);
+    log.endTransaction(WRITER.producerId, 'commit');
+    await s.createMirror();
+    for (let count = 0; count < 8; count++) {
+      s.write(log, ['lost'], WRITER);
+      await s.caughtUp(PLAIN);
+    }
+    log.elect(1, 1);
+    log.endTransaction(WRITER.producerId, 'abort');
+    s.write(log, ['kept']);
+    await s.faultOf(PLAIN);
+    const absent = s.world.members.find((member) => member !== s.leaderOf(PLAIN))!;
+    absent.machine.crash('process');
+    await s.until('the replica has left the ISR', () => s.registration(PLAIN).isr.length === 2);
+    await s.admin.resyncMirror(MIRROR, PLAIN);
+    s.world.start(absent.machine);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['2:kept']);
+
+    await s.admin.failOverMirror(MIRROR);
+    await s.produce(PLAIN, 1, 0);
+    await s.powerCycle(s.world.members);
+    expect(await s.read(PLAIN)).toEqual(['2:kept', '3:local 0']);
+  }));
+
+test('a promoted topic is adopted again, loses what the source lacks, and forgets its producers at the next failover', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['a']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    await s.admin.failOverMirror(MIRROR);
+    await s.produce(PLAIN, WRITER.producerId, 0);
+    s.write(log, ['b', 'c'], WRITER);
+    await s.admin.deleteMirror(MIRROR);
+    await s.admin.createMirror(
+      { name: 'back', bootstrapServers: s.source.addresses, topics: [PLAIN] },
+      { adopt: true },
+    );
+    expect((await s.faultOf(PLAIN)).reason).toBe('diverged');
+    await s.admin.resyncMirror('back', PLAIN);
+    await s.caughtUp(PLAIN);
+    await s.admin.failOverMirror('back');
+    await s.produce(PLAIN, WRITER.producerId, 0);
+    expect(await s.read(PLAIN)).toEqual(['0:a', '1:b', '2:c', '3:local 0']);
+  }));

@@ -1,0 +1,19 @@
+/** The topics of the scripted source. Their copies have the same names. */
+export const SOURCE_TOPICS = {
+  plain: 'mirrored-plain',
+  compacted: 'mirrored-compacted',
+  /** It is never deleted, and the operator promotes it only at the end of the run. */
+  lasting: 'mirrored-lasting',
+  /** It is created while the mirror runs. */
+  late: 'mirrored-late',
+} as const;
+
+export const SOURCE_TOPIC_PATTERN = 'mirrored-.*';
+export const SOURCE_GROUPS = ['source readers', 'moving readers'] as const;
+
+export function isSourceTopic(name: string): boolean {
+  return name.startsWith('mirrored-');
+}
+
+/** The ids of the source's idempotent producers. The cluster does not allocate them, but its writers use them. */
+export const SOURCE_IDEMPOTENT_IDS = [900_000, 900_001];
