@@ -94,9 +94,9 @@ export class ClusterCopy {
     this.#state.isStopping = true;
   }
 
-  /** Undefined until the copy has started. */
+  /** Undefined until the copy has started, and while a new session looks up its partitions. */
   progress(): CopyProgress | undefined {
-    if (!this.#state.hasStarted) return undefined;
+    if (!this.#state.hasStarted || this.#session?.copies.size === 0) return undefined;
     const topics = this.#topics();
     const sum = (field: 'records' | 'bytes' | 'lag') => topics.reduce((total, topic) => total + topic[field], 0);
     return { records: sum('records'), bytes: sum('bytes'), lag: sum('lag'), passedOffsets: this.#state.passedOffsets };
