@@ -1,0 +1,27 @@
+import { startCluster } from '@moldau/testing';
+import { expect, test } from 'vitest';
+import { cells, link, rows, shows } from './parts.ts';
+import { openEmptyShop } from './shop.ts';
+import { visitConsole } from './visit.ts';
+
+const SOON = { timeout: 30_000 };
+
+test('the mirrors page shows the lag, a pause and a lost source', async () => {
+  await using source = await startCluster({ brokers: 1 });
+  await using shop = await openEmptyShop(1);
+  await (await source.client()).admin.createTopic({ name: 'orders', partitions: 2 });
+  const { admin } = shop.client;
+  await admin.createMirror({ name: 'old', bootstrapServers: [source.bootstrap], topics: ['orders'] });
+  await using visit = await visitConsole(shop.address);
+  const { page } = visit;
+  await visit.click(link(page.getByRole('navigation', { name: 'Pages' }), 'Mirrors'));
+  const row = async () => (await cells(rows(page, 'Topics of old')))[0]?.slice(0, 4);
+  await expect.poll(row, SOON).toEqual(['orders', 'mirroring', '2', '0']);
+
+  await source.kill(1);
+  await shows(page.getByRole('list', { name: 'Notes on old' }), /orders-\d: .*127\.0\.0\.1/);
+  expect(await visit.axe()).toEqual([]);
+
+  await admin.pauseMirror('old');
+  await expect.poll(async () => (await row())?.[1], SOON).toBe('paused');
+});
