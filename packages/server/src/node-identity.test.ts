@@ -1,10 +1,11 @@
 import type { NodeId, Random, StateStore, Uuid } from '@moldau/core';
-import { encodeMetadataBatch, MetadataLoader, SECURITY_VERSION } from '@moldau/metadata';
+import { encodeMetadataBatch, MetadataLoader, MIRROR_VERSION, SECURITY_VERSION } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
 import {
   identityChange,
   markCompactedLogs,
   markJournal,
+  markMirrors,
   markSecurityRecords,
   nodeIdentity,
   storedIdentity,
@@ -86,6 +87,21 @@ test('a directory with users, ACLs or quotas keeps its identity, and blocks vers
   expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
   const { nodeId } = state.get('node/identity') as { nodeId: unknown };
   expect(nodeId).toEqual(['1 with users, ACLs or quotas, which need a later version of Moldau']);
+});
+
+test('a directory blocks earlier versions once the cluster may have mirrors, whatever its other marks', async () => {
+  const state = emptyState();
+  const first = await nodeIdentity(state, random, wanted(1), '/data');
+  const loader = new MetadataLoader();
+  markMirrors(state, loader);
+  expect(state.get('node/identity')).toEqual(first);
+  await markJournal(state);
+  loader.load(encodeMetadataBatch([{ type: 'FeatureLevelRecord', name: MIRROR_VERSION, featureLevel: 1 }], 0 as never));
+  await markCompactedLogs(state);
+  await unmarkJournal(state);
+  expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
+  const { nodeId } = state.get('node/identity') as { nodeId: unknown };
+  expect(String(nodeId)).toBe('1 with mirrors, which need a later version of Moldau');
 });
 
 describe('the mark for a journal', () => {

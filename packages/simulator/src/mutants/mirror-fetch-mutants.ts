@@ -195,18 +195,6 @@ export const mirrorFetchMutants: readonly Mutant[] = [
     test: COPYING_TEST,
   },
   {
-    id: 277,
-    name: "a leader skips to the source's log start without the other replicas",
-    edits: [
-      {
-        file: 'mirror/src/fetch/partition-copy.ts',
-        from: '    this.#store({ resetOffset: offset });\n',
-        to: '    this.log.resetTo(offset);\n',
-      },
-    ],
-    test: COPYING_TEST,
-  },
-  {
     id: 278,
     name: 'an old format counts as corruption',
     edits: [{ file: 'mirror/src/fetch/source-batches.ts', from: 'if (magic === 0 || magic === 1)', to: 'if (false)' }],

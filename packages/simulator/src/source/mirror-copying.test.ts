@@ -53,6 +53,7 @@ test('a later leader detects by the stored epoch a divergence that compaction ha
       compact(s, log);
     });
     expect(await s.faultOf(COMPACTED)).toMatchObject({ reason: 'diverged', offset: 1 });
+    expect((await s.faultOf(COMPACTED)).message).toContain('has been truncated');
     await s.admin.resyncMirror(MIRROR, COMPACTED);
     await s.caughtUp(COMPACTED);
     expect(await s.read(COMPACTED)).toEqual(['0:1', '2:2']);
