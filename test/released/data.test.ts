@@ -168,6 +168,36 @@ test('log directories of format 9 keep their replicas, also those that were offl
   await client.producer().send({ topic: 'orders', value: 'written by the version of today' });
 });
 
+/**
+ * Two clusters of one node, both killed. `orders` was failed over inside a transaction of the source, and then written
+ * to. `clicks` is still mirrored from offset 10 on, so the source must listen at the address that the mirror has stored.
+ */
+test('mirrors of format 10 go on copying, and keep what was promoted', {
+  skip: process.platform !== 'linux',
+}, async () => {
+  await using nodes = new ConfiguredNodes();
+  const archive = new URL('format-10.tar.gz', import.meta.url).pathname;
+  expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
+  const address = '127.34.0.10:19534';
+  const source = await nodes.add(1, {
+    'log.dirs': join(nodes.directory, 'source'),
+    listeners: `PLAINTEXT://${address}`,
+  });
+  const node = await nodes.add(1, { 'log.dirs': join(nodes.directory, 'copy') });
+  await startReady(source);
+  await startReady(node);
+  await using origin = await connect({ bootstrap: [address] });
+  const client = await nodes.connect([node]);
+  const read = async (topic: string, count: number) =>
+    (await take(client, topic, count)).map(({ offset, value }) => `${offset}: ${value}`);
+  await origin.producer().send({ topic: 'clicks', value: 'today' });
+  await client.producer().send({ topic: 'orders', value: 'today' });
+  await expect(client.producer().send({ topic: 'clicks', value: 'rejected' })).rejects.toThrow("mirror 'late'");
+  const [clicks, orders] = await Promise.all([read('clicks', 2), read('orders', 12)]);
+  expect(clicks).toEqual(['10: clicks 11', '11: today']);
+  expect(orders).toEqual([...numbers(10).map((n) => `${n - 1}: orders ${n}`), '12: local', '13: today']);
+});
+
 /** Runs the nodes of a directory of this format for as long as `look` takes. */
 async function opened(
   format: number,
