@@ -60,9 +60,6 @@ importers:
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
-      '@moldau/kafka-client':
-        specifier: workspace:*
-        version: link:../kafka-client
       '@moldau/kafka-protocol':
         specifier: workspace:*
         version: link:../kafka-protocol

@@ -18,7 +18,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   coordinator: 'core records kafka-protocol metadata',
   replication: 'core records kafka-protocol metadata storage rpc',
   mirror: 'core records kafka-protocol metadata storage rpc replication coordinator security kafka-client',
-  broker: 'core records kafka-protocol metadata storage rpc replication coordinator security kafka-client mirror',
+  broker: 'core records kafka-protocol metadata storage rpc replication coordinator security mirror',
   copy: 'core records kafka-protocol kafka-client coordinator',
   client: 'core records rpc security',
   placement: '',
