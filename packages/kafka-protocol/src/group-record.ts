@@ -43,6 +43,8 @@ export const groupRecordTable = {
       topicId: uuid({ from: 4, tag: 0, ignorable: true }),
       /** A Moldau extension that Kafka's tools skip. A mirror copied the offset from its source, and may replace it. */
       isCopied: bool({ from: 4, default: false, tag: 1000, ignorable: true }),
+      /** Another extension: the partition's leader epoch in this cluster in which the copy had reached the offset. */
+      copiedInEpoch: int32({ from: 4, default: -1, tag: 1001, ignorable: true }),
     },
   }),
   GroupMetadata: recordKind({

@@ -9,7 +9,7 @@ function setUp() {
   const harness = new GroupShardHarness();
   const topicId = harness.createTopic('t', 2);
   const copy = (offset: number, partition = 0) => {
-    const offsets = [{ topicId, partition, offset, metadata: 'note' }];
+    const offsets = [{ topicId, partition, offset, metadata: 'note', copiedInEpoch: 0 }];
     return harness.call('copyOffsets', { groupId: 'g', offsets, isProven: false }).stored[0];
   };
   const fetched = () => {

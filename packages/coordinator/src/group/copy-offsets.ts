@@ -1,6 +1,7 @@
 import { Errors, NO_EPOCH } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { Moment } from '../runtime/coordinator-shard.ts';
+import { effectiveOffset } from './effective-offset.ts';
 import { belongsToTopic } from './fetch-offsets.ts';
 import type { Group } from './group.ts';
 import type { GroupDecision, GroupInput } from './group-calls.ts';
@@ -22,19 +23,19 @@ export function copyOffsets(
 ): GroupDecision {
   const records: GroupRecord[] = [];
   const renewalMs = (configuration['offsets.retention.minutes'] * MINUTE) / 2;
-  const stored = request.offsets.map(({ topicId, partition, offset, metadata }) => {
+  const stored = request.offsets.map(({ topicId, partition, offset, metadata, copiedInEpoch }) => {
     const topic = image.topics.get(topicId);
     if (topic?.partitions[partition] === undefined) return false;
     const key = { group: request.groupId, topic: topic.name, partition };
     const found = store.committed(key);
     const committed = found !== undefined && belongsToTopic(topic, found) ? found : undefined;
     if (store.isPending(key) || committed?.isCopied === false) return false;
-    const isEqual = committed?.offset === offset && committed.metadata === metadata;
+    const isEqual = committed?.metadata === metadata && effectiveOffset(topic, partition, committed) === offset;
     if (group?.hasMembers) return isEqual;
     if (isEqual && wall - committed.commitTimestamp < renewalMs) return true;
     // The source's leader epoch means nothing here. A Java consumer would wait for this cluster to reach it.
-    const value = { offset, leaderEpoch: NO_EPOCH, metadata, commitTimestamp: wall, topicId, isCopied: true };
-    records.push(groupRecords.make('OffsetCommit', key, value));
+    const value = { offset, leaderEpoch: NO_EPOCH, metadata, commitTimestamp: wall, topicId };
+    records.push(groupRecords.make('OffsetCommit', key, { ...value, isCopied: true, copiedInEpoch }));
     return true;
   });
   const reply = { errorCode: Errors.NONE, stored };

@@ -1,6 +1,7 @@
 import { Errors, NO_EPOCH, NO_OFFSET, ZERO_UUID } from '@moldau/core';
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
 import { findTopic, unknownTopicError } from './commit-offsets.ts';
+import { effectiveOffset } from './effective-offset.ts';
 import type { Group } from './group.ts';
 import type { GroupCalls, GroupDecision, GroupInput } from './group-calls.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
@@ -40,10 +41,10 @@ function fetchedTopics(request: Request, version: number, offsets: OffsetStore, 
     if (requireStable && offsets.isPending(key)) return withoutOffset(partition, Errors.UNSTABLE_OFFSET_COMMIT);
     const committed = offsets.committed(key);
     if (committed === undefined || !belongsToTopic(topic, committed)) return withoutOffset(partition);
-    const { offset, leaderEpoch, metadata } = committed;
+    const { leaderEpoch, metadata } = committed;
     return {
       partitionIndex: partition,
-      committedOffset: offset,
+      committedOffset: effectiveOffset(topic, partition, committed),
       committedLeaderEpoch: leaderEpoch,
       metadata,
       errorCode: Errors.NONE,

@@ -15,6 +15,8 @@ export interface CopiedOffset {
   readonly partition: number;
   readonly offset: number;
   readonly metadata: string;
+  /** The epoch of the leader here that has reported records up to `offset`. */
+  readonly copiedInEpoch: number;
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
+import { effectiveOffset } from './effective-offset.ts';
 import { belongsToTopic } from './fetch-offsets.ts';
 import type { Group } from './group.ts';
 import type { Groups } from './groups.ts';
@@ -42,7 +43,8 @@ export class GroupSurvey {
       if (topic === undefined || !partitions.values().some((committed) => belongsToTopic(topic, committed))) continue;
       const of = (partition: number) => {
         const committed = partitions.get(partition);
-        return committed && committed.offset >= 0 && belongsToTopic(topic, committed) ? committed : undefined;
+        if (committed === undefined || committed.offset < 0 || !belongsToTopic(topic, committed)) return undefined;
+        return committed.isCopied ? { ...committed, offset: effectiveOffset(topic, partition, committed) } : committed;
       };
       yield { topic, of };
     }

@@ -104,11 +104,15 @@ async function storeGroup(
     if (!reports.has(name))
       reports.set(name, { group: groupId, topic: name, copied: 0, behind: 0, local: 0, hasSourceMembers: hasMembers });
     const report = reports.get(name)!;
-    const { replicatedOffset = -1, sourceEndOffset } = leaders(topicId, partition) ?? {};
+    const {
+      replicatedOffset = -1,
+      sourceEndOffset,
+      leaderEpoch: copiedInEpoch = -1,
+    } = leaders(topicId, partition) ?? {};
     if (replicatedOffset < 0) report.behind++;
     // A group may have committed an offset beyond the end of the source's log, which no copy will reach.
     const isComplete = offset <= replicatedOffset || (isDecisive && replicatedOffset === sourceEndOffset);
-    const clamped = { topicId, partition, offset: Math.min(offset, replicatedOffset), metadata };
+    const clamped = { topicId, partition, offset: Math.min(offset, replicatedOffset), metadata, copiedInEpoch };
     return replicatedOffset < 0 ? [] : { clamped, report, isComplete };
   });
   const clamped = sent.map((each) => each.clamped);

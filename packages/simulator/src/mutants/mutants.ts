@@ -11,6 +11,7 @@ import { historyMutants } from './history-mutants.ts';
 import { journalMutants } from './journal-mutants.ts';
 import { logDirMutants } from './log-dir-mutants.ts';
 import { mirrorFetchMutants } from './mirror-fetch-mutants.ts';
+import { mirrorSyncMutants } from './mirror-sync-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
@@ -37,6 +38,7 @@ export const mutants: readonly Mutant[] = [
   ...journalMutants,
   ...logDirMutants,
   ...mirrorFetchMutants,
+  ...mirrorSyncMutants,
   ...compactionMutants,
   ...producerMutants,
   ...clientMutants,

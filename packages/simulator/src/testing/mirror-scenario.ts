@@ -167,8 +167,8 @@ export class MirrorScenario {
     return sleep(this.#ports, ms);
   }
 
-  async until(what: string, isDone: () => boolean): Promise<void> {
-    for (const deadline = this.world.scheduler.now + WAIT_MS; !isDone(); await this.sleep(20))
+  async until(what: string, isDone: () => boolean | Promise<boolean>, waitMs = WAIT_MS): Promise<void> {
+    for (const deadline = this.world.scheduler.now + waitMs; !(await isDone()); await this.sleep(20))
       if (this.world.scheduler.now > deadline) throw new Error(`timed out waiting until ${what}`);
   }
 }

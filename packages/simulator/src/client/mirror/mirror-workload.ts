@@ -9,7 +9,7 @@ import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import { SourceCluster, type SourceVersion } from '../../source/source-cluster.ts';
 import { type SourceOptions, SourceScript } from '../../source/source-script.ts';
-import { SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
+import { SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
 import { sleep } from '../sleep.ts';
 import { attempt, type MirroredTopic, MirrorOperator, type MirrorOperatorOptions } from './mirror-operator.ts';
 import { PromotedWriter } from './promoted-writer.ts';
@@ -158,6 +158,7 @@ export class MirrorWorkload {
     await writing;
     for (const { name, partitions } of operator.topics)
       for (const { partition } of partitions) await this.#until(() => this.#read(name, partition));
+    for (const group of SOURCE_GROUPS) await this.#until(() => this.#checkGroup(cluster, group));
     this.waitsFor = undefined;
   }
 
@@ -189,6 +190,18 @@ export class MirrorWorkload {
       }
     }
     return undefined;
+  }
+
+  /** MI7: a group must not skip what was written here. Returns why its offsets cannot be checked yet. */
+  async #checkGroup({ admin }: Cluster, group: string): Promise<string | undefined> {
+    const offsets = await attempt(admin.groupOffsets(group));
+    for (const { topic, partition, offset } of offsets ?? []) {
+      const { promotedOffset } = this.#world.image.topicNamed(topic)!.partitions[partition]!.mirror!;
+      if (promotedOffset < 0) return `no leader has reported where the copy of ${topic}-${partition} ends`;
+      const what = `group '${group}' is at offset ${offset} of ${topic}-${partition}, whose copy ended at ${promotedOffset}`;
+      if (offset > promotedOffset) throw new ViolationError({ check: 'MI7 a group skips no local record', what });
+    }
+    return offsets ? undefined : `the offsets of group '${group}' cannot be read`;
   }
 
   /** Compares what a consumer reads with the leader's files and with the acknowledgments. Returns why it cannot yet. */

@@ -1,0 +1,145 @@
+// What a mirror does besides copying records: it follows topics, configs and group offsets, and guards a promotion.
+import { expect, test } from 'vitest';
+import { MIRROR, type MirrorScenario, OTHER, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+
+const GROUP = 'readers';
+const WRITER = { producerId: 7, producerEpoch: 0 };
+/** Longer than the pause between two copies of the group offsets. */
+const GROUP_ROUND_MS = 6000;
+
+function commitOnSource({ source }: MirrorScenario, offset: number): void {
+  source.groups.set(GROUP, new Map([[PLAIN, [offset]]]));
+}
+
+async function offsetHere({ admin }: MirrorScenario): Promise<number | undefined> {
+  return (await admin.groupOffsets(GROUP))[0]?.offset;
+}
+
+function groupReaches(s: MirrorScenario, offset: number): Promise<void> {
+  return s.until(`the group is at offset ${offset}`, async () => (await offsetHere(s)) === offset);
+}
+
+async function configsOf({ admin }: MirrorScenario, name: string): Promise<Record<string, unknown>> {
+  const [described] = await admin.describeConfigs([{ type: 'topic', name }]);
+  return Object.fromEntries(described!.entries.map(({ name, value }) => [name, value]));
+}
+
+test('new topics, partitions and configs follow within 30 seconds, also when the broker that followed them is dead', () =>
+  runScenario('ids', async (s) => {
+    const { world, source } = s;
+    s.createSource(PLAIN);
+    await s.createMirror({ replicationFactor: 2 });
+    await s.caughtUp(PLAIN);
+    const followed = async (what: string, isDone: () => boolean) => {
+      const from = world.scheduler.now;
+      await s.until(what, isDone, 60_000);
+      expect(world.scheduler.now - from).toBeLessThan(31_000);
+    };
+    s.createSource('unrelated');
+    source.addPartition(source.topics.get(PLAIN)!);
+    s.write(source.log(PLAIN, 1)!, ['added']);
+    Object.assign(source.topics.get(PLAIN)!.configs, { 'retention.ms': '123456', 'min.insync.replicas': '7' });
+    await followed('the partition is added', () => s.registration(PLAIN, 1) !== undefined);
+    await s.caughtUp(PLAIN, 1);
+    expect(await s.read(PLAIN, 1)).toEqual(['0:added']);
+    expect(await configsOf(s, PLAIN)).toMatchObject({ 'retention.ms': '123456', 'min.insync.replicas': '1' });
+
+    world.members[0]!.machine.crash('power');
+    await s.until('broker 1 is fenced', () => [...world.image.brokers.values()].some(({ fenced }) => fenced));
+    s.createSource(OTHER);
+    await followed('the topic is created', () => world.image.topicNamed(OTHER) !== undefined);
+    expect(world.image.topicNamed('unrelated')).toBeUndefined();
+  }));
+
+test("a topic has the source's effective configs, which cannot be changed here until it is promoted", () =>
+  runScenario('ids', async (s) => {
+    s.createSource(PLAIN); // Its endless retention is not marked as the topic's own config.
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    expect(await configsOf(s, PLAIN)).toMatchObject({ 'retention.ms': '-1' });
+    const set = (name: string) => s.admin.alterConfigs({ type: 'topic', name: PLAIN }, { set: { [name]: '86400000' } });
+    await expect(set('retention.ms')).rejects.toThrow(`mirror '${MIRROR}'`);
+    await set('segment.ms');
+    await s.admin.failOverMirror(MIRROR);
+    await set('retention.ms');
+  }));
+
+test("a group's offset stops at the end of the copy, and has no leader epoch", () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['a', 'b']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    s.source.isThrottling = true;
+    s.write(log, ['c', 'd', 'e']);
+    commitOnSource(s, 4);
+    await groupReaches(s, 2);
+    expect((await s.admin.describeMirrors({ groups: true }))[0]!.groups).toMatchObject([{ copied: 0, behind: 1 }]);
+    s.source.isThrottling = false;
+    await groupReaches(s, 4);
+
+    await s.admin.alterGroupOffsets(GROUP, [{ topic: PLAIN, partition: 0, offset: 1 }]);
+    await s.sleep(GROUP_ROUND_MS);
+    expect(await offsetHere(s)).toBe(1);
+  }));
+
+test("a resync lowers a group's offset at once, and the group follows the source again afterward", () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['a', 'b', 'c', 'd']);
+    commitOnSource(s, 4);
+    await s.createMirror();
+    await groupReaches(s, 4);
+    s.source.groups.clear(); // No later round can correct the offset.
+    log.elect(1, 1);
+    s.write(log, ['x']);
+    await s.faultOf(PLAIN);
+    await s.admin.resyncMirror(MIRROR, PLAIN);
+    await s.caughtUp(PLAIN);
+    expect(await offsetHere(s)).toBe(1);
+    s.write(log, ['y', 'z']);
+    await s.caughtUp(PLAIN);
+    await s.powerCycle(s.world.members);
+    expect(await offsetHere(s)).toBe(1);
+    commitOnSource(s, 4);
+    await groupReaches(s, 4);
+  }));
+
+test('a promotion waits for the records and the open transactions of the source, and takes the last group offsets along', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const obstacles = async () => (await s.admin.promoteMirror(MIRROR, { timeoutMs: 1000 })).obstacles.join();
+    s.source.isThrottling = true;
+    s.write(log, ['a']);
+    expect(await obstacles()).toContain('lacks 1 offsets of the source');
+    s.source.isThrottling = false;
+    s.write(log, ['undecided'], WRITER, true);
+    await s.caughtUp(PLAIN);
+    expect(await obstacles()).toContain('has an open transaction');
+    log.endTransaction(WRITER.producerId, 'commit');
+    s.write(log, []);
+    await s.caughtUp(PLAIN);
+
+    // A producer writes after the first check, and its record is copied before the last one.
+    const late = s.sleep(1000).then(() => s.write(log, ['late']));
+    expect(await obstacles()).toContain('still gets records on the source');
+    await late;
+
+    commitOnSource(s, 3);
+    await groupReaches(s, 3);
+    commitOnSource(s, 4);
+    expect((await s.admin.promoteMirror(MIRROR)).promoted).toEqual([PLAIN]);
+    expect(await offsetHere(s)).toBe(4);
+  }));
+
+test("the source's open transaction is not reported as hanging", () =>
+  runScenario('ids', async (s) => {
+    s.write(s.createSource(PLAIN), ['undecided'], WRITER, true);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const open = await s.admin.openTransactions([{ topic: PLAIN, partition: 0 }]);
+    expect(open).toMatchObject([{ topic: PLAIN, producerId: WRITER.producerId }]);
+    expect(await s.admin.hangingTransactions(open)).toEqual([]);
+  }));
