@@ -1,0 +1,20 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ConfiguredNodes } from '../kit/configured-nodes.ts';
+import { until } from '../kit/until.ts';
+import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+
+if (!hasFormerVersion) console.warn('SKIPPED the downgrade with mirrors: this copy has no history');
+
+const options = { skip: !hasFormerVersion, timeout: 120_000 };
+
+test('an earlier release, which would accept writes to mirror topics, rejects format 10', options, async () => {
+  await using nodes = new ConfiguredNodes();
+  const archive = new URL('format-10.tar.gz', import.meta.url).pathname;
+  expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
+  const node = await nodes.add(1, { 'log.dirs': join(nodes.directory, 'copy') });
+  await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 6));
+  await until('the earlier release has exited', () => !node.isRunning);
+  expect(node.log).toContain('with mirrors, which need a later version of Moldau');
+});
