@@ -1,15 +1,13 @@
-import { readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { crc32 } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { until } from '../../kit/until.ts';
+import { firstSegment, forceRecovery, messageV1 } from '../kit/kafka-files.ts';
 import { committedValues, createTopics, endOffsets, produceLines, WORKLOAD, withClient } from '../kit/kafka-source.ts';
 import { startScenario, timed } from '../kit/scenario.ts';
 
 const LOAD_SECONDS = Number(process.env.MIRRORING_SECONDS ?? 180);
 const KILL_INTERVAL_MS = 30_000;
-const FIRST_SEGMENT = `${'0'.repeat(20)}.log`;
 
 const lines = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`);
 
@@ -74,7 +72,7 @@ test('a source that was truncated, was created again, or has an old format stops
     kafka.bootstrap,
     names.map((name) => ({ name, partitions: 1 })),
   );
-  const segment = (topic: string) => join(kafka.logDirectory, `${topic}-0`, FIRST_SEGMENT);
+  const segment = (topic: string) => firstSegment(kafka, topic);
   for (const name of names.slice(0, 3)) await produceLines(kafka.bootstrap, name, lines('a', 100));
   const kept = statSync(segment('truncated')).size;
   await produceLines(kafka.bootstrap, 'truncated', lines('b', 50));
@@ -85,9 +83,7 @@ test('a source that was truncated, was created again, or has an old format stops
   await kafka.kill('SIGTERM');
   truncateSync(segment('truncated'), kept);
   writeFileSync(segment('ancient'), messageV1('old'));
-  for (const name of ['truncated', 'ancient']) removeIndexes(join(kafka.logDirectory, `${name}-0`));
-  for (const name of ['.kafka_cleanshutdown', 'recovery-point-offset-checkpoint'])
-    rmSync(join(kafka.logDirectory, name), { force: true });
+  forceRecovery(kafka, ['truncated', 'ancient']);
   await kafka.start();
   const deletion = { topicNames: ['recreated'], timeoutMs: 60_000 };
   await withClient(kafka.bootstrap, (client) => client.request('deleteTopics', deletion, { maxVersion: 5 }));
@@ -112,20 +108,3 @@ test('a source that was truncated, was created again, or has an old format stops
   await mirror.untilEnds('old', 'truncated', [300]);
   expect(await mirror.ok('verify old truncated healthy --full')).toContain('no differences');
 });
-
-function removeIndexes(directory: string): void {
-  for (const name of readdirSync(directory)) if (/index$|snapshot$/.test(name)) rmSync(join(directory, name));
-}
-
-/** A log entry at offset 0 in the format of Kafka 0.10, without a key. */
-function messageV1(value: string): Buffer {
-  const entry = Buffer.alloc(34 + value.length);
-  entry.writeInt32BE(entry.length - 12, 8);
-  entry.writeInt8(1, 16);
-  entry.writeBigInt64BE(BigInt(Date.now()), 18);
-  entry.writeInt32BE(-1, 26);
-  entry.writeInt32BE(value.length, 30);
-  entry.write(value, 34);
-  entry.writeUInt32BE(crc32(entry.subarray(16)), 12);
-  return entry;
-}
