@@ -21,6 +21,8 @@ export interface CutLog extends ReadableLog {
   readonly files: ReplicaFiles;
   readonly cleanup: LogCleanup;
   readonly producers: ProducerState;
+  /** Undefined if the log has never had a transaction. The producer state forgets that when their producers expire. */
+  readonly transactions: object | undefined;
   readonly checkpoint: ReplicaCheckpoint;
   readonly startOffset: Offset;
   readonly gapsBelow: Offset;
@@ -63,7 +65,7 @@ async function planTruncation(
   try {
     const [batch] = await readBatches(log, wanted, 1);
     if (batch !== undefined && baseOffset(batch) < wanted) offset = baseOffset(batch);
-    const isNeeded = log.producers.transactions !== undefined && offset >= log.gapsBelow;
+    const isNeeded = log.transactions !== undefined && offset >= log.gapsBelow;
     return { offset, producers: isNeeded ? await producersAt(log, offset) : undefined };
   } catch (error) {
     if (log.failure !== undefined) throw error;

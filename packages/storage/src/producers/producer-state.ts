@@ -207,7 +207,9 @@ export class ProducerState {
     const last = new Map<ProducerId, ProducerStateEntry>();
     for (const [id, batches] of this.#producers) {
       const [batch] = batches.below(endOffset, 1);
-      if (batch !== undefined && this.#isInSnapshot(batch, endOffset)) last.set(id, batch);
+      if (batch === undefined) continue;
+      // A promoted log that is adopted and cut can have a transaction of the source open again.
+      if (this.#isInSnapshot(batch, endOffset) || batch.transactionStart !== NO_OFFSET) last.set(id, batch);
     }
     return last;
   }
