@@ -114,7 +114,7 @@ function leaderObstacle(
   const { replicatedOffset, openTransactions, message } = report;
   const missing = sourceEnds[partition]! - replicatedOffset;
   const cause = message === '' ? '' : `: ${message}`;
-  if (replicatedOffset < 0) return `is not being copied yet${cause}`;
+  if (replicatedOffset < 0) return `is not being copied to all its in-sync replicas yet${cause}`;
   if (missing > 0) return `lacks ${missing} offsets of the source${cause || '; stop its producers, or wait longer'}`;
   if (missing < 0) return 'ends after the source; stop its producers, or wait longer';
   return openTransactions > 0 ? 'has an open transaction; let its producer end it, or wait for its timeout' : undefined;

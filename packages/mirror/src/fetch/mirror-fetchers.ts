@@ -79,7 +79,7 @@ export class MirrorFetchers {
    */
   fillTrailingGap(topicId: TopicId, partition: number): void {
     const copy = this.#copies.get(topicId, partition);
-    if (copy?.isCompacted) copy.wantsTrailingGap = true;
+    if (copy?.isCompacted && copy.progress.sourceEndOffset > copy.log.endOffset) copy.wantsTrailingGap = true;
   }
 
   close(): void {
@@ -120,7 +120,7 @@ export class MirrorFetchers {
       leaderEpoch: copy.leaderEpoch,
       logStartOffset: log.startOffset,
       logEndOffset: log.endOffset,
-      committedOffset: log.highWatermark,
+      committedOffset: copy.isHighWatermarkReplicated ? log.highWatermark : NO_OFFSET,
       sourceEndOffset,
       lagRecords: sourceEndOffset === NO_OFFSET ? -1 : Math.max(sourceEndOffset - log.highWatermark, 0),
       lagMs: replica.isReadOnly ? Math.round(this.#options.clock.now() - progress.caughtUpAt) : 0,

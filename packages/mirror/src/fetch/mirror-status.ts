@@ -12,11 +12,11 @@ export interface MirrorStatus {
   readonly leaderEpoch: LeaderEpoch;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
-  /** Every in-sync replica has the log up to this offset. After the promotion it includes local records. */
+  /** The high watermark, or -1 while an in-sync replica may lack records below it, as after a cut. */
   readonly committedOffset: Offset;
   /** The source's high watermark in its last response, or -1 if it has not responded to this leader. */
   readonly sourceEndOffset: Offset;
-  /** How far `committedOffset` is behind `sourceEndOffset`, or -1 if that is unknown. */
+  /** How far the high watermark is behind `sourceEndOffset`, or -1 if that is unknown. */
   readonly lagRecords: number;
   /** The time since the committed log last had all that the source had, or since this leadership began. */
   readonly lagMs: number;

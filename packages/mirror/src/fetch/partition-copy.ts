@@ -130,6 +130,12 @@ export class PartitionCopy {
     return this.#isStoring || lacksReplicas || this.progress.isBacklogged;
   }
 
+  /** Whether every in-sync replica has reached the high watermark. A cut can make one start over below it (MI4). */
+  get isHighWatermarkReplicated(): boolean {
+    const { role, highWatermark } = this.local;
+    return role.kind === 'leader' && role.isr.maximalIsr.every((id) => role.position(id) >= highWatermark);
+  }
+
   /** False for an adopted log until the mirror appends to it. */
   get hasCopied(): boolean {
     return this.#sourceEpochs.length > 0;

@@ -50,7 +50,9 @@ export class LeaderChecks {
     const { endOffset } = replica.log;
     if (bounds.end < endOffset) throw notLeader(topic.name, partition);
     const [from, to] = [Math.max(bounds.start, bounds.sourceStart), Math.min(bounds.end, bounds.sourceEnd)];
-    const offset = (await findCommonPrefix(pair.logs(PROBE_BYTES), from, to, pair.offsetsIn(CONFIRMED_BYTES))) ?? 0;
+    const common = (await findCommonPrefix(pair.logs(PROBE_BYTES), from, to, pair.offsetsIn(CONFIRMED_BYTES))) ?? 0;
+    // Compaction may have removed records of the common prefix in favor of discarded ones, so such a log starts over.
+    const offset = common < replica.log.cleaned.gapsBelow ? 0 : common;
     const cuts = [{ topicId: uuidToBytes(topic.topicId), partition, leaderEpoch, offset }];
     if (!validateOnly) await callController(this.#host, methods.Controller.CutMirrorPartitions, { mirror, cuts });
     return { cutOffset: Math.max(offset, bounds.start), endOffset };

@@ -11,6 +11,7 @@ import { historyMutants } from './history-mutants.ts';
 import { journalMutants } from './journal-mutants.ts';
 import { logDirMutants } from './log-dir-mutants.ts';
 import { mirrorFetchMutants } from './mirror-fetch-mutants.ts';
+import { mirrorResyncMutants } from './mirror-resync-mutants.ts';
 import { mirrorSyncMutants } from './mirror-sync-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
@@ -39,6 +40,7 @@ export const mutants: readonly Mutant[] = [
   ...logDirMutants,
   ...mirrorFetchMutants,
   ...mirrorSyncMutants,
+  ...mirrorResyncMutants,
   ...compactionMutants,
   ...producerMutants,
   ...clientMutants,

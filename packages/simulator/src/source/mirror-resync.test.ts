@@ -1,0 +1,101 @@
+import type { Offset } from '@moldau/core';
+import { methods } from '@moldau/rpc';
+import { expect, test } from 'vitest';
+import { COMPACTED, MIRROR, type MirrorScenario, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+
+const WRITER = { producerId: 7, producerEpoch: 0 };
+/** The source's timestamps are old, so with a shorter retention a gap after a cut may hide deletions. */
+const KEEPS_TOMBSTONES = { 'delete.retention.ms': String(2 ** 40) };
+
+/** Makes each later batch begin a segment, with a snapshot of the producers. */
+function rollOften({ admin }: MirrorScenario, name: string): Promise<void> {
+  return admin.alterConfigs({ type: 'topic', name }, { set: { 'segment.ms': '1' } });
+}
+
+async function adoptAndResync(s: MirrorScenario, topic: string): Promise<void> {
+  await s.admin.createMirror({ name: 'back', bootstrapServers: s.source.addresses, topics: [topic] }, { adopt: true });
+  await s.faultOf(topic);
+  await s.admin.resyncMirror('back', topic);
+  await s.caughtUp(topic);
+}
+
+async function failOverInTransaction(s: MirrorScenario) {
+  const log = s.createSource(PLAIN);
+  s.write(log, ['undecided'], WRITER, true);
+  await s.createMirror();
+  await s.caughtUp(PLAIN);
+  await rollOften(s, PLAIN);
+  await s.admin.failOverMirror(MIRROR);
+  return log;
+}
+
+test('a cut restores a transaction whose producer the replicas have forgotten', () =>
+  runScenario('ids', async (s) => {
+    const log = await failOverInTransaction(s);
+    for (const sequence of [0, 1, 2]) {
+      await s.produce(PLAIN, 1, sequence);
+      await s.sleep(2000);
+    }
+    await s.powerCycle(s.world.members);
+    s.write(log, ['kept']);
+    log.endTransaction(WRITER.producerId, 'abort');
+    s.write(log, ['later']);
+    await adoptAndResync(s, PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['1:kept', '3:later']);
+  }));
+
+test('a transaction that a cut has opened again stays open through a restart', () =>
+  runScenario('ids', async (s) => {
+    const log = await failOverInTransaction(s);
+    const other = { producerId: 8, producerEpoch: 0 };
+    s.write(log, ['a'], other);
+    await adoptAndResync(s, PLAIN);
+    for (const value of ['b', 'c']) {
+      await s.sleep(2000);
+      s.write(log, [value], other);
+      await s.caughtUp(PLAIN);
+    }
+    await s.sleep(2000);
+    await s.powerCycle(s.world.members);
+    log.endTransaction(WRITER.producerId, 'abort');
+    s.write(log, ['d']);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['1:a', '2:b', '3:c', '5:d']);
+  }));
+
+/** Copies two records, of which the source then loses the second. */
+async function divergeCompacted(s: MirrorScenario): Promise<void> {
+  const log = s.createSource(COMPACTED, KEEPS_TOMBSTONES);
+  s.write(log, ['a=1', 'b=1']);
+  await s.createMirror();
+  await s.caughtUp(COMPACTED);
+  log.elect(1, 1);
+  s.source.changed();
+  await s.faultOf(COMPACTED);
+}
+
+test('a resync shows that a log which is compacted beyond the cut starts over', () =>
+  runScenario('ids', async (s) => {
+    await divergeCompacted(s);
+    s.copyOf(COMPACTED)!.expectGaps(2 as Offset, 0 as Offset);
+    const cuts = await s.admin.resyncMirror(MIRROR, COMPACTED, { validateOnly: true });
+    expect(cuts).toMatchObject([{ cutOffset: 0, endOffset: 2 }]);
+  }));
+
+test('a promotion waits for an in-sync replica that a cut has made start over', () =>
+  runScenario('ids', async (s) => {
+    await divergeCompacted(s);
+    const { topicId } = s.registration(COMPACTED);
+    const follower = s.world.members.find((member) => member !== s.leaderOf(COMPACTED))!;
+    const copy = follower.running!.node.logs.get(topicId, 0)!;
+    copy.expectGaps(2 as Offset, 0 as Offset);
+    const stopDelaying = s.world.network.intercept(({ role, method, link }) =>
+      role === 'server' && method === methods.Replication.Fetch.path && link.to === follower.machine.name ? 4000 : 0,
+    );
+    await s.admin.resyncMirror(MIRROR, COMPACTED);
+    await s.sleep(500);
+    expect([copy.endOffset, s.registration(COMPACTED).isr.length]).toEqual([0, 3]);
+    const { promoted } = await s.admin.promoteMirror(MIRROR);
+    stopDelaying();
+    expect([promoted, copy.endOffset]).toEqual([[COMPACTED], 1]);
+  }));
