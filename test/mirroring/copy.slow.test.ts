@@ -12,6 +12,7 @@ import { moldau } from '../cli/moldau.ts';
 import { until } from '../kit/until.ts';
 import { CopyProcess } from './kit/copy-process.ts';
 import { recordValue, runKilledCopy } from './kit/killed-copy.ts';
+import { MirrorCommand } from './kit/mirror-command.ts';
 
 const settings = { 'offsets.topic.num.partitions': 2, 'transaction.state.log.num.partitions': 2 };
 let source: TestCluster;
@@ -77,6 +78,7 @@ it('rejects bad input with its cause, and creates nothing', { timeout: 300_000 }
     [['--from', source.bootstrap, '--topics', 'free'], 64, /--to is required/],
     [[...addresses(), '--topics', 'free', '--prefix', 'eu/'], 64, /--prefix 'eu\/' may contain only/],
     [addresses(), 64, /--topics is required/],
+    [[...addresses(), '--topics', 'free', '--after-promotion'], 2, /the source has no mirror/],
   ] as const;
   for (const [words, code, cause] of cases) {
     const result = await moldau(['copy', ...words]);
@@ -222,7 +224,7 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
       code: 1,
       report: {
         groups: [
-          { group: 'moves.ahead', problem: null },
+          { group: 'moves.ahead', problem: expect.stringContaining('is at offset 8 of moves-0 on the target') },
           { group: 'moves.busy', problem: 'it has members on the target' },
         ],
       },
@@ -279,7 +281,6 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
     await write(to, 'return', numbers(0, 5));
     const mirror = (...words: string[]) => moldau(['mirror', ...words], '', source.bootstrap);
     const back = () => copy('return', '--topics', 'old\\.return', '--groups', 'return\\..*', '--after-promotion');
-    expect(await back()).toMatchObject({ code: 2, stderr: expect.stringContaining('the source has no mirror') });
     const selection = ['--topics', 'return', '--groups', 'return\\..*', '--prefix', 'old.'];
     expect(await mirror('create', 'old', '--source', target.bootstrap, ...selection, '--wait')).toMatchObject({
       code: 0,
@@ -296,6 +297,37 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
     expect(values(await target.records('return'))).toEqual(numbers(0, 9));
     expect(await to.admin.groupOffsets('return.before')).toMatchObject([{ topic: 'return', offset: 2 }]);
     expect(await to.admin.groupOffsets('return.after')).toMatchObject([{ topic: 'return', offset: 7 }]);
+  });
+
+  it('returns with partitions that were added after the promotion', async () => {
+    await to.admin.createTopic({ name: 'grown', partitions: 1 });
+    const mirror = new MirrorCommand(source);
+    await mirror.ok(`create grown --source ${target.bootstrap} --topics grown`);
+    await mirror.ok('promote grown --all');
+    await from.admin.createPartitions('grown', 2);
+    await write(from, 'grown', ['added'], 1);
+    expect(await copy('grown', '--topics', 'grown', '--after-promotion')).toMatchObject({ code: 0 });
+    expect(values(await target.records('grown'))).toEqual(['added']);
+    expect(await mirror.ok('verify grown')).toContain('no differences');
+  });
+
+  it('returns a second time, after a second promotion', async () => {
+    await to.admin.createTopic({ name: 'retry', partitions: 1 });
+    const mirror = new MirrorCommand(source);
+    for (const round of [0, 1]) {
+      await write(to, 'retry', [`${round}`]);
+      await mirror.ok(`create retry --source ${target.bootstrap} --topics retry --adopt --yes`);
+      await mirror.ok('promote retry --all');
+      expect(await copy('retry', '--topics', 'retry', '--after-promotion')).toMatchObject({ code: 0 });
+      await mirror.ok('delete retry');
+    }
+    expect(values(await target.records('retry'))).toEqual(['0', '1']);
+  });
+
+  it('reports a pattern that selects no group', async () => {
+    await createWith('typo', ['a']);
+    const { stderr } = await copy('typo', '--topics', 'typo', '--groups', 'biling');
+    expect(stderr).toContain("'biling' selects no group of the source");
   });
 
   it('reports the offsets that the source deleted before they were copied', async () => {

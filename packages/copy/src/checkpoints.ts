@@ -1,12 +1,12 @@
 // The records of the checkpoint topic on the target. Keys and values are JSON, so that any console consumer shows them.
 // Each key begins with the id of its copy, which is also its transactional id.
 import type { Uuid } from '@moldau/core';
-import { type KafkaClient, LATEST, listOffsets } from '@moldau/kafka-client';
+import { COPY_CHECKPOINT_TOPIC, type KafkaClient, LATEST, listOffsets } from '@moldau/kafka-client';
 import { decodeBatch, type RecordContent } from '@moldau/records';
 import { CopyError } from './copy-error.ts';
 import { scanLog } from './scan-log.ts';
 
-export const CHECKPOINT_TOPIC = '_moldau-copy';
+export const CHECKPOINT_TOPIC = COPY_CHECKPOINT_TOPIC;
 export const CHECKPOINT_PARTITION = { topic: CHECKPOINT_TOPIC, partition: 0 } as const;
 const FORMAT = 1;
 

@@ -1,5 +1,5 @@
 import { Errors } from '@moldau/core';
-import { brokerError, type KafkaClient, KafkaClientError, topicConfigs } from '@moldau/kafka-client';
+import { brokerError, type KafkaClient, KafkaClientError, listGroups, topicConfigs } from '@moldau/kafka-client';
 import { CHECKPOINT_TOPIC, loadCheckpoints, type StoredCopy } from './checkpoints.ts';
 import { CopyError, SessionLost } from './copy-error.ts';
 import type { CopyOptions } from './copy-options.ts';
@@ -108,6 +108,10 @@ export class ClusterCopy {
     const message = `${unmatched.join(' or ')} selects no topic of the source; a pattern must match the whole name of a topic that is not excluded`;
     if (names.length === 0) throw new CopyError('rejected', message);
     if (unmatched.length > 0) this.#options.notify(message);
+    const { source, groups, notify } = this.#options;
+    const groupIds = groups === undefined ? [] : (await listGroups(source)).map(({ groupId }) => groupId);
+    for (const pattern of groups?.unmatched(groupIds) ?? [])
+      notify(`'${pattern}' selects no group of the source so far; the source hides those for which it denies Describe`);
   }
 
   async #provideCheckpointTopic(): Promise<void> {

@@ -73,7 +73,7 @@ export class CopySession {
       await this.#groupRound;
     }
     await this.#checkTargetTopics();
-    return await this.#groups.run(RETRY_MS);
+    return await this.#groups.run({ retryMs: RETRY_MS, isLast: true });
   }
 
   /** Returns the partitions that have neither reached their end nor a fault. */
@@ -224,7 +224,8 @@ export class CopySession {
   async #syncGroups(): Promise<void> {
     try {
       await this.#checkTargetTopics();
-      for (const result of await this.#groups.run(GROUP_INTERVAL_MS)) this.#state.noteGroup(result);
+      for (const result of await this.#groups.run({ retryMs: GROUP_INTERVAL_MS, isLast: false }))
+        this.#state.noteGroup(result);
     } catch (error) {
       if (error instanceof KafkaClientError && error.retriable) this.#state.warn('groups', error.message);
       else this.#failure = { error };

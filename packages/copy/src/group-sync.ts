@@ -1,9 +1,18 @@
 import { Errors } from '@moldau/core';
-import { byTopic, type CommittedOffset, committedOffsets, KafkaClientError, listGroups } from '@moldau/kafka-client';
+import {
+  byTopic,
+  type CommittedOffset,
+  commitsOffsets,
+  committedOffsets,
+  KafkaClientError,
+  listGroups,
+} from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
+import { recordCountOf } from '@moldau/records';
 import { partitionName } from './checkpoints.ts';
 import type { CopyOptions } from './copy-options.ts';
 import type { PartitionCopy } from './partition-copy.ts';
+import { scanLog } from './scan-log.ts';
 import { translateOffset } from './translate-offset.ts';
 
 export interface GroupResult {
@@ -12,6 +21,18 @@ export interface GroupResult {
   readonly partitions: number;
   /** Why the group cannot continue exactly where it stopped. Null if it can. */
   readonly problem: string | null;
+}
+
+interface Round {
+  /** How long each step is retried. */
+  readonly retryMs: number;
+  /** The last round also reads the target, to find the groups that would skip records there. */
+  readonly isLast: boolean;
+}
+
+interface Translation extends CommittedOffset {
+  readonly copy: PartitionCopy;
+  readonly sourceOffset: number;
 }
 
 const CONCURRENT_GROUPS = 8;
@@ -38,20 +59,20 @@ export class GroupSync {
     this.#copies = copies;
   }
 
-  /** Runs one round, and retries each step for `retryMs`. Groups without an offset in a copied partition are left out. */
-  async run(retryMs: number): Promise<GroupResult[]> {
+  /** Runs one round. Groups without an offset in a copied partition are left out. */
+  async run(round: Round): Promise<GroupResult[]> {
     const { source, groups } = this.#options;
     if (groups === undefined) return [];
-    const listed = await source.retrying(retryMs, () => listGroups(source));
+    const listed = await source.retrying(round.retryMs, () => listGroups(source));
     const waiting = listed
-      .filter(({ groupId, protocolType }) => groups.includes(groupId) && ['', 'consumer'].includes(protocolType))
+      .filter((group) => groups.includes(group.groupId) && commitsOffsets(group))
       .map(({ groupId }) => groupId);
     const previous = this.#translated;
     this.#translated = new Map();
     const results: GroupResult[] = [];
     const work = async () => {
       for (let group = waiting.pop(); group !== undefined; group = waiting.pop()) {
-        const result = await this.#syncOrExplain(group, previous, retryMs);
+        const result = await this.#syncOrExplain(group, previous, round);
         if (result.partitions > 0 || result.problem !== null) results.push(result);
       }
     };
@@ -59,9 +80,9 @@ export class GroupSync {
     return results.sort((a, b) => (a.group < b.group ? -1 : 1));
   }
 
-  async #syncOrExplain(group: string, previous: Map<string, Promise<number>>, retryMs: number): Promise<GroupResult> {
+  async #syncOrExplain(group: string, previous: Map<string, Promise<number>>, round: Round): Promise<GroupResult> {
     try {
-      return await this.#options.target.retrying(retryMs, () => this.#sync(group, previous));
+      return await this.#options.target.retrying(round.retryMs, () => this.#sync(group, previous, round));
     } catch (error) {
       if (!(error instanceof KafkaClientError) || error.kind === 'closed') throw error;
       const problem = memberErrors.has(error.error) ? 'it has members on the target' : error.message;
@@ -69,9 +90,9 @@ export class GroupSync {
     }
   }
 
-  async #sync(group: string, previous: Map<string, Promise<number>>): Promise<GroupResult> {
+  async #sync(group: string, previous: Map<string, Promise<number>>, { isLast }: Round): Promise<GroupResult> {
     const { source, target } = this.#options;
-    const wanted: CommittedOffset[] = [];
+    const wanted: Translation[] = [];
     let problem: string | null = null;
     for (const { topic, partition, offset, metadata } of await committedOffsets(source, group)) {
       const copy = this.#copies.get(partitionName(topic, partition));
@@ -82,17 +103,31 @@ export class GroupSync {
       }
       if (offset > copy.committed.sourceOffset && !copy.isDrained)
         problem ??= `it is ahead of the copy in ${copy.name}`;
-      wanted.push({ ...copy.plan.target, offset: await this.#translate(copy, offset, previous), metadata });
+      const translated = await this.#translate(copy, offset, previous);
+      wanted.push({ ...copy.plan.target, offset: translated, metadata, copy, sourceOffset: offset });
     }
     if (wanted.length === 0) return { group, partitions: 0, problem };
     const present = new Map(
       (await committedOffsets(target, group)).map((each) => [partitionName(each.topic, each.partition), each.offset]),
     );
-    const forward = wanted.filter(
-      (each) => each.offset > (present.get(partitionName(each.topic, each.partition)) ?? -1),
-    );
+    const presentOf = ({ topic, partition }: Translation) => present.get(partitionName(topic, partition)) ?? -1;
+    const forward = wanted.filter((each) => each.offset > presentOf(each));
     if (forward.length > 0) await this.#commit(group, forward);
+    for (const each of isLast ? wanted : []) problem ??= await this.#explainSkip(each, presentOf(each));
     return { group, partitions: wanted.length, problem };
+  }
+
+  /** Returns a problem if the group's offset on the target lies beyond records that it has yet to read on the source. */
+  async #explainSkip({ copy, sourceOffset, offset }: Translation, present: number): Promise<string | null> {
+    const { target, isSourceCompacted } = copy.plan;
+    const located = copy.locate(sourceOffset);
+    // After compaction, an earlier and exact translation can be higher than this one, up to the next checkpoint.
+    const from = isSourceCompacted && typeof located !== 'number' ? located.targetEnd : offset;
+    const end = Math.min(present, copy.committed!.targetOffset);
+    for await (const { bytes, isVisible } of scanLog(this.#options.target, target, from, end, 'read_committed'))
+      if (isVisible && recordCountOf(bytes) > 0)
+        return `it is at offset ${present} of ${partitionName(target.topic, target.partition)} on the target, beyond the translated offset ${offset}`;
+    return null;
   }
 
   #translate(copy: PartitionCopy, offset: number, previous: Map<string, Promise<number>>): Promise<number> {

@@ -20,8 +20,8 @@ async function read(log: Buffer[], position: Partial<Position>, script: Script =
   return { ranges, faults: state.faults, position: copy.position.sourceOffset };
 }
 
-function epochEndsAt(endOffset: number): Script {
-  const partitions = [{ errorCode: Errors.NONE, partition: 0, endOffset }];
+function epochEndsAt(endOffset: number, leaderEpoch = 5): Script {
+  const partitions = [{ errorCode: Errors.NONE, partition: 0, leaderEpoch, endOffset }];
   return { offsetForLeaderEpoch: () => ({ throttleTimeMs: 0, topics: [{ topic: 'orders', partitions }] }) };
 }
 
@@ -38,6 +38,13 @@ it('stops when the source was truncated, although it has grown past the position
     ranges: [],
     faults: [expect.stringContaining('orders-0 stops at offset 3: the source has truncated its log to offset 2')],
     position: 3,
+  });
+});
+
+it('stops when the source has lost the whole epoch of the last copied batch', async () => {
+  expect(await read(LOG, { sourceOffset: 3, sourceEpoch: 5 }, epochEndsAt(5, 4))).toMatchObject({
+    ranges: [],
+    faults: [expect.stringContaining('orders-0 stops at offset 3: the source has truncated its log')],
   });
 });
 

@@ -194,9 +194,12 @@ export class SourceReader {
     );
     return () => {
       for (const { copy, leaderEpoch } of led) {
-        const { errorCode = Errors.NONE, endOffset = -1 } = results.get(copy.name) ?? {};
+        const { errorCode = Errors.NONE, endOffset = -1, leaderEpoch: found = -1 } = results.get(copy.name) ?? {};
+        // A replica that copied a compacted log does not know the epochs whose batches are all gone.
+        const lacksEpoch = found >= 0 && found < copy.position.sourceEpoch && !copy.plan.isSourceCompacted;
         if (errorCode !== Errors.NONE) this.#onError(copy, errorCode);
         else if (endOffset >= 0 && endOffset < copy.position.sourceOffset) this.#onTruncated(copy, endOffset);
+        else if (lacksEpoch) this.#onTruncated(copy, undefined);
         else this.#checkedEpochs.set(copy, leaderEpoch);
       }
       return [];
@@ -246,9 +249,12 @@ export class SourceReader {
     else this.#retryLater(copy, `offset ${sourceOffset} of ${copy.name} is out of range on the source`);
   }
 
-  #onTruncated(copy: PartitionCopy, offset: number): void {
+  #onTruncated(copy: PartitionCopy, offset: number | undefined): void {
     const remedy = `the target may hold the only copy of those records; to start over, delete '${copy.plan.target.topic}' there and restart the copy`;
-    this.#stop(copy, `the source has truncated its log to offset ${offset}; ${remedy}`);
+    this.#stop(
+      copy,
+      `the source has truncated its log${offset === undefined ? '' : ` to offset ${offset}`}; ${remedy}`,
+    );
   }
 
   #onError(copy: PartitionCopy, code: number): void {

@@ -104,8 +104,12 @@ function planPartition(
   const found = stored.partitions.get(partitionName(target.metadata.name, partition));
   const isSame = (one: string, other: string) => one === other || one === ZERO_UUID || other === ZERO_UUID;
   // The checkpoints of a deleted target topic are obsolete.
-  const last =
+  let last =
     found?.position && isSame(found.position.targetTopicId, target.metadata.topicId) ? found.position : undefined;
+  // So are those from before another promotion, because the source has mirrored the target again since.
+  const promotionOffset = options.promoted.get(source.metadata.name)?.offsets?.get(partition);
+  const isCurrent = last?.promotionOffset === promotionOffset && last?.sourceTopicId === source.metadata.topicId;
+  if (promotionOffset !== undefined && !isCurrent) last = undefined;
   if (last !== undefined && !isSame(last.sourceTopicId, source.metadata.topicId))
     return { kind: 'broken', message: recreatedMessage(source.metadata.name, target.metadata.name) };
   if (last !== undefined && target.ranges[partition]!.end < last.targetOffset)

@@ -17,6 +17,11 @@ export interface CommittedOffset extends TopicPartition {
   readonly metadata: string;
 }
 
+/** Whether a group of this type commits offsets. Any client may define a type, such as `streams` (KIP-1071). */
+export function commitsOffsets({ protocolType }: ListedGroup): boolean {
+  return protocolType !== 'connect' && protocolType !== 'share';
+}
+
 /** Lists the groups of all brokers that the principal may describe. */
 export async function listGroups(client: KafkaClient): Promise<ListedGroup[]> {
   const { brokers } = await client.metadata([]);

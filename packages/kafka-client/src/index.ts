@@ -1,5 +1,13 @@
 export type { ClusterMetadata, Leader, PartitionMetadata, TopicMetadata } from './cluster-metadata.ts';
-export { type CommittedOffset, committedOffsets, groupMemberCount, type ListedGroup, listGroups } from './groups.ts';
+export { COPY_CHECKPOINT_TOPIC } from './copy-checkpoint-topic.ts';
+export {
+  type CommittedOffset,
+  commitsOffsets,
+  committedOffsets,
+  groupMemberCount,
+  type ListedGroup,
+  listGroups,
+} from './groups.ts';
 export { type CoordinatorType, KafkaClient } from './kafka-client.ts';
 export { brokerError, KafkaClientError, type KafkaClientErrorKind } from './kafka-client-error.ts';
 export { KafkaConnection, type RequestFor, type RequestOptions } from './kafka-connection.ts';

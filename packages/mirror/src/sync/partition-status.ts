@@ -8,7 +8,8 @@ export function partitionStatus(
   report: messages.peer.MirrorLeaderReport | undefined,
 ): messages.client.MirrorPartitionStatus {
   const { startOffset = -1, highWatermark: endOffset = -1, sourceEndOffset = -1, lagMs = -1 } = report ?? {};
-  const promotedOffset = isPromoted ? Math.max(mirror?.promotedOffset ?? -1, report?.promotedOffset ?? -1) : -1;
+  // A partition without mirror state was added after the promotion, so none of its records is a copy.
+  const promotedOffset = isPromoted ? Math.max(mirror?.promotedOffset ?? 0, report?.promotedOffset ?? -1) : -1;
   const beyond = (offset: number) => (offset < 0 || sourceEndOffset < 0 ? -1 : Math.max(0, sourceEndOffset - offset));
   const failure = report === undefined ? 'no leader reports on the partition' : report.message;
   return {

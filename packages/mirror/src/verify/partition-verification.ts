@@ -34,6 +34,9 @@ export class PartitionVerification {
   /** Works until it is done or `pauses` returns true. */
   async step(pauses: () => boolean): Promise<VerificationProgress> {
     if (this.#progress.isDone) return this.#progress;
+    const { topic, replica } = this.#pair;
+    if (topic.partitions[replica.partition]?.mirror === undefined)
+      return this.#finish(undefined, 'it was added after the promotion, and has no copied records');
     if (this.#pass === undefined) {
       const bounds = await this.#pair.bounds();
       if (typeof bounds === 'string') return this.#finish({ offset: -1, message: bounds });
