@@ -17,7 +17,7 @@ const numbered = (prefix: string, count: number) => Array.from({ length: count }
 const offsetsOf = async ({ admin }: Cluster, group: string) =>
   (await admin.groupOffsets(group)).map(({ topic, partition, offset }) => `${topic}-${partition}@${offset}`);
 
-test.concurrent('a planned migration keeps records, configs and group offsets', LONG, async () => {
+test.concurrent('a planned migration keeps records, configs and group offsets', LONG, async ({ expect }) => {
   await using source = await startCluster({ brokers: 1, settings: { 'log.retention.ms': -1 } });
   await using target = await startCluster({ brokers: 3 });
   const [from, to, mirror] = [await source.client(), await target.client(), new MirrorCommand(target)];

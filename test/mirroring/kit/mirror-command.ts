@@ -1,5 +1,5 @@
 import type { MirrorDescription, MirrorPartitionDescription } from '@moldau/client';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { moldau, type Result } from '../../cli/moldau.ts';
 import { until } from '../../kit/until.ts';
 
@@ -47,7 +47,7 @@ export class MirrorCommand {
   /** Waits until the topic has exactly these end offsets here. */
   async untilEnds(name: string, topic: string, ends: readonly number[]): Promise<void> {
     const actual = async () => (await this.partitions(name, topic)).map(({ endOffset }) => endOffset);
-    await expect.poll(actual, { timeout: 90_000, interval: 100 }).toEqual(ends);
+    await vi.waitFor(async () => expect(await actual()).toEqual(ends), { timeout: 90_000, interval: 100 });
   }
 
   async untilFault(name: string, topic: string, fault: string): Promise<void> {
