@@ -7,9 +7,11 @@ import { printNotice } from '../terminal/print.ts';
 /** The partitions in which each group has an offset. */
 export type LocalOffsets = ReadonlyMap<string, readonly TopicPartition[]>;
 
+const PARTITIONS_SHOWN = 5;
+
 /**
- * Finds the offsets that groups have committed for the topics to adopt. They would keep the source's from being copied
- * (MI7), so they must go. Throws unless the user agrees.
+ * Finds what an adoption deletes, and throws unless the user agrees. The offsets that groups have committed for the
+ * topics would keep the source's from being copied (MI7), so they must go.
  */
 export async function confirmAdoption(cluster: Cluster, plan: MirrorPlan, isConfirmed: boolean): Promise<LocalOffsets> {
   const adopted = adoptedTopics(plan);
@@ -27,13 +29,39 @@ export async function confirmAdoption(cluster: Cluster, plan: MirrorPlan, isConf
       offsets.map(({ topic, partition }) => ({ topic, partition })),
     );
   }
-  if (local.size === 0 || isConfirmed) return local;
-  const what = `--adopt deletes the offsets that these groups have for the adopted topics: ${[...local.keys()].join(', ')}`;
+  const groups = `--adopt deletes the offsets that these groups have for the adopted topics: ${[...local.keys()].join(', ')}`;
+  const records = await deletedRecords(cluster, plan);
+  const what = [records ?? [], local.size === 0 ? [] : groups].flat().join('; ');
+  if (isConfirmed && records !== undefined) printNotice(`warning: ${records}`);
+  if (what === '' || isConfirmed) return local;
   if (!process.stdin.isTTY) throw new CommandFailure('rejected', `${what}; add --yes to agree`);
   printNotice(what);
   using lines = createInterface({ input: process.stdin, output: process.stderr });
   if (/^y(?:es)?$/i.test((await lines.question('Continue? [y/N] ')).trim())) return local;
   throw new CommandFailure('rejected', 'nothing has changed');
+}
+
+/** Names the records that an adoption deletes, if any, because a mirror topic follows the source's log start offset. */
+export async function deletedRecords({ admin }: Cluster, { topics }: MirrorPlan): Promise<string | undefined> {
+  const cut = topics.filter(({ sourceStartOffsets }) => sourceStartOffsets.some((offset) => offset > 0));
+  if (cut.length === 0) return undefined;
+  const sourceStarts = new Map(cut.map(({ name, sourceStartOffsets }) => [name, sourceStartOffsets]));
+  const { topics: here } = await admin.metadata({ topics: [...sourceStarts.keys()] });
+  const all = here.flatMap(({ name, partitions }) => partitions.map(({ partition }) => ({ topic: name, partition })));
+  const offsetsAt = async (at: 'beginning' | 'end') =>
+    (await admin.listOffsets(all.map((each) => ({ ...each, at })))).map(({ offset, error }) => {
+      if (error !== undefined) throw error;
+      return offset;
+    });
+  const [starts, ends] = await Promise.all([offsetsAt('beginning'), offsetsAt('end')]);
+  const ranges = all.flatMap(({ topic, partition }, index) => {
+    const [from, upTo] = [starts[index]!, Math.min(ends[index]!, sourceStarts.get(topic)![partition] ?? 0)];
+    return from < upTo ? `${topic}-${partition} offsets ${from} to ${upTo - 1}` : [];
+  });
+  if (ranges.length === 0) return undefined;
+  const more =
+    ranges.length > PARTITIONS_SHOWN ? ` and those of ${ranges.length - PARTITIONS_SHOWN} more partitions` : '';
+  return `--adopt deletes the records that the source does not have below its log start: ${ranges.slice(0, PARTITIONS_SHOWN).join(', ')}${more}`;
 }
 
 /** Deletes the offsets of the topics that were really adopted. Returns false if some remain. */

@@ -2,7 +2,7 @@ import type { Cluster, MirrorChangeOptions, MirrorPlan } from '@moldau/client';
 import { connectCluster } from '../client/connect-options.ts';
 import { Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
-import { confirmAdoption, deleteLocalOffsets } from './adopt-topics.ts';
+import { confirmAdoption, deletedRecords, deleteLocalOffsets } from './adopt-topics.ts';
 import { awaitCopy } from './await-copy.ts';
 import type { MirrorArguments } from './mirror-options.ts';
 
@@ -23,6 +23,8 @@ export async function applyMirrorChange(args: MirrorArguments, done: string, cha
   for (const { name, reason } of plan.topics.filter(({ action }) => action === 'skip'))
     printNotice(`warning: ${name} is not copied: ${reason}`);
   for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
+  const deleted = dryRun ? await deletedRecords(cluster, plan) : undefined;
+  if (deleted !== undefined) printNotice(`warning: ${deleted}`);
   const isComplete = await deleteLocalOffsets(cluster, local, plan);
   if (args.wait) await awaitCopy(cluster, name);
   return isComplete ? 0 : Exit.failed;

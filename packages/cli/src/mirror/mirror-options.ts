@@ -26,7 +26,7 @@ export const mirrorOptions = {
   },
   start: {
     type: 'string',
-    describe: 'Where the copy of a new partition begins: earliest, latest or a time',
+    describe: 'Where the topics that this command adds begin: earliest, latest or a time; later ones are copied whole',
     defaultDescription: 'earliest',
   },
   adopt: {
@@ -34,7 +34,11 @@ export const mirrorOptions = {
     default: false,
     describe: 'Turn existing topics into mirror topics, and delete the offsets that groups have committed for them',
   },
-  yes: { type: 'boolean', default: false, describe: 'With --adopt, delete those offsets without a prompt' },
+  yes: {
+    type: 'boolean',
+    default: false,
+    describe: "With --adopt, delete those offsets, and the records below the source's log start, without a prompt",
+  },
   'dry-run': { type: 'boolean', default: false, describe: 'Check the source and show the plan, but change nothing' },
   wait: { type: 'boolean', default: false, describe: 'Show a progress bar until the records so far are copied' },
   json: { type: 'boolean', default: false, describe: 'Print JSON: { sourceClusterId, topics, groups, warnings }' },

@@ -19,7 +19,7 @@ export interface MirrorOptions {
   readonly replicationFactor: number;
   /** The most bytes per second that each broker fetches. 0, the default, means no limit. */
   readonly maxRate: number;
-  /** Where the copy of a new partition begins: `earliest`, which is the default, `latest`, or a timestamp. */
+  /** Where the topics that a call adds begin: `earliest` (the default), `latest`, or a timestamp. Later ones are copied whole. */
   readonly start: 'earliest' | 'latest' | number;
 }
 
@@ -96,6 +96,8 @@ export interface PlannedMirrorTopic {
   readonly reason: string;
   /** The settings of the source's topic that are not copied. */
   readonly omittedConfigs: readonly string[];
+  /** For `adopt`, the source's log start offset of each partition. The records below it are deleted here. */
+  readonly sourceStartOffsets: readonly number[];
 }
 
 /** What a mirror found on its source. */

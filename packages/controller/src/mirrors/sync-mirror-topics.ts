@@ -6,6 +6,7 @@ import {
   isMirroredConfig,
   type Mirror,
   type MirrorPartition,
+  MirrorStart,
   type MirrorTopic,
   metricName,
   mirrorTopicToRecord,
@@ -70,7 +71,8 @@ function planTopic(
     mirrorTopicToRecord({ topicId, mirror: mirror.name, sourceName, sourceTopicId, state: 'mirroring' });
   const topic = image.topicNamed(name);
   if (topic === undefined) {
-    const { replicationFactor, start } = mirror;
+    const { replicationFactor } = mirror;
+    const start = source.isDiscovered ? MirrorStart.EARLIEST : mirror.start;
     const created = planner.create({ name, numPartitions: partitions, replicationFactor, assignments: [], configs });
     if ('error' in created) return created;
     return [...mirrored(created.records, { ...NEW_MIRROR_PARTITION, start }), join(created.topicId)];

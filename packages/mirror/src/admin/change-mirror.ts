@@ -20,6 +20,7 @@ type Plan = Omit<messages.client.MirrorPlanResponse, 'error' | 'message'>;
 const PROBES_AT_ONCE = 8;
 const PROBES_MAX = 1000;
 const MAGIC_END = 17;
+const LEADERS_RETRY_MS = 10_000;
 
 const defaults: Options = {
   ...{ bootstrapServers: [], topics: [], exclude: ['__.*'], groups: ['.*'], excludeGroups: [] },
@@ -50,7 +51,8 @@ export async function changeMirror(host: MirrorHost, action: 'create' | 'alter',
       return callController(host, methods.Controller.AlterMirror, { action, mirror: definition, validateOnly });
     };
     await store(true);
-    const planned = await planTopics(client, mirror, image, request.adopt);
+    const found = await planTopics(client, mirror, image, { adopt: request.adopt, previous: existing });
+    const planned = await withSourceStarts(client, found);
     if (action === 'create' && planned.length > 0 && planned.every((topic) => topic.action === 'skip'))
       throw new MirrorError(Errors.INVALID_REQUEST, topicProblem(planned[0]!));
     const { groups, warnings } = await surveySource(client, mirror, planned);
@@ -107,6 +109,19 @@ async function securityOf(
       'a new source address needs the credentials again; add --source-config',
     );
   return { settings: existing.settings, secrets: await sources.unseal(existing) };
+}
+
+/** An adopted topic follows the source's log start offsets, so the operator must see them first. */
+async function withSourceStarts(client: KafkaClient, planned: readonly PlannedTopic[]): Promise<PlannedTopic[]> {
+  const partitions = planned
+    .filter(({ action }) => action === 'adopt')
+    .flatMap(({ sourceName: topic, partitions: length }) =>
+      Array.from({ length }, (_, partition) => ({ topic, partition })),
+    );
+  const starts = await client.retrying(LEADERS_RETRY_MS, () => listOffsets(client, partitions, EARLIEST));
+  return planned.map((topic) =>
+    topic.action === 'adopt' ? { ...topic, sourceStartOffsets: starts.splice(0, topic.partitions) } : topic,
+  );
 }
 
 /** Looks for what would keep records or group offsets from being copied. */

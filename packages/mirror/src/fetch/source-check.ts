@@ -67,7 +67,6 @@ export function partitionError({ topic, partition }: PartitionCopy, code: number
   return brokerError(code, `cannot read ${topic}-${partition} on the source`);
 }
 
-/** A batch below the source's log start offset passes, because this log is about to delete it too. */
 async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Promise<FetchOutcome> {
   const ours = await lastBatchWithRecords(copy.log);
   // An adopted or cut log was complete at about the time of its last record. Without one, it can miss no deletion.
@@ -77,7 +76,7 @@ async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Prom
   const { result, isThrottled } = await fetchOne(source, copy, (next - 1) as Offset);
   if (result.errorCode === Errors.OFFSET_OUT_OF_RANGE) {
     const cause = await causeOfOutOfRange(source, copy, (next - 1) as Offset);
-    return typeof cause === 'number' ? 'done' : cause;
+    return typeof cause === 'number' ? belowLogStart(ours, copy, cause) : cause;
   }
   const theirs = result.records as Buffer | null;
   if (theirs !== null && theirs.length > 0) return compare(ours, theirs, copy);
@@ -86,7 +85,16 @@ async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Prom
   // An empty response proves nothing, for the source's log may reach beyond its high watermark.
   if ((await fetchOne(source, copy, next)).result.errorCode === Errors.NONE) return BEHIND;
   const cause = await causeOfOutOfRange(source, copy, next);
-  return typeof cause === 'number' ? 'done' : cause;
+  return typeof cause === 'number' ? belowLogStart(ours, copy, cause) : cause;
+}
+
+/**
+ * A copied batch below the source's log start offset passes, because this log is about to delete it too. An adopted log
+ * that was never compared does not: it may have the only copy of its records.
+ */
+function belowLogStart(ours: Buffer, copy: PartitionCopy, startOffset: Offset): FetchOutcome {
+  if (copy.hasCopied || copy.wasChecked) return 'done';
+  return diverged(baseOffset(ours), `its log starts at offset ${startOffset}, after the last batch here`);
 }
 
 /** The result has no error other than OFFSET_OUT_OF_RANGE. */

@@ -1,6 +1,6 @@
 // Finds the topics that a mirror copies, and has the controller create them, add partitions and copy their configs.
 import { Errors, uuidToBytes } from '@moldau/core';
-import { brokerError, type KafkaClient, type TopicMetadata } from '@moldau/kafka-client';
+import { brokerError, COPY_CHECKPOINT_TOPIC, type KafkaClient, type TopicMetadata } from '@moldau/kafka-client';
 import { type ClusterImage, isInternalTopic, isMirroredConfig, type Mirror, ResourceType } from '@moldau/metadata';
 import { type messages, methods } from '@moldau/rpc';
 import { callController, type MirrorHost } from '../mirror-host.ts';
@@ -12,6 +12,12 @@ export type PlannedTopic = messages.client.PlannedMirrorTopic & {
   readonly change?: messages.peer.SourceTopic | undefined;
 };
 
+export interface PlanOptions {
+  readonly adopt: boolean;
+  /** The mirror before the command, if it existed. Its start does not apply to a topic that it already selected. */
+  readonly previous: Mirror | undefined;
+}
+
 type SourceConfigs = { readonly copied: messages.peer.MirrorSetting[]; readonly omitted: string[] };
 
 const TOPICS_PER_REQUEST = 100;
@@ -20,22 +26,26 @@ const DYNAMIC_TOPIC_CONFIG = 1;
 /** Kafka 4 has replaced this config by `message.timestamp.before.max.ms` and `message.timestamp.after.max.ms`. */
 const REMOVED_CONFIG = 'message.timestamp.difference.max.ms';
 
+const LOOP =
+  "it is a copy of this mirror's own copy, because the clusters mirror each other; --exclude each mirror's prefix from the other";
+
 /** Compares the source's topics with this cluster's. A topic that the mirror has stays, even if it no longer matches. */
 export async function planTopics(
   client: KafkaClient,
   mirror: Mirror,
   image: ClusterImage,
-  adopt: boolean,
+  { adopt, previous }: PlanOptions,
 ): Promise<PlannedTopic[]> {
   const metadata = await client.metadata(null);
   const filter = new NameFilter(mirror.topics, mirror.excludedTopics);
+  const earlier = new NameFilter(previous?.topics ?? [], previous?.excludedTopics);
   const ownOf = (sourceName: string) => {
     const id = image.topicNamed(mirror.prefix + sourceName)?.id;
     const known = id && image.mirrors.topic(id);
     return known?.mirror === mirror.name ? known : undefined;
   };
   const sources = [...metadata.topics.values()]
-    .filter(({ name, isInternal }) => !isInternal && !isInternalTopic(name))
+    .filter(({ name, isInternal }) => !isInternal && !isInternalTopic(name) && name !== COPY_CHECKPOINT_TOPIC)
     .filter(({ name }) => ownOf(name) !== undefined || filter.accepts(name))
     .sort((one, other) => (one.name < other.name ? -1 : 1));
   const active = sources.filter(({ name }) => (ownOf(name)?.state ?? 'mirroring') === 'mirroring');
@@ -43,16 +53,21 @@ export async function planTopics(
   return sources.map((source): PlannedTopic => {
     const [own, found] = [ownOf(source.name), configs.get(source.name)];
     const name = mirror.prefix + source.name;
-    const topic = { name, sourceName: source.name, partitions: source.partitions.length, omittedConfigs: [] };
+    const topic = {
+      ...{ name, sourceName: source.name, partitions: source.partitions.length },
+      ...{ omittedConfigs: [], sourceStartOffsets: [] },
+    };
     // The leaders report a topic that was created again as a fault.
     if (found === undefined || (own !== undefined && sourceTopicProblem(metadata, own) !== undefined))
       return { ...topic, action: 'keep', reason: '' };
+    if (own === undefined && isLoop(source.name, mirror.prefix, ownOf))
+      return { ...topic, action: 'skip', reason: LOOP };
     const conflict = own === undefined ? conflictOf(image, name, source, adopt) : undefined;
     if (conflict !== undefined) return { ...topic, action: 'skip', reason: conflict };
     if (typeof found === 'string') return { ...topic, action: own === undefined ? 'skip' : 'keep', reason: found };
     const change = {
       ...{ sourceName: source.name, sourceTopicId: uuidToBytes(source.topicId) },
-      ...{ partitions: topic.partitions, configs: found.copied, adopt },
+      ...{ partitions: topic.partitions, configs: found.copied, adopt, isDiscovered: earlier.accepts(source.name) },
     };
     const described = { ...topic, reason: '', omittedConfigs: found.omitted };
     if (own === undefined) return { ...described, action: image.topicNamed(name) ? 'adopt' : 'create', change };
@@ -81,12 +96,26 @@ export async function applyTopics(
 
 /** One round of topic discovery, partition growth and config sync. */
 export async function syncTopics(host: MirrorHost, mirror: Mirror): Promise<PlannedTopic[]> {
-  return applyTopics(host, mirror, await planTopics(await host.sources.shared(mirror), mirror, host.image, false));
+  const client = await host.sources.shared(mirror);
+  return applyTopics(host, mirror, await planTopics(client, mirror, host.image, { adopt: false, previous: mirror }));
 }
 
 /** Explains why a topic is skipped, or why its partitions and configs do not follow the source. */
 export function topicProblem({ name, action, reason }: PlannedTopic): string {
   return `${action === 'skip' ? `${name} is not copied` : `the partitions and configs of ${name} are not updated`}: ${reason}`;
+}
+
+/**
+ * Whether a topic has gone from this mirror to the source twice, as `b.a.b.a.orders` has with the prefix `a.` here and
+ * `b.` there. A single round could be a coincidence of names.
+ */
+function isLoop(sourceName: string, prefix: string, ownOf: (sourceName: string) => unknown): boolean {
+  for (let length = prefix.length; prefix !== '' && 2 * length < sourceName.length; length++) {
+    const round = sourceName.slice(0, length);
+    const isRepeated = round.endsWith(prefix) && sourceName.startsWith(round, length);
+    if (isRepeated && ownOf(sourceName.slice(length)) && ownOf(sourceName.slice(2 * length))) return true;
+  }
+  return false;
 }
 
 function conflictOf(image: ClusterImage, name: string, source: TopicMetadata, adopt: boolean): string | undefined {

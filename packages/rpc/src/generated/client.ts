@@ -1731,6 +1731,8 @@ export interface PlannedMirrorTopic {
   reason: string;
   /** set on the source's topic, and not copied */
   omittedConfigs: string[];
+  /** only for adopt: by partition; the records below them are deleted here */
+  sourceStartOffsets: number[];
 }
 export const PlannedMirrorTopic = message<PlannedMirrorTopic>('PlannedMirrorTopic', [
   [1, 'name', 'string'],
@@ -1739,6 +1741,7 @@ export const PlannedMirrorTopic = message<PlannedMirrorTopic>('PlannedMirrorTopi
   [4, 'action', 'string'],
   [5, 'reason', 'string'],
   [6, 'omittedConfigs', 'string', 'repeated'],
+  [7, 'sourceStartOffsets', 'int64', 'repeated'],
 ]);
 
 export interface MirrorPlanResponse {

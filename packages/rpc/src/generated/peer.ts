@@ -697,6 +697,8 @@ export interface SourceTopic {
   configs: MirrorSetting[];
   /** an existing topic with this name becomes a mirror topic */
   adopt: boolean;
+  /** no command has selected the topic, so it is copied whole, whatever the mirror's start is */
+  isDiscovered: boolean;
 }
 export const SourceTopic = message<SourceTopic>('SourceTopic', [
   [1, 'sourceName', 'string'],
@@ -704,6 +706,7 @@ export const SourceTopic = message<SourceTopic>('SourceTopic', [
   [3, 'partitions', 'int32'],
   [4, 'configs', MirrorSetting, 'repeated'],
   [5, 'adopt', 'bool'],
+  [6, 'isDiscovered', 'bool'],
 ]);
 
 export interface SyncMirrorTopicsRequest {

@@ -51,7 +51,8 @@ export class MirrorChecks implements ImageCheck {
       const history = this.#track(image, after.topicId, after.partition);
       const { fault, cuts } = after.mirror;
       if (fault !== undefined && before?.mirror?.fault === undefined) {
-        if (!this.#isJustified(fault, history)) return `${history.label} has the fault ${JSON.stringify(fault)}`;
+        if (!this.#isJustified(fault, history, after.mirror.sourceEpochs.length > 0))
+          return `${history.label} has the fault ${JSON.stringify(fault)}`;
         this.#options.observed(`mirror ${fault.reason}`);
       }
       const cut = cuts.at(-1);
@@ -68,7 +69,11 @@ export class MirrorChecks implements ImageCheck {
     return history;
   }
 
-  #isJustified({ reason }: MirrorFault, { topic, partition, appended }: CopyHistory): boolean {
+  #isJustified(
+    { reason, offset }: MirrorFault,
+    { topic, partition, appended }: CopyHistory,
+    hasCopied: boolean,
+  ): boolean {
     const source = this.#source;
     const log = source.log(topic, partition);
     const isRecreated = log === undefined || source.everCreated.filter(({ name }) => name === topic).length > 1;
@@ -77,6 +82,8 @@ export class MirrorChecks implements ImageCheck {
     if (reason === 'old-format') return log!.batches.some(({ stored }) => stored && magicOf(stored) < 2);
     if (reason === 'deletions-missed') return this.#options.expiresTombstones && log?.cleanedTo !== 0;
     if (reason !== 'diverged') return false;
+    // An adopted log cannot be compared with a source that has deleted its last batch.
+    if (!hasCopied && offset < (log?.startOffset ?? 0)) return true;
     // A copy without batches knows only an offset, which any loss of committed records may have invalidated.
     if (appended.size === 0) return isRecreated || log.hasLostCommitted;
     return [...appended.values()].some((batch) => batch.source === undefined || !log?.has(batch.source));
