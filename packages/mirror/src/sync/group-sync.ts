@@ -1,6 +1,7 @@
 // Copies the offsets of the source's groups. Each broker copies those of the groups that it coordinates.
 import { Errors, errorInfo } from '@moldau/core';
 import {
+  commitsOffsets,
   committedOffsets,
   groupMemberCount,
   type KafkaClient,
@@ -32,14 +33,12 @@ export const EMPTY_ROUND: GroupRound = { groups: [], groupShards: [], problems: 
 
 const GROUPS_AT_ONCE = 8;
 const RETRY_MS = 2000;
-/** Groups of these types have no offsets in `__consumer_offsets`. */
-const WITHOUT_OFFSETS = ['connect', 'share'];
 
 export async function matchingGroups(client: KafkaClient, mirror: Mirror): Promise<ListedGroup[]> {
   if (mirror.groups.length === 0) return [];
   const filter = new NameFilter(mirror.groups, mirror.excludedGroups);
   return (await client.retrying(RETRY_MS, () => listGroups(client)))
-    .filter(({ groupId, protocolType }) => !WITHOUT_OFFSETS.includes(protocolType) && filter.accepts(groupId))
+    .filter((group) => commitsOffsets(group) && filter.accepts(group.groupId))
     .sort((one, other) => (one.groupId < other.groupId ? -1 : 1));
 }
 
