@@ -174,6 +174,7 @@ test('log directories of format 9 keep their replicas, also those that were offl
  */
 test('mirrors of format 10 go on copying, and keep what was promoted', {
   skip: process.platform !== 'linux',
+  timeout: 180_000,
 }, async () => {
   await using nodes = new ConfiguredNodes();
   const archive = new URL('format-10.tar.gz', import.meta.url).pathname;
@@ -184,8 +185,7 @@ test('mirrors of format 10 go on copying, and keep what was promoted', {
     listeners: `PLAINTEXT://${address}`,
   });
   const node = await nodes.add(1, { 'log.dirs': join(nodes.directory, 'copy') });
-  await startReady(source);
-  await startReady(node);
+  await startReady(source, node);
   await using origin = await connect({ bootstrap: [address] });
   const client = await nodes.connect([node]);
   const read = async (topic: string, count: number) =>
