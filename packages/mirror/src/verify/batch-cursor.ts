@@ -25,7 +25,7 @@ export class BatchCursor {
   #chunk: Buffer = Buffer.alloc(0);
   #at = 0;
 
-  /** `side` completes the phrase "the batch …" in messages. */
+  /** `side` follows the words "the batch" in messages. */
   constructor(read: ReadBatches, side: string, from: number, to: number) {
     this.#read = read;
     this.#side = side;
