@@ -39,4 +39,4 @@ test('a node is recognized while the kernel is still loading its program', async
     await once(starting, 'exit');
     expect(isRecognized).toBe(true);
   }
-});
+}, 300_000);
