@@ -60,6 +60,14 @@ export class KafkaConnection {
     return this.#channel.closed;
   }
 
+  /**
+   * Lets the pool reuse the memory of a response, whose buffers the caller must not read again. A response that is never
+   * recycled is left to the garbage collector.
+   */
+  recycle(response: object): void {
+    this.#channel.recycle(response);
+  }
+
   /** Negotiates versions and authenticates. Returns the id of the broker's cluster. */
   async setUp(): Promise<string | null> {
     const { sasl } = this.#settings;

@@ -2,6 +2,7 @@ import {
   type FrameError,
   type FrameMemory,
   FrameReader,
+  type Hold,
   type Instant,
   type OutgoingStream,
   type Timer,
@@ -24,11 +25,13 @@ const THROTTLE_MS_MAX = 5 * 60_000;
 const CORRELATION_ID_MAX = 2 ** 31 - 1;
 const TLS_ALERT = 0x15;
 
-/** Gives a large response its whole buffer at once, which saves the copies of a growing buffer. */
-const unpooledMemory: FrameMemory = {
-  take: (bytes) => ({ bytes: Buffer.allocUnsafe(bytes), finish() {}, release() {} }),
-  hold: () => undefined,
-};
+/** Even a response that the pool does not take gets its whole buffer at once, which saves the copies of a growing one. */
+function responseMemory(pool: FrameMemory | undefined): FrameMemory {
+  return {
+    take: (bytes) => pool?.take(bytes) ?? { bytes: Buffer.allocUnsafe(bytes), finish() {}, release() {} },
+    hold: (bytes) => pool?.hold(bytes),
+  };
+}
 
 interface Exchange {
   readonly api: Api;
@@ -55,6 +58,7 @@ export class RequestChannel {
   readonly #frames = new FrameReader(FIRST_RESPONSE_BYTES_MAX);
   readonly #waiting: Exchange[] = [];
   readonly #inFlight: Exchange[] = [];
+  readonly #holds = new WeakMap<object, Hold>();
   readonly #onClosed: (cause: KafkaClientError) => void;
   #correlationId = 0;
   #hasResponded = false;
@@ -72,7 +76,7 @@ export class RequestChannel {
     this.#settings = settings;
     this.#stream = ports.dial(address, settings.tls);
     const frames = this.#frames;
-    const take = (frame: Buffer) => this.#onResponse(frame);
+    const take = (frame: Buffer, hold?: Hold) => this.#onResponse(frame, hold);
     this.#stream.receive({
       get room() {
         return frames.room;
@@ -101,6 +105,10 @@ export class RequestChannel {
       this.#waiting.push({ api, version, correlationId, timeoutMs, frame, resolve, reject });
       this.#write();
     });
+  }
+
+  recycle(response: object): void {
+    this.#holds.get(response)?.release();
   }
 
   close(cause: KafkaClientError): void {
@@ -139,7 +147,7 @@ export class RequestChannel {
     this.#timer = timers.at(deadline as Instant, () => this.close(this.#describeTimeout(oldest)));
   }
 
-  #onResponse(frame: Buffer): void {
+  #onResponse(frame: Buffer, hold: Hold | undefined): void {
     if (!this.isOpen) return;
     const exchange = this.#inFlight[0];
     let response: { readonly throttleTimeMs?: unknown };
@@ -152,8 +160,9 @@ export class RequestChannel {
       this.close(new KafkaClientError('malformed', `${this.address} sent an invalid ${what}: ${reason}`));
       return;
     }
-    if (!this.#hasResponded) this.#frames.widen(this.#maxResponseBytes, unpooledMemory);
+    if (!this.#hasResponded) this.#frames.widen(this.#maxResponseBytes, responseMemory(this.#ports.frames));
     this.#hasResponded = true;
+    if (hold !== undefined) this.#holds.set(response, hold);
     const { throttleTimeMs } = response;
     if (typeof throttleTimeMs === 'number' && throttleTimeMs > 0)
       this.#throttledUntil = this.#ports.clock.now() + Math.min(throttleTimeMs, THROTTLE_MS_MAX);

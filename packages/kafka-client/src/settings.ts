@@ -1,6 +1,7 @@
 import type { ClientTls, Ports, Secret } from '@moldau/core';
 
-export type KafkaClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'dial'>;
+/** With `frames`, responses are read into pooled memory, which `KafkaConnection.recycle` returns. */
+export type KafkaClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'dial'> & Partial<Pick<Ports, 'frames'>>;
 
 export interface SaslSettings {
   readonly mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
