@@ -36,6 +36,7 @@ test.for(kafkaVersions)('the first copy from Kafka %s, and a failback', async (v
   await timed('the first copy', 60, () => mirror.ok(`create old --source ${kafka.bootstrap} --topics .* --wait`));
   const growth = resident().map((bytes, index) => Math.round((bytes - before[index]!) / 1e6));
   process.stdout.write(`the nodes have grown by ${growth.join(', ')} MB, target 100 MB\n`);
+  if (process.env.MIRRORING_TARGETS) expect(Math.max(...growth)).toBeLessThan(100);
   const copiedBytes = () =>
     metricSum(
       cluster.nodes.map(({ http }) => http),

@@ -19,7 +19,10 @@ export interface BrokerFetcherHost {
 const WAIT_MS = 500;
 /** How soon a partition that rests is looked at again. */
 const REST_MS = 20;
-const RESPONSE_BYTES = 8 * 1024 * 1024;
+/** Leaves room for the fields around the records, so that a full response fits a pooled frame of 4 MiB. */
+const RESPONSE_BYTES = 4 * 1024 * 1024 - 128 * 1024;
+/** The fetcher rests while all its partitions together have this backlog, which a slow disk would leave in memory. */
+const BACKLOG_BYTES_MAX = 8 * 1024 * 1024;
 const PARTITION_BYTES = 2 * 1024 * 1024;
 /**
  * Without topic ids or epochs, a source's log may have been replaced unnoticed if more time than this has passed between
@@ -76,6 +79,8 @@ export class BrokerFetcher {
     const { clock, quota } = this.#host;
     const pausedUntil = quota.pausedUntil(clock.now());
     if (pausedUntil !== undefined) return await this.#client.sleep(pausedUntil - clock.now());
+    const backlogBytes = [...this.#copies].reduce((sum, copy) => sum + copy.backlogBytes, 0);
+    if (backlogBytes >= BACKLOG_BYTES_MAX) return await this.#client.sleep(REST_MS);
     const awake = () => [...this.#copies].filter((copy) => copy.isActive && !copy.isResting);
     await this.#check(
       source,
@@ -121,7 +126,7 @@ export class BrokerFetcher {
     const offsets = new Map(copies.map((copy) => [copy, copy.log.endOffset]));
     const maxBytes = Math.min(RESPONSE_BYTES, Math.ceil(bytesPerSecond / 2));
     const [requestedAt, sentAt] = [clock.wall(), clock.now()];
-    const { results, isThrottled } = await source
+    const { results, isThrottled, recycle } = await source
       .fetch(offsets, { maxWaitMs, maxBytes, partitionMaxBytes: PARTITION_BYTES })
       .catch((error: Error) => Promise.reject(isolateInvalidResponse(error, copies)));
     // A history that is lost never returns, so a check that passes now also holds for the time of the response.
@@ -149,6 +154,7 @@ export class BrokerFetcher {
     }
     quota.charge(bytes, clock.now());
     await Promise.all(attempts);
+    recycle(); // The logs keep their own references to the memory of what they have appended.
     if (!source.connection.isOpen) throw await source.connection.closed;
   }
 

@@ -1,8 +1,5 @@
 import { type Instant, NO_OFFSET, type Offset, type Timestamp } from '@moldau/core';
 
-/** A partition rests while this much of its copy is not committed. */
-const UNCOMMITTED_BYTES_MAX = 16 * 1024 * 1024;
-
 /** The source had nothing beyond `offset` at some time between the request and its response. */
 interface SourceEnd {
   readonly offset: Offset;
@@ -28,8 +25,8 @@ export class CopyProgress {
     this.syncedAt = syncedAt;
   }
 
-  get isBacklogged(): boolean {
-    return this.#uncommittedBytes >= UNCOMMITTED_BYTES_MAX;
+  get uncommittedBytes(): number {
+    return this.#uncommittedBytes;
   }
 
   sawSourceEnd(end: SourceEnd): void {

@@ -124,10 +124,18 @@ export class PartitionCopy {
 
   /** Whether the partition waits for the controller or for its followers before it fetches again. */
   get isResting(): boolean {
-    const { role, minInsyncReplicas, highWatermark } = this.local;
-    this.progress.committed(highWatermark);
-    const lacksReplicas = role.kind === 'leader' && role.isr.isr.length < minInsyncReplicas;
-    return this.#isStoring || lacksReplicas || this.progress.isBacklogged;
+    return this.#isStoring || this.#lacksReplicas;
+  }
+
+  /** The bytes that are on their way to the replicas' disks. Those that wait for the ISR to grow do not count. */
+  get backlogBytes(): number {
+    this.progress.committed(this.local.highWatermark);
+    return this.#lacksReplicas ? 0 : this.progress.uncommittedBytes;
+  }
+
+  get #lacksReplicas(): boolean {
+    const { role, minInsyncReplicas } = this.local;
+    return role.kind === 'leader' && role.isr.isr.length < minInsyncReplicas;
   }
 
   /** Whether every in-sync replica has reached the high watermark. A cut can make one start over below it (MI4). */

@@ -19,6 +19,13 @@ export interface FetchLimits {
   readonly partitionMaxBytes: number;
 }
 
+export interface FetchResults<Partition> {
+  readonly isThrottled: boolean;
+  readonly results: Map<Partition, FetchedPartition>;
+  /** Lets the pool reuse the memory of the records. */
+  recycle(): void;
+}
+
 const FETCH_EPOCHS_SINCE = 9;
 const FETCH_IDS_SINCE = 13;
 /** Later versions of ListOffsets add a timeout for tiered storage, which the broker's default covers. */
@@ -54,7 +61,7 @@ export class SourceBroker {
   async fetch<Partition extends SourcePartition>(
     offsets: ReadonlyMap<Partition, Offset>,
     { maxWaitMs, maxBytes, partitionMaxBytes }: FetchLimits,
-  ): Promise<{ readonly isThrottled: boolean; readonly results: Map<Partition, FetchedPartition> }> {
+  ): Promise<FetchResults<Partition>> {
     const partitions = [...offsets.keys()];
     const hasIds = this.fencesTopic(partitions[0]!);
     const keyOf = (topic: string, topicId: Uuid, partition: number) => `${partition} ${hasIds ? topicId : topic}`;
@@ -80,7 +87,7 @@ export class SourceBroker {
         if (partition !== undefined) results.set(partition, result);
       }
     if (results.size < partitions.length) throw this.#omitted('Fetch');
-    return { isThrottled: response.throttleTimeMs > 0, results };
+    return { isThrottled: response.throttleTimeMs > 0, results, recycle: () => this.connection.recycle(response) };
   }
 
   /** Returns where each of these epochs ends in the broker's log (KIP-320). */

@@ -220,8 +220,8 @@ export const mirrorFetchMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'mirror/src/fetch/partition-copy.ts',
-        from: 'this.#isStoring || lacksReplicas ||',
-        to: 'this.#isStoring ||',
+        from: 'this.#isStoring || this.#lacksReplicas',
+        to: 'this.#isStoring',
       },
     ],
     test: COPYING_TEST,
@@ -409,5 +409,17 @@ export const mirrorFetchMutants: readonly Mutant[] = [
       },
     ],
     test: TRUNCATED_TEST,
+  },
+  {
+    id: 297,
+    name: 'a mirror limits its backlog for each partition alone',
+    edits: [
+      {
+        file: 'mirror/src/fetch/broker-fetcher.ts',
+        from: 'sum + copy.backlogBytes',
+        to: 'Math.max(sum, copy.backlogBytes)',
+      },
+    ],
+    test: COPYING_TEST,
   },
 ];

@@ -206,6 +206,30 @@ test('the rate limit spreads the copy over time, and a lack of in-sync replicas 
     expect(s.copyOf(PLAIN)!.endOffset).toBe(50);
   }));
 
+test('the uncommitted bytes of all partitions together are limited', () =>
+  runScenario('ids', async (s) => {
+    s.createSource(PLAIN, {}, 6);
+    await s.createMirror();
+    await s.until('the topic is created', () => s.world.image.topicNamed(PLAIN) !== undefined);
+    await s.caughtUp(PLAIN);
+    const leader = s.leaderOf(PLAIN);
+    const led = [0, 1, 2, 3, 4, 5].filter((partition) => s.leaderOf(PLAIN, partition) === leader);
+    expect(led).toHaveLength(2);
+    s.world.members.find((member) => member !== leader)!.machine.crash('power');
+    const records = Array.from({ length: 18 }, (_, index) => `${index}=${'v'.repeat(500_000)}`);
+    for (const partition of led) s.write(s.source.log(PLAIN, partition)!, records);
+    const logs = led.map((partition) => s.copyOf(PLAIN, partition)!);
+    let uncommittedMax = 0;
+    await s.until('all records are committed', () => {
+      const uncommitted = logs.reduce((sum, { endOffset, highWatermark }) => sum + endOffset - highWatermark, 0);
+      uncommittedMax = Math.max(uncommittedMax, uncommitted);
+      return logs.every(({ highWatermark }) => highWatermark === records.length);
+    });
+    // The limit of 8 MiB, and at most one response of 4 MiB.
+    expect(uncommittedMax).toBeGreaterThan(16);
+    expect(uncommittedMax).toBeLessThanOrEqual(25);
+  }));
+
 test('an adopted log diverges if the source has compacted away the offsets of its last batch', () =>
   runScenario('ids', async (s) => {
     const log = s.createSource(COMPACTED, KEEPS_TOMBSTONES);
