@@ -62,7 +62,8 @@ test('a name conflict and a pattern without a match are reported, and the other 
   expect(await mirror.rejected(`alter some --source ${target.bootstrap}`)).toMatch(/belongs to cluster .*, not to/);
   expect((await mirror.run('failover some')).stderr).toContain('either name the topics or give --all');
 
-  await mirror.ok('alter some --max-rate 20MB/s --groups a,b');
+  const altered = await mirror.run('alter some --max-rate 20MB/s --groups a,b');
+  expect(altered).toMatchObject({ code: 0, stderr: expect.stringContaining("warning: no group matches 'a' so far") });
   const options = { topics: ['orders', 'taken', 'web-*'], exclude: ['__.*'], groups: ['a', 'b'], maxRate: 20e6 };
   expect((await mirror.describe('some')).options).toMatchObject(options);
   await mirror.ok(`create prefixed --source ${source.bootstrap} --topics taken --prefix eu. --wait`);

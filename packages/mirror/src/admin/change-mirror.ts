@@ -130,23 +130,25 @@ async function surveySource(
   mirror: Mirror,
   planned: readonly PlannedTopic[],
 ): Promise<Pick<Plan, 'groups' | 'warnings'>> {
-  const unmatched = mirror.topics.filter((pattern) => {
-    const filter = new NameFilter([pattern]);
-    return !planned.some(({ sourceName }) => filter.accepts(sourceName));
-  });
+  const names = planned.map(({ sourceName }) => sourceName);
   const added = planned.filter(({ action }) => action === 'create' || action === 'adopt').slice(0, PROBES_MAX);
-  const warnings = [
-    ...unmatched.map(
-      (pattern) =>
-        `no topic matches '${pattern}' so far; a pattern is a regular expression for the whole name, and the source hides the topics for which it denies Describe`,
-    ),
-    ...(await probeTopics(client, mirror, added)),
-  ];
+  const warnings = [...unmatched('topic', mirror.topics, names), ...(await probeTopics(client, mirror, added))];
   try {
-    return { groups: (await matchingGroups(client, mirror)).map(({ groupId }) => groupId), warnings };
+    const groups = (await matchingGroups(client, mirror)).map(({ groupId }) => groupId);
+    return { groups, warnings: [...warnings, ...unmatched('group', mirror.groups, groups)] };
   } catch (error) {
     return { groups: [], warnings: [...warnings, `cannot list the groups: ${expected(error).message}`] };
   }
+}
+
+/** Returns a warning for each pattern that matches none of the names. */
+function unmatched(kind: 'topic' | 'group', patterns: readonly string[], names: readonly string[]): string[] {
+  return patterns.flatMap((pattern) => {
+    const filter = new NameFilter([pattern]);
+    return names.some((name) => filter.accepts(name))
+      ? []
+      : `no ${kind} matches '${pattern}' so far; a pattern is a regular expression for the whole name, and the source hides the ${kind}s for which it denies Describe`;
+  });
 }
 
 /** Reads the first batch of each topic's first partition. A failure that may pass is left to the fetchers. */
