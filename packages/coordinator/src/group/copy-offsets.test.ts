@@ -60,7 +60,7 @@ test('an unchanged offset is written again only to keep it from expiring', () =>
   for (let day = 0; day < 10; day++) {
     copy(50);
     harness.advance(DAY);
+    expect(fetched().committedOffset).toBe(50);
   }
   expect(harness.records).toHaveLength(3);
-  expect(fetched().committedOffset).toBe(50);
 });
