@@ -138,8 +138,9 @@ export class MirrorWorkload {
   }
 
   async #finish(cluster: Cluster, operator: MirrorOperator, writing: Promise<void>): Promise<void> {
-    await this.#until(() => this.#catchUp(cluster, operator));
     await this.#until(async () => {
+      // Each attempt catches up again, because a promotion can find missed deletions in a gap at the source's end.
+      await this.#until(() => this.#catchUp(cluster, operator));
       const [topic] = operator.topics.filter(({ state }) => state !== 'promoted');
       if (topic === undefined) return undefined;
       this.waitsFor = `${topic.name} is not promoted`;
