@@ -45,8 +45,9 @@ export class PartitionMonitor {
     const { topicId, topicName, partition: index } = partition;
     const memory = running.node.logs.get(topicId, index)!;
     const view = new LogView(memory);
-    // The directory of a new, empty log may still hold files of a deleted topic with the same name.
-    const stored = view.endOffset === 0 ? undefined : storedBatches(machine, `${topicName}-${index}`);
+    // The directory of a new, empty log may still hold files of a deleted topic with the same name. A mirror's
+    // new log can be empty at any offset.
+    const stored = view.endOffset === view.startOffset ? undefined : storedBatches(machine, `${topicName}-${index}`);
     const log = new ObservedLog(view, this.#digests, stored);
     const { highWatermark, flushedOffset } = partition.log;
     const commits = gatherCommits(partition);
