@@ -95,8 +95,8 @@ function readVisible(partition: ReadablePartition, fetch: PartitionFetch): LogRe
   const { mirror } = partition;
   if (mirror === undefined) return readBatches(partition, fetch);
   const end = fetch.readCommitted ? partition.log.lastStableOffset : partition.highWatermark;
-  return mirror.emptyBatches.readPast(fetch.fetchOffset, end, (fetchOffset) =>
-    readBatches(partition, { ...fetch, fetchOffset }),
+  return mirror.emptyBatches.readPast(fetch.fetchOffset, end, (fetchOffset, allowsRegions) =>
+    readBatches(partition, { ...fetch, fetchOffset, takesRegions: allowsRegions && !!fetch.takesRegions }),
   );
 }
 

@@ -155,7 +155,13 @@ export const mirrorFetchMutants: readonly Mutant[] = [
   {
     id: 272,
     name: 'a consumer gets a response with nothing but fillers',
-    edits: [{ file: 'replication/src/mirror/empty-batches.ts', from: 'read.batches.some(hasRecords)', to: 'true' }],
+    edits: [
+      {
+        file: 'replication/src/mirror/empty-batches.ts',
+        from: 'read.next >= endOffset || read.batches.some(hasRecords)',
+        to: 'true',
+      },
+    ],
     test: COPYING_TEST,
   },
   {
@@ -420,6 +426,12 @@ export const mirrorFetchMutants: readonly Mutant[] = [
         to: 'Math.max(sum, copy.backlogBytes)',
       },
     ],
+    test: COPYING_TEST,
+  },
+  {
+    id: 298,
+    name: 'a consumer gets a file region with nothing but empty batches',
+    edits: [{ file: 'replication/src/mirror/empty-batches.ts', from: 'piece.length % HEADER_BYTES !== 0', to: 'true' }],
     test: COPYING_TEST,
   },
 ];

@@ -108,6 +108,20 @@ test('gaps are filled, consumers read across them, and only a promotion fills on
     expect((await s.produce(COMPACTED, 1, 0)).baseOffset).toBe(8);
   }));
 
+test('consumers also read across empty batches that are long enough for sendfile', () =>
+  runScenario(
+    'ids',
+    async (s) => {
+      const log = s.createSource(COMPACTED);
+      s.write(log, [...Array(80).fill('a=old'), 'a=new']);
+      compactSource(log, 0, 0, { chance: () => true });
+      await s.createMirror();
+      await s.caughtUp(COMPACTED);
+      expect(await s.read(COMPACTED, 0, [1500])).toEqual(['80:new']);
+    },
+    { regionBytesMin: 200 },
+  ));
+
 test('a gap after more than delete.retention.ms stops the copy until the operator accepts it', () =>
   runScenario('ids', async (s) => {
     const log = s.createSource(COMPACTED, { 'delete.retention.ms': '2000' });

@@ -9,6 +9,7 @@ import { readCopy } from '../client/mirror/read-copy.ts';
 import { sleep } from '../client/sleep.ts';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
+import type { ClusterOptions } from '../cluster/node-options.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
 import { serveSource } from '../source/serve-source.ts';
 import { SourceCluster, type SourceVersion } from '../source/source-cluster.ts';
@@ -31,9 +32,10 @@ const settings = {
 export async function runScenario(
   version: SourceVersion,
   steps: (scenario: MirrorScenario) => Promise<void>,
+  options: Partial<ClusterOptions> = {},
 ): Promise<void> {
   const random = new SeededRandom(1);
-  const world = new ClusterWorld(random.fork('world'), { nodes: 3, voters: 3, settings });
+  const world = new ClusterWorld(random.fork('world'), { nodes: 3, voters: 3, settings, ...options });
   const source = new SourceCluster(version, random.fork('source'));
   const checks = new MirrorChecks(source, { startsEarliest: false, expiresTombstones: true, observed() {} });
   world.monitor.addChecks(checks, (partition) => checks.checksOf(partition));
@@ -128,9 +130,9 @@ export class MirrorScenario {
   }
 
   /** Returns `offset:value` for each record that a `read_committed` consumer gets. */
-  async read(topic: string, partition = 0): Promise<string[]> {
+  async read(topic: string, partition = 0, fetchBytes?: readonly number[]): Promise<string[]> {
     await this.until('the replicas are equal', () => this.world.waitsFor === undefined);
-    const read = () => readCopy(this.#client, { topic, partition }, this.#ports.random);
+    const read = () => readCopy(this.#client, { topic, partition }, this.#ports.random, fetchBytes);
     return Array.from((await this.#client.retrying(WAIT_MS, read)).values, ([offset, value]) => `${offset}:${value}`);
   }
 

@@ -20,13 +20,18 @@ export interface CopyContents {
 }
 
 /** Reads a partition up to its last stable offset, by the rules of Kafka's Java consumer. Throws a KafkaClientError. */
-export async function readCopy(client: KafkaClient, target: TopicPartition, random: Random): Promise<CopyContents> {
+export async function readCopy(
+  client: KafkaClient,
+  target: TopicPartition,
+  random: Random,
+  fetchBytes: readonly number[] = [1, 1500],
+): Promise<CopyContents> {
   const { topic, partition } = target;
   const values = new Map<number, string>();
   let [fetchOffset] = (await listOffsets(client, [target], EARLIEST)) as [number];
   const connection = await client.shared(client.leaderOf(topic, partition)!.address);
   for (;;) {
-    const maxBytes = random.next() < 0.5 ? 1 : 1500;
+    const maxBytes = fetchBytes[Math.floor(random.next() * fetchBytes.length)]!;
     const topics = [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: maxBytes }] }];
     const request = { maxWaitMs: 0, minBytes: 0, maxBytes, isolationLevel: 1, topics };
     const result = (await connection.request('fetch', request, { maxVersion: 12 })).responses[0]!.partitions[0]!;
