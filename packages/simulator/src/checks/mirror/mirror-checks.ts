@@ -71,7 +71,7 @@ export class MirrorChecks implements ImageCheck {
 
   #isJustified(
     { reason, offset }: MirrorFault,
-    { topic, partition, appended }: CopyHistory,
+    { topic, partition, appended, wasPromoted }: CopyHistory,
     hasCopied: boolean,
   ): boolean {
     const source = this.#source;
@@ -84,6 +84,8 @@ export class MirrorChecks implements ImageCheck {
     if (reason !== 'diverged') return false;
     // An adopted log cannot be compared with a source that has deleted its last batch.
     if (!hasCopied && offset < (log?.startOffset ?? 0)) return true;
+    // The same holds if the source has compacted that batch.
+    if (!hasCopied && wasPromoted && (log?.batchAt(offset)?.checksums.size ?? 1) > 1) return true;
     // A copy without batches knows only an offset, which any loss of committed records may have invalidated.
     if (appended.size === 0) return isRecreated || log.hasLostCommitted;
     return [...appended.values()].some((batch) => batch.source === undefined || !log?.has(batch.source));
