@@ -77,7 +77,8 @@ export interface NewMirror extends MirrorChanges {
 export interface MirrorChangeOptions extends ChangeOptions {
   /**
    * Turns existing topics with a matching name into mirror topics. Offsets that groups have committed here stay, and keep
-   * the source's from being copied, so delete them.
+   * the source's from being copied, so delete them. Records below the source's log start are deleted here too; with
+   * `validateOnly`, the result has those offsets as `sourceStartOffsets`.
    */
   adopt?: boolean;
 }
