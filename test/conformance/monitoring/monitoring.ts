@@ -7,13 +7,14 @@ import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
 import { KafkaConversation } from '../../kit/kafka-conversation.ts';
 import { runProgram } from '../../kit/run-program.ts';
-import type { ScratchCluster } from '../../kit/scratch-cluster.ts';
+import { ScratchCluster } from '../../kit/scratch-cluster.ts';
 import { until } from '../../kit/until.ts';
 import type { ConformanceTest, TestContext } from '../conformance-test.ts';
 import { installPrometheus, MONITORING, Prometheus } from './prometheus.ts';
 import { alertInputs, alertRules, dashboardQueries, noneIsEmpty } from './queries.ts';
 
 const TOPIC = 'monitoring.web';
+const MIRRORED_TOPIC = 'monitoring.mirrored';
 const PARTITIONS = 3;
 const NEWEST_WITH_NAMES = 9;
 const TIMEOUT_MS = 60_000;
@@ -39,6 +40,7 @@ export const monitoring: ConformanceTest = {
     const { cluster } = context;
     const prometheus = await Prometheus.start(cluster, 'prometheus.yaml');
     const endTraffic = await startTraffic(context);
+    const endMirror = await startMirror(cluster);
     const step = (scenario: string, run: () => Promise<string | undefined>) => ({ scenario, apis: [], run });
     return {
       steps: [
@@ -51,7 +53,7 @@ export const monitoring: ConformanceTest = {
         ),
       ],
       async end() {
-        await Promise.all([prometheus.stop(), endTraffic()]);
+        await Promise.all([prometheus.stop(), endTraffic(), endMirror()]);
       },
     };
   },
@@ -75,6 +77,23 @@ async function startTraffic({ cluster, reference }: TestContext): Promise<() => 
   return async () => {
     isOver = true;
     await running.finally(() => client.close());
+  };
+}
+
+/** The inputs of the mirror alerts exist only while a mirror does. Resolves to a function that removes it. */
+async function startMirror(cluster: ScratchCluster): Promise<() => Promise<void>> {
+  const source = await ScratchCluster.start(['--nodes', '1']);
+  await source.command('topics', 'create', MIRRORED_TOPIC);
+  const client = await connect({ bootstrap: cluster.bootstrap });
+  const { admin } = client;
+  await admin.createMirror({ name: 'monitoring', bootstrapServers: [source.bootstrap], topics: [MIRRORED_TOPIC] });
+  return async () => {
+    try {
+      await admin.failOverMirror('monitoring');
+      await admin.deleteMirror('monitoring');
+    } finally {
+      await Promise.all([client.close(), source.stop()]);
+    }
   };
 }
 
