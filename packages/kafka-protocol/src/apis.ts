@@ -54,8 +54,15 @@ import { consumerGroupHeartbeat } from './messages/68-consumer-group-heartbeat.t
 import { consumerGroupDescribe } from './messages/69-consumer-group-describe.ts';
 import { listConfigResources } from './messages/74-list-config-resources.ts';
 import { describeTopicPartitions } from './messages/75-describe-topic-partitions.ts';
+import { shareGroupHeartbeat } from './messages/76-share-group-heartbeat.ts';
+import { shareGroupDescribe } from './messages/77-share-group-describe.ts';
+import { shareFetch } from './messages/78-share-fetch.ts';
+import { shareAcknowledge } from './messages/79-share-acknowledge.ts';
 import { addRaftVoter } from './messages/80-add-raft-voter.ts';
 import { removeRaftVoter } from './messages/81-remove-raft-voter.ts';
+import { describeShareGroupOffsets } from './messages/90-describe-share-group-offsets.ts';
+import { alterShareGroupOffsets } from './messages/91-alter-share-group-offsets.ts';
+import { deleteShareGroupOffsets } from './messages/92-delete-share-group-offsets.ts';
 import { unregisterController } from './messages/94-unregister-controller.ts';
 import type { Fields, Message, MessageInput } from './schema.ts';
 
@@ -116,8 +123,15 @@ export const apis = {
   consumerGroupDescribe,
   listConfigResources,
   describeTopicPartitions,
+  shareGroupHeartbeat,
+  shareGroupDescribe,
+  shareFetch,
+  shareAcknowledge,
   addRaftVoter,
   removeRaftVoter,
+  describeShareGroupOffsets,
+  alterShareGroupOffsets,
+  deleteShareGroupOffsets,
   unregisterController,
 };
 

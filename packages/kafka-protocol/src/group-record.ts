@@ -1,5 +1,5 @@
 import { CoordinatorRecords, type RecordOf, recordKind } from './coordinator-record.ts';
-import { array, bool, bytes, int8, int32, int64, string, struct, uuid } from './schema.ts';
+import { array, bool, bytes, int8, int16, int32, int64, string, struct, uuid } from './schema.ts';
 
 const group = { groupId: string() };
 const member = { groupId: string(), memberId: string() };
@@ -19,6 +19,27 @@ const classicMember = {
   subscription: bytes(),
   assignment: bytes(),
 };
+
+const sharePartition = { groupId: string(), topicId: uuid(), partition: int32() };
+const namedPartitions = { topicId: uuid(), topicName: string(), partitions: array(int32()) };
+/** How far a share group has come in a partition. `coordinator/src/group/share/share-state.ts` explains the fields. */
+const shareProgress = {
+  sequence: int64(),
+  endOffset: int64(),
+  endEpoch: int32(),
+  ranges: array({
+    firstOffset: int64(),
+    lastOffset: int64(),
+    state: int8(),
+    deliveryCount: int16(),
+    lostDeliveries: int8(),
+    dueTime: int64(),
+    delayMs: int32(),
+  }),
+};
+
+/** Record types from this id on are Moldau's own. */
+export const OWN_RECORD_IDS = 1000;
 
 /** The version of the OffsetCommit value that has `expireTimestamp`. No other version has it. */
 const COMMIT_WITH_EXPIRY = 1;
@@ -142,6 +163,55 @@ export const groupRecordTable = {
     flexibleFrom: 0,
     key: { groupId: string(), regularExpression: string() },
     value: { topics: array(string()), version: int64(), timestamp: int64() },
+  }),
+  ShareGroupMemberMetadata: recordKind({
+    id: 10,
+    version: 0,
+    flexibleFrom: 0,
+    key: member,
+    value: {
+      rackId: string({ nullable: true }),
+      clientId: string(),
+      clientHost: string(),
+      subscribedTopicNames: array(string()),
+      /** A Moldau extension that Kafka's tools skip. The member uses the SDK, and is assigned all partitions. */
+      readsAllPartitions: bool({ default: false, tag: 1000 }),
+    },
+  }),
+  ShareGroupMetadata: recordKind({
+    id: 11,
+    version: 0,
+    flexibleFrom: 0,
+    key: group,
+    value: { epoch: int32(), metadataHash: int64() },
+  }),
+  /** `initializedTopics` has the partitions that each topic had when the group first subscribed. The rest is empty. */
+  ShareGroupStatePartitionMetadata: recordKind({
+    id: 15,
+    version: 0,
+    flexibleFrom: 0,
+    key: group,
+    value: {
+      initializingTopics: array(namedPartitions),
+      initializedTopics: array(namedPartitions),
+      deletingTopics: array({ topicId: uuid(), topicName: string() }),
+    },
+  }),
+  /** The whole state of a share-partition. It replaces all earlier snapshots and updates. */
+  ShareSnapshot: recordKind({
+    id: OWN_RECORD_IDS,
+    version: 0,
+    flexibleFrom: 0,
+    key: sharePartition,
+    value: { stateId: uuid(), leaderEpoch: int32(), writerEpoch: int64(), ...shareProgress },
+  }),
+  /** A change since the last snapshot. Each has a slot of its own, so that compaction keeps them all. */
+  ShareUpdate: recordKind({
+    id: OWN_RECORD_IDS + 1,
+    version: 0,
+    flexibleFrom: 0,
+    key: { ...sharePartition, slot: int8() },
+    value: shareProgress,
   }),
 };
 

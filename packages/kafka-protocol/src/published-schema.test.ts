@@ -6,7 +6,7 @@ import { ZERO_UUID } from '@moldau/core';
 import { INT64_MAX } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { apis } from './apis.ts';
-import { groupRecordTable } from './group-record.ts';
+import { groupRecordTable, OWN_RECORD_IDS } from './group-record.ts';
 import { metadataRecordTable } from './metadata-record-table.ts';
 import { defaultOf, type Field, type Fields, isIn, isNullableIn } from './schema.ts';
 import { transactionRecordTable } from './transaction-record.ts';
@@ -70,7 +70,7 @@ describe.skipIf(!present)("field by field as in Kafka's schemas", () => {
     }
   });
 
-  test.each(Object.entries(groupRecordTable))('%s', (name, kind) => {
+  test.each(Object.entries(groupRecordTable).filter(([, { id }]) => id < OWN_RECORD_IDS))('%s', (name, kind) => {
     const key = find(kind.id, 'coordinator-key');
     const value = find(kind.id, 'coordinator-value');
     expect([`${name}Key`, kind.version]).toEqual([key.name, range(value.validVersions)[1]]);

@@ -1,0 +1,29 @@
+import { defineApi } from '../api.ts';
+import { array, int16, int32, string, struct, uuid } from '../schema.ts';
+
+/** Joins a share group with epoch 0, leaves it with -1, and receives the assignment (KIP-932). */
+export const shareGroupHeartbeat = defineApi({
+  key: 76,
+  name: 'ShareGroupHeartbeat',
+  versions: [1, 1],
+  flexibleFrom: 1,
+  request: {
+    groupId: string(),
+    memberId: string(),
+    memberEpoch: int32(),
+    rackId: string({ nullable: true, default: null }),
+    subscribedTopicNames: array(string(), { nullable: true, default: null }),
+  },
+  response: {
+    throttleTimeMs: int32(),
+    errorCode: int16(),
+    errorMessage: string({ nullable: true, default: null }),
+    memberId: string({ nullable: true, default: null }),
+    memberEpoch: int32(),
+    heartbeatIntervalMs: int32(),
+    assignment: struct(
+      { topicPartitions: array({ topicId: uuid(), partitions: array(int32()) }) },
+      { nullable: true, default: null },
+    ),
+  },
+});

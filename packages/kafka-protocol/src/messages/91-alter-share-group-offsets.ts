@@ -1,0 +1,28 @@
+import { defineApi } from '../api.ts';
+import { array, int16, int32, int64, string, uuid } from '../schema.ts';
+
+/** Resets the start offsets of an empty share group. */
+export const alterShareGroupOffsets = defineApi({
+  key: 91,
+  name: 'AlterShareGroupOffsets',
+  versions: [0, 0],
+  flexibleFrom: 0,
+  request: {
+    groupId: string(),
+    topics: array({ topicName: string(), partitions: array({ partitionIndex: int32(), startOffset: int64() }) }),
+  },
+  response: {
+    throttleTimeMs: int32(),
+    errorCode: int16(),
+    errorMessage: string({ nullable: true, default: null }),
+    responses: array({
+      topicName: string(),
+      topicId: uuid(),
+      partitions: array({
+        partitionIndex: int32(),
+        errorCode: int16(),
+        errorMessage: string({ nullable: true, default: null }),
+      }),
+    }),
+  },
+});
