@@ -48,7 +48,6 @@ test('doctor warns of finalized features and dynamic settings that have no effec
   peer.close();
   const { code, stdout } = await doctor();
   expect(stdout.split('\n').filter((line) => line.startsWith('warning'))).toEqual([
-    'warning: share.version=2 is finalized but has no effect: brokers do not serve the APIs of share groups',
     'warning: streams.version=1 is finalized but has no effect: brokers do not serve the APIs of streams groups',
     'warning: sasl.kerberos.service.name is set on broker 1. Changes nothing: there is no Kerberos.',
   ]);

@@ -124,7 +124,7 @@ export class QuorumController {
     const registrations = new BrokerRegistrationControl(image, options, this.#sessions, partitions, logDirs);
     this.balancer = new Balancer(image, configuration, partitions, now);
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions, this.balancer, logDirs);
-    const configs = new ConfigurationControl(image, configuration, gates[OPERATIONS_VERSION]);
+    const configs = new ConfigurationControl(image, configuration, gates);
     this.nodes = nodeControl(image, options, this.#sessions, gates, this, now);
 
     const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask((now + ms) as Instant, ms, work);

@@ -18,6 +18,13 @@ export const OPERATIONS_VERSION = 'operations.version';
 export const LOG_DIRS_VERSION = 'log.dirs.version';
 /** Level 1 allows mirrors. An older node would accept writes to their topics. */
 export const MIRROR_VERSION = 'mirror.version';
+/** Level 1 allows share groups. An older coordinator would skip their records, and give their ids to consumer groups. */
+export const SHARE_STATE_VERSION = 'share.state.version';
+/**
+ * Kafka's switch: level 1 serves share groups, and level 2 their dead letters too. Versions without share groups
+ * advertise these levels as well, so the first use sets it together with `share.state.version`.
+ */
+export const SHARE_VERSION = 'share.version';
 export const OPERATIONS_SETTING = 'operations.version.enable';
 export const UNSTABLE_FEATURES_SETTING = 'unstable.feature.versions.enable';
 
@@ -41,7 +48,8 @@ export type GatedFeature =
   | typeof SECURITY_VERSION
   | typeof OPERATIONS_VERSION
   | typeof LOG_DIRS_VERSION
-  | typeof MIRROR_VERSION;
+  | typeof MIRROR_VERSION
+  | typeof SHARE_STATE_VERSION;
 
 /**
  * Moldau's own features, whose metadata records older versions cannot read. The controller raises the level when it
@@ -69,6 +77,11 @@ export const gatedFeatures: Readonly<Record<GatedFeature, Gate>> = {
     firstUse: 'the first mirror is created',
     needsRunningVoters: false,
   },
+  [SHARE_STATE_VERSION]: {
+    records: 'share groups',
+    firstUse: 'the first share group is created or configured',
+    needsRunningVoters: false,
+  },
 };
 
 /**
@@ -86,7 +99,8 @@ const features: Readonly<Record<string, Feature>> = {
   [MIRROR_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [OPERATIONS_VERSION]: { min: 0, max: 1, first: 1, staysUp: true },
   [SECURITY_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
-  'share.version': { min: 0, max: 2, first: 0 },
+  [SHARE_STATE_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
+  [SHARE_VERSION]: { min: 0, max: 2, first: 2 },
   'streams.version': { min: 0, max: 1, first: 0 },
   'transaction.version': { min: 0, max: 2, first: 2 },
 };

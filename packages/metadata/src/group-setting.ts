@@ -2,8 +2,11 @@ import { type Configuration, groupOwnSettings, parseSetting } from '@moldau/core
 import { type ConfigurationImage, ResourceType } from './configuration-image.ts';
 import { nodeSetting } from './node-setting.ts';
 
-/** The settings that a consumer group can override. */
-type Name = `group.consumer.${'session.timeout' | 'heartbeat.interval' | 'assignment.interval'}.ms`;
+/** The node settings that a group can override. */
+type Name =
+  | `group.consumer.${'session.timeout' | 'heartbeat.interval' | 'assignment.interval'}.ms`
+  | `group.share.${'session.timeout' | 'heartbeat.interval' | 'record.lock.duration'}.ms`
+  | `group.share.${'delivery.count.limit' | 'partition.max.record.locks'}`;
 
 /**
  * A group's effective setting: its own override, otherwise the node's. An override outside the node's bounds is
@@ -29,6 +32,7 @@ export function groupSetting(
 
 /** Returns why the value is out of bounds, or undefined. `own` is the setting's name without the `group.` prefix. */
 export function groupSettingError(configuration: Configuration, own: string, value: number): string | undefined {
+  if (groupOwnSettings[own]?.node === undefined) return undefined;
   const bound = (side: 'min' | 'max') => `group.${own.replace('.', `.${side}.`)}` as keyof Configuration;
   const [min, max] = [bound('min'), bound('max')];
   if (value < Number(configuration[min])) return `${own}=${value}: must be at least ${configuration[min]} (${min})`;

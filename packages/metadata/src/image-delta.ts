@@ -56,6 +56,11 @@ export class ImageDelta {
     return this.#mirrors ?? NO_NAMES;
   }
 
+  /** Whether something changed that belongs to no other part of the delta, such as a feature level. */
+  get clusterChanged(): boolean {
+    return this.#clusterChanged;
+  }
+
   /** Every partition that changed, those of created and deleted topics included. */
   *partitions(): Generator<Changed<PartitionRegistration>> {
     for (const partitions of this.#partitions.values()) yield* partitions.values();

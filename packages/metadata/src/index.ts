@@ -28,6 +28,8 @@ export {
   OPERATIONS_SETTING,
   OPERATIONS_VERSION,
   SECURITY_VERSION,
+  SHARE_STATE_VERSION,
+  SHARE_VERSION,
   settingAdvice,
   supportedFeatures,
   supportedLevel,
@@ -103,6 +105,15 @@ export {
   Source,
   topicSettingOrigins,
 } from './setting-origins.ts';
+export {
+  ACCEPTS_DEAD_LETTERS,
+  DEAD_LETTER_TOPIC,
+  deadLetterNameError,
+  isShareGroupConfig,
+  type ShareGroupSettings,
+  shareGroupSettings,
+  sharesDisabledReason,
+} from './share-group-settings.ts';
 export { decodeSnapshot, encodeSnapshot, type SnapshotId, snapshotRecords } from './snapshot.ts';
 export { SnapshotHead } from './snapshot-head.ts';
 export type { TopicImage } from './topic-image.ts';

@@ -54,17 +54,19 @@ export function nodeSettingOrigins({ configs, nodeId, configuration }: SettingsO
 
 /** The origins of a topic setting, which falls back to a node setting. `own` has the topic's overrides. */
 export function topicSettingOrigins(node: SettingsOfNode, own: ReadonlyMap<string, string>, name: string): Origins {
-  const setting = topicSettings[name]!;
+  const fallback = fallbackOrigins(node, name, topicSettings[name]!);
   const value = own.get(name);
-  const fallback: Origins = setting.node
-    ? nodeSettingOrigins(node, setting.node)
-    : [{ name, value: formatSetting(setting, setting.default), source: Source.DEFAULT }];
   return value === undefined ? fallback : [{ name, value, source: Source.TOPIC }, ...fallback];
 }
 
-/** The origins of a consumer group setting, which falls back to a node setting. */
+/** The origins of a group setting, which may fall back to a node setting. */
 export function groupSettingOrigins(node: SettingsOfNode, own: ReadonlyMap<string, string>, name: string): Origins {
-  const fallback = nodeSettingOrigins(node, groupOwnSettings[name]!.node);
+  const fallback = fallbackOrigins(node, name, groupOwnSettings[name]!);
   const value = own.get(name);
   return value === undefined ? fallback : [{ name, value, source: Source.GROUP }, ...fallback];
+}
+
+function fallbackOrigins(node: SettingsOfNode, name: string, setting: Setting & { readonly node?: string }): Origins {
+  if (setting.node !== undefined) return nodeSettingOrigins(node, setting.node);
+  return [{ name, value: formatSetting(setting, setting.default), source: Source.DEFAULT }];
 }

@@ -1,5 +1,11 @@
 import { type NodeId, type Random, StartRefused, type StateStore, type Uuid } from '@moldau/core';
-import { hasSecurityRecords, type MetadataLoader, MIRROR_VERSION, quorumClusterId } from '@moldau/metadata';
+import {
+  hasSecurityRecords,
+  type MetadataLoader,
+  MIRROR_VERSION,
+  quorumClusterId,
+  SHARE_STATE_VERSION,
+} from '@moldau/metadata';
 
 /** The node and cluster that a directory belongs to. It is written at the first start. */
 export interface NodeIdentity {
@@ -57,9 +63,11 @@ const LOG_DIRS = ' with several log directories, which need a later version of M
 
 /** Blocks a downgrade to versions that would accept writes to mirror topics. It has no digits. */
 const MIRRORS = ' with mirrors, which need a later version of Moldau';
+/** Blocks a downgrade to versions that would give the id of a share group to a consumer group. It has no digits. */
+const SHARE_GROUPS = ' with share groups, which need a later version of Moldau';
 
 /** The marks that wrap the identity, innermost first, by the property that holds what they wrap. */
-const wrappers = { withLogDirs: LOG_DIRS, withMirrors: MIRRORS } as const;
+const wrappers = { withLogDirs: LOG_DIRS, withMirrors: MIRRORS, withShareGroups: SHARE_GROUPS } as const;
 type Wrapper = keyof typeof wrappers;
 const wrapperNames = Object.keys(wrappers) as Wrapper[];
 
@@ -189,10 +197,19 @@ export async function markLogDirs(state: StateStore): Promise<void> {
  * mark is durable before any replica checkpoint that depends on it.
  */
 export function markMirrors(state: StateStore, loader: MetadataLoader): void {
+  markFeature(state, loader, MIRROR_VERSION, 'withMirrors');
+}
+
+/** Blocks a downgrade as soon as the cluster may have share groups. */
+export function markShareGroups(state: StateStore, loader: MetadataLoader): void {
+  markFeature(state, loader, SHARE_STATE_VERSION, 'withShareGroups');
+}
+
+function markFeature(state: StateStore, loader: MetadataLoader, feature: string, wrapper: Wrapper): void {
   const stop = loader.listen((image) => {
-    if (!image.features.has(MIRROR_VERSION)) return;
+    if (!image.features.has(feature)) return;
     stop();
-    const change = addWrapper(state, 'withMirrors');
+    const change = addWrapper(state, wrapper);
     if (change.length > 0) state.write(change);
   });
 }

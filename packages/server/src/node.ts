@@ -29,7 +29,7 @@ import {
 } from './founding/quorum-membership.ts';
 import { checkLoneNodeSeeds, SeedWatch } from './founding/seed-watch.ts';
 import { LiveIdentity } from './live-identity.ts';
-import { markMirrors, markSecurityRecords, type NodeIdentity, storeVoters } from './node-identity.ts';
+import { markMirrors, markSecurityRecords, markShareGroups, type NodeIdentity, storeVoters } from './node-identity.ts';
 import type { NodeOptions } from './node-options.ts';
 import { openLogs } from './open-logs.ts';
 import { NodeOperations } from './operations/node-operations.ts';
@@ -175,6 +175,7 @@ export class MoldauNode {
     const follower = new MetadataFollower(following);
     markSecurityRecords(state, loader);
     markMirrors(state, loader);
+    markShareGroups(state, loader);
     const liveIdentity = new LiveIdentity(loader, ports);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();

@@ -80,6 +80,8 @@ export function nodeConfigurations(
   const defaults = {
     ...replication(brokers),
     'group.initial.rebalance.delay.ms': 0,
+    'group.share.min.record.lock.duration.ms': 100,
+    'group.share.min.partition.max.record.locks': 1,
     // Native system calls help only under load, and detecting them would slow every test process's start.
     'native.calls.enable': false,
     'cluster.id': clusterId,

@@ -4,7 +4,7 @@ import { cordonWithoutEffect } from '../terminal/note-without-effect.ts';
 import type { ExaminedBroker } from './security-findings.ts';
 
 /** Kafka features that UpdateFeatures accepts for compatibility, each with the kind of group that Moldau lacks. */
-const unservedFeatures = { 'share.version': 'share groups', 'streams.version': 'streams groups' };
+const unservedFeatures = { 'streams.version': 'streams groups' };
 
 /** Changes that the cluster accepted for compatibility with Kafka and that have no effect, one line for each. */
 export function noEffectFindings(

@@ -20,10 +20,15 @@ import {
   type ClusterImage,
   CORDONED_LOG_DIRS,
   type ConfigResource,
+  DEAD_LETTER_TOPIC,
+  deadLetterNameError,
   groupSettingError,
   isMirroredConfig,
+  isShareGroupConfig,
+  OPERATIONS_VERSION,
   ResourceType,
   readOnlyReason,
+  SHARE_STATE_VERSION,
   supportsOperations,
   topicNameError,
   unknownLogDir,
@@ -33,7 +38,7 @@ import { type ApiError, apiError } from '../partitions/assignments.ts';
 import { MIN_ISR, minIsrChange } from '../partitions/min-isr-change.ts';
 import { loggerChanges, storedType } from './broker-loggers.ts';
 import { CompactionLags } from './compaction-lags.ts';
-import type { FeatureGate } from './feature-gate.ts';
+import type { FeatureGate, FeatureGates } from './feature-gate.ts';
 
 type Incremental = RequestOf<'incrementalAlterConfigs'>;
 type Result = ResponseInputOf<'incrementalAlterConfigs'>['responses'][number];
@@ -48,9 +53,11 @@ export class ConfigurationControl {
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
   readonly #operations: FeatureGate;
+  readonly #shares: FeatureGate;
 
-  constructor(image: ClusterImage, configuration: Configuration, operations: FeatureGate) {
-    this.#operations = operations;
+  constructor(image: ClusterImage, configuration: Configuration, gates: FeatureGates) {
+    this.#operations = gates[OPERATIONS_VERSION];
+    this.#shares = gates[SHARE_STATE_VERSION];
     this.#image = image;
     this.#configuration = configuration;
   }
@@ -119,7 +126,8 @@ export class ConfigurationControl {
     const raisesLevel = records.some(
       (record) => record.type === 'ConfigRecord' && this.#needsLevel(record.name, record.value),
     );
-    const outcome = raisesLevel ? this.#operations.outcome(records) : { records, reports: [] };
+    const gated = records.some(setsShareConfig) ? this.#shares.outcome(records).records : records;
+    const outcome = raisesLevel ? this.#operations.outcome(gated) : { records: gated, reports: [] };
     return respond({ throttleTimeMs: 0, responses }, outcome, { everywhere: true });
   }
 
@@ -174,9 +182,8 @@ export class ConfigurationControl {
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
       // As in Kafka, an invalid value is INVALID_REQUEST for a broker and INVALID_CONFIG for other resources.
       if ('error' in parsed) return apiError(isNode ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, parsed.error);
-      const rangeError =
-        resource.type === ResourceType.GROUP && groupSettingError(this.#configuration, name, Number(parsed.value));
-      if (rangeError) return apiError(Errors.INVALID_CONFIG, rangeError);
+      const groupError = resource.type === ResourceType.GROUP && this.#validateGroupConfig(name, String(parsed.value));
+      if (groupError) return groupError;
       const { logDirs } =
         (name === CORDONED_LOG_DIRS && this.#image.brokers.get(Number(resource.name) as NodeId)) || {};
       const unknownDirectory = logDirs && unknownLogDir(value.split(','), logDirs);
@@ -188,6 +195,16 @@ export class ConfigurationControl {
         );
     }
     return undefined;
+  }
+
+  #validateGroupConfig(name: string, value: string): ApiError | undefined {
+    const rangeError = groupSettingError(this.#configuration, name, Number(value));
+    if (rangeError) return apiError(Errors.INVALID_CONFIG, rangeError);
+    const nameError =
+      name === DEAD_LETTER_TOPIC && value && deadLetterNameError(this.#image, this.#configuration, value);
+    if (nameError) return apiError(Errors.INVALID_CONFIG, `${name}=${value}: ${nameError}`);
+    const unsupported = isShareGroupConfig(name) && this.#shares.unsupportedReason();
+    return unsupported ? apiError(Errors.UNSUPPORTED_VERSION, `${name}: ${unsupported}`) : undefined;
   }
 
   /** The configs that a mirror copies cannot be changed here until the topic is promoted. */
@@ -254,6 +271,11 @@ const settingsOfNode = { ...nodeSettings, ...idleSettings };
 /** Whether the setting may be stored only at level 1 of `operations.version`. */
 function needsOperations(name: string): boolean {
   return name.startsWith('balancer.') || name === 'controller.quorum.size';
+}
+
+function setsShareConfig(record: MetadataRecord): boolean {
+  if (record.type !== 'ConfigRecord' || record.resourceType !== ResourceType.GROUP) return false;
+  return record.value !== null && isShareGroupConfig(record.name);
 }
 
 function hasDuplicateNames(configs: readonly { readonly name: string }[]): boolean {

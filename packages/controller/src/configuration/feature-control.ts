@@ -16,7 +16,7 @@ import {
 } from '@moldau/metadata';
 import { type Decision, respond } from '../decision.ts';
 import type { Founding } from '../voters/quorum-view.ts';
-import { type FeatureGates, levelRecord } from './feature-gate.ts';
+import { type FeatureGates, impliedLevels, levelRecord } from './feature-gate.ts';
 
 type Update = RequestOf<'updateFeatures'>['featureUpdates'][number];
 
@@ -82,10 +82,13 @@ export function updateFeatures(
     .map(({ feature, maxVersionLevel }) =>
       metadataRecord('FeatureLevelRecord', { name: storedAs(feature), featureLevel: maxVersionLevel }),
     );
+  const implied = changes.flatMap(({ feature, maxVersionLevel }) =>
+    maxVersionLevel > 0 && !current.has(feature) ? impliedLevels(feature) : [],
+  );
   const { errorCode, errorMessage } = failed ?? { errorCode: Errors.NONE, errorMessage: null };
   return respond(
     { throttleTimeMs: 0, errorCode, errorMessage, results: failed ? [] : results },
-    { records, reports: [] },
+    { records: [...implied, ...records], reports: [] },
     { everywhere: true },
   );
 }

@@ -5,6 +5,8 @@ import {
   type FeatureLevels,
   type GatedFeature,
   gatedFeatures,
+  SHARE_STATE_VERSION,
+  SHARE_VERSION,
   settingAdvice,
   supportedLevel,
   supportsFeature,
@@ -64,7 +66,10 @@ export class FeatureGate {
   /** Wraps the records in an outcome, raising the level first if needed. Check `unsupportedReason` before. */
   outcome(records: readonly MetadataRecord[]): Outcome {
     if (records.length === 0) return NO_OUTCOME;
-    return { records: this.isOpen ? records : [levelRecord(this.#feature), ...records], reports: [] };
+    return {
+      records: this.isOpen ? records : [levelRecord(this.#feature), ...impliedLevels(this.#feature), ...records],
+      reports: [],
+    };
   }
 }
 
@@ -84,6 +89,13 @@ export function featureGates(
 /** The record that raises a feature to level 1. */
 export function levelRecord(name: GatedFeature): MetadataRecord {
   return metadataRecord('FeatureLevelRecord', { name, featureLevel: 1 });
+}
+
+/** The other levels that the first use of a feature sets. */
+export function impliedLevels(name: string): MetadataRecord[] {
+  return name === SHARE_STATE_VERSION
+    ? [metadataRecord('FeatureLevelRecord', { name: SHARE_VERSION, featureLevel: 2 })]
+    : [];
 }
 
 function nodes(entries: readonly (readonly [NodeId, unknown])[]): string {

@@ -1,13 +1,13 @@
 import { nodeSettings } from './node-settings.ts';
 import type { Setting } from './setting.ts';
+import { shareGroupOnlySettings } from './share-settings.ts';
 
-/**
- * The settings that a consumer group can override, by their group-level names. `node` is the node setting that applies
- * without an override.
- */
-export const groupOwnSettings: Readonly<Record<string, Setting & { readonly node: keyof typeof nodeSettings }>> =
-  Object.fromEntries(
-    Object.entries<Setting>(nodeSettings).flatMap(([name, setting]) =>
-      setting.group === undefined ? [] : [[setting.group, { ...setting, node: name as keyof typeof nodeSettings }]],
+/** All group settings, by their group-level names. `node` is the node setting that applies without an override. */
+export const groupOwnSettings: Readonly<Record<string, Setting & { readonly node?: keyof typeof nodeSettings }>> = {
+  ...Object.fromEntries(
+    Object.entries<Setting>(nodeSettings).flatMap(([node, setting]) =>
+      setting.group === undefined ? [] : [[setting.group, { ...setting, node }]],
     ),
-  );
+  ),
+  ...shareGroupOnlySettings,
+};

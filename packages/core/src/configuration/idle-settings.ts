@@ -29,8 +29,6 @@ const rows: Readonly<Record<string, Row>> = {
   'group.share.assignor.offload.enable': ['boolean', true],
   'group.streams.assignor.offload.enable': ['boolean', true],
   'share.coordinator.cached.buffer.max.bytes': ['int', MiB + 12],
-  'errors.deadletterqueue.auto.create.topics.enable': ['boolean', false],
-  'errors.deadletterqueue.topic.name.prefix': ['string', 'dlq.'],
   'metric.reporters': ['list', []],
   'sasl.kerberos.kinit.cmd': ['string', '/usr/bin/kinit'],
   'sasl.kerberos.min.time.before.relogin': ['long', 60 * SECOND, 0],

@@ -9,6 +9,7 @@ import { quorumSettings } from './quorum-settings.ts';
 import { replicationSettings } from './replication-settings.ts';
 import { saslSettings } from './sasl-settings.ts';
 import type { Settings } from './setting.ts';
+import { shareSettings } from './share-settings.ts';
 import { tlsSettings } from './tls-settings.ts';
 
 /** The node settings by subject. Each table becomes one or more sections of docs/reference/configuration.md. */
@@ -23,6 +24,7 @@ export const nodeSettingTables = {
   replication: replicationSettings,
   balancer: balancerSettings,
   group: groupSettings,
+  share: shareSettings,
   mirror: mirrorSettings,
 } as const;
 
@@ -38,5 +40,6 @@ export const nodeSettings = {
   ...replicationSettings,
   ...balancerSettings,
   ...groupSettings,
+  ...shareSettings,
   ...mirrorSettings,
 } as const satisfies Settings;

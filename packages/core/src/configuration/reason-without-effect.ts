@@ -128,12 +128,17 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'group.coordinator.cached.buffer.max.bytes',
   ],
   'the classic and consumer protocols are always enabled': ['group.coordinator.rebalance.protocols'],
-  'share groups and streams groups are not supported': [
-    'group.share.*',
-    'group.streams.*',
+  'streams groups are not supported': ['group.streams.*'],
+  'the group coordinator stores the state of share groups': [
     'share.coordinator.*',
-    'errors.deadletterqueue.*',
+    'group.share.persister.class.name',
+    'group.share.initialize.retry.interval.ms',
   ],
+  'share groups have one assignor, which follows each change at once': [
+    'group.share.assignor*',
+    'group.share.*assignment.interval.ms',
+  ],
+  'the feature share.version enables share groups and their dead letters': ['group.share.enable', 'group.share.dlq.*'],
   'a transaction is aborted as soon as it times out': ['transaction.abort.*'],
   'two-phase commit with an external coordinator is not supported': ['transaction.two.phase.commit.enable'],
   'the metadata log is kept back to its latest snapshots': [

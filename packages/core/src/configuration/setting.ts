@@ -24,7 +24,7 @@ export interface Setting {
   readonly brokerOnly?: true;
   /** The name under which a topic overrides it. */
   readonly topic?: string;
-  /** The name under which a consumer group overrides it, within the bounds of the node's `min.` and `max.` settings. */
+  /** The name under which a group overrides it, within the bounds of the node's `min.` and `max.` settings. */
   readonly group?: string;
   /**
    * A listener can override it as `listener.name.NAME.X`, and with `mechanism` also as

@@ -8,6 +8,8 @@ export const topicOnlySettings = {
     meaning: 'Replicas to which leader.replication.throttled.rate applies, as partition:broker pairs, or * for all.' },
   'follower.replication.throttled.replicas': { type: 'list', default: [],
     meaning: 'Replicas to which follower.replication.throttled.rate applies, as partition:broker pairs, or * for all.' },
+  'errors.deadletterqueue.group.enable': { type: 'boolean', default: false,
+    meaning: 'Whether share groups may use the topic for their dead letters. The broker writes those without checking ACLs.' },
   'remote.storage.enable': { type: 'boolean', default: false,
     meaning: 'Whether closed segments are copied to tiered storage.' },
   'remote.log.copy.disable': { type: 'boolean', default: false,
