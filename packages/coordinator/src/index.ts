@@ -10,6 +10,17 @@ export type {
 export type { GroupPorts } from './group/group-ports.ts';
 export { GroupShard } from './group/group-shard.ts';
 export type { GroupSurvey, TopicCommits } from './group/group-survey.ts';
+export { type OffsetRange, OffsetRanges } from './group/share/offset-ranges.ts';
+export { SHARE_MEMBER_ID_MAX } from './group/share/share-heartbeat.ts';
+export {
+  RecordState,
+  type ShareOpening,
+  type ShareOperation,
+  type ShareProgress,
+  type ShareResult,
+  type StoredRange,
+  type StoredShareState,
+} from './group/share/share-state.ts';
 export { checkGroupId, checkGroupRequest, checkTransactionalId, type ExceededLimit } from './request-limits.ts';
 export type {
   Caller,

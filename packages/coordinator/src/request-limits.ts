@@ -35,6 +35,8 @@ export function checkTransactionalId(transactionalId: string): ExceededLimit | u
 /** Member ids and instance ids are checked only when a member joins, so a stored member with a longer id can still leave. */
 export function checkGroupRequest({ type, request, client }: GroupRequest): ExceededLimit | undefined {
   const exceeded = checkGroupId(request.groupId);
+  if (exceeded === undefined && type === 'shareGroupHeartbeat')
+    return checkBytes('client id', client.clientId, ID_BYTES_MAX) ?? checkSubscription(request);
   if (exceeded !== undefined || (type !== 'joinGroup' && type !== 'consumerGroupHeartbeat')) return exceeded;
   return (
     checkBytes('client id', client.clientId, ID_BYTES_MAX) ??
@@ -58,12 +60,21 @@ function checkJoin(request: GroupCalls['joinGroup']['request']): ExceededLimit |
 }
 
 function checkHeartbeat(request: GroupCalls['consumerGroupHeartbeat']['request']): ExceededLimit | undefined {
-  const { memberId, memberEpoch, instanceId, rackId } = request;
+  const { memberId, memberEpoch, instanceId } = request;
   if (memberEpoch < JOIN_EPOCH) return undefined;
   const joins = memberEpoch === JOIN_EPOCH;
-  const topics = request.subscribedTopicNames ?? [];
   return (
     (joins ? (checkNames('member id', [memberId]) ?? checkNames('instance id', [instanceId])) : undefined) ??
+    checkSubscription(request)
+  );
+}
+
+function checkSubscription({
+  rackId,
+  subscribedTopicNames,
+}: Pick<GroupCalls['shareGroupHeartbeat']['request'], 'rackId' | 'subscribedTopicNames'>): ExceededLimit | undefined {
+  const topics = subscribedTopicNames ?? [];
+  return (
     checkNames('rack id', [rackId]) ??
     checkCount('the number of subscribed topics', topics.length, SUBSCRIBED_TOPICS_MAX) ??
     checkNames('subscribed topic name', topics)

@@ -34,6 +34,7 @@ export function commitInTransaction(
 /** A producer may commit without its consumer's member id and epoch, and a rebalance does not block the commit. */
 function checkGroup(request: RequestOf<'txnOffsetCommit'>, version: number, group: Group | undefined): GroupCheck {
   const { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: epoch } = request;
+  if (group?.type === 'share') return Errors.GROUP_ID_NOT_FOUND;
   if (epoch < 0 && memberId === '' && instanceId === null) return Errors.NONE;
   if (group === undefined) return epoch < 0 ? Errors.NONE : Errors.ILLEGAL_GENERATION;
   const groupCheck = group.checkCommit({ memberId, instanceId, epoch, version: PLAIN_VERSION.withNames });

@@ -24,7 +24,7 @@ export function describeGroup(
   const errorMessage =
     group === undefined
       ? `There is no group '${groupId}'.`
-      : `Group '${groupId}' uses the consumer protocol; describe it with ConsumerGroupDescribe.`;
+      : `Group '${groupId}' uses the ${group.type} protocol; describe it with ${group.type === 'share' ? 'Share' : 'Consumer'}GroupDescribe.`;
   return respond(caller, { ...blank, errorCode: Errors.GROUP_ID_NOT_FOUND, errorMessage });
 }
 

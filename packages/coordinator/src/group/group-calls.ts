@@ -1,6 +1,7 @@
 import type { ErrorCode, TopicId } from '@moldau/core';
 import type { ApiName, GroupRecord, RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { Caller, CoordinatorDecision, CoordinatorEffect } from '../runtime/coordinator-shard.ts';
+import type { ShareOperation, ShareResult, StoredShareState } from './share/share-state.ts';
 
 interface Whole<Name extends ApiName> {
   readonly request: RequestOf<Name>;
@@ -63,6 +64,23 @@ export interface GroupCalls {
     readonly response: ResponseInputOf<'listGroups'>['groups'];
   };
   readonly consumerGroupHeartbeat: Whole<'consumerGroupHeartbeat'>;
+  readonly shareGroupHeartbeat: Whole<'shareGroupHeartbeat'>;
+  readonly describeShareGroup: {
+    readonly request: { readonly groupId: string };
+    readonly response: ResponseInputOf<'shareGroupDescribe'>['groups'][number];
+  };
+  /** `topics` are those that the group has subscribed to. Both lists are empty for an unknown group. */
+  readonly shareGroupStates: {
+    readonly request: { readonly groupId: string };
+    readonly response: { readonly states: readonly StoredShareState[]; readonly topics: readonly TopicId[] };
+  };
+  readonly alterShareGroupOffsets: Whole<'alterShareGroupOffsets'>;
+  readonly deleteShareGroupOffsets: Whole<'deleteShareGroupOffsets'>;
+  /** A partition leader's call. The results are in the order of the operations. */
+  readonly shareState: {
+    readonly request: { readonly groupId: string; readonly operations: readonly ShareOperation[] };
+    readonly response: readonly ShareResult[];
+  };
 }
 
 export type GroupCallName = keyof GroupCalls;
@@ -81,6 +99,8 @@ export interface GroupClient {
   readonly reconnectsPromptly?: boolean | undefined;
   /** True for the SDK, whose `pattern` never matches an internal topic. A Kafka client's pattern does. */
   readonly excludesInternalTopics?: boolean | undefined;
+  /** True for the SDK, which as a member of a share group is assigned all partitions. */
+  readonly readsAllPartitions?: boolean | undefined;
   /** Whether the client may describe a topic, so that its patterns may match it. Undefined without an authorizer. */
   readonly sees?: ((topic: string) => boolean) | undefined;
 }

@@ -21,6 +21,9 @@ import { listGroups } from './list-groups.ts';
 import { OffsetExpiry } from './offset-expiry.ts';
 import { OffsetStore } from './offset-store.ts';
 import { NOTHING } from './respond.ts';
+import { rejectOtherProtocol } from './share/reject-other-protocol.ts';
+import { isShareRecord } from './share/share-group.ts';
+import { ShareGroups } from './share/share-groups.ts';
 
 /** The group coordinator for one partition of `__consumer_offsets`. */
 export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, GroupReply> {
@@ -29,6 +32,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
   readonly #offsets = new OffsetStore();
   readonly #classic: ClassicGroups;
   readonly #consumer: ConsumerGroups;
+  readonly #share: ShareGroups;
   readonly #switch: ProtocolSwitch;
   readonly #groups: Groups;
   readonly #expiry: OffsetExpiry;
@@ -37,8 +41,9 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
     this.#ports = ports;
     this.#classic = new ClassicGroups(ports);
     this.#consumer = new ConsumerGroups(ports);
+    this.#share = new ShareGroups(ports, (groupId) => this.#groups.get(groupId));
     this.#switch = new ProtocolSwitch(this.#classic, this.#consumer, ports);
-    this.#groups = new Groups([this.#classic, this.#consumer], this.#offsets);
+    this.#groups = new Groups([this.#classic, this.#consumer, this.#share], this.#offsets);
     this.#expiry = new OffsetExpiry(ports, this.#groups, this.#offsets);
     this.survey = new GroupSurvey(this.#groups, this.#offsets, ports.image);
   }
@@ -47,6 +52,8 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
     const { image } = this.#ports;
     if (input.type === 'listGroups') return listGroups(input, this.#groups);
     const group = this.#groups.get(input.request.groupId);
+    const rejection = group?.type === 'share' ? rejectOtherProtocol(input) : undefined;
+    if (rejection !== undefined) return rejection;
     switch (input.type) {
       case 'joinGroup':
       case 'syncGroup':
@@ -70,6 +77,13 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
         return deleteGroup(input, group, this.#offsets);
       case 'describeGroup':
         return describeGroup(input, group);
+      case 'shareGroupHeartbeat':
+      case 'describeShareGroup':
+      case 'shareGroupStates':
+      case 'alterShareGroupOffsets':
+      case 'deleteShareGroupOffsets':
+      case 'shareState':
+        return this.#share.decide(input, at);
     }
   }
 
@@ -78,7 +92,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
    * append does not affect unrelated work.
    */
   tick(at: Moment): GroupDecision {
-    for (const each of [this.#classic, this.#consumer, this.#expiry]) {
+    for (const each of [this.#classic, this.#consumer, this.#share, this.#expiry]) {
       const decision = each.tick(at);
       if (decision.records.length + decision.whenCommitted.length > 0) return decision;
     }
@@ -91,7 +105,8 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
       return;
     }
     const { record, offset, producerId } = entry;
-    if (record.type !== 'OffsetCommit') {
+    if (isShareRecord(record)) this.#share.replay(record);
+    else if (record.type !== 'OffsetCommit') {
       this.#classic.replay(record);
       this.#consumer.replay(record);
     } else if (record.value === null) this.#offsets.remove(record.key);
@@ -101,16 +116,18 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
   lead(at: Moment): void {
     this.#classic.lead(at);
     this.#consumer.lead(at);
+    this.#share.lead(at);
     this.#expiry.lead(at);
   }
 
   imageChanged(delta: ImageDelta): void {
     this.#consumer.imageChanged(delta);
+    this.#share.imageChanged(delta);
     this.#expiry.imageChanged(delta);
   }
 
   nextDeadline(): Instant | undefined {
-    const deadlines = [this.#classic, this.#consumer, this.#expiry].map((each) => each.nextDeadline());
+    const deadlines = [this.#classic, this.#consumer, this.#share, this.#expiry].map((each) => each.nextDeadline());
     const next = minOf(deadlines.map((deadline) => deadline ?? Number.POSITIVE_INFINITY));
     return Number.isFinite(next) ? (next as Instant) : undefined;
   }

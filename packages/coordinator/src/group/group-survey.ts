@@ -4,6 +4,8 @@ import { belongsToTopic } from './fetch-offsets.ts';
 import type { Group } from './group.ts';
 import type { Groups } from './groups.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
+import { ShareGroup } from './share/share-group.ts';
+import type { StoredShareState } from './share/share-state.ts';
 
 /** The offsets that one group has committed for one topic. */
 export interface TopicCommits {
@@ -35,6 +37,12 @@ export class GroupSurvey {
   /** All groups of the shard, or only those in `ids`. */
   groups(ids?: readonly string[]): Iterable<Group> {
     return ids === undefined ? this.#groups : ids.flatMap((id) => this.#groups.get(id) ?? []);
+  }
+
+  /** The stored state of each partition of a share group. It trails the leader's acquisitions by up to 100 ms. */
+  shareStates(groupId: string): StoredShareState[] {
+    const group = this.#groups.get(groupId);
+    return group instanceof ShareGroup ? group.states() : [];
   }
 
   *topicsOf(groupId: string): Generator<TopicCommits> {

@@ -13,10 +13,10 @@ export interface OffsetClient {
   readonly version: number;
 }
 
-/** The view of a group, of either protocol, that the offset and admin APIs use. */
+/** The view of a group, of any protocol, that the offset and admin APIs use. */
 export interface Group {
   readonly id: string;
-  readonly type: 'classic' | 'consumer';
+  readonly type: 'classic' | 'consumer' | 'share';
   /** The state that ListGroups reports, such as Empty or Stable. */
   readonly state: string;
   readonly protocolType: string;
@@ -36,7 +36,7 @@ export interface Group {
   tombstones(): GroupRecord[];
 }
 
-/** The groups of one protocol (classic or consumer) in one partition of `__consumer_offsets`. */
+/** The groups of one protocol (classic, consumer or share) in one partition of `__consumer_offsets`. */
 export interface GroupProtocol<Name extends GroupCallName> {
   get(groupId: string): Group | undefined;
   groups(): Iterable<Group>;

@@ -77,6 +77,7 @@ export class OffsetExpiry {
   }
 
   #expiredRecords(group: Group, deleted: ReadonlySet<string> | undefined, retentionTime: Timestamp): GroupRecord[] {
+    if (group.type === 'share') return []; // It has no committed offsets, and its state never expires.
     const records: GroupRecord[] = [];
     for (const [topic, partitions] of this.#offsets.topicsOf(group.id)) {
       if (deleted?.has(topic) === false) continue;

@@ -1,0 +1,119 @@
+import { type ErrorCode, Errors, type TopicId } from '@moldau/core';
+import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
+import type { Group } from '../group.ts';
+import { SharePartitionLog } from './share-partition-log.ts';
+import type { StoredShareState } from './share-state.ts';
+
+export type ShareRecord = Extract<GroupRecord, { readonly type: `Share${string}` }>;
+export type ShareGroupMember = NonNullable<GroupRecord<'ShareGroupMemberMetadata'>['value']>;
+/** A topic that the group has subscribed to, with the partitions that it had at the time. */
+export type KnownTopic = NonNullable<
+  GroupRecord<'ShareGroupStatePartitionMetadata'>['value']
+>['initializedTopics'][number];
+
+export function isShareRecord(record: GroupRecord): record is ShareRecord {
+  return record.type.startsWith('Share');
+}
+
+/** The replicated state of a share group (KIP-932): its members, and the unfinished records of its partitions. */
+export class ShareGroup implements Group {
+  readonly id: string;
+  readonly type = 'share';
+  readonly protocolType = 'share';
+  readonly emptySince = undefined;
+  readonly keepsOffsets = true;
+  readonly members = new Map<string, ShareGroupMember>();
+  #metadata: GroupRecord<'ShareGroupMetadata'>['value'] = null;
+  #topics: ReadonlyMap<TopicId, KnownTopic> | undefined;
+  readonly #partitions = new Map<string, SharePartitionLog>();
+
+  constructor(id: string) {
+    this.id = id;
+  }
+
+  get state(): string {
+    return this.hasMembers ? 'Stable' : 'Empty';
+  }
+
+  get hasMembers(): boolean {
+    return this.members.size > 0;
+  }
+
+  /** Increases whenever the assignment may change. */
+  get epoch(): number {
+    return this.#metadata?.epoch ?? 0;
+  }
+
+  /** The hash of the subscribed topics and their partition counts when the epoch began. */
+  get metadataHash(): number {
+    return this.#metadata?.metadataHash ?? 0;
+  }
+
+  /** Only these topics can have state. */
+  get topics(): ReadonlyMap<TopicId, KnownTopic> {
+    return this.#topics ?? new Map();
+  }
+
+  /** Whether all records of the group have tombstones. */
+  get isGone(): boolean {
+    return this.#metadata === null && this.#topics === undefined && this.members.size + this.#partitions.size === 0;
+  }
+
+  subscribesTo(topicName: string): boolean {
+    return this.members.values().some(({ subscribedTopicNames }) => subscribedTopicNames.includes(topicName));
+  }
+
+  /** A share group has no committed offsets. */
+  checkCommit(): ErrorCode {
+    return Errors.GROUP_ID_NOT_FOUND;
+  }
+
+  partition(topicId: TopicId, partition: number): SharePartitionLog | undefined {
+    return this.#partitions.get(`${topicId}${partition}`);
+  }
+
+  states(): StoredShareState[] {
+    return [...this.#partitions.values()].flatMap(({ state }) => state ?? []);
+  }
+
+  replay(record: ShareRecord): void {
+    const { type, key, value } = record;
+    if (type === 'ShareGroupMetadata') this.#metadata = value;
+    else if (type === 'ShareGroupStatePartitionMetadata')
+      this.#topics = value ? new Map(value.initializedTopics.map((topic) => [topic.topicId, topic])) : undefined;
+    else if (type !== 'ShareGroupMemberMetadata') this.#replayState(record);
+    else if (value === null) this.members.delete(key.memberId);
+    else this.members.set(key.memberId, value);
+  }
+
+  /** The record that replaces `topics`. */
+  topicsRecord(topics: Iterable<KnownTopic>): GroupRecord {
+    const value = { initializingTopics: [], initializedTopics: [...topics], deletingTopics: [] };
+    return groupRecords.make('ShareGroupStatePartitionMetadata', { groupId: this.id }, value);
+  }
+
+  /** The records that delete the state of some topics. */
+  withoutTopics(isRemoved: (topicId: TopicId) => boolean): GroupRecord[] {
+    const logs = [...this.#partitions.values()].filter(({ key }) => isRemoved(key.topicId));
+    const kept = [...this.topics.values()].filter(({ topicId }) => !isRemoved(topicId));
+    const tombstones = logs.flatMap((log) => log.tombstones());
+    return kept.length === this.topics.size ? tombstones : [...tombstones, this.topicsRecord(kept)];
+  }
+
+  tombstones(): GroupRecord[] {
+    const key = { groupId: this.id };
+    return [
+      ...[...this.#partitions.values()].flatMap((log) => log.tombstones()),
+      groupRecords.make('ShareGroupStatePartitionMetadata', key),
+      groupRecords.make('ShareGroupMetadata', key),
+    ];
+  }
+
+  #replayState(record: GroupRecord<'ShareSnapshot' | 'ShareUpdate'>): void {
+    const { topicId, partition } = record.key;
+    const log = this.partition(topicId, partition) ?? new SharePartitionLog({ groupId: this.id, topicId, partition });
+    log.replay(record);
+    if (log.isGone) this.#partitions.delete(`${topicId}${partition}`);
+    else this.#partitions.set(`${topicId}${partition}`, log);
+  }
+}

@@ -1,0 +1,70 @@
+import { type ErrorCode, Errors, NO_EPOCH, type TopicId, ZERO_UUID } from '@moldau/core';
+import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
+import type { GroupDecision, GroupInput } from '../group-calls.ts';
+import type { GroupPorts } from '../group-ports.ts';
+import { respond } from '../respond.ts';
+import type { ShareGroup } from './share-group.ts';
+
+const NO_ERROR = { errorCode: Errors.NONE as ErrorCode, errorMessage: null };
+
+/** Handles AlterShareGroupOffsets for an empty group. After a negative offset, `share.auto.offset.reset` applies again. */
+export function alterShareOffsets(
+  { request, caller }: GroupInput<'alterShareGroupOffsets'>,
+  group: ShareGroup,
+  { image, random }: GroupPorts,
+): GroupDecision {
+  const { groupId } = request;
+  const topics = new Map(group.topics);
+  /** By partition, because a request may repeat one many times. */
+  const changes = new Map<string, GroupRecord[]>();
+  const responses = request.topics.map(({ topicName, partitions: requested }) => {
+    const topic = image.topicNamed(topicName);
+    const partitions = requested.map(({ partitionIndex: partition, startOffset }) => {
+      if (topic?.partitions[partition] === undefined)
+        return { partitionIndex: partition, ...unknown(`There is no partition ${partition} of this topic.`) };
+      const { id: topicId } = topic;
+      if (!topics.has(topicId)) topics.set(topicId, { topicId, topicName, partitions: [...topic.partitions.keys()] });
+      const state = { stateId: random.uuid(), leaderEpoch: NO_EPOCH, writerEpoch: 0, sequence: 0, ranges: [] };
+      const endOffset = Math.min(startOffset, Number.MAX_SAFE_INTEGER);
+      const value = { ...state, endOffset, endEpoch: NO_EPOCH };
+      changes.set(
+        `${topicId}${partition}`,
+        startOffset < 0
+          ? (group.partition(topicId, partition)?.tombstones() ?? [])
+          : [groupRecords.make('ShareSnapshot', { groupId, topicId, partition }, value)],
+      );
+      return { partitionIndex: partition, ...NO_ERROR };
+    });
+    return { topicName, topicId: topic?.id ?? ZERO_UUID, partitions };
+  });
+  const createsGroup = group.isGone && (changes.size > 0 || request.topics.length === 0);
+  const records = [
+    ...(createsGroup ? [groupRecords.make('ShareGroupMetadata', { groupId }, { epoch: 0, metadataHash: 0 })] : []),
+    ...(topics.size > group.topics.size ? [group.topicsRecord(topics.values())] : []),
+    ...[...changes.values()].flat(),
+  ];
+  return respond(caller, { throttleTimeMs: 0, ...NO_ERROR, responses }, [], records);
+}
+
+/** Handles DeleteShareGroupOffsets for an empty group. */
+export function deleteShareOffsets(
+  { request, caller }: GroupInput<'deleteShareGroupOffsets'>,
+  group: ShareGroup,
+  { image }: GroupPorts,
+): GroupDecision {
+  const deleted = new Set<TopicId>();
+  const responses = request.topics.map(({ topicName }) => {
+    const topicId = image.topicNamed(topicName)?.id;
+    if (topicId === undefined) return { topicName, topicId: ZERO_UUID, ...unknown('There is no such topic.') };
+    if (!group.topics.has(topicId))
+      return { topicName, topicId: ZERO_UUID, ...unknown('The group has no offsets for this topic.') };
+    deleted.add(topicId);
+    return { topicName, topicId, ...NO_ERROR };
+  });
+  const records = group.withoutTopics((topicId) => deleted.has(topicId));
+  return respond(caller, { throttleTimeMs: 0, ...NO_ERROR, responses }, [], records);
+}
+
+function unknown(errorMessage: string) {
+  return { errorCode: Errors.UNKNOWN_TOPIC_OR_PARTITION, errorMessage };
+}
