@@ -81,6 +81,9 @@ importers:
       '@moldau/security':
         specifier: workspace:*
         version: link:../security
+      '@moldau/share':
+        specifier: workspace:*
+        version: link:../share
       '@moldau/storage':
         specifier: workspace:*
         version: link:../storage
@@ -465,6 +468,27 @@ importers:
       '@koromix/koffi-linux-x64':
         specifier: 3.3.4
         version: 3.3.4
+
+  packages/share:
+    dependencies:
+      '@moldau/coordinator':
+        specifier: workspace:*
+        version: link:../coordinator
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../records
+      '@moldau/replication':
+        specifier: workspace:*
+        version: link:../replication
+      '@moldau/rpc':
+        specifier: workspace:*
+        version: link:../rpc
 
   packages/simulator:
     dependencies:

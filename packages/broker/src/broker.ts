@@ -23,6 +23,7 @@ import type { ReplicaLogs } from '@moldau/replication';
 import { ReplicaManager } from '@moldau/replication';
 import { type messages, methods, serveUnary, withHistoryPaths } from '@moldau/rpc';
 import type { Access, ListenerAuthenticator } from '@moldau/security';
+import { ShareManager } from '@moldau/share';
 import type { DirectorySet } from '@moldau/storage';
 import { accessRules } from './api/access-rules.ts';
 import type { ApiBroker } from './api/api-broker.ts';
@@ -41,6 +42,7 @@ import { transactionsService } from './api/transactions/transactions-service.ts'
 import { registerBrokerMetrics } from './broker-metrics.ts';
 import { GroupCoordinator } from './coordination/groups/group-coordinator.ts';
 import { mirrorGroups } from './coordination/groups/mirror-groups.ts';
+import { shareHost } from './coordination/groups/share-host.ts';
 import { ProducerIds } from './coordination/transactions/producer-ids.ts';
 import { Transactions } from './coordination/transactions/transactions.ts';
 import { ClientMethods } from './grpc/client-methods.ts';
@@ -111,6 +113,7 @@ export class Broker implements ApiBroker {
   readonly stats: BrokerStats;
   readonly fetchSessions: FetchSessions;
   readonly groups: GroupCoordinator;
+  readonly shares: ShareManager;
   readonly producerIds: ProducerIds;
   readonly transactions: Transactions;
   readonly lifecycle: BrokerLifecycle;
@@ -152,6 +155,7 @@ export class Broker implements ApiBroker {
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
     this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.stats.watchLag() });
+    this.shares = new ShareManager(shareHost(this, transport));
     const brokerEpoch = () => this.lifecycle.brokerEpoch;
     this.producerIds = new ProducerIds({ brokerId: nodeId, brokerEpoch, controller: this.controller });
     const { groups, producerIds } = this;
@@ -266,6 +270,7 @@ export class Broker implements ApiBroker {
     this.#mirrorManager.imageChanged(delta);
     this.replicas.imageChanged(delta);
     this.groups.imageChanged(delta);
+    this.shares.imageChanged(delta);
     this.traffic.imageChanged(delta);
     this.deletedTopics.imageChanged(delta);
     if (this.lifecycle.state === 'fenced') this.lifecycle.sendHeartbeat(); // The controller unfences a broker once it has caught up.
@@ -282,6 +287,7 @@ export class Broker implements ApiBroker {
         serveUnary(methods.Broker.Clients, (_request, _peer, reply) => reply(this.#listClients())),
       ],
       ...this.transactions.peerServices(),
+      ...this.shares.peerServices(),
       ...this.stats.peerServices(),
       ...this.#mirrorManager.peerServices(),
     ];
@@ -344,6 +350,7 @@ export class Broker implements ApiBroker {
     this.#unwatch();
     this.stats.close();
     this.lifecycle.close();
+    this.shares.close();
     this.groups.close();
     this.transactions.close();
     this.mirrors.close();

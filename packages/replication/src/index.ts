@@ -1,3 +1,4 @@
+export { divergence } from './divergence.ts';
 export type { AppendRequest } from './leader/delayed-append.ts';
 export { DelayedDeletion } from './leader/delayed-deletion.ts';
 export type { FetchRequest, FetchTarget, PartitionFetchResult } from './leader/delayed-fetch.ts';
@@ -10,7 +11,7 @@ export type { PartitionWatcher } from './partition.ts';
 export { Partition } from './partition.ts';
 export type { PartitionEvent } from './partition-watchers.ts';
 export type { ReplicaCounts } from './replica-counts.ts';
-export type { CompactionState, LeaderAppend, ReplicaLog, ReplicaLogs } from './replica-log.ts';
+export type { CompactionState, LeaderAppend, LogRead, ReplicaLog, ReplicaLogs } from './replica-log.ts';
 export { type FlushedPosition, ReplicaManager, type ReplicaManagerOptions } from './replica-manager.ts';
 export type { ReplicaRole } from './replica-role.ts';
 export { ReplicationQuota } from './replication-quota.ts';

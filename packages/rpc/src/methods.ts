@@ -22,4 +22,5 @@ export {
   Quorum,
   Recovery,
   Replication,
+  Shares,
 } from './generated/peer.ts';

@@ -15,6 +15,7 @@ import { Operation } from '@moldau/security';
 import { clusterOperations, metadataRules } from './cluster/metadata-rules.ts';
 import { groupRules } from './groups/group-rules.ts';
 import { recordRules } from './records/record-rules.ts';
+import { shareRules } from './share/share-rules.ts';
 import { transactionRules } from './transactions/transaction-rules.ts';
 
 const { ALTER, DESCRIBE, DESCRIBE_CONFIGS } = Operation;
@@ -24,6 +25,7 @@ export const accessRules: AccessRules<ApiName> = {
   ...recordRules,
   ...metadataRules,
   ...groupRules,
+  ...shareRules,
   ...transactionRules,
   ...(Object.fromEntries(
     Object.entries(controllerRules).map(([name, rule]) => [

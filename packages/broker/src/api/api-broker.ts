@@ -12,6 +12,7 @@ import type {
 import type { ClusterImage } from '@moldau/metadata';
 import type { ReplicaManager } from '@moldau/replication';
 import type { Access } from '@moldau/security';
+import type { ShareManager } from '@moldau/share';
 import type { DirectorySet } from '@moldau/storage';
 import type { GroupCoordinator } from '../coordination/groups/group-coordinator.ts';
 import type { ProducerIds } from '../coordination/transactions/producer-ids.ts';
@@ -20,6 +21,7 @@ import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import type { QuorumView } from '../quorum-view.ts';
 import type { ClientQuotas } from '../requests/client-quotas.ts';
 import type { RequestScheduler } from '../requests/request-scheduler.ts';
+import type { ClusterOffsets } from '../stats/leader-offsets.ts';
 import type { ClientTraffic } from './client-traffic.ts';
 import type { DeletedTopics } from './cluster/deleted-topics.ts';
 import type { FetchSessions } from './records/fetch-sessions.ts';
@@ -35,10 +37,13 @@ export interface ApiBroker {
   readonly access: Access;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
+  readonly shares: ShareManager;
   readonly transactions: Transactions;
   readonly producerIds: ProducerIds;
   readonly lifecycle: { readonly brokerEpoch: BrokerEpoch };
   readonly traffic: ClientTraffic;
+  /** Collects the offsets of topics from their leaders. */
+  readonly stats: { offsets(topics: readonly string[], done: (offsets: ClusterOffsets) => void): void };
   readonly deletedTopics: DeletedTopics;
   readonly fetchSessions: FetchSessions;
   readonly controller: ControllerChannel;

@@ -36,6 +36,7 @@ import { describeClientQuotas } from './security/describe-client-quotas.ts';
 import { describeUserScramCredentials } from './security/describe-user-scram-credentials.ts';
 import { securityChanges } from './security/security-changes.ts';
 import { unexpectedSaslRequests } from './security/unexpected-sasl-requests.ts';
+import { shareHandlers } from './share/share-handlers.ts';
 import { addOffsetsToTxn } from './transactions/add-offsets-to-txn.ts';
 import { addPartitionsToTxn } from './transactions/add-partitions-to-txn.ts';
 import { describeTransactions, listTransactions } from './transactions/describe-transactions.ts';
@@ -86,6 +87,7 @@ export function apiHandlers(broker: ApiBroker): ReadonlyMap<number, ApiHandler> 
     describeAcls(broker),
     describeClientQuotas(broker),
     describeUserScramCredentials(broker),
+    ...shareHandlers(broker),
     ...unexpectedSaslRequests(),
     ...controllerApis(broker),
     ...securityChanges(broker),

@@ -57,7 +57,7 @@ type AnyResponse = ResponseInputOf<'produce'>;
 /**
  * The responses of these frequent APIs are encoded in one go. Others are encoded in steps that yield the event loop.
  */
-const hotPathApis: ReadonlySet<Api> = new Set<Api>([apis.produce, apis.fetch]);
+const hotPathApis: ReadonlySet<Api> = new Set<Api>([apis.produce, apis.fetch, apis.shareFetch]);
 
 /** One Kafka protocol connection. Decodes frames, passes requests to the pipeline, and writes responses in order. */
 export class KafkaConnection {
@@ -204,9 +204,9 @@ export class KafkaConnection {
     const error = { errorCode: code, errorMessage: message };
     const respond = hotPathApis.has(slot.api)
       ? undefined
-      : failedResponse(handler, request as never, slot.header.apiVersion, error);
+      : failedResponse(handler as unknown as ApiHandler<'produce'>, request, slot.header.apiVersion, error);
     if (respond === undefined) this.#destroy();
-    else this.#write(slot, respond as AnyResponse);
+    else this.#write(slot, respond);
   }
 
   #write(slot: ResponseSlot, response: AnyResponse): void {

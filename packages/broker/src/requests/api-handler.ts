@@ -38,6 +38,8 @@ export interface RequestContext {
   releaseWhenSent?(holds: readonly Hold[]): void;
   /** Registers a callback for the case that the client disconnects before the response is ready. */
   whenAbandoned(cancel: () => void): void;
+  /** Registers a callback for the end of the connection, which may come long after the response. Returns its removal. */
+  whenDisconnected(disconnected: () => void): () => void;
   /** Fails the request. A handler calls this instead of throwing once `handle` has returned. */
   readonly failed: (error: unknown) => void;
   /** Runs `step` when other clients have had their share of the event loop, and before this client's next request begins. */

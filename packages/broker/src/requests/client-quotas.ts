@@ -31,6 +31,7 @@ export interface ClientQuotasOptions {
   readonly metrics: Metrics;
 }
 
+type FetchResponse = ResponseInputOf<'fetch' | 'shareFetch'>;
 type CachedAccounts = { readonly generation: number } & { [Key in QuotaKey]?: QuotaAccount | null };
 
 /** Converts time to `request_percentage`: 10 ms of event-loop time per second is one percent. */
@@ -72,7 +73,8 @@ export class ClientQuotas {
     const now = this.#options.now();
     const produced = name === 'produce' ? (metered.request as RequestOf<'produce'>) : undefined;
     const key = produced ? 'producer_byte_rate' : 'consumer_byte_rate';
-    const bytes = produced || name === 'fetch' ? this.#accountOf(key, requester, now) : undefined;
+    const isFetch = name === 'fetch' || name === 'shareFetch';
+    const bytes = produced || isFetch ? this.#accountOf(key, requester, now) : undefined;
     const time = produced?.acks === 0 ? undefined : this.#accountOf('request_percentage', requester, now);
     if (produced && bytes) {
       bytes.spend(producedBytes(produced), now);
@@ -83,7 +85,7 @@ export class ClientQuotas {
       meter: time && ((ms) => time.spend(ms / MS_PER_PERCENT, this.#options.now())),
       settle: (response) => {
         const end = this.#options.now();
-        if (name === 'fetch') bytes?.spend(fetchedBytes(response as ResponseInputOf<'fetch'>), end);
+        if (isFetch) bytes?.spend(fetchedBytes(response as FetchResponse), end);
         const byteRateMs = this.#throttled(key, bytes?.waitMs(end));
         const requestRateMs = this.#throttled('request_percentage', time?.waitMs(end));
         const mutationRateMs = this.#throttled('controller_mutation_rate', (response as Throttled).throttleTimeMs);
@@ -153,7 +155,7 @@ function producedBytes({ topicData }: RequestOf<'produce'>): number {
   return bytes;
 }
 
-function fetchedBytes({ responses }: ResponseInputOf<'fetch'>): number {
+function fetchedBytes({ responses }: FetchResponse): number {
   let bytes = 0;
   for (const { partitions } of responses) {
     for (const { records } of partitions)

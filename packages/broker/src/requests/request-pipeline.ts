@@ -189,6 +189,10 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     this.#abandon = abandon;
   }
 
+  whenDisconnected(disconnected: () => void): () => void {
+    return this.#incoming.queue.whenClosed(disconnected);
+  }
+
   readonly failed = (error: unknown): void => {
     const { name, version, requester } = this.#incoming;
     this.#end(this.#pipeline.reportError(error, `handling ${apis[name].name} v${version}`, requester));

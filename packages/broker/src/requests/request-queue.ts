@@ -21,6 +21,7 @@ export class RequestQueue implements Runnable {
   readonly #steps: Step[] = [];
   /** The remaining steps of started requests. They run before any new request. */
   readonly #continuations: Step[] = [];
+  #closeListeners: Set<() => void> | undefined;
   #isBackpressured = false;
   #paused = false;
   #closed = false;
@@ -108,6 +109,16 @@ export class RequestQueue implements Runnable {
     this.#steps.length = 0;
     this.#continuations.length = 0;
     this.#requestScheduler.unschedule(this);
+    const listeners = this.#closeListeners ?? [];
+    this.#closeListeners = undefined;
+    for (const closed of listeners) closed();
+  }
+
+  /** Returns a function that removes the listener. */
+  whenClosed(closed: () => void): () => void {
+    this.#closeListeners ??= new Set();
+    this.#closeListeners.add(closed);
+    return () => void this.#closeListeners?.delete(closed);
   }
 
   get #canRun(): boolean {

@@ -5,7 +5,7 @@ import { TrafficCounts } from '../api/client-traffic.ts';
 import { runInSteps } from '../requests/run-in-steps.ts';
 import { groupStats, topicsOfGroups } from './group-stats.ts';
 import { LagHistory } from './lag-history.ts';
-import { leaderOffsets } from './leader-offsets.ts';
+import { type ClusterOffsets, leaderOffsets } from './leader-offsets.ts';
 import { type LocalBroker, StatsCollector } from './stats-collector.ts';
 import { SAMPLE_MS } from './topic-progress.ts';
 
@@ -60,6 +60,10 @@ export class BrokerStats implements LocalBroker {
       stats.records += Math.max(0, replica.highWatermark - replica.log.startOffset);
     }
     return stats;
+  }
+
+  offsets(topics: readonly string[], done: (offsets: ClusterOffsets) => void): void {
+    this.#collector.offsets(topics, done);
   }
 
   sendOffsets(request: messages.peer.LedOffsetsRequest, sink: PartSink<messages.peer.LedOffsets>): void {

@@ -23,6 +23,12 @@ const byNameOrId = ({ topic: name, topicId }: Resources) => ({ name, topicId });
 const offsets = (resources: Resources) => [
   { ...byNameOrId(resources), partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] },
 ];
+const shareSession = ({ group: groupId, topicId }: Resources) => ({
+  groupId,
+  memberId: UNKNOWN_MEMBER.memberId,
+  shareSessionEpoch: 7,
+  topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [] }] }],
+});
 const configured = <Config>({ topic, group }: Resources, ofTopic: Config[], ofGroup: Config[]) => [
   { resourceType: 2, resourceName: topic, configs: ofTopic },
   { resourceType: 32, resourceName: group, configs: ofGroup },
@@ -105,6 +111,27 @@ export const authorizationRequests: RequestBuilders = {
     groupId,
     topics: [{ name: topic, partitions: [{ partitionIndex: 0 }] }],
   }),
+
+  shareGroupHeartbeat: ({ group: groupId, topic }) => ({
+    groupId,
+    memberId: UNKNOWN_MEMBER.memberId,
+    memberEpoch: 7,
+    subscribedTopicNames: [topic],
+  }),
+  shareGroupDescribe: ({ group }) => ({ groupIds: [group], includeAuthorizedOperations: true }),
+  shareFetch: (resources) => ({
+    ...shareSession(resources),
+    ...{ maxWaitMs: 0, minBytes: 0, maxRecords: 1, batchSize: 1, forgottenTopicsData: [] },
+  }),
+  shareAcknowledge: shareSession,
+  describeShareGroupOffsets: ({ group: groupId, topic }) => ({
+    groups: [{ groupId, topics: [{ topicName: topic, partitions: [0] }] }],
+  }),
+  alterShareGroupOffsets: ({ group: groupId, topic }) => ({
+    groupId,
+    topics: [{ topicName: topic, partitions: [{ partitionIndex: 9, startOffset: 0 }] }],
+  }),
+  deleteShareGroupOffsets: ({ group: groupId, topic }) => ({ groupId, topics: [{ topicName: topic }] }),
 
   initProducerId: ({ transactionalId }) => ({ transactionalId, transactionTimeoutMs: 2 ** 31 - 1 }),
   addPartitionsToTxn: ({ transactionalId, topic }) => ({

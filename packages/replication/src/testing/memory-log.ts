@@ -50,6 +50,8 @@ export class MemoryLog implements ReplicaLog {
   #flushes = true;
   /** If set, the next append fails with this error. */
   rejection: Partial<LeaderAppend> | undefined;
+  /** A larger batch is rejected. */
+  maxBatchBytes = Number.POSITIVE_INFINITY;
   #batches: Batch[] = [];
   readonly #epochs = new LeaderEpochCache();
   readonly #state = new ProducerState();
@@ -104,6 +106,7 @@ export class MemoryLog implements ReplicaLog {
       return { ...rejectedAppend(inspection.error), ...inspection };
     const baseOffset = this.endOffset;
     if (this.rejection !== undefined) return { ...rejectedAppend(Errors.INVALID_RECORD), ...this.rejection };
+    if (batches.length > this.maxBatchBytes) return rejectedAppend(Errors.MESSAGE_TOO_LARGE);
     const error = this.checksSequences ? this.#state.check(batches, 0) : Errors.NONE;
     if (typeof error === 'number' && error !== Errors.NONE) return rejectedAppend(error);
     stampBatch(batches, 0, baseOffset, epoch);
@@ -120,6 +123,17 @@ export class MemoryLog implements ReplicaLog {
       this.#append(batches.subarray(at, at + batchBytes(batches, at)));
     }
     return { error: Errors.NONE };
+  }
+
+  /** Appends a committed batch at the offsets that it has, which may leave a gap as compaction does. */
+  appendCompacted(batch: Buffer): void {
+    this.#append(batch);
+    this.writtenOffset = this.flushedOffset = this.highWatermark = this.endOffset;
+  }
+
+  /** Removes the batch that contains `offset`, as compaction does. */
+  removeBatchAt(offset: number): void {
+    this.#batches = this.#batches.filter(({ bytes, next }) => offset < baseOffset(bytes) || offset >= next);
   }
 
   read(from: Offset, upTo: Offset, maxBytes: number, atLeastOne: boolean): LogRead {

@@ -1883,6 +1883,130 @@ export const ReplicaFetchResponse = message<ReplicaFetchResponse>('ReplicaFetchR
   [3, 'error', 'int32'],
 ]);
 
+export interface ShareOpening {
+  resetOffset: number;
+  resetEpoch: number;
+  logStartOffset: number;
+}
+export const ShareOpening = message<ShareOpening>('ShareOpening', [
+  [1, 'resetOffset', 'int64'],
+  [2, 'resetEpoch', 'int32'],
+  [3, 'logStartOffset', 'int64'],
+]);
+
+export interface ShareRange {
+  firstOffset: number;
+  lastOffset: number;
+  state: number;
+  deliveryCount: number;
+  lostDeliveries: number;
+  dueTime: number;
+  delayMs: number;
+}
+export const ShareRange = message<ShareRange>('ShareRange', [
+  [1, 'firstOffset', 'int64'],
+  [2, 'lastOffset', 'int64'],
+  [3, 'state', 'int32'],
+  [4, 'deliveryCount', 'int32'],
+  [5, 'lostDeliveries', 'int32'],
+  [6, 'dueTime', 'int64'],
+  [7, 'delayMs', 'int32'],
+]);
+
+export interface ShareProgress {
+  sequence: number;
+  endOffset: number;
+  endEpoch: number;
+  ranges: ShareRange[];
+}
+export const ShareProgress = message<ShareProgress>('ShareProgress', [
+  [1, 'sequence', 'int64'],
+  [2, 'endOffset', 'int64'],
+  [3, 'endEpoch', 'int32'],
+  [4, 'ranges', ShareRange, 'repeated'],
+]);
+
+/** With neither `open` nor `write`, it checks that the sender is still the writer of the state. */
+export interface ShareOperation {
+  topicId: string;
+  partition: number;
+  /** empty with `open` */
+  stateId: string;
+  leaderEpoch: number;
+  writerEpoch: number;
+  open?: ShareOpening | undefined;
+  write?: ShareProgress | undefined;
+}
+export const ShareOperation = message<ShareOperation>('ShareOperation', [
+  [1, 'topicId', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'stateId', 'string'],
+  [4, 'leaderEpoch', 'int32'],
+  [5, 'writerEpoch', 'int64'],
+  [6, 'open', ShareOpening],
+  [7, 'write', ShareProgress],
+]);
+
+/** coordinator/src/group/share/share-state.ts explains the fields of the following messages. */
+export interface ShareStateRequest {
+  /** repeated in the response */
+  number: number;
+  groupId: string;
+  operations: ShareOperation[];
+}
+export const ShareStateRequest = message<ShareStateRequest>('ShareStateRequest', [
+  [1, 'number', 'int64'],
+  [2, 'groupId', 'string'],
+  [3, 'operations', ShareOperation, 'repeated'],
+]);
+
+export interface ShareResult {
+  error: number;
+  /** this and the next two only for `open` */
+  stateId: string;
+  writerEpoch: number;
+  progress?: ShareProgress | undefined;
+}
+export const ShareResult = message<ShareResult>('ShareResult', [
+  [1, 'error', 'int32'],
+  [2, 'stateId', 'string'],
+  [3, 'writerEpoch', 'int64'],
+  [4, 'progress', ShareProgress],
+]);
+
+export interface ShareStateResponse {
+  number: number;
+  /** of the whole call, which may still take effect */
+  error: number;
+  /** in the order of the operations */
+  results: ShareResult[];
+}
+export const ShareStateResponse = message<ShareStateResponse>('ShareStateResponse', [
+  [1, 'number', 'int64'],
+  [2, 'error', 'int32'],
+  [3, 'results', ShareResult, 'repeated'],
+]);
+
+export interface DeadLetterRequest {
+  topicId: string;
+  partition: number;
+  batch: Buffer;
+}
+export const DeadLetterRequest = message<DeadLetterRequest>('DeadLetterRequest', [
+  [1, 'topicId', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'batch', 'bytes'],
+]);
+
+export interface DeadLetterResponse {
+  error: number;
+  message: string;
+}
+export const DeadLetterResponse = message<DeadLetterResponse>('DeadLetterResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+]);
+
 export interface TransactionPartitions {
   topic: string;
   partitions: number[];
@@ -2145,6 +2269,14 @@ export const Recovery = {
  */
 export const Replication = {
   Fetch: method('/moldau.peer.v1.Replication/Fetch', 'stream', ReplicaFetchRequest, ReplicaFetchResponse),
+};
+
+/** The calls that a partition leader makes for a share group. */
+export const Shares = {
+  /** To a group coordinator, which stores the state of the group's partitions. Results may come in any order. */
+  State: method('/moldau.peer.v1.Shares/State', 'stream', ShareStateRequest, ShareStateResponse),
+  /** To the leader of a partition of a dead-letter topic. It responds when the batch is committed. */
+  Append: method('/moldau.peer.v1.Shares/Append', 'unary', DeadLetterRequest, DeadLetterResponse),
 };
 
 /** The calls between transaction coordinators and the leaders of the partitions in a transaction. */

@@ -12,7 +12,7 @@ type Coordinator = Omit<NonNullable<ResponseInputOf<'findCoordinator'>['coordina
 
 /** The first version that looks up several keys in one request (KIP-699). */
 const BATCHED_SINCE = 4;
-/** The internal topic of each key type. Share groups (type 2) have none. */
+/** The internal topic of each key type. Type 2 is Kafka's share coordinator, whose work the group coordinator does here. */
 const topicOf: Readonly<Record<number, InternalTopic>> = { 0: OFFSETS_TOPIC, 1: TRANSACTIONS_TOPIC };
 const GROUP_KEY = 0;
 const TYPE_MAX = 2;

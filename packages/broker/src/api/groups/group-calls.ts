@@ -22,6 +22,7 @@ export function groupCaller({
     sees,
     reconnectsPromptly: requester.reconnectsPromptly,
     excludesInternalTopics: requester.protocol === 'grpc',
+    readsAllPartitions: requester.protocol === 'grpc',
   };
   return { version: apiVersion, client };
 }

@@ -38,7 +38,7 @@ const NULL_PROTOCOL_SINCE = 7;
 const ERROR_MESSAGE_SINCE = 6;
 
 const NO_COORDINATOR = { nodeId: -1, host: '', port: -1 };
-const NO_GROUP = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
+export const NO_GROUP = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
 
 export const authorizeGroupRead = onGroup(READ);
 
@@ -146,7 +146,7 @@ function deniedTopic<Topic extends OffsetTopic>(topic: Topic, { errorCode }: Den
   return { ...topic, partitions: topic.partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })) };
 }
 
-function onGroup(operation: number) {
+export function onGroup(operation: number) {
   return ({ groupId }: { readonly groupId: string }, { authorizer }: AuthorizationContext) =>
     authorizer.authorize(operation, GROUP, groupId);
 }
@@ -159,7 +159,7 @@ function authorizeKey(keyType: number, key: string, { authorizer }: Authorizatio
 }
 
 /** Returns the denial for the first topic that the client may not describe. */
-function authorizeTopics(topics: readonly string[], auth: AuthorizationContext): Denial | undefined {
+export function authorizeTopics(topics: readonly string[], auth: AuthorizationContext): Denial | undefined {
   for (const topic of topics) {
     const denial = authorizeTopic(auth, DESCRIBE, topic);
     if (denial !== undefined) return denial;
@@ -177,7 +177,7 @@ function filterGroup(group: ConsumerGroup, auth: AuthorizationContext): Consumer
 }
 
 /** The handler reports every operation as authorized. This narrows that to what the client may do on the group. */
-function withOperations<Group extends { readonly groupId: string; readonly authorizedOperations?: number }>(
+export function withOperations<Group extends { readonly groupId: string; readonly authorizedOperations?: number }>(
   group: Group,
   { authorizer }: AuthorizationContext,
 ): Group {

@@ -79,7 +79,11 @@ export class WatchedGroupShard extends GroupShard {
     if (entry.type !== 'record') return;
     const { type, key } = entry.record;
     if (this.#isLeader && type === 'OffsetCommit') this.#hasOffsets();
-    if (type === 'ConsumerGroupTargetAssignmentMetadata' || type === 'ConsumerGroupCurrentMemberAssignment')
+    if (
+      type === 'ShareGroupMetadata' ||
+      type === 'ConsumerGroupTargetAssignmentMetadata' ||
+      type === 'ConsumerGroupCurrentMemberAssignment'
+    )
       this.#watchers.changed(key.groupId);
   }
 }

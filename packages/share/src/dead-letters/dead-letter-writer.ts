@@ -1,0 +1,181 @@
+import type { Clock, Expiring, Instant, Logger, Offset, WheelEntry } from '@moldau/core';
+import { Errors } from '@moldau/core';
+import type { ShareGroupSettings } from '@moldau/metadata';
+import { encodeBatch, type RecordToEncode, recordBytes } from '@moldau/records';
+import type { Partition } from '@moldau/replication';
+import type { RecordStates } from '../partition/record-states.ts';
+import type { ShareError, ShareEvent } from '../share-interface.ts';
+import type { StateLease } from '../state/state-lease.ts';
+import type { StateWriterOptions } from '../state/state-writer.ts';
+import { deadLetter, type FailedRecord } from './dead-letter.ts';
+import { CORRUPT, RecordLookup } from './record-lookup.ts';
+
+export interface DeadLetterSink {
+  /** Appends a batch for a source partition. `done` has no error once it is committed. */
+  append(topicName: string, sourcePartition: number, batch: Buffer, done: (error?: ShareError) => void): void;
+}
+
+export interface DeadLetterOwner {
+  readonly groupId: string;
+  readonly settings: ShareGroupSettings;
+  readonly deadLetters: DeadLetterSink;
+  readonly scheduler: StateWriterOptions['scheduler'];
+  readonly clock: Pick<Clock, 'wall'>;
+  readonly logger: Logger;
+  count(topicName: string, event: ShareEvent, records: number): void;
+}
+
+const LETTERS_MAX = 512;
+const BATCH_BYTES = 256 * 1024;
+const RETRY_MIN_MS = 100;
+const RETRY_MAX_MS = 2000;
+const TOO_LARGE = 'it is too large for the dead-letter topic';
+
+/**
+ * Writes the dead letters of one share-partition, one batch at a time. A record's Archiving state is committed first,
+ * so that a deposed leader writes no letter for a record that its successor completes. The record is finished only when
+ * its letter is committed, however long that takes (Q5).
+ */
+export class DeadLetterWriter implements Expiring {
+  /** Why the last attempt failed. */
+  error: string | undefined;
+  readonly #partition: Partition;
+  readonly #states: RecordStates;
+  readonly #lease: StateLease;
+  readonly #owner: DeadLetterOwner;
+  readonly #finished: () => void;
+  #isBusy = false;
+  #isClosed = false;
+  /** Halved while the topic rejects batches as too large. */
+  #lettersMax = LETTERS_MAX;
+  /** A record that cannot be copied, and why. */
+  #omitted: { readonly offset: number; readonly why: string } | undefined;
+  #retryMs = RETRY_MIN_MS;
+  #timer: WheelEntry | undefined;
+
+  /** `finished` is called after records have been finished. */
+  constructor(
+    partition: Partition,
+    states: RecordStates,
+    lease: StateLease,
+    owner: DeadLetterOwner,
+    finished: () => void,
+  ) {
+    this.#partition = partition;
+    this.#states = states;
+    this.#lease = lease;
+    this.#owner = owner;
+    this.#finished = finished;
+  }
+
+  /** Begins the next batch unless one is under way. Call it again when the lease has been renewed. */
+  run(): void {
+    if (this.#isBusy || !this.#lease.use(this.#owner.scheduler.now())) return;
+    const failed = this.#failedRecords();
+    this.#isBusy = failed.length > 0;
+    if (this.#isBusy) this.#lease.whenStored(() => this.#write(failed));
+  }
+
+  expired(): void {
+    this.#timer = undefined;
+    this.#isBusy = false;
+    this.run();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    if (this.#timer !== undefined) this.#owner.scheduler.cancel(this.#timer);
+  }
+
+  #failedRecords(): FailedRecord[] {
+    const { topicName, partition } = this.#partition;
+    const source = { groupId: this.#owner.groupId, topicName, partition };
+    const failed: FailedRecord[] = [];
+    for (const { firstOffset, lastOffset, value } of this.#states.unfinished) {
+      if (value.state !== 'archiving') continue;
+      for (let offset = firstOffset; offset <= lastOffset; offset++) {
+        if (failed.length >= this.#lettersMax) return failed;
+        failed.push({ ...source, offset, deliveryCount: value.deliveryCount, reason: value.reason });
+      }
+    }
+    return failed;
+  }
+
+  #write(failed: readonly FailedRecord[]): void {
+    const { settings, deadLetters } = this.#owner;
+    const { deadLetterTopic } = settings;
+    if (this.#isClosed) return;
+    if (deadLetterTopic === '') return this.#finish(failed); // The group no longer keeps failed records.
+    if (deadLetterTopic === this.#partition.topicName)
+      return this.#retry(`the group reads its own dead-letter topic '${deadLetterTopic}'; configure another one`);
+    const { batch, count } = this.#encode(failed);
+    if (batch === undefined) return this.#load(failed);
+    deadLetters.append(deadLetterTopic, this.#partition.partition, batch, (error) => {
+      if (!this.#isClosed) this.#appended(failed.slice(0, count), error);
+    });
+  }
+
+  /** Encodes the letters of the first `count` records. There is no batch if the first record is not in memory. */
+  #encode(failed: readonly FailedRecord[]): { batch: Buffer | undefined; count: number } {
+    const lookup = new RecordLookup(this.#partition.log);
+    const wall = this.#owner.clock.wall();
+    const { copiesRecord } = this.#owner.settings;
+    const records: RecordToEncode[] = [];
+    let bytes = 0;
+    for (const record of failed) {
+      const omitted = this.#omitted?.offset === record.offset ? this.#omitted.why : undefined;
+      const content = copiesRecord ? (omitted ?? lookup.find(record.offset)) : undefined;
+      if (copiesRecord && content === undefined) break;
+      const letter = deadLetter(record, content, wall);
+      bytes += recordBytes(letter, 0, records.length);
+      if (bytes > BATCH_BYTES && records.length > 0) break;
+      records.push(letter);
+    }
+    const batch = records.length === 0 ? undefined : encodeBatch({ records });
+    lookup.release();
+    return { batch, count: records.length };
+  }
+
+  #load(failed: readonly FailedRecord[]): void {
+    const { offset } = failed[0]!;
+    this.#partition.log.reader.load(offset as Offset, BATCH_BYTES, (error) => {
+      if (this.#isClosed) return;
+      if (error?.code === 'EBADMSG') this.#omitted = { offset, why: CORRUPT };
+      else if (error !== null) return this.#retry(`the record of offset ${offset} cannot be read: ${error.code}`);
+      this.#write(failed);
+    });
+  }
+
+  #appended(written: readonly FailedRecord[], error: ShareError | undefined): void {
+    if (error === undefined) {
+      this.#owner.count(this.#partition.topicName, 'dead-letter', written.length);
+      return this.#finish(written);
+    }
+    const { offset } = written[0]!;
+    const isTooLarge = error.errorCode === Errors.MESSAGE_TOO_LARGE || error.errorCode === Errors.RECORD_LIST_TOO_LARGE;
+    if (isTooLarge && written.length > 1) this.#lettersMax = written.length >> 1;
+    else if (isTooLarge && this.#omitted?.offset !== offset) this.#omitted = { offset, why: TOO_LARGE };
+    else return this.#retry(error.errorMessage);
+    this.#isBusy = false;
+    this.run();
+  }
+
+  #finish(records: readonly FailedRecord[]): void {
+    for (const { offset } of records) this.#states.archived(offset);
+    this.error = undefined;
+    this.#lettersMax = Math.min(this.#lettersMax + 1, LETTERS_MAX);
+    this.#retryMs = RETRY_MIN_MS;
+    this.#isBusy = false;
+    this.#finished();
+  }
+
+  #retry(error: string): void {
+    const { scheduler, logger, groupId } = this.#owner;
+    const { topicName, partition } = this.#partition;
+    if (error !== this.error)
+      logger.warn(`the dead letters of share group '${groupId}' for ${topicName}-${partition} must wait: ${error}`);
+    this.error = error;
+    this.#timer = scheduler.at((scheduler.now() + this.#retryMs) as Instant, this);
+    this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MAX_MS);
+  }
+}

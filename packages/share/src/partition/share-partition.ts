@@ -1,0 +1,413 @@
+import type { ShareOpening, ShareProgress } from '@moldau/coordinator';
+import {
+  type Clock,
+  type ErrorCode,
+  Errors,
+  type Expiring,
+  type Instant,
+  type IterationTask,
+  type LeaderEpoch,
+  type Logger,
+  type Offset,
+  releaseAll,
+  type Timestamp,
+  type WheelEntry,
+} from '@moldau/core';
+import type { ShareGroupSettings } from '@moldau/metadata';
+import { divergence, type Partition, type PartitionEvent, type PartitionWatcher } from '@moldau/replication';
+import { type DeadLetterSink, DeadLetterWriter } from '../dead-letters/dead-letter-writer.ts';
+import { shareError } from '../share-error.ts';
+import type {
+  Acknowledgement,
+  AcquiredRecords,
+  ShareError,
+  ShareEvent,
+  SharePartitionStatus,
+  StallCause,
+} from '../share-interface.ts';
+import { type LeaseHolder, StateLease } from '../state/state-lease.ts';
+import type { StateWriter, StateWriterOptions } from '../state/state-writer.ts';
+import { Acquisition, type Demand, readVisible, visibleEnd } from './acquisition.ts';
+import { type Holder, RecordStates } from './record-states.ts';
+
+/** The group on this broker, as its share-partitions see it. */
+export interface SharePartitionOwner {
+  readonly groupId: string;
+  readonly settings: ShareGroupSettings;
+  readonly commitTimeoutMs: number;
+  readonly writer: Pick<StateWriter, 'schedule'>;
+  readonly deadLetters: DeadLetterSink;
+  readonly scheduler: StateWriterOptions['scheduler'];
+  readonly clock: Pick<Clock, 'wall'>;
+  readonly logger: Logger;
+  nextNumber(floor?: number): number;
+  count(topicName: string, event: ShareEvent, records: number): void;
+  partitionClosed(partition: SharePartition): void;
+}
+
+/** A fetch that waits for records. */
+export interface RecordWaiter {
+  /** The partition may have records now. */
+  retry(): void;
+  /** A read has failed, or the share-partition is closed. Without an error, it can be opened again. */
+  interrupted(partition: SharePartition, error: ShareError | undefined): void;
+}
+
+/** An acknowledgement that has no response yet. */
+interface PendingAcknowledgement {
+  apply(): void;
+  finish(error?: ShareError): void;
+}
+
+const LOAD_BYTES = 1024 * 1024;
+/** A share-partition that has had nothing to do for this long is unloaded. */
+const IDLE_MS = 60_000;
+const NEVER = Number.POSITIVE_INFINITY as Instant;
+const NOT_LEADER = shareError(Errors.NOT_LEADER_OR_FOLLOWER);
+const NOT_COMMITTED = shareError(
+  Errors.COORDINATOR_NOT_AVAILABLE,
+  'the group coordinator has not stored the acknowledgement in time; it may still take effect',
+);
+
+/** One partition of one share group during one leader epoch of this broker. It hands out the records and locks them. */
+export class SharePartition implements PartitionWatcher, LeaseHolder, IterationTask, Expiring {
+  readonly partition: Partition;
+  /** In order of arrival. */
+  readonly waiters = new Set<RecordWaiter>();
+  readonly #owner: SharePartitionOwner;
+  readonly #role: Partition['role'];
+  readonly #lease: StateLease;
+  readonly #pending = new Set<PendingAcknowledgement>();
+  /** Undefined until the stored state is open. */
+  #states: RecordStates | undefined;
+  #deadLetters: DeadLetterWriter | undefined;
+  #phase: 'new' | 'opening' | 'open' | 'closed' = 'new';
+  #isLoading = false;
+  #usedAt: Instant;
+  #timer: WheelEntry | undefined;
+  #timerAt = NEVER;
+
+  /** This broker must lead the partition. */
+  constructor(partition: Partition, owner: SharePartitionOwner) {
+    this.partition = partition;
+    this.#owner = owner;
+    this.#role = partition.role;
+    const { topicId, partition: index, leaderEpoch } = partition;
+    const nextNumber = (floor?: number) => owner.nextNumber(floor);
+    const { writer } = owner;
+    this.#lease = new StateLease({ topicId, partition: index, leaderEpoch, writer, nextNumber, holder: this });
+    this.#usedAt = owner.scheduler.now();
+    partition.watch(this);
+    this.#open();
+    this.#arm();
+  }
+
+  /** Whether records are being read from the disk. The waiters are called when that is done. */
+  get isLoading(): boolean {
+    return this.#isLoading;
+  }
+
+  get hasIsolated(): boolean {
+    return this.#states?.firstIsolated !== undefined;
+  }
+
+  holdsIsolated(memberId: string): boolean {
+    return this.#states?.holdsIsolated(memberId) ?? false;
+  }
+
+  wait(waiter: RecordWaiter): void {
+    this.waiters.add(waiter);
+    this.#arm();
+  }
+
+  /** Estimates, up to about `max`, the bytes that a fetch could acquire. */
+  availableBytes(max: number): number {
+    const { isReadCommitted } = this.#owner.settings;
+    const { log } = this.partition;
+    const from = this.#nextOffset();
+    if (from === undefined) return 0;
+    const read = readVisible(log, isReadCommitted, from, max);
+    if (read.kind !== 'served') return max;
+    releaseAll(read.holds);
+    return read.next < visibleEnd(log, isReadCommitted) ? max : read.bytes;
+  }
+
+  /** Acquires records, which the caller must send at once. `session` is the number that the session drew at its start. */
+  acquire(demand: Demand, session: number, takesIsolated: boolean): AcquiredRecords | ShareError | undefined {
+    const now = this.#owner.scheduler.now();
+    const states = this.#states;
+    this.#usedAt = now;
+    if (states === undefined || !this.#lease.use(now, session) || this.#isLoading) return undefined;
+    this.#followLogStart(states);
+    const { isReadCommitted } = this.#owner.settings;
+    const { log } = this.partition;
+    const isIsolated = takesIsolated && (states.firstIsolated ?? NEVER) < visibleEnd(log, isReadCommitted);
+    const acquisition = new Acquisition(log, states, demand, isIsolated, now);
+    const before = this.#nextOffset();
+    acquisition.run(isReadCommitted);
+    const { batches, bytes, ranges, holds, coldOffset, error } = acquisition;
+    if (coldOffset !== undefined) this.#load(coldOffset);
+    this.#lease.changed();
+    this.#arm();
+    const next = this.#nextOffset();
+    if (ranges.length > 0)
+      return { stateId: this.#lease.stateId, batches, bytes, ranges, holds, isIsolated, hasMore: next !== undefined };
+    // The pass has only skipped offsets, and continues in the next event-loop iteration.
+    if (next !== undefined && (next !== before || isIsolated) && coldOffset === undefined && states.hasChanges)
+      this.#owner.scheduler.atIterationEnd(this);
+    return error === undefined ? undefined : shareError(Errors.KAFKA_STORAGE_ERROR);
+  }
+
+  /** A success is reported only when it is committed, also for a record that an earlier request has finished (Q2). */
+  acknowledge(holder: Holder, acknowledgements: readonly Acknowledgement[], done: (error?: ShareError) => void): void {
+    const { scheduler, commitTimeoutMs } = this.#owner;
+    let stopWaiting: (() => void) | undefined;
+    const finish = (error?: ShareError) => {
+      if (!this.#pending.delete(pending)) return;
+      scheduler.cancel(timeout);
+      stopWaiting?.();
+      done(error);
+    };
+    const apply = () => {
+      const error =
+        this.#checkDeliveries(acknowledgements) ?? this.#states!.acknowledge(holder, acknowledgements, scheduler.now());
+      if (error === undefined) this.#changed();
+      if (error !== undefined || acknowledgements.every(({ type }) => type === 'renew')) finish(error);
+      else stopWaiting = this.#lease.whenStored(finish);
+    };
+    const pending = { apply, finish };
+    this.#usedAt = scheduler.now();
+    const timeout = scheduler.at((this.#usedAt + commitTimeoutMs) as Instant, { expired: () => finish(NOT_COMMITTED) });
+    this.#pending.add(pending);
+    if (this.#phase === 'open') apply();
+  }
+
+  /** Releases a member's locks, or with a grace period lets them expire unless the member renews them by then. */
+  releaseAll(memberId: string, isLost: boolean, graceMs: number): void {
+    if (!this.#states?.counts.acquired) return;
+    const now = this.#owner.scheduler.now();
+    if (graceMs > 0) this.#states.shortenLocks(memberId, (now + graceMs) as Instant);
+    else this.#states.releaseAll(memberId, isLost, now);
+    this.#changed();
+  }
+
+  /** Called when the group's settings may have changed. */
+  reconfigured(): void {
+    if (this.#phase === 'open') this.#changed();
+  }
+
+  /** Undefined until the state is open. */
+  get status(): SharePartitionStatus | undefined {
+    const states = this.#states;
+    if (states === undefined) return undefined;
+    const { topicId, topicName, partition, highWatermark } = this.partition;
+    const { startOffset, endOffset, counts } = states;
+    return {
+      ...{ groupId: this.#owner.groupId, topicId, topicName, partition, startOffset, endOffset, highWatermark },
+      records: { ...counts },
+      stall: this.#stallCause(states),
+      deadLetterError: this.#deadLetters?.error,
+      held: () => states.held(),
+    };
+  }
+
+  /** Drops the state in memory. A fetch gets `error`, or without one opens the state again. */
+  close(error: ShareError | undefined): void {
+    if (this.#phase === 'closed') return;
+    this.#phase = 'closed';
+    this.#states = undefined;
+    this.#lease.close();
+    this.#deadLetters?.close();
+    this.partition.unwatch(this);
+    if (this.#timer !== undefined) this.#owner.scheduler.cancel(this.#timer);
+    this.#owner.partitionClosed(this);
+    for (const { finish } of [...this.#pending]) finish(error ?? NOT_LEADER);
+    for (const waiter of [...this.waiters]) waiter.interrupted(this, error);
+  }
+
+  partitionChanged(_: Partition, change: PartitionEvent): void {
+    if (change === 'log-end') return;
+    if (this.partition.role !== this.#role) this.close(undefined);
+    else if (this.#phase === 'new') this.#open();
+    else this.#wake();
+  }
+
+  /** Serves the waiting fetches in order, until no records are left. */
+  onIterationEnd(): void {
+    for (const waiter of this.waiters) {
+      if (this.#isLoading || this.#nextOffset() === undefined) return;
+      waiter.retry();
+    }
+  }
+
+  expired(now: Instant): void {
+    const states = this.#states;
+    this.#timer = undefined;
+    this.#timerAt = NEVER;
+    const isBusy = states !== undefined && (states.counts.acquired > 0 || !this.#lease.isStored);
+    if (isBusy || this.#needsLease || this.#pending.size > 0) this.#usedAt = now;
+    if (now - this.#usedAt >= IDLE_MS) return this.close(undefined);
+    if (states === undefined) return this.#arm();
+    states.expire(now);
+    this.#followLogStart(states);
+    if (this.#needsLease) this.#lease.use(now);
+    this.#changed();
+  }
+
+  get hasChanges(): boolean {
+    return this.#states?.hasChanges ?? false;
+  }
+
+  takeChanges(): Omit<ShareProgress, 'sequence'> {
+    const { scheduler, clock } = this.#owner;
+    const { endOffset } = this.#states!;
+    const ranges = this.#states!.takeChanges(scheduler.now(), clock.wall());
+    return { endOffset, endEpoch: this.#epochBefore(endOffset), ranges };
+  }
+
+  opened(progress: ShareProgress): void {
+    const owner = this.#owner;
+    const { log, topicName, partition, highWatermark } = this.partition;
+    const host = {
+      get settings() {
+        return owner.settings;
+      },
+      count: (event: ShareEvent, records: number) => owner.count(topicName, event, records),
+    };
+    const states = new RecordStates(progress, host, owner.scheduler.now(), owner.clock.wall());
+    const diverged = divergence(log, progress.endOffset as Offset, progress.endEpoch as LeaderEpoch);
+    states.truncateTo(Math.min(diverged?.endOffset ?? highWatermark, highWatermark));
+    if (states.endOffset < progress.endOffset)
+      owner.logger.warn(
+        `share group '${owner.groupId}' continues ${topicName}-${partition} at offset ${states.endOffset} instead of ${progress.endOffset}, because the log was truncated or the group was reset beyond its end`,
+      );
+    this.#states = states;
+    this.#phase = 'open';
+    this.#followLogStart(states);
+    for (const { apply } of [...this.#pending]) apply();
+  }
+
+  confirmed(): void {
+    this.#changed();
+  }
+
+  rejected(error: ErrorCode): void {
+    if (error === Errors.FENCED_STATE_EPOCH) this.close(undefined);
+    else if (error === Errors.FENCED_LEADER_EPOCH) this.close(NOT_LEADER);
+    else if (error === Errors.GROUP_ID_NOT_FOUND)
+      this.close(shareError(error, `there is no share group '${this.#owner.groupId}'; join it first`));
+    else this.close(shareError(error, `the group does not subscribe to topic '${this.partition.topicName}'`));
+  }
+
+  /** Waits until the high watermark is at least the previous leader's. A lower one would look like a truncation. */
+  #open(): void {
+    const { offsetReset, isReadCommitted } = this.#owner.settings;
+    const { log } = this.partition;
+    const latest = this.partition.latestOffset(isReadCommitted);
+    if (latest.error !== Errors.NONE) return;
+    this.#phase = 'opening';
+    const open = (offset: number) => this.#lease.open(this.#openingAt(offset));
+    if (offsetReset === 'latest') return open(latest.offset);
+    if (offsetReset === 'earliest') return open(log.startOffset);
+    const since = Math.max(this.#owner.clock.wall() - offsetReset, 0) as Timestamp;
+    log.reader.offsetForTimestamp(since, (error, found) => {
+      if (error !== null) this.close(shareError(Errors.KAFKA_STORAGE_ERROR));
+      else open(Math.min(found?.offset ?? latest.offset, latest.offset));
+    });
+  }
+
+  #openingAt(resetOffset: number): ShareOpening {
+    return { resetOffset, resetEpoch: this.#epochBefore(resetOffset), logStartOffset: this.partition.log.startOffset };
+  }
+
+  #epochBefore(offset: number): LeaderEpoch {
+    return this.partition.log.epochAt((offset - 1) as Offset);
+  }
+
+  /** An acknowledgement must not apply to another record at the same offset, or to the group after a reset (Q6). */
+  #checkDeliveries(acknowledgements: readonly Acknowledgement[]): ShareError | undefined {
+    const { log } = this.partition;
+    for (const { lastOffset, delivery } of acknowledgements) {
+      if (delivery === undefined) continue;
+      if (delivery.stateId !== this.#lease.stateId)
+        return shareError(Errors.INVALID_RECORD_STATE, "the group's offsets have been reset since the delivery");
+      if (lastOffset >= log.startOffset && log.epochAt(lastOffset as Offset) !== delivery.recordEpoch)
+        return shareError(Errors.INVALID_RECORD_STATE, `the log no longer has the record of offset ${lastOffset}`);
+    }
+    return undefined;
+  }
+
+  #followLogStart(states: RecordStates): void {
+    const { log, topicName } = this.partition;
+    const lost = states.startOffset < log.startOffset ? states.skip(0, log.startOffset - 1) : 0;
+    if (lost > 0) this.#owner.count(topicName, 'lost-to-retention', lost);
+  }
+
+  /** The first offset that a fetch could acquire now. */
+  #nextOffset(): number | undefined {
+    const states = this.#states;
+    if (states === undefined || states.freeLocks <= 0) return undefined;
+    const next = Math.min(states.firstIsolated ?? NEVER, states.nextDeliverable(0) ?? NEVER);
+    return next < visibleEnd(this.partition.log, this.#owner.settings.isReadCommitted) ? next : undefined;
+  }
+
+  #stallCause(states: RecordStates): StallCause | undefined {
+    const hasNew = states.endOffset < this.partition.highWatermark;
+    if (!hasNew && states.counts.available === 0) return undefined;
+    if (this.waiters.size > 0 && !this.#lease.isValid(this.#owner.scheduler.now())) return 'coordinator';
+    if (this.#nextOffset() !== undefined) return undefined;
+    if (states.freeLocks <= 0) return 'lock-limit';
+    return states.admitsNewRecords ? 'open-transaction' : 'waiting-limit';
+  }
+
+  #load(offset: number): void {
+    this.#isLoading = true;
+    this.partition.log.reader.load(offset as Offset, LOAD_BYTES, (error) => {
+      this.#isLoading = false;
+      if (this.#phase === 'closed') return;
+      const failure =
+        error && shareError(error.code === 'EBADMSG' ? Errors.CORRUPT_MESSAGE : Errors.KAFKA_STORAGE_ERROR);
+      // Read at once, before the cache can evict the records.
+      for (const waiter of [...this.waiters]) {
+        if (failure) waiter.interrupted(this, failure);
+        else waiter.retry();
+      }
+    });
+  }
+
+  /** Follows up a change of the record states. */
+  #changed(): void {
+    const states = this.#states!;
+    if (states.counts.archiving > 0) {
+      this.#deadLetters ??= new DeadLetterWriter(this.partition, states, this.#lease, this.#owner, () =>
+        this.#changed(),
+      );
+      this.#deadLetters.run();
+    }
+    this.#lease.changed();
+    this.#wake();
+    this.#arm();
+  }
+
+  #wake(): void {
+    if (this.waiters.size > 0 && this.#nextOffset() !== undefined) this.#owner.scheduler.atIterationEnd(this);
+  }
+
+  get #needsLease(): boolean {
+    return this.waiters.size > 0 || Boolean(this.#states?.counts.archiving);
+  }
+
+  /** One timer serves all locks and delays, the lease and the unloading. It may fire early. */
+  #arm(): void {
+    const { scheduler } = this.#owner;
+    const states = this.#states;
+    if (this.#phase === 'closed') return;
+    // Once the renewal is due, it is under way, and its response sets the timer again.
+    const renews = states !== undefined && this.#needsLease && this.#lease.renewAt > scheduler.now();
+    const at = Math.min(this.#usedAt + IDLE_MS, states?.nextDeadline ?? NEVER, renews ? this.#lease.renewAt : NEVER);
+    if (at >= this.#timerAt) return;
+    if (this.#timer !== undefined) scheduler.cancel(this.#timer);
+    this.#timerAt = at as Instant;
+    this.#timer = scheduler.at(this.#timerAt, this);
+  }
+}

@@ -1,0 +1,133 @@
+import type { DeadlineScheduler, Expiring, Instant, IterationTask, WheelEntry } from '@moldau/core';
+import type { Holder } from '../partition/record-states.ts';
+import { type RecordWaiter, SharePartition } from '../partition/share-partition.ts';
+import type { ShareError, ShareFetchRequest, ShareFetchResult, TopicIdPartition } from '../share-interface.ts';
+
+/** The session of a fetch. */
+export interface FetchSource {
+  readonly holder: Holder;
+  /** Drawn at the start of the session. */
+  readonly number: number;
+  /** The partitions in the order in which this fetch reads them. */
+  readonly partitions: readonly TopicIdPartition[];
+  readonly scheduler: DeadlineScheduler;
+  resolve(partition: TopicIdPartition): SharePartition | ShareError;
+  holdsIsolated(): boolean;
+}
+
+/**
+ * One share fetch that may wait for records. Unlike a consumer's fetch it cannot read and discard, so it responds in
+ * the same step in which it acquires anything.
+ */
+export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask {
+  readonly #request: ShareFetchRequest;
+  readonly #source: FetchSource;
+  #done: ((results: readonly ShareFetchResult[]) => void) | undefined;
+  /** By the index of the partition. */
+  readonly #opened: (SharePartition | ShareError | undefined)[] = [];
+  readonly #awaited = new Set<SharePartition>();
+  #mayWait: boolean;
+  #hasWaitedForDisk = false;
+  #timeout: WheelEntry | undefined;
+
+  constructor(request: ShareFetchRequest, source: FetchSource, done: (results: readonly ShareFetchResult[]) => void) {
+    this.#request = request;
+    this.#source = source;
+    this.#done = done;
+    this.#mayWait = request.maxWaitMs > 0;
+  }
+
+  start(): void {
+    const { scheduler } = this.#source;
+    this.retry();
+    if (this.#done !== undefined && this.#mayWait)
+      this.#timeout = scheduler.at((scheduler.now() + this.#request.maxWaitMs) as Instant, this);
+  }
+
+  retry(): void {
+    if (this.#done === undefined) return;
+    const targets = this.#source.partitions.map((partition, index) => this.#targetOf(partition, index));
+    const opened = targets.filter((target) => target instanceof SharePartition);
+    const isUrgent = !this.#mayWait || opened.length < targets.length;
+    const results = isUrgent || this.#hasMinBytes(opened) ? this.#acquire(targets) : [];
+    // A fetch that may not wait for new records still waits once for those on the disk.
+    const waits = this.#mayWait || (!this.#hasWaitedForDisk && opened.some(({ isLoading }) => isLoading));
+    if (results.length > 0 || !waits) return this.complete(results);
+    this.#hasWaitedForDisk = !this.#mayWait;
+    for (const partition of opened) {
+      this.#awaited.add(partition);
+      partition.wait(this);
+    }
+  }
+
+  interrupted(partition: SharePartition, error: ShareError | undefined): void {
+    this.#opened[this.#opened.indexOf(partition)] = error;
+    this.#source.scheduler.atIterationEnd(this);
+  }
+
+  onIterationEnd(): void {
+    this.retry();
+  }
+
+  expired(): void {
+    this.#timeout = undefined;
+    this.#mayWait = false;
+    this.retry();
+  }
+
+  complete(results: readonly ShareFetchResult[] = []): void {
+    const done = this.#done;
+    this.cancel();
+    done?.(results);
+  }
+
+  cancel(): void {
+    this.#done = undefined;
+    if (this.#timeout !== undefined) this.#source.scheduler.cancel(this.#timeout);
+    this.#timeout = undefined;
+    for (const { waiters } of this.#awaited) waiters.delete(this);
+    this.#awaited.clear();
+  }
+
+  #targetOf(partition: TopicIdPartition, index: number): SharePartition | ShareError {
+    const denial = this.#request.authorize?.(partition.topicId);
+    if (denial !== undefined) return denial;
+    this.#opened[index] ??= this.#source.resolve(partition);
+    return this.#opened[index];
+  }
+
+  #hasMinBytes(partitions: readonly SharePartition[]): boolean {
+    const minBytes = Math.min(this.#request.minBytes, this.#request.maxBytes);
+    if (minBytes <= 1) return true;
+    return partitions.reduce((bytes, partition) => bytes + partition.availableBytes(minBytes), 0) >= minBytes;
+  }
+
+  #acquire(targets: readonly (SharePartition | ShareError)[]): ShareFetchResult[] {
+    const { holder, number, partitions } = this.#source;
+    const { isRecordLimit } = this.#request;
+    let { maxRecords, maxBytes } = this.#request;
+    let isFirst = true;
+    const results: ShareFetchResult[] = [];
+    for (const [index, target] of targets.entries()) {
+      const { topicId, partition } = partitions[index]!;
+      if (!(target instanceof SharePartition)) {
+        results.push({ topicId, partition, error: target });
+        continue;
+      }
+      if (maxRecords <= 0) continue;
+      const takesIsolated =
+        isFirst && this.#request.takesIsolated && target.hasIsolated && !this.#source.holdsIsolated();
+      const acquired = target.acquire({ holder, maxRecords, isRecordLimit, maxBytes, isFirst }, number, takesIsolated);
+      if (acquired === undefined) continue;
+      results.push(
+        'errorCode' in acquired ? { topicId, partition, error: acquired } : { topicId, partition, acquired },
+      );
+      if ('errorCode' in acquired) continue;
+      isFirst = false;
+      maxBytes -= acquired.bytes;
+      for (const { firstOffset, lastOffset } of acquired.ranges) maxRecords -= lastOffset - firstOffset + 1;
+      if (acquired.isIsolated) maxRecords = 0;
+    }
+    return results;
+  }
+}

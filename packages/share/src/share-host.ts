@@ -1,0 +1,41 @@
+import type { ShareOperation, ShareResult } from '@moldau/coordinator';
+import type {
+  Clock,
+  Configuration,
+  DeadlineScheduler,
+  ErrorCode,
+  Logger,
+  NodeId,
+  Timers,
+  Transport,
+} from '@moldau/core';
+import type { ClusterImage } from '@moldau/metadata';
+import type { ReplicaManager } from '@moldau/replication';
+
+/** What share groups need from their broker. */
+export interface ShareHost {
+  readonly nodeId: NodeId;
+  /** The current metadata. It is updated in place. */
+  readonly image: ClusterImage;
+  readonly configuration: Configuration;
+  readonly replicas: Pick<ReplicaManager, 'partition' | 'append'>;
+  readonly groups: ShareCoordinators;
+  readonly scheduler: DeadlineScheduler;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly transport: Transport;
+  readonly logger: Logger;
+  /** Creates a topic that accepts dead letters. `done` receives why it failed, if it did. */
+  createDeadLetterTopic(name: string, done: (failure?: string) => void): void;
+}
+
+export interface ShareCoordinators {
+  /** The broker that coordinates the group, or NO_LEADER. */
+  coordinatorOf(groupId: string): NodeId;
+  /** Submits a call to this broker's coordinator. After an error code, the call may still take effect. */
+  storeState(
+    groupId: string,
+    operations: readonly ShareOperation[],
+    done: (reply: readonly ShareResult[] | ErrorCode) => void,
+  ): void;
+}
