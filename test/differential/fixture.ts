@@ -34,6 +34,13 @@ const groupApis: readonly ApiName[] = [
   'leaveGroup',
   'consumerGroupHeartbeat',
   'consumerGroupDescribe',
+  'shareGroupHeartbeat',
+  'shareGroupDescribe',
+  'shareFetch',
+  'shareAcknowledge',
+  'describeShareGroupOffsets',
+  'alterShareGroupOffsets',
+  'deleteShareGroupOffsets',
 ];
 const transactionApis: readonly ApiName[] = [
   'findCoordinator',

@@ -4,6 +4,7 @@ import { writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
 import { until } from '../kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { Fixture } from './scenario.ts';
+import { createShareGroup, emptyShareGroups, type ShareKind } from './share-fixtures.ts';
 
 /** The group of a case, and the member that sends the request. */
 export interface GroupFixture {
@@ -26,7 +27,8 @@ export type GroupKind =
   | 'classic'
   | 'static'
   | 'consumer'
-  | 'shared';
+  | 'shared'
+  | ShareKind;
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
 /** The offset that a group has committed for partition 0. The other partitions have none. */
@@ -58,6 +60,8 @@ export async function createGroup(
   fixture: Fixture,
 ): Promise<GroupFixture> {
   if (kind === 'unknown') return { ...noGroup, groupId };
+  if (kind === 'empty share' || kind === 'share member' || kind === 'share session')
+    return createShareGroup(peer, kind, groupId, fixture);
   await commitOffset(peer, groupId, fixture);
   switch (kind) {
     case 'offsets':
@@ -204,6 +208,7 @@ export async function clearGroups(peer: Peer): Promise<void> {
   for (const { groupId, members } of consumer)
     for (const { memberId } of members)
       await peer.request('consumerGroupHeartbeat', { groupId, memberId, memberEpoch: LEAVING });
+  await emptyShareGroups(peer, names);
   await peer.request('deleteGroups', { groupsNames: names });
 }
 

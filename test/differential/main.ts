@@ -23,6 +23,8 @@ const NODES = 2;
 const settings = {
   'offsets.topic.num.partitions': 1,
   'transaction.state.log.num.partitions': 1,
+  'share.coordinator.state.topic.num.partitions': 1,
+  'share.coordinator.state.topic.replication.factor': NODES,
   'group.initial.rebalance.delay.ms': 0,
 };
 const withAuthorizer = {

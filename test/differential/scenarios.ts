@@ -13,6 +13,8 @@ import { produce } from './scenarios/produce.ts';
 import { saslScenarios } from './scenarios/sasl.ts';
 import { securityScenarios } from './scenarios/security.ts';
 import * as settings from './scenarios/settings.ts';
+import * as shareGroups from './scenarios/share-groups.ts';
+import * as shareSessions from './scenarios/share-sessions.ts';
 import * as topics from './scenarios/topics.ts';
 import * as transactions from './scenarios/transactions.ts';
 import * as voters from './scenarios/voters.ts';
@@ -39,5 +41,7 @@ export const scenarios: readonly Scenario[] = [
     classicGroups,
     consumerGroups,
     transactions,
+    shareGroups,
+    shareSessions,
   ].flatMap((file) => Object.values(file)),
 ];

@@ -37,6 +37,7 @@ export const hashOrdered: Readonly<Record<string, readonly string[]>> = {
   'describeCluster.brokers': ['brokerId'],
   'listGroups.groups': ['groupId'],
   'listConfigResources.configResources': ['resourceType', 'resourceName'],
+  'describeShareGroupOffsets.partitions': ['partitionIndex'],
   'describeAcls.resources': ['resourceType', 'resourceName', 'patternType'],
   'describeAcls.acls': ['principal', 'host', 'operation', 'permissionType'],
   'deleteAcls.matchingAcls': ['resourceType', 'resourceName', 'patternType', 'principal', 'host', 'operation'],
