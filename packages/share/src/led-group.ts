@@ -1,6 +1,7 @@
 import type { ShareOperation, ShareResult } from '@moldau/coordinator';
 import { type Clock, type DeadlineScheduler, Errors, type Logger } from '@moldau/core';
 import { type ShareGroupSettings, shareGroupSettings, sharesDisabledReason } from '@moldau/metadata';
+import type { Partition } from '@moldau/replication';
 import type { DeadLetterSink } from './dead-letters/dead-letter-writer.ts';
 import { SharePartition, type SharePartitionOwner } from './partition/share-partition.ts';
 import type { MemberSession, SessionOwner } from './session/member-session.ts';
@@ -12,7 +13,7 @@ import { StateWriter } from './state/state-writer.ts';
 /** What the groups on one broker have in common. */
 export interface LedGroupOwner {
   readonly host: Pick<ShareHost, 'image' | 'configuration' | 'scheduler' | 'clock' | 'logger'> & {
-    readonly replicas: Pick<ShareHost['replicas'], 'partition'>;
+    readonly replicas: Pick<ShareHost['replicas'], 'partition' | 'confirmEnd'>;
   };
   readonly deadLetters: DeadLetterSink;
   observer(): ShareObserver | undefined;
@@ -64,6 +65,10 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
 
   count(topicName: string, event: ShareEvent, records: number): void {
     this.#owner.observer()?.counted(this.groupId, topicName, event, records);
+  }
+
+  confirmEnd(partition: Partition, done: (leads: boolean) => void): void {
+    this.#owner.host.replicas.confirmEnd(partition, done);
   }
 
   /** Makes this the member's session. The member keeps the locks of its previous one. */

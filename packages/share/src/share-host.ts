@@ -18,7 +18,7 @@ export interface ShareHost {
   /** The current metadata. It is updated in place. */
   readonly image: ClusterImage;
   readonly configuration: Configuration;
-  readonly replicas: Pick<ReplicaManager, 'partition' | 'append'>;
+  readonly replicas: Pick<ReplicaManager, 'partition' | 'append' | 'confirmEnd'>;
   readonly groups: ShareCoordinators;
   readonly scheduler: DeadlineScheduler;
   readonly clock: Clock;

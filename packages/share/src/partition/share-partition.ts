@@ -42,6 +42,8 @@ export interface SharePartitionOwner {
   readonly logger: Logger;
   nextNumber(floor?: number): number;
   count(topicName: string, event: ShareEvent, records: number): void;
+  /** Checks with the in-sync replicas that this broker still leads. */
+  confirmEnd(partition: Partition, done: (leads: boolean) => void): void;
   partitionClosed(partition: SharePartition): void;
 }
 
@@ -105,6 +107,10 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   /** Whether records are being read from the disk. The waiters are called when that is done. */
   get isLoading(): boolean {
     return this.#isLoading;
+  }
+
+  get unfinished(): RecordStates['unfinished'] {
+    return this.#states?.unfinished ?? [];
   }
 
   get hasIsolated(): boolean {
@@ -266,29 +272,22 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   }
 
   opened(progress: ShareProgress): void {
-    const owner = this.#owner;
     const { log, topicName, partition, highWatermark } = this.partition;
-    const host = {
-      get settings() {
-        return owner.settings;
-      },
-      count: (event: ShareEvent, records: number) => owner.count(topicName, event, records),
-    };
-    const states = new RecordStates(progress, host, owner.scheduler.now(), owner.clock.wall());
     const diverged = divergence(log, progress.endOffset as Offset, progress.endEpoch as LeaderEpoch);
-    states.truncateTo(Math.min(diverged?.endOffset ?? highWatermark, highWatermark));
-    if (states.endOffset < progress.endOffset)
-      owner.logger.warn(
-        `share group '${owner.groupId}' continues ${topicName}-${partition} at offset ${states.endOffset} instead of ${progress.endOffset}, because the log was truncated or the group was reset beyond its end`,
+    const endOffset = Math.min(progress.endOffset, diverged?.endOffset ?? highWatermark, highWatermark);
+    if (endOffset === progress.endOffset) return this.#begin(progress, endOffset);
+    // A deposed leader lacks the records up to which the group may just have been reset.
+    this.#owner.confirmEnd(this.partition, (leads) => {
+      if (!leads || this.#phase === 'closed') return this.close(NOT_LEADER);
+      this.#owner.logger.warn(
+        `share group '${this.#owner.groupId}' continues ${topicName}-${partition} at offset ${endOffset} instead of ${progress.endOffset}, because the log was truncated or the group was reset beyond its end`,
       );
-    this.#states = states;
-    this.#phase = 'open';
-    this.#followLogStart(states);
-    for (const { apply } of [...this.#pending]) apply();
+      this.#begin(progress, endOffset);
+    });
   }
 
   confirmed(): void {
-    this.#changed();
+    if (this.#phase === 'open') this.#changed();
   }
 
   rejected(error: ErrorCode): void {
@@ -314,6 +313,23 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
       if (error !== null) this.close(shareError(Errors.KAFKA_STORAGE_ERROR));
       else open(Math.min(found?.offset ?? latest.offset, latest.offset));
     });
+  }
+
+  #begin(progress: ShareProgress, endOffset: number): void {
+    const owner = this.#owner;
+    const host = {
+      get settings() {
+        return owner.settings;
+      },
+      count: (event: ShareEvent, records: number) => owner.count(this.partition.topicName, event, records),
+    };
+    const states = new RecordStates(progress, host, owner.scheduler.now(), owner.clock.wall());
+    states.truncateTo(endOffset);
+    this.#states = states;
+    this.#phase = 'open';
+    this.#followLogStart(states);
+    for (const { apply } of [...this.#pending]) apply();
+    this.#changed();
   }
 
   #openingAt(resetOffset: number): ShareOpening {
