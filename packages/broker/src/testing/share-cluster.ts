@@ -171,7 +171,7 @@ export function acquiredIn(response: unknown): string[] {
 
 /** The offsets of the records in the first partition of a response, whether acquired or not. */
 export function offsetsIn({ responses }: ResponseOf<'shareFetch'>): number[] {
-  const records = responses[0]!.partitions[0]!.records!;
+  const records = responses[0]!.partitions[0]!.records;
   const offsets: number[] = [];
   for (let at = 0; at < records.length; at += batchBytes(records, at))
     for (const { offset } of decodeBatch(records, at)) offsets.push(offset);

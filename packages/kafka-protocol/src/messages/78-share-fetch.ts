@@ -41,7 +41,7 @@ export const shareFetch = defineApi({
         acknowledgeErrorCode: int16(),
         acknowledgeErrorMessage: string({ nullable: true, default: null }),
         currentLeader: struct({ leaderId: int32(), leaderEpoch: int32() }),
-        records: records({ nullable: true }),
+        records: records(),
         acquiredRecords: array({ firstOffset: int64(), lastOffset: int64(), deliveryCount: int16() }),
       }),
     }),

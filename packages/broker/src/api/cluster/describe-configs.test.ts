@@ -61,7 +61,10 @@ describe('describeConfigs', () => {
     const configs = { resourceType: GROUP, resourceName: 'g', name: 'consumer.session.timeout.ms', value: '50000' };
     cluster.controller.publish(metadataRecord('ConfigRecord', configs));
     cluster.run(5);
-    expect(send(GROUP, 'g').configs.map(({ name, value, configSource }) => [name, value, configSource])).toEqual([
+    const { configs: described } = send(GROUP, 'g');
+    expect(described.find(({ name }) => name === 'share.auto.offset.reset')).toMatchObject({ value: 'latest' });
+    const ofConsumers = described.filter(({ name }) => name.startsWith('consumer.'));
+    expect(ofConsumers.map(({ name, value, configSource }) => [name, value, configSource])).toEqual([
       ['consumer.session.timeout.ms', '50000', 8],
       ['consumer.heartbeat.interval.ms', '5000', 5],
       ['consumer.assignment.interval.ms', '1000', 5],
