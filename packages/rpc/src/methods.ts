@@ -7,6 +7,7 @@ export {
   Membership,
   Mirrors,
   Operations,
+  Queues,
   Session,
   Transactions,
 } from './generated/client.ts';

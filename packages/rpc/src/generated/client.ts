@@ -1245,7 +1245,7 @@ export const FindCoordinatorsResponse = message<FindCoordinatorsResponse>('FindC
 export interface ListGroupsRequest {
   /** empty: all states; case-insensitive */
   states: string[];
-  /** classic, consumer */
+  /** classic, consumer, share */
   types: string[];
 }
 export const ListGroupsRequest = message<ListGroupsRequest>('ListGroupsRequest', [
@@ -2423,6 +2423,345 @@ export const AlterBalancerResponse = message<AlterBalancerResponse>('AlterBalanc
   [3, 'unpinned', 'int32'],
 ]);
 
+export interface ConsumedPartition {
+  /** 16 bytes */
+  topicId: Buffer;
+  partition: number;
+  /** as the worker knows it; the broker reports when it has another */
+  leaderEpoch: number;
+}
+export const ConsumedPartition = message<ConsumedPartition>('ConsumedPartition', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'leaderEpoch', 'int32'],
+]);
+
+export interface ConsumedPartitions {
+  partitions: ConsumedPartition[];
+}
+export const ConsumedPartitions = message<ConsumedPartitions>('ConsumedPartitions', [
+  [1, 'partitions', ConsumedPartition, 'repeated'],
+]);
+
+/** Applies to every offset from first_offset to last_offset, or to none of them. */
+export interface RecordAcknowledgement {
+  topicId: Buffer;
+  partition: number;
+  firstOffset: number;
+  lastOffset: number;
+  /**
+   * 0: the offsets have no records, 1: accept, 2: release, 3: reject, 4: renew the lock, 5: return without counting the
+   * delivery.
+   */
+  type: number;
+  /** this field and the next two repeat the delivery, so that they identify it to any leader */
+  deliveryCount: number;
+  stateId: string;
+  recordLeaderEpoch: number;
+  /** before a released record is delivered again; -1: the group's back-off */
+  delayMs: number;
+  /** for the dead letter; at most 1,000 characters are kept */
+  reason: string;
+}
+export const RecordAcknowledgement = message<RecordAcknowledgement>('RecordAcknowledgement', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'firstOffset', 'int64'],
+  [4, 'lastOffset', 'int64'],
+  [5, 'type', 'int32'],
+  [6, 'deliveryCount', 'int32'],
+  [7, 'stateId', 'string'],
+  [8, 'recordLeaderEpoch', 'int32'],
+  [9, 'delayMs', 'int32'],
+  [10, 'reason', 'string'],
+]);
+
+export interface ConsumeRequest {
+  /** this field and the next three are read from the first message of a stream */
+  group: string;
+  memberId: string;
+  /** increases with each stream of the member, and fences its older streams to this broker */
+  stream: number;
+  client?: ClientName | undefined;
+  /** the broker responds with the same number; 0: no response is wanted */
+  correlation: number;
+  /** absent: unchanged */
+  partitions?: ConsumedPartitions | undefined;
+  /** The number of offsets that the broker may deliver on this stream in total, counted from its start. It may be lowered. */
+  deliveryLimit: number;
+  /** the broker must not deliver a suspect record now */
+  holdsSuspect: boolean;
+  acknowledgements: RecordAcknowledgement[];
+}
+export const ConsumeRequest = message<ConsumeRequest>('ConsumeRequest', [
+  [1, 'group', 'string'],
+  [2, 'memberId', 'string'],
+  [3, 'stream', 'int64'],
+  [4, 'client', ClientName],
+  [5, 'correlation', 'int64'],
+  [6, 'partitions', ConsumedPartitions],
+  [7, 'deliveryLimit', 'int64'],
+  [8, 'holdsSuspect', 'bool'],
+  [9, 'acknowledgements', RecordAcknowledgement, 'repeated'],
+]);
+
+/** The group's settings, as far as a worker needs them. */
+export interface QueueSettings {
+  lockMs: number;
+  mayRenew: boolean;
+  deliveryCountLimit: number;
+  /** empty: failed records are discarded */
+  deadLetterTopic: string;
+  backoffMs: number;
+  backoffMaxMs: number;
+}
+export const QueueSettings = message<QueueSettings>('QueueSettings', [
+  [1, 'lockMs', 'int32'],
+  [2, 'mayRenew', 'bool'],
+  [3, 'deliveryCountLimit', 'int32'],
+  [4, 'deadLetterTopic', 'string'],
+  [5, 'backoffMs', 'int32'],
+  [6, 'backoffMaxMs', 'int32'],
+]);
+
+export interface DroppedPartition {
+  topicId: Buffer;
+  partition: number;
+  error: number;
+  /** -1: unknown */
+  leader: number;
+  leaderEpoch: number;
+}
+export const DroppedPartition = message<DroppedPartition>('DroppedPartition', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'error', 'int32'],
+  [4, 'leader', 'int32'],
+  [5, 'leaderEpoch', 'int32'],
+]);
+
+export interface AcquiredRange {
+  firstOffset: number;
+  lastOffset: number;
+  deliveryCount: number;
+  /**
+   * Two deliveries of the record ended without an acknowledgement, so it may be what stops its workers. A worker should
+   * hold one such record at a time.
+   */
+  suspect: boolean;
+  /** the leader epoch in which the records were written */
+  recordLeaderEpoch: number;
+}
+export const AcquiredRange = message<AcquiredRange>('AcquiredRange', [
+  [1, 'firstOffset', 'int64'],
+  [2, 'lastOffset', 'int64'],
+  [3, 'deliveryCount', 'int32'],
+  [4, 'suspect', 'bool'],
+  [5, 'recordLeaderEpoch', 'int32'],
+]);
+
+export interface DeliveredRecords {
+  topicId: Buffer;
+  partition: number;
+  stateId: string;
+  /** in ascending order */
+  acquired: AcquiredRange[];
+  /** whole batches, which may hold records that were not acquired */
+  records: Buffer;
+}
+export const DeliveredRecords = message<DeliveredRecords>('DeliveredRecords', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'stateId', 'string'],
+  [4, 'acquired', AcquiredRange, 'repeated'],
+  [5, 'records', 'bytes'],
+]);
+
+export interface ConsumeResponse {
+  /** 0: a push */
+  correlation: number;
+  /** for the whole stream, which delivers nothing more */
+  error: number;
+  message: string;
+  /** one for each acknowledgement of the request, in order */
+  acknowledgementErrors: number[];
+  /** in the first response, and whenever they have changed */
+  settings?: QueueSettings | undefined;
+  /** The broker delivers nothing more from these partitions until the worker lists them again. */
+  dropped: DroppedPartition[];
+  /** whether records were left over when the broker last looked for some */
+  more: boolean;
+  throttle?: Throttle | undefined;
+  newestBroker?: NewestBroker | undefined;
+  deliveries: DeliveredRecords[];
+}
+export const ConsumeResponse = message<ConsumeResponse>('ConsumeResponse', [
+  [1, 'correlation', 'int64'],
+  [2, 'error', 'int32'],
+  [3, 'message', 'string'],
+  [4, 'acknowledgementErrors', 'int32', 'repeated'],
+  [5, 'settings', QueueSettings],
+  [6, 'dropped', DroppedPartition, 'repeated'],
+  [7, 'more', 'bool'],
+  [8, 'throttle', Throttle],
+  [9, 'newestBroker', NewestBroker],
+  [10, 'deliveries', DeliveredRecords, 'repeated'],
+]);
+
+export interface DescribeQueueRequest {
+  group: string;
+}
+export const DescribeQueueRequest = message<DescribeQueueRequest>('DescribeQueueRequest', [
+  [1, 'group', 'string'],
+]);
+
+/** Every offset below end_offset is finished, except for those that the counts include. */
+export interface QueueProgress {
+  topic: string;
+  partition: number;
+  /** the first unfinished offset */
+  startOffset: number;
+  /** the first offset that was never delivered */
+  endOffset: number;
+  /** may be delivered again now */
+  available: number;
+  acquired: number;
+  delayed: number;
+  /** have failed, and wait for their dead letters */
+  archiving: number;
+  /** a leader may still report the progress from before a reset, which has another id */
+  stateId: string;
+}
+export const QueueProgress = message<QueueProgress>('QueueProgress', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'startOffset', 'int64'],
+  [4, 'endOffset', 'int64'],
+  [5, 'available', 'int32'],
+  [6, 'acquired', 'int32'],
+  [7, 'delayed', 'int32'],
+  [8, 'archiving', 'int32'],
+  [9, 'stateId', 'string'],
+]);
+
+export interface DescribeQueueResponse {
+  error: number;
+  message: string;
+  settings?: QueueSettings | undefined;
+  partitions: QueueProgress[];
+}
+export const DescribeQueueResponse = message<DescribeQueueResponse>('DescribeQueueResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'settings', QueueSettings],
+  [4, 'partitions', QueueProgress, 'repeated'],
+]);
+
+export interface InflightRequest {
+  group: string;
+  partitions: TopicPartition[];
+  /** for each partition, those held longest first */
+  locksMax: number;
+}
+export const InflightRequest = message<InflightRequest>('InflightRequest', [
+  [1, 'group', 'string'],
+  [2, 'partitions', TopicPartition, 'repeated'],
+  [3, 'locksMax', 'int32'],
+]);
+
+export interface RecordLock {
+  offset: number;
+  /** empty: reserved for the worker that held the record at the former leader */
+  memberId: string;
+  deliveryCount: number;
+  heldMs: number;
+}
+export const RecordLock = message<RecordLock>('RecordLock', [
+  [1, 'offset', 'int64'],
+  [2, 'memberId', 'string'],
+  [3, 'deliveryCount', 'int32'],
+  [4, 'heldMs', 'int64'],
+]);
+
+export interface InflightPartition {
+  topic: string;
+  partition: number;
+  error: number;
+  logStartOffset: number;
+  highWatermark: number;
+  /** the last stable offset if the group reads committed records, else the high watermark */
+  readableOffset: number;
+  /** absent: no worker has used the partition at this leader */
+  progress?: QueueProgress | undefined;
+  /** why records are held back: coordinator, lock-limit, waiting-limit or open-transaction; or empty */
+  stall: string;
+  /** why dead letters cannot be written */
+  deadLetterFault: string;
+  locks: RecordLock[];
+}
+export const InflightPartition = message<InflightPartition>('InflightPartition', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'error', 'int32'],
+  [4, 'logStartOffset', 'int64'],
+  [5, 'highWatermark', 'int64'],
+  [6, 'readableOffset', 'int64'],
+  [7, 'progress', QueueProgress],
+  [8, 'stall', 'string'],
+  [9, 'deadLetterFault', 'string'],
+  [10, 'locks', RecordLock, 'repeated'],
+]);
+
+export interface InflightResponse {
+  /** in request order */
+  partitions: InflightPartition[];
+}
+export const InflightResponse = message<InflightResponse>('InflightResponse', [
+  [1, 'partitions', InflightPartition, 'repeated'],
+]);
+
+export interface QueueOffset {
+  topic: string;
+  partition: number;
+  offset: number;
+}
+export const QueueOffset = message<QueueOffset>('QueueOffset', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'offset', 'int64'],
+]);
+
+export interface ResetQueueRequest {
+  group: string;
+  offsets: QueueOffset[];
+}
+export const ResetQueueRequest = message<ResetQueueRequest>('ResetQueueRequest', [
+  [1, 'group', 'string'],
+  [2, 'offsets', QueueOffset, 'repeated'],
+]);
+
+export interface DeleteQueueOffsetsRequest {
+  group: string;
+  topics: string[];
+}
+export const DeleteQueueOffsetsRequest = message<DeleteQueueOffsetsRequest>('DeleteQueueOffsetsRequest', [
+  [1, 'group', 'string'],
+  [2, 'topics', 'string', 'repeated'],
+]);
+
+export interface QueueResults {
+  /** for the whole group */
+  error: number;
+  message: string;
+  /** the partition is -1 for a whole topic */
+  results: GroupOffsetResult[];
+}
+export const QueueResults = message<QueueResults>('QueueResults', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'results', GroupOffsetResult, 'repeated'],
+]);
+
 export interface AuthenticateRequest {
   /** in the first message: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER */
   mechanism: string;
@@ -2789,6 +3128,28 @@ export const Operations = {
   DescribeBalancer: method('/moldau.client.v1.Operations/DescribeBalancer', 'unary', DescribeBalancerRequest, DescribeBalancerResponse),
   /** Changes which partitions the balancer may move, and to which brokers. */
   AlterBalancer: method('/moldau.client.v1.Operations/AlterBalancer', 'unary', AlterBalancerRequest, AlterBalancerResponse),
+};
+
+/** Share groups (KIP-932). Workers read the same partitions, and acknowledge each record on its own. */
+export const Queues = {
+  /**
+   * Like Membership.Member, for a share group. Every member is assigned all partitions of its topics. Instance ids,
+   * patterns, owned partitions and commits do not apply. Send it to the group's coordinator.
+   */
+  Member: method('/moldau.client.v1.Queues/Member', 'stream', MemberRequest, MemberResponse),
+  /**
+   * One stream to each leader, on which the leader pushes records and the worker acknowledges them. If the stream
+   * breaks, its locks expire after group.consumer.stream.grace.ms unless the worker renews them on another stream.
+   */
+  Consume: method('/moldau.client.v1.Queues/Consume', 'stream', ConsumeRequest, ConsumeResponse),
+  /** Returns the stored progress of a group. Send it to the group's coordinator. */
+  Describe: method('/moldau.client.v1.Queues/Describe', 'unary', DescribeQueueRequest, DescribeQueueResponse),
+  /** Returns the locks of a group in partitions that the receiving broker leads. */
+  Inflight: method('/moldau.client.v1.Queues/Inflight', 'unary', InflightRequest, InflightResponse),
+  /** Replaces the progress of an empty group, and creates the group if it does not exist. Send it to the coordinator. */
+  Reset: method('/moldau.client.v1.Queues/Reset', 'unary', ResetQueueRequest, QueueResults),
+  /** Deletes the progress of an empty group in topics. Send it to the coordinator. */
+  DeleteOffsets: method('/moldau.client.v1.Queues/DeleteOffsets', 'unary', DeleteQueueOffsetsRequest, QueueResults),
 };
 
 /**

@@ -1156,12 +1156,35 @@ export const GroupTopicFigures = message<GroupTopicFigures>('GroupTopicFigures',
   [9, 'overMs', 'int64'],
 ]);
 
+/** The sums over a topic's partitions, from the stored state of a share group. */
+export interface QueueTopicFigures {
+  name: string;
+  /** the unfinished offsets, in the partitions whose high watermark is known */
+  lag: number;
+  /** those that were never delivered, or may be delivered again now */
+  ready: number;
+  acquired: number;
+  delayed: number;
+  archiving: number;
+  /** for how long the coordinator has seen the oldest unfinished offset */
+  oldestAgeMs: number;
+}
+export const QueueTopicFigures = message<QueueTopicFigures>('QueueTopicFigures', [
+  [1, 'name', 'string'],
+  [2, 'lag', 'int64'],
+  [3, 'ready', 'int64'],
+  [4, 'acquired', 'int64'],
+  [5, 'delayed', 'int64'],
+  [6, 'archiving', 'int64'],
+  [7, 'oldestAgeMs', 'int64'],
+]);
+
 export interface GroupFigures {
   group: string;
   coordinator: number;
   /** Empty, Stable, … */
   state: string;
-  /** classic, consumer */
+  /** classic, consumer, share */
   protocol: string;
   /** consumer, connect, …; empty: it has only offsets */
   protocolType: string;
@@ -1172,6 +1195,8 @@ export interface GroupFigures {
   verdict: string;
   /** the topics with committed offsets */
   topics: GroupTopicFigures[];
+  /** for a share group, the topics in which it has progress */
+  queues: QueueTopicFigures[];
 }
 export const GroupFigures = message<GroupFigures>('GroupFigures', [
   [1, 'group', 'string'],
@@ -1183,6 +1208,7 @@ export const GroupFigures = message<GroupFigures>('GroupFigures', [
   [7, 'lag', 'int64'],
   [8, 'verdict', 'string'],
   [9, 'topics', GroupTopicFigures, 'repeated'],
+  [10, 'queues', QueueTopicFigures, 'repeated'],
 ]);
 
 export interface CoordinatedGroups {

@@ -1,5 +1,5 @@
 // The wire format of a lane, a dedicated TCP connection for one stream of records (docs/reference/lane-protocol.md).
-import { Data, Replication } from '../methods.ts';
+import { Data, Queues, Replication } from '../methods.ts';
 
 /**
  * The first bytes that each side sends. No Kafka request starts with them, because as a size they would mean 1.3 GB.
@@ -16,6 +16,7 @@ const SIZE_BYTES = 4;
 export const RECORD_METHODS: ReadonlySet<string> = new Set([
   Data.Produce.path,
   Data.Fetch.path,
+  Queues.Consume.path,
   Replication.Fetch.path,
 ]);
 
