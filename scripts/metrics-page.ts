@@ -19,6 +19,10 @@ const SECTIONS: Readonly<Record<Section, readonly [title: string, introduction: 
   ],
   replication: ['Replication, groups and metadata', 'A node reports those that belong to its roles.'],
   storage: ['Storage', 'A counter or histogram appears with its first event.'],
+  shares: [
+    'Queues',
+    'Each broker counts for the partitions that it leads. The lag of a [queue](../sdk/queues.md) is [on the cluster page](#offsets-and-consumer-lag).',
+  ],
   mirrors: [
     'Mirrors',
     'These exist while the cluster has a [mirror](../operations/mirroring.md). Each broker reports the partitions that it leads.',

@@ -1,7 +1,9 @@
 import type { Metrics } from '@moldau/core';
 import type { ReplicaManager } from '@moldau/replication';
+import type { Shares } from '@moldau/share';
 import type { ClientTraffic } from './api/client-traffic.ts';
 import type { QuorumView } from './quorum-view.ts';
+import { shareCounters } from './stats/share-counters.ts';
 
 interface MetricSources {
   readonly replicas: Pick<ReplicaManager, 'counts' | 'stallTimes'>;
@@ -10,6 +12,7 @@ interface MetricSources {
   readonly groups: { readonly shards: { readonly loading: number; readonly longestLoadMs: number } };
   readonly scheduler: { readonly waiting: number; readonly coalescedTasks: number };
   readonly quorum: Pick<QuorumView, 'status'>;
+  readonly shares: Pick<Shares, 'sessionCount' | 'observer'>;
   readonly connections: number;
   readonly quotas: { readonly accounts: number };
 }
@@ -36,9 +39,11 @@ export function registerBrokerMetrics(broker: MetricSources, metrics: Metrics): 
     fetches_gathered: () => scheduler.coalescedTasks,
     kafka_connections: () => broker.connections,
     fetch_sessions: () => broker.fetchSessions.size,
+    share_sessions: () => broker.shares.sessionCount,
     quota_accounts: () => broker.quotas.accounts,
     quorum_epoch: () => quorum.status().epoch,
   };
+  broker.shares.observer = shareCounters(metrics);
   const removals = Object.entries(readings).map(([name, read]) => metrics.gauge(name, read));
   return () => {
     for (const remove of removals) remove();

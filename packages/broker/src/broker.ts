@@ -36,6 +36,7 @@ import { OperationsRelay } from './api/cluster/operations-relay.ts';
 import { operationsService } from './api/cluster/operations-service.ts';
 import { groupsService } from './api/groups/groups-service.ts';
 import { membershipService } from './api/groups/membership-service.ts';
+import { queuesService } from './api/queues/queues-service.ts';
 import { dataService, type NewestBroker, newestBrokerOf } from './api/records/data-service.ts';
 import { FetchSessions } from './api/records/fetch-sessions.ts';
 import { transactionsService } from './api/transactions/transactions-service.ts';
@@ -323,6 +324,7 @@ export class Broker implements ApiBroker {
       ...mirrorsService(this, this.#mirrorManager, clients),
       ...groupsService(this, clients),
       ...membershipService(this, clients),
+      ...queuesService(this, clients, () => this.#newestBroker),
       ...transactionsService(clients),
     ];
     return withHistoryPaths(served, this.recoveryId);

@@ -346,7 +346,7 @@ export interface Metrics {
   count(name: string, by: number, labels?: Labels): void;
   /** Registers a gauge that is read at each scrape. The returned function removes it. */
   gauge(name: string, read: () => number, labels?: Labels): () => void;
-  /** Records a duration in milliseconds. */
+  /** Records a duration in milliseconds. It is exported in seconds if the name ends in `_seconds`. */
   duration(name: string, ms: number, labels?: Labels): void;
 }
 

@@ -132,6 +132,7 @@ export interface HeldRange {
 export interface SharePartitionStatus extends TopicIdPartition {
   readonly groupId: string;
   readonly topicName: string;
+  readonly stateId: Uuid;
   /** The first unfinished offset. */
   readonly startOffset: number;
   /** The first offset that has never been delivered. */

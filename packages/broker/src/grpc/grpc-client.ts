@@ -49,6 +49,21 @@ export class GrpcClient {
     this.#queue.work();
   }
 
+  /** Runs work that no message has started, in this stream's turn. It waits while the client does not read. */
+  continueWith(work: () => void): void {
+    this.#queue.addContinuation(this.guard(work));
+  }
+
+  /** Wraps a callback, so that an exception aborts this stream instead of crashing the node. */
+  guard<Args extends unknown[]>(work: (...args: Args) => void): (...args: Args) => void {
+    return (...args) => this.#abortOnError(() => work(...args));
+  }
+
+  /** Applies the request quota to a stream whose messages call no Kafka API handler. Returns the throttle time. */
+  meter(): number {
+    return this.#pipeline.quotas.meterStream(this.requester, this.#queue);
+  }
+
   /**
    * Calls a Kafka API handler, filling in the omitted fields of the request and the response. Throws INVALID_REQUEST if
    * a gRPC number does not fit its narrower Kafka field.

@@ -106,6 +106,34 @@ export class ClientQuotas {
     queue.throttle(this.#accountOf('request_percentage', requester, now)?.waitMs(now) ?? 0);
   }
 
+  /** Charges the time of a queue's stream, which has no requests of a Kafka API, and returns its throttle time. */
+  meterStream(requester: Requester, queue: RequestQueue): number {
+    const now = this.#options.now();
+    const time =
+      this.#options.image.quotas.size === 0 ? undefined : this.#accountOf('request_percentage', requester, now);
+    queue.meter = time && ((ms) => time.spend(ms / MS_PER_PERCENT, this.#options.now()));
+    const waitMs = this.#throttled('request_percentage', time?.waitMs(now));
+    queue.throttle(waitMs);
+    return waitMs;
+  }
+
+  /**
+   * Charges the bytes that a queue's stream has delivered. Returns the time for which it must deliver nothing, and the
+   * limit of its next delivery. The stream keeps reading acknowledgements, or a throttled worker would lose its locks.
+   */
+  delivered(requester: Requester, bytes: number): { readonly waitMs: number; readonly bytesMax: number } {
+    const now = this.#options.now();
+    const account =
+      this.#options.image.quotas.size === 0 ? undefined : this.#accountOf('consumer_byte_rate', requester, now);
+    if (account === undefined) return { waitMs: 0, bytesMax: Infinity };
+    account.spend(bytes, now);
+    const waitMs = account.waitMs(now);
+    return {
+      waitMs: bytes > 0 ? this.#throttled('consumer_byte_rate', waitMs) : waitMs,
+      bytesMax: account.portion(now),
+    };
+  }
+
   /**
    * Counts a new connection. Returns 0 if it is within `connection_creation_rate`. Otherwise returns the milliseconds
    * after which the caller must close it without reading from it.

@@ -6,6 +6,7 @@ import { runInSteps } from '../requests/run-in-steps.ts';
 import { groupStats, topicsOfGroups } from './group-stats.ts';
 import { LagHistory } from './lag-history.ts';
 import { type ClusterOffsets, leaderOffsets } from './leader-offsets.ts';
+import { OffsetAges } from './offset-ages.ts';
 import { type LocalBroker, StatsCollector } from './stats-collector.ts';
 import { SAMPLE_MS } from './topic-progress.ts';
 
@@ -25,6 +26,7 @@ export class BrokerStats implements LocalBroker {
   readonly #broker: StatsSources;
   readonly #collector: StatsCollector;
   readonly #history = new LagHistory();
+  readonly #ages: OffsetAges;
   /** The timer of the next or the running lag sample. Undefined while no group on this broker has offsets. */
   #timer: Timer | undefined;
   #isClosed = false;
@@ -33,6 +35,7 @@ export class BrokerStats implements LocalBroker {
     const { nodeId, image, clock, timers } = broker;
     this.nodeId = nodeId;
     this.#broker = broker;
+    this.#ages = new OffsetAges(clock);
     this.#collector = new StatsCollector({ image, transport, clock, timers }, this);
   }
 
@@ -73,12 +76,20 @@ export class BrokerStats implements LocalBroker {
 
   /** Sends the lag of the groups coordinated here, computed from the leaders' current high watermarks. */
   sendGroups(request: messages.peer.GroupFiguresRequest, sink: PartSink<messages.peer.CoordinatedGroups>): void {
-    const { nodeId, groups, clock } = this.#broker;
+    const { nodeId, image, groups, clock } = this.#broker;
     const surveys = groups.surveys();
     const loading = request.all ? groups.shards.loading > 0 : request.groups.some((id) => this.#isLoading(id));
-    this.#runInSteps(topicsOfGroups(surveys, request), sink, (topics) =>
+    this.#runInSteps(topicsOfGroups(surveys, image, request), sink, (topics) =>
       this.#collector.offsets(topics, (offsets) => {
-        const sources = { nodeId, surveys, history: this.#history, offsets, now: clock.wall() };
+        const sources = {
+          nodeId,
+          surveys,
+          image,
+          history: this.#history,
+          ages: this.#ages,
+          offsets,
+          now: clock.wall(),
+        };
         const steps = groupStats(sources, request, (some) => sink.part({ groups: some, loading }));
         this.#runInSteps(steps, sink, () => sink.end(true));
       }),

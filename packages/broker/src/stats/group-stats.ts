@@ -1,9 +1,12 @@
 import type { GroupSurvey, TopicCommits } from '@moldau/coordinator';
 import type { NodeId } from '@moldau/core';
+import type { ClusterImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { LagHistory } from './lag-history.ts';
 import { type LagStatus, lagStatusOf, worstLagStatus } from './lag-status.ts';
 import { type ClusterOffsets, ROWS_PER_PART } from './leader-offsets.ts';
+import type { OffsetAges } from './offset-ages.ts';
+import { queueStats, storedProgress } from './queue-stats.ts';
 import { TopicProgress, UNKNOWN } from './topic-progress.ts';
 
 type Request = messages.peer.GroupFiguresRequest;
@@ -12,7 +15,9 @@ type Request = messages.peer.GroupFiguresRequest;
 export interface GroupSources {
   readonly nodeId: NodeId;
   readonly surveys: readonly GroupSurvey[];
+  readonly image: ClusterImage;
   readonly history: LagHistory;
+  readonly ages: OffsetAges;
   readonly offsets: ClusterOffsets;
   readonly now: number;
 }
@@ -20,12 +25,17 @@ export interface GroupSources {
 /** An empty lag history, which stands in for a group and topic that are not tracked. */
 const NO_PROGRESS = new TopicProgress();
 
-/** Returns the topics in which the requested groups have committed offsets. Yields after each group. */
-export function* topicsOfGroups(surveys: readonly GroupSurvey[], request: Request): Generator<undefined, string[]> {
+/** Returns the topics in which the requested groups have made progress. Yields after each group. */
+export function* topicsOfGroups(
+  surveys: readonly GroupSurvey[],
+  image: ClusterImage,
+  request: Request,
+): Generator<undefined, string[]> {
   const names = new Set<string>();
   for (const survey of surveys)
     for (const { id } of survey.groups(request.all ? undefined : request.groups)) {
       for (const { topic } of survey.topicsOf(id)) names.add(topic.name);
+      for (const { topic } of storedProgress(survey, image, id, 0)) names.add(topic);
       yield;
     }
   return [...names];
@@ -55,7 +65,10 @@ export function* groupStats(
         protocolType,
         members: members.size,
       };
-      groups.push({ ...summary, ...aggregate(topics), topics });
+      const queues = queueStats(id, storedProgress(survey, sources.image, id, sources.now), sources);
+      const lags = [...topics, ...queues.map(({ lag }) => ({ lag, verdict: 'ok' as const }))];
+      groups.push({ ...summary, ...aggregate(lags), topics, queues });
+      rows += queues.length;
       if (++rows < ROWS_PER_PART) continue;
       part(groups);
       [groups, rows] = [[], 0];

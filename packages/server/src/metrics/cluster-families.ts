@@ -9,6 +9,7 @@ type Group = messages.peer.GroupFigures;
 
 /** The limit on group series in one page. Clients create groups, and must not be able to flood Prometheus. */
 const GROUP_SERIES_MAX = 500_000;
+const SERIES_PER_QUEUE = 6;
 
 export interface ClusterState {
   readonly image: ClusterImage;
@@ -33,7 +34,13 @@ export function* clusterFamilies(state: ClusterState, groupSeriesMax = GROUP_SER
   yield family('kafka_broker_info', addresses);
   yield* topicFamilies(state);
   const groups = withinLimit(state, groupSeriesMax);
-  yield* groupFamilies(groups, new Set(state.topics.map(({ name }) => name)));
+  const wanted = new Set(state.topics.map(({ name }) => name));
+  const isShare = ({ protocol }: Group) => protocol === 'share';
+  yield* groupFamilies(
+    groups.filter((group) => !isShare(group)),
+    wanted,
+  );
+  yield* shareFamilies(groups.filter(isShare), wanted);
   yield family('moldau_cluster_groups_left_out', state.groups.length - groups.length);
   yield family('moldau_cluster_coordinators_missing', state.missing.length);
 }
@@ -116,11 +123,36 @@ function* groupFamilies(groups: readonly Group[], wanted: ReadonlySet<string>): 
   );
 }
 
+function* shareFamilies(groups: readonly Group[], wanted: ReadonlySet<string>): Generator<Family> {
+  const rows = groups.flatMap(({ group, queues }) =>
+    queues.filter(({ name }) => wanted.has(name)).map((queue) => ({ ...queue, labels: { group, topic: queue.name } })),
+  );
+  yield family(
+    'moldau_share_members',
+    samplesOf(groups, ({ group, members }) => [members, { group }]),
+  );
+  yield family(
+    'moldau_share_lag',
+    samplesOf(rows, ({ lag, labels }) => (lag < 0 ? undefined : [lag, labels])),
+  );
+  const byState = rows.flatMap(({ ready, acquired: inflight, delayed, archiving, labels }) =>
+    Object.entries({ ready, inflight, delayed, archiving }).map(
+      ([state, count]): Sample => [count, { ...labels, state }],
+    ),
+  );
+  yield family('moldau_share_records', byState);
+  yield family(
+    'moldau_share_oldest_age_seconds',
+    samplesOf(rows, ({ oldestAgeMs, labels }) => [oldestAgeMs / 1000, labels]),
+  );
+}
+
 /** Selects whole groups within the limit, and the same ones at each scrape: those with members first, then by name. */
 function withinLimit({ groups, topics }: ClusterState, seriesMax: number): readonly Group[] {
   const wanted = new Set(topics.map(({ name }) => name));
   const seriesOf = (group: Group) =>
-    group.topics.reduce((sum, { name, partitions }) => sum + (wanted.has(name) ? 2 + 2 * partitions.length : 0), 1);
+    group.topics.reduce((sum, { name, partitions }) => sum + (wanted.has(name) ? 2 + 2 * partitions.length : 0), 1) +
+    SERIES_PER_QUEUE * group.queues.filter(({ name }) => wanted.has(name)).length;
   if (groups.reduce((sum, group) => sum + seriesOf(group), 0) <= seriesMax) return groups;
   let remaining = seriesMax;
   return groups

@@ -121,7 +121,8 @@ export class MetricsRegistry implements Metrics {
         samplesOf(all, ([labels, { value }]) => [value, labels]),
       );
     for (const name of this.#gauges.keys()) yield prefixed(name, this.read(name));
-    for (const [name, { all }] of this.#durations) yield prefixed(name, histogramSamples(all));
+    for (const [name, { all }] of this.#durations)
+      yield prefixed(name, histogramSamples(all, name.endsWith('_seconds') ? 1000 : 1));
   }
 }
 
@@ -146,14 +147,14 @@ function prefixed(name: string, samples: Iterable<Sample>): Family {
 }
 
 /** Each series is read at once, so that its lines are consistent even if a slice ends between them. */
-function* histogramSamples(all: Series<Durations>['all']): Generator<Sample> {
+function* histogramSamples(all: Series<Durations>['all'], msPerUnit: number): Generator<Sample> {
   for (const [labels, { buckets, sum, count }] of all) {
     let below = 0;
     yield* buckets.map((own, index): Sample => {
       below += own;
-      return [below, { le: BUCKETS_MS[index] ?? '+Inf', ...labels }, '_bucket'];
+      return [below, { le: index < BUCKETS_MS.length ? BUCKETS_MS[index]! / msPerUnit : '+Inf', ...labels }, '_bucket'];
     });
-    yield [sum, labels, '_sum'];
+    yield [sum / msPerUnit, labels, '_sum'];
     yield [count, labels, '_count'];
   }
 }

@@ -210,6 +210,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     const { startOffset, endOffset, counts } = states;
     return {
       ...{ groupId: this.#owner.groupId, topicId, topicName, partition, startOffset, endOffset, highWatermark },
+      stateId: this.#lease.stateId,
       records: { ...counts },
       stall: this.#stallCause(states),
       deadLetterError: this.#deadLetters?.error,

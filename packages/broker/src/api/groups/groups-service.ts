@@ -95,8 +95,8 @@ function offsetMethods(clients: ClientMethods): ServedMethod[] {
 }
 
 /**
- * Describes groups of both types. Kafka's DescribeGroups finds only classic groups, so the others are then requested
- * with ConsumerGroupDescribe.
+ * Describes groups of all types. Kafka's DescribeGroups finds only classic groups, so the others are then requested
+ * with ConsumerGroupDescribe and ShareGroupDescribe.
  */
 function describeGroups(
   groups: readonly string[],
@@ -109,8 +109,28 @@ function describeGroups(
     if (others.length === 0) return done(classic);
     client.call('consumerGroupDescribe', { groupIds: others, includeAuthorizedOperations: false }, (described) => {
       const consumer = new IdMap(described.groups.map((group) => [group.groupId, consumerGroup(group)]));
-      done(classic.map((group) => consumer.get(group.group) ?? group));
+      describeShareGroups(
+        classic.map((group) => consumer.get(group.group) ?? group),
+        client,
+        done,
+      );
     });
+  });
+}
+
+/** Replaces the groups that were not found, if they are share groups. */
+function describeShareGroups(
+  groups: readonly DescribedGroup[],
+  client: GrpcClient,
+  done: (described: readonly DescribedGroup[]) => void,
+): void {
+  const groupIds = groups.filter(({ error }) => error === Errors.GROUP_ID_NOT_FOUND).map(({ group }) => group);
+  if (groupIds.length === 0) return done(groups);
+  client.call('shareGroupDescribe', { groupIds, includeAuthorizedOperations: false }, (described) => {
+    const absent: readonly number[] = [Errors.GROUP_ID_NOT_FOUND, Errors.UNSUPPORTED_VERSION];
+    const found = described.groups.filter(({ errorCode }) => !absent.includes(errorCode));
+    const share = new IdMap(found.map((group) => [group.groupId, consumerGroup(group, 'share')]));
+    done(groups.map((group) => share.get(group.group) ?? group));
   });
 }
 
@@ -137,25 +157,28 @@ function classicGroup({
   };
 }
 
-function consumerGroup({
-  groupId,
-  errorCode,
-  groupState,
-  assignorName,
-  members,
-}: ResponseOf<'consumerGroupDescribe'>['groups'][number]): DescribedGroup {
+function consumerGroup(
+  {
+    groupId,
+    errorCode,
+    groupState,
+    assignorName,
+    members,
+  }: ResponseOf<'consumerGroupDescribe' | 'shareGroupDescribe'>['groups'][number],
+  type: 'consumer' | 'share' = 'consumer',
+): DescribedGroup {
   return {
     group: groupId,
     error: errorCode,
-    type: 'consumer',
+    type,
     state: groupState,
-    protocolType: 'consumer',
+    protocolType: type,
     assignor: assignorName,
     members: members.map((member) => {
       const assigned = member.assignment.topicPartitions.map(({ topicName: topic, partitions }) => {
         return { topic, partitions };
       });
-      return groupMember(member, member.instanceId, assigned);
+      return groupMember(member, 'instanceId' in member ? member.instanceId : null, assigned);
     }),
   };
 }

@@ -1,5 +1,5 @@
+import type { GroupCalls } from '@moldau/coordinator';
 import { Errors, type Instant } from '@moldau/core';
-import type { RequestOf } from '@moldau/kafka-protocol';
 import type { GroupCaller, GroupCoordinator } from '../../coordination/groups/group-coordinator.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
@@ -14,10 +14,11 @@ const CHECK_INTERVAL_MS = 1_000;
  * `shard` is the coordinator instance that received the member's last heartbeat. If another has replaced it, nothing is
  * sent: the new coordinator removes the members that do not reconnect to it.
  */
-export function leaveAfterGrace(
+export function leaveAfterGrace<Name extends 'consumerGroupHeartbeat' | 'shareGroupHeartbeat'>(
   { scheduler, configuration, groups }: Pick<ApiBroker, 'scheduler' | 'configuration' | 'groups'>,
   shard: GroupShardHost,
-  request: RequestOf<'consumerGroupHeartbeat'>,
+  type: Name,
+  request: GroupCalls[Name]['request'],
   caller: GroupCaller,
 ): void {
   const graceMs = configuration['group.consumer.stream.grace.ms'];
@@ -28,7 +29,7 @@ export function leaveAfterGrace(
     // A live member cannot return while the shard is unavailable, so that time does not count.
     if (!shard.isServing || shard.isStalled) graceEnds = scheduler.now() + CHECK_INTERVAL_MS + graceMs;
     if (scheduler.now() < graceEnds) return checkAfter(Math.min(graceEnds - scheduler.now(), CHECK_INTERVAL_MS));
-    groups.submit('consumerGroupHeartbeat', request, caller, (response) => {
+    groups.submit(type, request, caller, (response) => {
       if (response === Errors.COORDINATOR_NOT_AVAILABLE) checkAfter(CHECK_INTERVAL_MS);
     });
   }

@@ -85,6 +85,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
     leaveAfterGrace(
       this.#broker,
       this.#shard,
+      'consumerGroupHeartbeat',
       request,
       groupCaller({ requester: this.#client.requester, apiVersion: 1 }),
     );

@@ -28,6 +28,16 @@ export const clusterMetrics = {
     'consumergroup',
     'topic',
   ]),
+  moldau_share_members: gauge('Members of the share group.', ['group']),
+  moldau_share_lag: gauge('Offsets that the share group has not finished.', ['group', 'topic']),
+  moldau_share_records: gauge(
+    'Those offsets by state: ready, inflight, delayed, or archiving until their dead letters are written.',
+    ['group', 'topic', 'state'],
+  ),
+  moldau_share_oldest_age_seconds: gauge(
+    'Time since a scrape first saw the oldest unfinished offset. It starts again when the coordinator changes.',
+    ['group', 'topic'],
+  ),
   moldau_cluster_groups_left_out: gauge(
     'Consumer groups that are omitted because the page has reached its limit of series.',
   ),

@@ -10,7 +10,7 @@ import {
   quorumMetrics,
   trafficMetrics,
 } from './kafka-metrics.ts';
-import { mirrorMetrics, replicationMetrics, requestMetrics, storageMetrics } from './moldau-metrics.ts';
+import { mirrorMetrics, replicationMetrics, requestMetrics, shareMetrics, storageMetrics } from './moldau-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 
 export const metricSections = {
@@ -23,6 +23,7 @@ export const metricSections = {
   requests: requestMetrics,
   replication: replicationMetrics,
   storage: storageMetrics,
+  shares: shareMetrics,
   mirrors: mirrorMetrics,
   process: processMetrics,
   cluster: clusterMetrics,

@@ -111,6 +111,22 @@ export const storageMetrics = {
   moldau_log_last_cleaned_age_seconds: gauge('Time since the last log compaction, or since the node started.'),
 };
 
+/** Share groups. A broker reports the partitions that it leads. */
+export const shareMetrics = {
+  moldau_share_sessions: gauge('Share sessions, one for each member that fetches from this broker.'),
+  moldau_share_acknowledgements_total: counter(
+    'Acknowledged records. The type is accept, release, reject, renew, gap or return.',
+    ['group', 'topic', 'type'],
+  ),
+  moldau_share_locks_expired_total: counter('Records whose lock expired.', ['group', 'topic']),
+  moldau_share_dead_letters_total: counter('Records whose dead letter was written.', ['group', 'topic']),
+  moldau_share_lost_to_retention_total: counter('Offsets that were deleted before the group had finished them.', [
+    'group',
+    'topic',
+  ]),
+  moldau_share_state_write_seconds: histogram("Time until the group coordinator confirmed a write of a group's state."),
+};
+
 /** Mirrors. A broker reports the partitions that it leads. */
 export const mirrorMetrics = {
   moldau_mirror_lag_records: gauge('Offsets that the source has and that are not copied yet.', ['mirror', 'topic']),
