@@ -21,7 +21,7 @@ const SETTINGS =
   'It has an optional field for each [client setting](configuration.md#clients), named in camel case: `linger.ms` is `lingerMs`.';
 
 /** The most used exports come first. All others follow in alphabetical order. */
-const leading = ['connect', 'Cluster', 'Producer', 'Consumer', 'Admin', 'MoldauError', 'startCluster'];
+const leading = ['connect', 'Cluster', 'Producer', 'Consumer', 'Queue', 'Admin', 'MoldauError', 'startCluster'];
 
 const CODE_COLUMNS = 100;
 

@@ -19,6 +19,7 @@ const FUNCTION_LINES_MAX = 60;
 
 /** Files that may exceed the line limit, each with the reason why a split would make it harder to read. */
 const longFiles: Readonly<Record<string, string>> = {
+  'packages/client/src/admin.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/client/src/consumer.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/client/src/producer.ts': 'The reference documentation of the public methods makes up the excess.',
 };

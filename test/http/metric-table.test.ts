@@ -34,6 +34,7 @@ beforeAll(async () => {
   await client.producer().send({ topic: 'web', value: 'a' });
   for await (const _ of client.consumer({ topics: ['web'], from: 'beginning' })) break;
   await client.admin.alterGroupOffsets('shop', [{ topic: 'web', partition: 0, offset: 1 }]);
+  await client.admin.createQueue({ group: 'mail', topics: ['web'] });
   const scrape = async (path: string) => (await fetch(`http://${cluster.http[0]}${path}`)).text();
   await vi.waitFor(async () => {
     pages = `${await scrape('/metrics')}${await scrape('/metrics/cluster')}`;

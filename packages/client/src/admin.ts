@@ -74,6 +74,15 @@ import type {
   NodesDescription,
 } from './admin/node-contract.ts';
 import { promoteMirror } from './admin/promote-mirror.ts';
+import { QueueAdmin } from './admin/queue-admin.ts';
+import type {
+  DescribeQueueOptions,
+  InflightOptions,
+  InflightRecord,
+  NewQueue,
+  QueueDescription,
+  QueueOffset,
+} from './admin/queue-contract.ts';
 import type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 import { SecurityAdmin } from './admin/security-admin.ts';
 import type {
@@ -99,7 +108,7 @@ import { verifyMirror } from './admin/verify-mirror.ts';
 import type { TopicPartition } from './record.ts';
 
 /**
- * Manages topics, settings, consumer groups, transactions and security. Use it through {@link Cluster.admin}.
+ * Manages topics, settings, consumer groups, queues, transactions and security. Use it through {@link Cluster.admin}.
  *
  * A method rejects with a {@link MoldauError} if the call fails as a whole, for example if no broker responds in time.
  * A method that returns a result for each topic, partition or group reports individual failures in that result's `error`.
@@ -108,6 +117,7 @@ export class Admin {
   readonly #topics: TopicAdmin;
   readonly #cluster: ClusterAdmin;
   readonly #groups: GroupAdmin;
+  readonly #queues: QueueAdmin;
   readonly #transactions: TransactionAdmin;
   readonly #security: SecurityAdmin;
   readonly #nodes: NodeAdmin;
@@ -118,6 +128,7 @@ export class Admin {
     this.#topics = new TopicAdmin(parts);
     this.#cluster = new ClusterAdmin(parts);
     this.#groups = new GroupAdmin(parts);
+    this.#queues = new QueueAdmin(parts, { topics: this.#topics, cluster: this.#cluster, groups: this.#groups });
     this.#transactions = new TransactionAdmin(parts);
     this.#security = new SecurityAdmin(parts);
     this.#nodes = new NodeAdmin(parts);
@@ -311,6 +322,45 @@ export class Admin {
   /** Deletes groups with their committed offsets. A group that has members is kept and gets `NON_EMPTY_GROUP`. */
   deleteGroups(groups: readonly string[], options: CallOptions = {}): Promise<GroupResult[]> {
     return this.#groups.deleteGroups(groups, options);
+  }
+
+  /**
+   * Sets up a share group as a queue: it creates the dead-letter topic, sets the group's settings, and stores where the
+   * group starts. Calling it again keeps the progress, and changes only the settings that it is given.
+   * @throws `GROUP_ID_NOT_FOUND` if the id belongs to a consumer group, and `UNKNOWN_TOPIC_OR_PARTITION` if a topic is
+   * missing.
+   */
+  createQueue(queue: NewQueue, options: CallOptions = {}): Promise<void> {
+    return this.#queues.createQueue(queue, options);
+  }
+
+  /**
+   * Returns the settings, members and progress of a queue. {@link Admin.deleteGroups} deletes one.
+   * @throws `GROUP_ID_NOT_FOUND` if there is no such share group.
+   */
+  describeQueue(group: string, options: DescribeQueueOptions = {}): Promise<QueueDescription> {
+    return this.#queues.describeQueue(group, options);
+  }
+
+  /** Returns the records that the workers of a queue hold now, those held longest first. */
+  listInflight(group: string, options: InflightOptions = {}): Promise<InflightRecord[]> {
+    return this.#queues.listInflight(group, options);
+  }
+
+  /**
+   * Makes a queue start again at these offsets. It forgets which later records were finished, and skips earlier ones.
+   * @throws `NON_EMPTY_GROUP` if the queue has workers. Stop them first.
+   */
+  resetQueue(group: string, offsets: readonly QueueOffset[], options: CallOptions = {}): Promise<GroupOffsetResult[]> {
+    return this.#queues.resetQueue(group, offsets, options);
+  }
+
+  /**
+   * Deletes the progress of a queue in topics that it no longer reads.
+   * @throws `NON_EMPTY_GROUP` if the queue has workers, and `UNKNOWN_TOPIC_OR_PARTITION` if it has no progress in a topic.
+   */
+  deleteQueueOffsets(group: string, topics: readonly string[], options: CallOptions = {}): Promise<void> {
+    return this.#queues.deleteQueueOffsets(group, topics, options);
   }
 
   /** Lists the transactional ids in sorted order, each with the state of its latest transaction. */

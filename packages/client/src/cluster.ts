@@ -18,6 +18,9 @@ import { DeadLetters } from './consumer/dead-letters.ts';
 import { checkSubscription, typedTopicsOf } from './consumer/subscription-options.ts';
 import { Consumer, type ConsumerOptions, type TypedConsumerOptions } from './consumer.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
+import type { QueueOptions } from './queue/queue-contract.ts';
+import { checkQueueOptions } from './queue/queue-options.ts';
+import { Queue } from './queue.ts';
 import type { ConsumerRecord } from './record.ts';
 import type { AnyConsumerRecord, RecordOf, Topic } from './topic/topic.ts';
 
@@ -45,7 +48,7 @@ export class Cluster {
   readonly #brokers: AnyBroker;
   readonly #leaders: LeaderCalls;
   readonly #metadata: MetadataCache;
-  readonly #open = new Set<Producer | Consumer>();
+  readonly #open = new Set<Producer | Consumer | Queue>();
   readonly #deadLetters = new DeadLetters((options) => {
     const { transactionalId: _, ...inherited } = this.#options;
     return this.#producer({ ...inherited, ...options }, undefined);
@@ -150,13 +153,34 @@ export class Cluster {
   }
 
   /**
-   * Closes this client's consumers, then its producers, which first send their buffered records, and then its
+   * Creates a worker of a queue. The workers of one `group` share the records of the topics, however many partitions
+   * those have. Set up the group with {@link Admin.createQueue} first. With typed `topics` it delivers decoded records.
+   * @throws `INVALID_CONFIG` if an option is unknown or invalid.
+   */
+  queue<From extends Topic>(options: QueueOptions<From>): Queue<ReceivedFrom<From>>;
+  queue(options: QueueOptions): Queue;
+  queue(options: QueueOptions<string | Topic>): Queue<AnyConsumerRecord> {
+    checkAreOptions(options, "queue({ group: 'mail', topics: ['orders'] })");
+    const typedTopics = typedTopicsOf({ topics: options.topics });
+    const named = { ...options, topics: typedTopics?.map(({ name }) => name) ?? options.topics } as QueueOptions;
+    checkQueueOptions(named);
+    const { group, topics, prefetch, timeoutMs, signal, ...own } = named;
+    const parts = this.#parts(clientConfiguration({ ...this.#options, ...own }, []), () => queue);
+    const unique = [...new Set(topics)];
+    const queue: Queue = new Queue({ ...parts, group, topics: unique, typedTopics, prefetch, timeoutMs, signal });
+    this.#open.add(queue);
+    return queue;
+  }
+
+  /**
+   * Closes this client's consumers and queues, then its producers, which first send their buffered records, and then its
    * connections. Pending admin calls reject. This method itself never rejects.
    * @param options `timeoutMs` limits the wait for the consumers, and again for the producers. It defaults to 30 seconds.
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
     // Consumers close first, because a handler that is still running may need a producer.
-    await Promise.all(this.#consumers().map((consumer) => consumer.close({ timeoutMs })));
+    const readers = [...this.#open].filter((opened) => !(opened instanceof Producer));
+    await Promise.all(readers.map((reader) => reader.close({ timeoutMs })));
     await Promise.all([...this.#open].map((opened) => opened.close({ timeoutMs })));
     this.#metadata.close();
     this.#brokers.close();
@@ -172,7 +196,7 @@ export class Cluster {
     return [...this.#open].filter((opened) => opened instanceof Consumer);
   }
 
-  #parts(configuration: ClientConfiguration, owner: () => Producer | Consumer): ClientParts {
+  #parts(configuration: ClientConfiguration, owner: () => Producer | Consumer | Queue): ClientParts {
     const closed = () => void this.#open.delete(owner());
     return { ports: this.#ports, metadata: this.#metadata, brokers: this.#brokers, configuration, closed };
   }

@@ -24,6 +24,7 @@ export type * from './admin/cluster-contract.ts';
 export type * from './admin/group-contract.ts';
 export type * from './admin/mirror-contract.ts';
 export type * from './admin/node-contract.ts';
+export type * from './admin/queue-contract.ts';
 export type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 export type * from './admin/security-contract.ts';
 export type * from './admin/transaction-contract.ts';
@@ -57,6 +58,8 @@ export {
   type ProducerEvents,
   type ProducerOptions,
 } from './producer.ts';
+export type * from './queue/queue-contract.ts';
+export { Queue } from './queue.ts';
 export type {
   AnyProducerRecord,
   ConsumerRecord,

@@ -1,6 +1,6 @@
 /**
- * A handler of {@link Consumer.run} throws this when another attempt cannot succeed. The record goes to the dead-letter
- * topic at once. Without one, `run` rejects.
+ * A handler of {@link Consumer.run} or {@link Queue.run} throws this when another attempt cannot succeed. The record goes
+ * to the dead-letter topic at once. Without one, a consumer's `run` rejects.
  *
  * @example
  * ```ts

@@ -60,7 +60,7 @@ export class GroupAdmin {
     checkOptions(lagOptions, { ...callOptions, ages: true });
     const { ages = true, ...options } = lagOptions;
     const described = await this.describeGroups(groups, options);
-    const known = described.filter(({ error }) => error === undefined);
+    const known = described.filter(({ error, type }) => error === undefined && type !== 'share');
     const offsets = await this.#offsetsOf(
       known.map(({ group }) => group),
       options,

@@ -14,8 +14,8 @@ export interface ListGroupsOptions extends CallOptions {
 export interface ListedGroup {
   /** The group id. */
   readonly group: string;
-  /** The rebalance protocol. `consumer` is the protocol of KIP-848. */
-  readonly type: 'classic' | 'consumer';
+  /** The rebalance protocol. `consumer` is the protocol of KIP-848, and `share` marks a queue. */
+  readonly type: 'classic' | 'consumer' | 'share';
   /** Kafka's name for the state of the group, such as `Empty` or `Stable`. */
   readonly state: string;
   /** `consumer` for a group of consumers, or an empty string for a group that only has committed offsets. */
@@ -115,6 +115,6 @@ export interface PartitionLag extends GroupOffset {
 
 /** A consumer group and its lag. */
 export interface GroupLag extends GroupDescription {
-  /** Every partition that has a committed offset or is assigned to a member. */
+  /** Every partition that has a committed offset or is assigned to a member. For a queue, use {@link Admin.describeQueue}. */
   readonly partitions: readonly PartitionLag[];
 }

@@ -4,13 +4,19 @@ import type { ClientPorts } from '../client-ports.ts';
 
 type History = Pick<messages.client.MetadataResponse, 'clusterId' | 'recoveredAt' | 'recoveryId'>;
 
-const { Admin, Data, Groups, Membership, Operations, Transactions } = methods;
+const { Admin, Data, Groups, Membership, Operations, Queues, Transactions } = methods;
 const brokerPaths: ReadonlySet<string> = new Set(
-  [Admin, Data, Groups, Membership, Operations, Transactions].flatMap((service) =>
+  [Admin, Data, Groups, Membership, Operations, Queues, Transactions].flatMap((service) =>
     Object.values<{ readonly path: string }>(service).map(({ path }) => path),
   ),
 );
-const streamingPaths: ReadonlySet<string> = new Set([Data.Produce.path, Data.Fetch.path, Membership.Member.path]);
+const streamingPaths: ReadonlySet<string> = new Set([
+  Data.Produce.path,
+  Data.Fetch.path,
+  Membership.Member.path,
+  Queues.Member.path,
+  Queues.Consume.path,
+]);
 const PROBE_TIMEOUT_MS = 2000;
 
 /**

@@ -85,17 +85,23 @@ export class ConsumerReporter {
     this.#ports.log?.[level]({ ...(this.#group && { group: this.#group }), ...fields }, message);
   }
 
-  /** Unlike `emit`, it calls every listener even if one throws. */
   #emit<Name extends keyof ConsumerEvents>(name: Name, event: ConsumerEvents[Name][0]): void {
-    for (const listener of this.#emitter.rawListeners(name))
-      callGuarded(
-        () => listener.call(this.#emitter, event),
-        (error) => this.#ports.warn?.(`a listener of the consumer's '${name}' event threw: ${describeFailure(error)}`),
-      );
+    emitToAll(this.#emitter, name, event, (cause) =>
+      this.#ports.warn?.(`a listener of the consumer's '${name}' event threw: ${cause}`),
+    );
   }
 }
 
+/** Unlike `emit`, it calls every listener even if one throws. `threw` receives a description of the exception. */
+export function emitToAll(emitter: EventEmitter, name: string, event: object, threw: (cause: string) => void): void {
+  for (const listener of emitter.rawListeners(name))
+    callGuarded(
+      () => listener.call(emitter, event),
+      (error) => threw(describeFailure(error)),
+    );
+}
+
 /** Keys and values are left out, because they may be large or secret. */
-function fieldsOf({ record: { topic, partition, offset }, error, attempts }: RecordFailure): object {
+export function fieldsOf({ record: { topic, partition, offset }, error, attempts }: RecordFailure): object {
   return { topic, partition, offset, attempts, err: error };
 }

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type Instant, MoldauError, type Timer } from '@moldau/core';
+import { type Instant, MoldauError, type Random, type Timer } from '@moldau/core';
 import type { ClientParts } from '../client-parts.ts';
 import { identityOf, processChannel, traceWrapped } from '../diagnostics.ts';
 import { NonRetriableError } from '../non-retriable-error.ts';
@@ -10,7 +10,7 @@ import { Attempt } from './attempt.ts';
 import type { ConsumerReporter, RecordFailure } from './consumer-reporter.ts';
 import { isDeadLetter } from './dead-letters.ts';
 import type { GroupSession } from './group/group-session.ts';
-import type { FailureOptions, HandlerContext } from './run-options.ts';
+import type { Backoff, FailureOptions, HandlerContext } from './run-options.ts';
 
 /** The longest wait for a handler to end after its timeout. */
 const TIMEOUT_GRACE_MAX_MS = 5000;
@@ -191,12 +191,9 @@ export class Retrier<Work> {
   #delayAfter(attempts: number): number {
     const { configuration, ports } = this.#host;
     const { backoff = { maxMs: configuration['retry.backoff.max.ms'], jitter: 0 } } = this.#options;
-    const { initialMs = configuration['retry.backoff.ms'], jitter = JITTER } = backoff;
+    const { initialMs = configuration['retry.backoff.ms'] } = backoff;
     const { maxMs = Math.max(initialMs, BACKOFF_MAX_MS) } = backoff;
-    const ms = Math.min(initialMs * 2 ** Math.min(attempts - 1, DOUBLINGS_MAX), maxMs);
-    if (jitter === 0) return ms;
-    const [least, most] = [ms * (1 - jitter), Math.min(ms * (1 + jitter), maxMs)];
-    return Math.round(least + ports.random.next() * (most - least));
+    return backoffDelay({ ...backoff, initialMs, maxMs }, attempts, ports.random);
   }
 
   #after(ms: number, work: () => void): Timer {
@@ -205,8 +202,20 @@ export class Retrier<Work> {
   }
 }
 
+/** Returns the delay after this many failed attempts. */
+export function backoffDelay(
+  { initialMs, maxMs, jitter = JITTER }: Backoff & { readonly initialMs: number; readonly maxMs: number },
+  attempts: number,
+  random: Random,
+): number {
+  const ms = Math.min(initialMs * 2 ** Math.min(attempts - 1, DOUBLINGS_MAX), maxMs);
+  if (jitter === 0) return ms;
+  const [least, most] = [ms * (1 - jitter), Math.min(ms * (1 + jitter), maxMs)];
+  return Math.round(least + random.next() * (most - least));
+}
+
 /** The name also identifies the error of another copy of the SDK. */
-function isRetriable(error: unknown): boolean {
+export function isRetriable(error: unknown): boolean {
   try {
     if (error instanceof CodecError) return error.retriable;
     return !(error instanceof NonRetriableError) && Object(error).name !== 'NonRetriableError';

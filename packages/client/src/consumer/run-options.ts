@@ -165,7 +165,7 @@ function checkTransactionOptions(options: EveryOption): void {
     );
 }
 
-function checkBackoff(backoff: Backoff): void {
+export function checkBackoff(backoff: Backoff): void {
   checkOptions(backoff, { initialMs: true, maxMs: true, jitter: true });
   for (const [name, value] of Object.entries(backoff)) {
     const isFraction = name === 'jitter';

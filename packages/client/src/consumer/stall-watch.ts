@@ -13,6 +13,8 @@ const UNSERVED_CHECKS = 4;
 const JOINING_CHECKS = 10;
 const NAMED_PARTITIONS_MAX = 5;
 
+type StallReporter = Pick<ConsumerReporter, 'stalled' | 'recovered'>;
+
 export interface WatchedConsumer {
   unserved(): readonly TopicPartition[];
   isJoining(): boolean;
@@ -22,7 +24,7 @@ export interface WatchedConsumer {
 export class StallWatch {
   readonly #ports: ClientPorts;
   readonly #consumer: WatchedConsumer;
-  readonly #reporter: ConsumerReporter;
+  readonly #reporter: StallReporter;
   /** For each unserved partition, the number of consecutive checks that found it so. */
   #unserved = new Map<string, number>();
   #joining = 0;
@@ -30,7 +32,7 @@ export class StallWatch {
   #timer: Timer | undefined;
   #isStopped = false;
 
-  constructor(ports: ClientPorts, consumer: WatchedConsumer, reporter: ConsumerReporter) {
+  constructor(ports: ClientPorts, consumer: WatchedConsumer, reporter: StallReporter) {
     this.#ports = ports;
     this.#consumer = consumer;
     this.#reporter = reporter;

@@ -16,6 +16,7 @@ import { mirrorSyncMutants } from './mirror-sync-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
+import { queueWorkerMutants } from './queue-worker-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
 import { recoveryMutants } from './recovery-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
@@ -48,6 +49,7 @@ export const mutants: readonly Mutant[] = [
   ...transactionMutants,
   ...exactlyOnceMutants,
   ...unfinishedRecordMutants,
+  ...queueWorkerMutants,
   ...historyMutants,
   ...frameMutants,
   ...authorizationMutants,

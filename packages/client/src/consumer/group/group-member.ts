@@ -12,6 +12,8 @@ export type OffsetError = messages.client.MemberOffsetError;
 const { MemberRequest, MemberSubscription } = messages.client;
 
 export interface MemberOptions {
+  /** Whether the group is a share group. */
+  readonly isShare?: boolean;
   /** Undefined for a consumer that only commits offsets to the group, without joining it. */
   readonly subscription: { readonly topics: readonly string[]; readonly pattern: string } | undefined;
   /** The partitions that the member owns, including those that it is still taking over or revoking. */
@@ -151,7 +153,7 @@ export class GroupMember {
   }
 
   get #instanceId(): string {
-    return this.#parts.configuration['group.instance.id'] ?? '';
+    return this.#options.isShare ? '' : (this.#parts.configuration['group.instance.id'] ?? '');
   }
 
   #notMember(): MoldauError {
@@ -189,7 +191,8 @@ export class GroupMember {
 
   #open(address: string, number: number): void {
     const { configuration, ports } = this.#parts;
-    this.#stream = openStream(ports.transport, address, methods.Membership.Member, 'control', {
+    const method = this.#options.isShare ? methods.Queues.Member : methods.Membership.Member;
+    this.#stream = openStream(ports.transport, address, method, 'control', {
       message: (message) => {
         if (number === this.#streams) this.#onResponse(message);
       },
@@ -218,9 +221,8 @@ export class GroupMember {
     this.#coordinator.forget();
     if (end.kind !== 'unimplemented') return this.#connectLater();
     const hint = 'upgrade the brokers to the version of this SDK';
-    this.#fail(
-      new MoldauError('UNSUPPORTED_VERSION', `the broker at ${address} does not support consumer groups`, { hint }),
-    );
+    const what = `the broker at ${address} does not support ${this.#options.isShare ? 'queues' : 'consumer groups'}`;
+    this.#fail(new MoldauError('UNSUPPORTED_VERSION', what, { hint }));
   }
 
   #disconnect(): void {
@@ -328,7 +330,8 @@ export class GroupMember {
     // The coordinator may not have noticed yet that the previous member with this instance id is gone.
     if (error === Errors.UNRELEASED_INSTANCE_ID && clock.now() - this.#rejectedSince < timeoutMs)
       return this.#after(this.#parts.configuration['retry.backoff.max.ms'], () => this.#heartbeat());
-    this.#fail(new MoldauError(name, `group ${this.#coordinator.name}`, { hint: hints[error] ?? message }));
+    const hint = (this.#options.isShare ? shareHints : hints)[error] ?? message;
+    this.#fail(new MoldauError(name, `group ${this.#coordinator.name}`, { hint }));
   }
 
   #fail(error: MoldauError): void {
@@ -349,6 +352,12 @@ export class GroupMember {
 function topicKey({ topicId }: GroupPartition): string {
   return topicId.toString('latin1');
 }
+
+const shareHints: Readonly<Record<number, string>> = {
+  [Errors.GROUP_ID_NOT_FOUND]: 'the id belongs to a consumer group, so give the queue another one',
+  [Errors.GROUP_MAX_SIZE_REACHED]:
+    'raise group.share.max.size on the brokers, or run fewer workers with more concurrency',
+};
 
 const hints: Readonly<Record<number, string>> = {
   [Errors.UNRELEASED_INSTANCE_ID]: 'give each member a unique groupInstanceId',

@@ -1,0 +1,299 @@
+import { EventEmitter } from 'node:events';
+import { type Instant, MachineHost, MoldauError } from '@moldau/core';
+import { type messages, methods } from '@moldau/rpc';
+import type { ClientParts } from './client-parts.ts';
+import { BrokerStreams } from './cluster/broker-streams.ts';
+import { Coordinator } from './cluster/coordinator.ts';
+import { GroupMember } from './consumer/group/group-member.ts';
+import { StallWatch } from './consumer/stall-watch.ts';
+import { AckType } from './queue/acknowledgement.ts';
+import { ActiveJob, type JobHost } from './queue/active-job.ts';
+import { JobIteration } from './queue/job-iteration.ts';
+import type { Job, QueueEvents, QueueRunOptions } from './queue/queue-contract.ts';
+import type { QueueEffect, QueueInput } from './queue/queue-effects.ts';
+import { onAbort, type QueueLoop } from './queue/queue-loop.ts';
+import { QueueMachine } from './queue/queue-machine.ts';
+import { checkQueueRunOptions } from './queue/queue-options.ts';
+import { QueueReporter } from './queue/queue-reporter.ts';
+import { QueueRun } from './queue/queue-run.ts';
+import type { ConsumerRecord } from './record.ts';
+import { decodeRecord } from './topic/convert-record.ts';
+import type { AnyConsumerRecord, Topic } from './topic/topic.ts';
+import { usageError } from './usage-error.ts';
+
+export interface QueueParts extends ClientParts {
+  readonly group: string;
+  readonly topics: readonly string[];
+  readonly typedTopics: readonly Topic[] | undefined;
+  readonly prefetch: number | undefined;
+  readonly timeoutMs: number | undefined;
+  readonly signal: AbortSignal | undefined;
+}
+
+const JOB_TIMEOUT_MS = 300_000;
+const CLOSE_TIMEOUT_MS = 30_000;
+/** The part of the close timeout that is reserved for returning records and leaving the group, in case handlers hang. */
+const LEAVE_RESERVE_MS = 1000;
+
+/**
+ * A worker of a queue, which is a share group (KIP-932). Any number of workers read the same partitions, and each record
+ * goes to one of them at a time, in no particular order. Create one with {@link Cluster.queue}, and read with {@link
+ * Queue.run} or `for await`.
+ *
+ * @example
+ * ```ts
+ * await client.admin.createQueue({ group: 'mail', topics: ['orders'] });
+ * const queue = client.queue({ group: 'mail', topics: ['orders'] });
+ * await queue.run({ concurrency: 32, handle: async ({ value }) => console.log(String(value)) });
+ * ```
+ */
+export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
+  extends EventEmitter<QueueEvents>
+  implements AsyncIterable<Job<Received>>
+{
+  readonly #parts: QueueParts;
+  readonly #member: GroupMember;
+  readonly #machine: QueueMachine;
+  readonly #host: MachineHost<QueueInput, QueueEffect>;
+  readonly #streams: BrokerStreams<messages.client.ConsumeRequest, messages.client.ConsumeResponse>;
+  readonly #jobHost: JobHost;
+  readonly #stalls: StallWatch;
+  readonly #unsubscribe: () => void;
+  #loop: QueueLoop | undefined;
+  #whenQuiet: (() => void)[] = [];
+  #closed: Promise<void> | undefined;
+  #hasStopped = false;
+
+  /** @internal Applications call {@link Cluster.queue} instead. */
+  constructor(parts: QueueParts) {
+    super();
+    this.#parts = parts;
+    const { ports, metadata, configuration, group, topics } = parts;
+    this.#member = new GroupMember(parts, new Coordinator('group', group, parts), {
+      isShare: true,
+      subscription: { topics, pattern: '' },
+      held: () => [],
+      assigned: (partitions) => this.#host.handle({ type: 'assign', partitions }),
+      lost: () => {}, // The leaders keep the locks, and the member rejoins by itself.
+      failed: (error) => this.#loop?.end({ error }),
+    });
+    this.#machine = new QueueMachine(configuration, { group, topics, memberId: this.#member.id });
+    this.#host = new MachineHost<QueueInput, QueueEffect>(this.#machine, ports, (effect) => this.#perform(effect));
+    this.#streams = new BrokerStreams(ports.transport, methods.Queues.Consume, (event) => {
+      if (event.type === 'response') metadata.noteResponse(event.message);
+      this.#host.handle(event);
+    });
+    this.#jobHost = this.#newJobHost();
+    this.#unsubscribe = metadata.listen(
+      (view) => this.#host.handle({ type: 'metadata', view }),
+      (error) => this.#loop?.end({ error }),
+    );
+    this.#host.handle({ type: 'metadata', view: metadata.view });
+    const watched = {
+      unserved: () => this.#machine.unserved(ports.clock.now()),
+      isJoining: () => this.#member.isActive && this.#member.epoch === 0,
+    };
+    this.#stalls = new StallWatch(ports, watched, this.#jobHost.reporter);
+    if (ports.log !== undefined) this.#stalls.start();
+    this.#stalls.startWithListener(this as EventEmitter);
+  }
+
+  #newJobHost(): JobHost {
+    const { ports, group, typedTopics } = this.#parts;
+    const typed = typedTopics && new Map(typedTopics.map((topic) => [topic.name, topic]));
+    return {
+      ports,
+      reporter: new QueueReporter(this as EventEmitter, ports, group),
+      jobs: new Map(),
+      handle: (input) => this.#host.handle(input),
+      settings: () => this.#machine.settings!,
+      decode: (record) => (typed === undefined ? record : decodeRecord(typed.get(record.topic)!, record)),
+    };
+  }
+
+  /** Removes the application's listeners, of one event or of all. */
+  override removeAllListeners(...event: [name?: string | symbol]): this {
+    EventEmitter.prototype.removeAllListeners.apply(this, event);
+    this.#stalls.startWithListener(this as EventEmitter);
+    return this;
+  }
+
+  /**
+   * Calls `options.handle` for each record, up to `concurrency` at once. If the handler throws, the group delivers the
+   * record again after a delay, to any worker. After its last attempt, or after a {@link NonRetriableError}, the record
+   * becomes a dead letter.
+   *
+   * @param options The handler, its concurrency, and the delays between attempts.
+   * @returns A promise that resolves when the queue is closed or a signal has aborted, once the handlers have returned
+   *   and their results are stored.
+   * @throws INVALID_CONFIG if the group has no dead-letter topic, unless `discardFailed` is set.
+   * @throws UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED or GROUP_AUTHORIZATION_FAILED if a topic or the group
+   *   cannot be read, and GROUP_ID_NOT_FOUND if the group is a consumer group.
+   * @throws INVALID_REQUEST if the queue is closed, or another loop is reading from it.
+   */
+  run(options: QueueRunOptions<Received>): Promise<void> {
+    checkQueueRunOptions(options);
+    this.#checkIsIdle();
+    const { configuration, group } = this.#parts;
+    const timeoutMs = options.timeoutMs ?? this.#parts.timeoutMs ?? JOB_TIMEOUT_MS;
+    const identity = { clientId: configuration['client.id'], group };
+    const run = new QueueRun(
+      this.#jobHost,
+      { ...(options as QueueRunOptions<AnyConsumerRecord>), timeoutMs },
+      identity,
+    );
+    const ended = this.#begin(run, options.discardFailed !== true, options.signal);
+    this.#host.handle({ type: 'want', count: options.concurrency ?? 1 });
+    return run.finished.then(async () => {
+      await this.#quiet();
+      ended();
+      if (run.failure !== undefined) throw run.failure.error;
+    });
+  }
+
+  /**
+   * Yields one job at a time, until the queue is closed or its signal aborts. The loop may take the next job before it
+   * has settled the last one. A job that is not settled within `timeoutMs` is released.
+   *
+   * A record that a typed topic cannot decode becomes a dead letter. Without a dead-letter topic the loop throws its
+   * {@link CodecError}. For other errors, see {@link Queue.run}.
+   *
+   * @example
+   * ```ts
+   * const queue = client.queue({ group: 'mail', topics: ['orders'] });
+   * for await (const job of queue) await (job.record.value === null ? job.reject('it is empty') : job.ack());
+   * ```
+   */
+  async *[Symbol.asyncIterator](): AsyncGenerator<Job<Received>, void> {
+    this.#checkIsIdle();
+    const iteration = new JobIteration(this.#jobHost, this.#parts.timeoutMs ?? JOB_TIMEOUT_MS);
+    const ended = this.#begin(iteration, false, undefined);
+    try {
+      for (let job = await iteration.next(); job !== undefined; job = await iteration.next())
+        yield job as Job<Received>;
+    } finally {
+      iteration.end();
+      ended();
+    }
+  }
+
+  /**
+   * Waits for the running handlers of `run` and for all acknowledgements, returns the records that no handler has begun,
+   * and leaves the group. It never rejects, and may be called more than once.
+   *
+   * It releases the unsettled jobs of a `for await` loop. To finish them, end the loop with a signal first.
+   *
+   * @param options `timeoutMs` limits the wait (default 30 seconds). The records of handlers that are still running then
+   *   are returned, which does not count as an attempt.
+   */
+  close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
+    this.#closed ??= this.#close(timeoutMs);
+    return this.#closed;
+  }
+
+  /** Closes the queue at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #checkIsIdle(): void {
+    if (this.#closed !== undefined) throw usageError('INVALID_REQUEST', 'the queue is closed');
+    const hint = 'use run({ concurrency: 16, handle }) to process records concurrently';
+    if (this.#loop !== undefined)
+      throw usageError('INVALID_REQUEST', 'another loop is already reading from this queue', hint);
+  }
+
+  /** Returns the function to call when the loop is over. */
+  #begin(loop: QueueLoop, needsDeadLetterTopic: boolean, signal: AbortSignal | undefined): () => void {
+    const { prefetch = 0, metadata, topics } = this.#parts;
+    this.#loop = loop;
+    metadata.refresh(topics);
+    this.#member.join();
+    this.#host.handle({ type: 'begin', prefetch, needsDeadLetterTopic });
+    const stopListening = onAbort([this.#parts.signal, signal], () => loop.end());
+    return () => {
+      stopListening();
+      this.#loop = undefined;
+    };
+  }
+
+  /** Resolves when no record is on its way to the worker, and every acknowledgement is decided. */
+  #quiet(): Promise<void> {
+    if (this.#hasStopped) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#whenQuiet.push(resolve);
+      this.#host.handle({ type: 'tick' });
+    });
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
+    const end = this.#parts.ports.clock.now() + timeoutMs;
+    const loop = this.#loop;
+    this.#stalls.stop();
+    loop?.end();
+    await this.#waitUntil(end - Math.min(timeoutMs / 4, LEAVE_RESERVE_MS), loop?.finished ?? Promise.resolve());
+    loop?.interrupt(new MoldauError('REQUEST_TIMED_OUT', 'close() has run out of time', { isLocal: true }));
+    const hint = 'to finish a loop first, abort its signal and then call close()';
+    for (const job of this.#jobHost.jobs.values()) {
+      job.abort(new MoldauError('INVALID_RECORD_STATE', 'close() has released the job', { hint, isLocal: true }));
+      // The application has seen the record, and may be closing because of it. So this attempt counts.
+      job.settle(job.isLost ? undefined : { type: AckType.release, delayMs: 0 });
+    }
+    await this.#waitUntil(end, this.#quiet());
+    await this.#waitUntil(end, this.#member.leave());
+    this.#stop();
+  }
+
+  #stop(): void {
+    const options = { hint: 'the record may be delivered again', isLocal: true };
+    const error = new MoldauError(
+      'REQUEST_TIMED_OUT',
+      'the queue closed before a broker confirmed the result',
+      options,
+    );
+    this.#host.handle({ type: 'abandon', error });
+    this.#hasStopped = true;
+    this.#perform({ type: 'quiet' });
+    this.#member.abandon();
+    this.#unsubscribe();
+    this.#host.close();
+    this.#streams.cancel();
+    this.#parts.closed();
+  }
+
+  /** Resolves when the work has ended or the deadline has passed. */
+  #waitUntil(at: number, work: Promise<void>): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.#parts.ports.timers.at(at as Instant, resolve);
+      void work.finally(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
+  }
+
+  #perform(effect: QueueEffect): void {
+    switch (effect.type) {
+      case 'connect':
+        return this.#streams.connect(effect.connection, effect.address);
+      case 'send':
+        return this.#streams.send(effect.connection, effect.message);
+      case 'disconnect':
+        return this.#streams.disconnect(effect.connection);
+      case 'refresh-metadata':
+        return this.#parts.metadata.refresh(this.#parts.topics);
+      case 'start':
+        return this.#loop!.start(new ActiveJob(this.#jobHost, effect.lock));
+      case 'lost':
+        return this.#jobHost.jobs.get(effect.lock)?.lose(effect.error);
+      case 'confirm':
+        return effect.confirm(effect.error);
+      case 'unreadable':
+        return this.#jobHost.reporter.unreadable(effect.error);
+      case 'failed':
+        return this.#loop?.end({ error: effect.error });
+      case 'quiet':
+        for (const resolve of this.#whenQuiet.splice(0)) resolve();
+    }
+  }
+}

@@ -1,0 +1,121 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { MoldauError } from '@moldau/core';
+import { type ProcessMessage, processChannel, traceWrapped } from '../diagnostics.ts';
+import { andThen } from '../maybe-promise.ts';
+import type { AnyConsumerRecord } from '../topic/topic.ts';
+import { isUsageError } from '../usage-error.ts';
+import { AckType } from './acknowledgement.ts';
+import { type ActiveJob, type JobHost, jobTimedOut } from './active-job.ts';
+import type { JobContext, QueueRunOptions } from './queue-contract.ts';
+import type { QueueLoop } from './queue-loop.ts';
+
+type Options = QueueRunOptions<AnyConsumerRecord> & { readonly timeoutMs: number };
+type Failure = { readonly error: unknown };
+
+/** The longest wait for a handler to end after its timeout. */
+const TIMEOUT_GRACE_MAX_MS = 5000;
+
+/** Calls the handler of one `Queue.run` for each job, and turns its outcome into an acknowledgement. */
+export class QueueRun implements QueueLoop {
+  /** What `run` must throw. */
+  failure: Failure | undefined;
+  readonly #host: JobHost;
+  readonly #options: Options;
+  readonly #identity: Pick<ProcessMessage, 'clientId' | 'group'>;
+  /** Each handler begins in the async context of the call of `run`, not in that of the socket. */
+  readonly #inCallersContext = AsyncLocalStorage.snapshot();
+  readonly #running = new Set<ActiveJob>();
+  readonly #finished = Promise.withResolvers<void>();
+  #isEnding = false;
+
+  constructor(host: JobHost, options: Options, identity: Pick<ProcessMessage, 'clientId' | 'group'>) {
+    this.#host = host;
+    this.#options = options;
+    this.#identity = identity;
+  }
+
+  get finished(): Promise<void> {
+    return this.#finished.promise;
+  }
+
+  start(job: ActiveJob): void {
+    if (this.#isEnding) return job.settle({ type: AckType.return });
+    this.#running.add(job);
+    this.#inCallersContext(() => this.#traced(job)).then(
+      () => this.#finish(job, undefined),
+      (error) => this.#finish(job, { error }),
+    );
+  }
+
+  end(failure?: Failure): void {
+    this.failure ??= failure;
+    if (!this.#isEnding) this.#host.handle({ type: 'end' });
+    this.#isEnding = true;
+    if (this.#running.size === 0) this.#finished.resolve();
+  }
+
+  interrupt(reason: MoldauError): void {
+    for (const job of this.#running) {
+      job.abort(reason);
+      job.settle({ type: AckType.return });
+    }
+    this.#running.clear();
+    this.end();
+  }
+
+  #traced(job: ActiveJob): Promise<void> {
+    if (!processChannel.hasSubscribers) return this.#call(job);
+    const message = { ...this.#identity, records: [job.record], attempt: job.attempt };
+    return traceWrapped(processChannel, message, () => this.#call(job));
+  }
+
+  /** After the timeout it still waits a little, so that a handler that obeys its signal never overlaps its retry. */
+  #call(job: ActiveJob): Promise<void> {
+    const { timeoutMs, handle } = this.#options;
+    return new Promise((resolve, reject) => {
+      let timedOut: MoldauError | undefined;
+      job.after(timeoutMs, () => {
+        timedOut = jobTimedOut(timeoutMs);
+        job.after(Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), () => {
+          this.#host.reporter.handlerAbandoned(job.record);
+          reject(timedOut);
+        });
+        job.abort(timedOut);
+      });
+      const handled = async () => andThen(this.#host.decode(job.record), (record) => handle(record, new Context(job)));
+      handled().then(
+        () => (timedOut === undefined ? resolve() : reject(timedOut)),
+        (error) => reject(timedOut ?? error),
+      );
+    });
+  }
+
+  #finish(job: ActiveJob, failure: Failure | undefined): void {
+    if (!this.#running.delete(job)) return;
+    // A misuse of the SDK would recur for every record.
+    if (failure !== undefined && isUsageError(failure.error)) this.end(failure);
+    // Finished work is worth an attempt even after its lock was lost: the broker accepts it unless another worker has it.
+    if (failure === undefined && !job.wasInterrupted) job.settle({ type: AckType.accept });
+    else if (job.isLost) job.settle(undefined);
+    // The shutdown may have caused the failure.
+    else if (this.#isEnding) job.settle({ type: AckType.return });
+    else job.fail(failure?.error, this.#options.backoff);
+    if (this.#isEnding) this.end();
+    else this.#host.handle({ type: 'want', count: 1 });
+  }
+}
+
+/** Keeps the methods of a job from its handler. */
+class Context implements JobContext {
+  readonly attempt: number;
+  readonly #job: ActiveJob;
+
+  constructor(job: ActiveJob) {
+    this.attempt = job.attempt;
+    this.#job = job;
+  }
+
+  get signal(): AbortSignal {
+    return this.#job.signal;
+  }
+}
