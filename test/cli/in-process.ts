@@ -17,6 +17,7 @@ const inProcessCommands: ReadonlySet<string | undefined> = new Set([
   'log',
   'mirror',
   'produce',
+  'queues',
   'quorum',
   'quotas',
   'reassign',

@@ -38,11 +38,19 @@ export const commandTree: readonly CommandEntry[] = [
   { usage: 'redrive <topic>', summary: 'Send dead letters back to their original topics', load: () => import('./commands/redrive.ts') },
 
   { usage: 'groups', summary: 'Manage consumer groups', commands: [
-    { usage: 'list', summary: 'List consumer groups', load: () => import('./commands/groups/list.ts') },
+    { usage: 'list', summary: 'List consumer groups and queues', load: () => import('./commands/groups/list.ts') },
     { usage: 'describe <group>', summary: "Show a consumer group's lag and members", load: () => import('./commands/groups/describe.ts') },
     { usage: 'reset-offsets <group>', summary: "Reset a consumer group's offsets", load: () => import('./commands/groups/reset-offsets.ts') },
-    { usage: 'delete <groups..>', summary: 'Delete consumer groups and their offsets', load: () => import('./commands/groups/delete.ts') },
+    { usage: 'delete <groups..>', summary: 'Delete consumer groups or queues, and their offsets', load: () => import('./commands/groups/delete.ts') },
     { usage: 'delete-offsets <group>', summary: "Delete a consumer group's offsets for topics it no longer consumes", load: () => import('./commands/groups/delete-offsets.ts') },
+  ] },
+
+  { usage: 'queues', summary: 'Manage queues, which are share groups', commands: [
+    { usage: 'create <group>', summary: 'Create a queue and its dead-letter topic, or change its settings', load: () => import('./commands/queues/create.ts') },
+    { usage: 'describe <group>', summary: "Show a queue's progress, its workers, and why it is stalled", load: () => import('./commands/queues/describe.ts') },
+    { usage: 'inflight <group>', summary: 'List the records that the workers of a queue hold', load: () => import('./commands/queues/inflight.ts') },
+    { usage: 'reset <group>', summary: 'Make a queue start again at other offsets', load: () => import('./commands/queues/reset.ts') },
+    { usage: 'delete-offsets <group>', summary: "Delete a queue's progress in topics that it no longer reads", load: () => import('./commands/queues/delete-offsets.ts') },
   ] },
 
   { usage: 'transactions', summary: 'Inspect and abort transactions', commands: [

@@ -8,6 +8,7 @@ export { describeQuorum, describeSettings } from './describe/describe-cluster.ts
 export { describedGroup } from './describe/describe-group.ts';
 export { mirrorRow, mirrorTopicRow } from './describe/describe-mirrors.ts';
 export { describeNodes, nodeNotes, nodeRow, voterNotes } from './describe/describe-nodes.ts';
+export { describedQueue, inflightList } from './describe/describe-queue.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export { balancerFindings } from './findings/balancer-findings.ts';
 export {
@@ -53,7 +54,7 @@ export {
   validateReassignments,
 } from './plan/validate-reassignments.ts';
 export { formatJsonRecord, fromJson, isBlank, parseJsonRecord, recordLine } from './records/json-record.ts';
-export { describeOmission, originOf, redrivenRecord, timesRedriven } from './records/redrive.ts';
+export { describeOmission, originOf, queueOf, redrivenRecord, timesRedriven } from './records/redrive.ts';
 export type * from './shapes/index.ts';
 export { formatByteSize } from './text/byte-size.ts';
 export { durationOf, formatDuration } from './text/duration.ts';

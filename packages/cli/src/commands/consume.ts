@@ -5,6 +5,7 @@ import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
 import { checkOffset, checkPartition, findTopic } from '../client/find-topic.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
+import { printJobs } from '../queues/print-jobs.ts';
 import { type PrintOptions, printRecords } from '../records/print-records.ts';
 import { recordTemplate } from '../records/record-template.ts';
 import { valueLines } from '../records/value-lines.ts';
@@ -17,6 +18,7 @@ export const options = {
   ...connectOptions,
   ...clientSettingOptions,
   group: { type: 'string', describe: 'Join this consumer group and resume at its committed offsets' },
+  queue: { type: 'string', describe: 'Work on this queue, and accept each record after printing it' },
   'from-beginning': {
     type: 'boolean',
     default: false,
@@ -73,10 +75,17 @@ export async function run(args: Consume): Promise<number> {
   if (timeoutMs !== undefined && timeoutMs < 1)
     throw new CommandFailure('usage', `--timeout ${args.timeout}: expected at least 1 ms`);
   const { groupId, ...settings } = consumerSettings(args, from);
+  checkQueueOptions(args);
   const group = groupOf(args, groupId ?? undefined);
   await using cluster = await connectToLeaders(args, settings);
   const topic = await findTopic(cluster, args.topic);
   const print = { format, maxMessages: args.maxMessages, timeoutMs };
+  if (args.queue !== undefined) {
+    await printJobs(cluster, { ...print, group: args.queue, topic: topic.name, beforeExit: leaveOnBrokenPipe });
+    // If stdout's reader has stalled, exit without flushing. The unwritten record was not accepted.
+    if (process.stdout.writableLength > 0) process.exit(0);
+    return 0;
+  }
   const onRevoked = () => void noteWhenDeleted(cluster, topic.name);
   if (group !== undefined)
     return await printAsMember(cluster, { ...settings, group, topics: [topic.name], from, onRevoked }, print);
@@ -129,6 +138,22 @@ function leaveOnBrokenPipe(leave: () => Promise<void>): void {
     await leave();
     for (const end of listeners) end(error);
   });
+}
+
+/** The group decides where a queue starts and what it reads, so options for that are rejected. */
+function checkQueueOptions({ queue, group, partition, offset, fromBeginning, isolation, topic }: Consume): void {
+  if (queue === undefined) return;
+  if (queue === '') throw new CommandFailure('usage', '--queue must not be empty');
+  const operands = `${shellWord(queue)} --topic ${shellWord(topic)}`;
+  const conflicts = [
+    [group !== undefined, '--group', 'a group is either a consumer group or a queue'],
+    [partition !== undefined, '--partition', 'a worker reads all partitions'],
+    [offset !== undefined, '--offset', `use moldau queues reset ${operands}`],
+    [fromBeginning, '--from-beginning', `use moldau queues reset ${operands} --to-earliest`],
+    [isolation !== undefined, '--isolation', `use moldau queues create ${operands} --isolation ${isolation}`],
+  ] as const;
+  for (const [isGiven, option, hint] of conflicts)
+    if (isGiven) throw new CommandFailure('usage', `${option} cannot be combined with --queue; ${hint}`);
 }
 
 /** Returns the group to join, if any. A `group.id` in the settings is ignored with `--partition` or `--offset`. */

@@ -7,14 +7,14 @@ import { CommandFailure, Exit } from '../command-failure.ts';
 import { findPending } from '../redrive/dead-letters.ts';
 import { type Destination, findDestinations } from '../redrive/destinations.ts';
 import { type Outcome, sendBack } from '../redrive/send-back.ts';
-import { printJson, printLine, printTable } from '../terminal/print.ts';
+import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
   to: {
     type: 'string',
     describe: 'Send all records to this topic',
-    defaultDescription: "the topic in each record's x-original-topic header",
+    defaultDescription: "the topic in each record's x-original-topic or __dlq.errors.topic header",
   },
   execute: {
     type: 'boolean',
@@ -46,6 +46,9 @@ export async function run(args: Redrive): Promise<number> {
   await checkAlone(cluster, group);
   const waiting = await findPending(cluster, source, group);
   const destinations = await findDestinations(cluster, source.name, waiting, args.to);
+  for (const { name, queues } of destinations.values())
+    if (queues.size > 0)
+      printNotice(`every group that reads ${name} receives these records again, not only ${[...queues].join(', ')}`);
   if (!args.execute) return show(args, destinations, { sent: 0, rejected: 0 });
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());

@@ -20,6 +20,11 @@ export function explainGroupError(group: string, { error, message }: Pick<Moldau
   }
 }
 
+/** The failure of a command for consumer groups that was given a share group. */
+export function isQueue(group: string, command: string): CommandFailure {
+  return new CommandFailure('rejected', `'${group}' is a queue; use moldau queues ${command} ${shellWord(group)}`);
+}
+
 /** Returns a `catch` handler that turns a known group error into a CommandFailure. */
 export function throwExplained(group: string): (error: unknown) => never {
   return (error) => {

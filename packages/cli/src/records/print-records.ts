@@ -84,7 +84,7 @@ function unserved(consumer: Consumer): CommandFailure {
 }
 
 /** Resolves to true when the lines are written, and to false if the write fails or `signal` aborts first. */
-function write(lines: Buffer, signal: AbortSignal): Promise<boolean> {
+export function write(lines: Buffer, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     const stop = () => resolve(false);
     signal.addEventListener('abort', stop);

@@ -1,5 +1,5 @@
 import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
-import { originOf, timesRedriven } from '@moldau/operations';
+import { originOf, queueOf, timesRedriven } from '@moldau/operations';
 import { findTopic } from '../client/find-topic.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { type PendingRange, readUpTo } from './dead-letters.ts';
@@ -9,6 +9,8 @@ export interface Destination extends TopicDescription {
   readonly records: number;
   /** How many of these records have been redriven before. */
   readonly again: number;
+  /** The queues that wrote these dead letters. */
+  readonly queues: ReadonlySet<string>;
 }
 
 /**
@@ -21,7 +23,7 @@ export async function findDestinations(
   { from, to }: PendingRange,
   overrideTopic: string | undefined,
 ): Promise<Map<string, Destination>> {
-  const counts = new Map<string | undefined, { records: number; again: number }>();
+  const counts = new Map<string | undefined, { records: number; again: number; queues: Set<string> }>();
   let stray: ConsumerRecord | undefined;
   const assignments = from.flatMap((offset, partition) =>
     offset < to[partition]! ? [{ topic, partition, from: { offset } }] : [],
@@ -32,9 +34,11 @@ export async function findDestinations(
     for (const record of records) {
       const destination = overrideTopic ?? originOf(record);
       if (destination === undefined || destination === topic) stray ??= record;
-      const count = counts.get(destination) ?? { records: 0, again: 0 };
+      const count = counts.get(destination) ?? { records: 0, again: 0, queues: new Set() };
       count.records++;
       if (timesRedriven(record) > 0) count.again++;
+      const queue = queueOf(record);
+      if (queue !== undefined) count.queues.add(queue);
       counts.set(destination, count);
     }
   await consumer.close();

@@ -48,14 +48,24 @@ export async function groupRows({ node, user }: UserContext, reading?: string): 
   authorizeAnyGroup(user);
   const { groups, missing } = await groupStatsOf(node).get();
   const rows: GroupRow[] = [];
-  await slicerOf(node).each(groups, ({ group, state, protocol, members, coordinator, topics: all }) => {
+  await slicerOf(node).each(groups, ({ group, state, protocol, members, coordinator, topics: all, queues }) => {
     if (!user.may('describe', 'group', group)) return;
     const seen = describable(user, all);
-    const topics = seen.map(({ name }) => name);
+    const read = [...seen, ...describable(user, queues)];
+    const topics = read.map(({ name }) => name);
     if (reading !== undefined && !topics.includes(reading)) return;
-    const lags = seen.filter(({ lag }) => lag >= 0);
+    const lags = read.filter(({ lag }) => lag >= 0);
     const lag = lags.length === 0 ? null : lags.reduce((sum, topic) => sum + topic.lag, 0);
-    rows.push({ group, state, protocol, members, coordinator, lag, verdict: worstOf(seen), topics });
+    rows.push({
+      group,
+      state,
+      protocol,
+      members,
+      coordinator,
+      lag,
+      verdict: worstOf(seen) ?? (read.length > 0 ? 'ok' : null),
+      topics,
+    });
   });
   return { groups: await sortByName(slicerOf(node), rows, ({ group }) => group), silent: missing };
 }
@@ -114,7 +124,7 @@ function historyOf(topics: readonly GroupTopicStats[]): GroupTrend['history'] {
   );
 }
 
-function describable(user: ConsoleUser, topics: readonly GroupTopicStats[]): GroupTopicStats[] {
+function describable<Topic extends { readonly name: string }>(user: ConsoleUser, topics: readonly Topic[]): Topic[] {
   return topics.filter(({ name }) => user.may('describe', 'topic', name));
 }
 
@@ -136,6 +146,7 @@ async function reset(context: RequestContext): Promise<ResetResult> {
   const target = await readTarget(context, to);
   const [described] = await cluster.admin.describeGroups([group]);
   if (described!.error !== undefined && described!.error.error !== 'GROUP_ID_NOT_FOUND') throw described!.error;
+  if (described!.type === 'share') throw invalidRequest(`group '${group}' is a queue`, 'use moldau queues reset');
   if (described!.members.length > 0) throw inUse(group, described!.members);
   const committed = await cluster.admin.groupOffsets(group);
   const offered = target.kind === 'each' ? target.offsets : undefined;

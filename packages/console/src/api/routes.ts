@@ -4,6 +4,7 @@ import { eventsRoute } from './events.ts';
 import { groupRoutes } from './groups.ts';
 import { liveRoute } from './live.ts';
 import { produceRoutes } from './produce.ts';
+import { queueRoutes } from './queues.ts';
 import { reassignmentRoutes } from './reassignments.ts';
 import { recordRoutes } from './records.ts';
 import type { Route } from './route.ts';
@@ -18,6 +19,7 @@ export const routes: readonly Route[] = [
   ...recordRoutes,
   ...produceRoutes,
   ...groupRoutes,
+  ...queueRoutes,
   ...reassignmentRoutes,
   eventsRoute,
   ...securityRoutes,

@@ -3,16 +3,18 @@ import { toHttpError } from '@moldau/operations';
 import type { RequestContext } from '../api/route.ts';
 import { type ReadRange, TopicReader } from './topic-reader.ts';
 
+type Lag = Pick<PartitionLag, 'topic' | 'partition' | 'offset' | 'logStartOffset' | 'highWatermark' | 'lag' | 'lagMs'>;
+
 const TIMEOUT_MS = 5000;
 
 /**
  * Adds `lagMs`, the age of each partition's first unconsumed record. The SDK could do this too, but would decompress
  * batches on the node's event loop instead of in the worker. Unreadable partitions get no age.
  */
-export async function withAges(context: RequestContext, lags: readonly PartitionLag[]): Promise<PartitionLag[]> {
+export async function withAges<Row extends Lag>(context: RequestContext, lags: readonly Row[]): Promise<Row[]> {
   const { clock } = context.node;
   const deadline = clock.now() + TIMEOUT_MS;
-  const aged: PartitionLag[] = [];
+  const aged: Row[] = [];
   for (const [topic, its] of Map.groupBy(lags, (lag) => lag.topic)) {
     const wanted = its
       .filter(({ lag }) => lag > 0)

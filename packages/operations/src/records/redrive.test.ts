@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { originOf, redrivenRecord, timesRedriven } from './redrive.ts';
+import { describeOmission, originOf, queueOf, redrivenRecord, timesRedriven } from './redrive.ts';
 
 const dead = (headers: readonly (readonly [string, string | null])[]) => ({
   key: Buffer.from([0xff, 0]),
@@ -45,4 +45,36 @@ test('ignores invalid origin and count headers', () => {
     ['x-original-partition', '-1'],
   ]);
   expect([originOf(strange), timesRedriven(strange)]).toEqual([undefined, 0]);
+});
+
+const headersOf = (pairs: Record<string, string>) =>
+  Object.entries(pairs).map(([name, value]) => [name, Buffer.from(value)] as const);
+const FROM_QUEUE = {
+  '__dlq.errors.topic': 'orders',
+  '__dlq.errors.partition': '2',
+  '__dlq.errors.offset': '7',
+  '__dlq.errors.group': 'mail',
+};
+
+test("a queue's dead letter returns to its partition, unless a consumer has failed on it since", () => {
+  const content = { key: null, value: Buffer.from('tea') };
+  const ofConsumer = { 'x-original-topic': 'bills', 'x-original-partition': '0' };
+  const letter = { ...content, headers: headersOf({ ...ofConsumer, ...FROM_QUEUE }) };
+  expect([originOf(letter), queueOf(letter), redrivenRecord(letter, 'orders', 3).partition]).toEqual([
+    'orders',
+    'mail',
+    2,
+  ]);
+  const later = { ...content, headers: headersOf({ ...FROM_QUEUE, ...ofConsumer }) };
+  expect([originOf(later), queueOf(later), redrivenRecord(later, 'bills', 3).partition]).toEqual([
+    'bills',
+    undefined,
+    0,
+  ]);
+});
+
+test("a queue's dead letter without a copy is not redriven, because it would arrive as an empty record", () => {
+  const headers = headersOf(FROM_QUEUE);
+  expect(describeOmission({ key: null, value: null, headers })).toMatch(/no copy.*offset 7 of orders-2/);
+  expect(describeOmission({ key: Buffer.from('a'), value: null, headers })).toBeUndefined();
 });

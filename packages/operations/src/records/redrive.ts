@@ -4,6 +4,8 @@ const COUNT = 'moldau.redriven';
 /** The headers in which Moldau, Kafka Connect and Spring store a dead letter's original topic. */
 const TOPICS = ['x-original-topic', '__connect.errors.topic', 'kafka_dlt-original-topic'];
 const PARTITION = 'x-original-partition';
+/** The prefix of the headers that a broker adds to the dead letter of a share group (KIP-1191). */
+const QUEUE = '__dlq.errors.';
 
 /** Returns how often a record has been redriven. */
 export function timesRedriven(record: Pick<ConsumerRecord, 'headers'>): number {
@@ -13,11 +15,29 @@ export function timesRedriven(record: Pick<ConsumerRecord, 'headers'>): number {
 
 /** Returns the original topic from a dead letter's headers. */
 export function originOf(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+  if (isFromQueue(record)) return headerOf(record, `${QUEUE}topic`);
   return TOPICS.map((name) => headerOf(record, name)).find((topic) => topic !== undefined && topic !== '');
 }
 
-/** Explains why a dead letter cannot be redriven: the SDK wrote it without parts of a record that was too large. */
-export function describeOmission(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+/** Returns the share group that wrote a dead letter, if one did. */
+export function queueOf(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+  return isFromQueue(record) ? headerOf(record, `${QUEUE}group`) : undefined;
+}
+
+/** A record that has failed several times has the headers of each failure. The last ones describe this dead letter. */
+function isFromQueue({ headers }: Pick<ConsumerRecord, 'headers'>): boolean {
+  const [last] = headers.findLast(([name]) => name === `${QUEUE}topic` || TOPICS.includes(name)) ?? [];
+  return last === `${QUEUE}topic`;
+}
+
+/** Explains why a dead letter cannot be redriven: it was written without the content of its record. */
+export function describeOmission(record: Pick<ConsumerRecord, 'key' | 'value' | 'headers'>): string | undefined {
+  if (isFromQueue(record)) {
+    if (record.key !== null || record.value !== null) return undefined;
+    const [offset, partition] = ['offset', 'partition'].map((name) => Number(headerOf(record, `${QUEUE}${name}`)));
+    const original = `offset ${offset} of ${originOf(record)?.replace(/[^\w.-]/g, '?')}-${partition}`;
+    return `the dead letter has no copy of its record, which is at ${original}`;
+  }
   if (headerOf(record, 'x-omitted') === undefined || headerOf(record, 'x-exception-message') === undefined)
     return undefined;
   const [offset, partition] = ['x-original-offset', PARTITION].map((name) => Number(headerOf(record, name)));
@@ -34,7 +54,8 @@ export function redrivenRecord(
   topic: string,
   partitions: number,
 ): ProducerRecord {
-  const partition = originOf(record) === topic ? headerOf(record, PARTITION) : undefined;
+  const header = isFromQueue(record) ? `${QUEUE}partition` : PARTITION;
+  const partition = originOf(record) === topic ? headerOf(record, header) : undefined;
   const isThere = partition !== undefined && /^\d+$/.test(partition) && Number(partition) < partitions;
   return {
     topic,

@@ -7,7 +7,7 @@ export type LagStatus = 'ok' | 'slow' | 'stalled' | 'rewound' | 'stopped';
 export interface GroupRow {
   readonly group: string;
   readonly state: string;
-  /** `classic` or `consumer`. */
+  /** `classic`, `consumer` or `share`. */
   readonly protocol: string;
   readonly members: number;
   readonly coordinator: number;
@@ -49,7 +49,7 @@ export interface LagRow extends TopicPartition {
 /** The response to `GET groups/NAME`. */
 export interface DescribedGroup {
   readonly group: string;
-  readonly type: 'classic' | 'consumer';
+  readonly type: 'classic' | 'consumer' | 'share';
   readonly state: string;
   readonly protocolType: string;
   readonly assignor: string;

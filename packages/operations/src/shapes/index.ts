@@ -6,6 +6,7 @@ export type * from './live.ts';
 export type * from './mirrors.ts';
 export type * from './nodes.ts';
 export type * from './partition-replica-state.ts';
+export type * from './queues.ts';
 export type * from './reassignments.ts';
 export type * from './records.ts';
 export type * from './security.ts';

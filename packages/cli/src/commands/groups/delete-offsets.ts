@@ -2,7 +2,7 @@ import { topicPartitionName } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { explainGroupError, throwExplained } from '../../groups/explain-group-error.ts';
+import { explainGroupError, isQueue, throwExplained } from '../../groups/explain-group-error.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
@@ -20,6 +20,8 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   if (named.length === 0) throw new CommandFailure('usage', '--topic is missing');
   await using cluster = await connectCluster(args);
   const partitions = await findPartitions(cluster, named);
+  const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(group));
+  if (described!.type === 'share') throw isQueue(group, 'delete-offsets');
   const committed = new Set((await cluster.admin.groupOffsets(group)).map(topicPartitionName));
   const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(group));
   const failed = results.flatMap(({ error }) => error ?? []);

@@ -1,5 +1,5 @@
 import type { GroupLag, GroupMember, PartitionLag, TopicPartition } from '@moldau/client';
-import { describedGroup } from '@moldau/operations';
+import { describedGroup, shellWord } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
@@ -33,6 +33,8 @@ export async function run(args: Describe): Promise<number> {
   const [group] = (await cluster.admin.groupLag([args.group]).catch(throwExplained(args.group))) as [GroupLag];
   if (group.error !== undefined) throwExplained(group.group)(group.error);
   for (const { error } of group.partitions) if (error !== undefined) printNotice(`moldau: ${error.message}`);
+  if (group.type === 'share')
+    printNotice(`this group is a queue; moldau queues describe ${shellWord(group.group)} shows its lag`);
   if (args.json) printJson(describedGroup(group));
   else printGroup(group, args);
   return group.partitions.some(({ error }) => error !== undefined) ? Exit.failed : 0;
@@ -42,7 +44,7 @@ function printGroup(group: GroupLag, { members, lag }: Describe): void {
   const { type, state, assignor, coordinator, partitions } = group;
   const kind = assignor === '' ? type : `${type} (${assignor})`;
   const known = partitions.filter(({ lag }) => lag >= 0);
-  const isUnknown = known.length === 0 && partitions.length > 0;
+  const isUnknown = type === 'share' || (known.length === 0 && partitions.length > 0);
   const behind = isUnknown ? '-' : known.reduce((sum, { lag }) => sum + lag, 0);
   printLine(
     `${group.group}  ${state}, ${kind}, coordinator ${coordinator}, ${group.members.length} members, lag ${behind}`,

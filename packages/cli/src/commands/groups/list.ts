@@ -13,8 +13,8 @@ export const options = {
   },
   type: {
     type: 'string',
-    choices: ['classic', 'consumer'] as const,
-    describe: 'List only groups that use this rebalance protocol; consumer is that of KIP-848',
+    choices: ['classic', 'consumer', 'share'] as const,
+    describe: 'List only groups of this type; consumer is the rebalance protocol of KIP-848, and share marks a queue',
   },
   json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;

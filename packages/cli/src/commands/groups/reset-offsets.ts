@@ -3,7 +3,7 @@ import { type PlannedReset, planReset, type ResetTarget, topicPartitionName } fr
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { explainGroupError, throwExplained } from '../../groups/explain-group-error.ts';
+import { explainGroupError, isQueue, throwExplained } from '../../groups/explain-group-error.ts';
 import { parseOffsets } from '../../groups/parse-offsets.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
 import { readTextFile } from '../../read-text-file.ts';
@@ -148,6 +148,7 @@ async function checkUnused(cluster: Cluster, group: string): Promise<boolean> {
   const { error, members } = described!;
   if (error?.error === 'GROUP_ID_NOT_FOUND') return true;
   if (error !== undefined) throw error;
+  if (described!.type === 'share') throw isQueue(group, 'reset');
   if (members.length > 0)
     throw new CommandFailure('rejected', explainGroupError(group, { error: 'NON_EMPTY_GROUP', message: '' }));
   return false;

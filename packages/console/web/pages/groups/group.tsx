@@ -13,6 +13,7 @@ import { mayOnSomeTopic } from '../../session.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
 import { diagnosis, lagOf } from './diagnosis.ts';
 import { badness, LagStatusLabel, stateWords } from './group-table.tsx';
+import { Queue } from './queue.tsx';
 import { Reset } from './reset.tsx';
 
 const memberColumns: Column<MemberRow>[] = [
@@ -33,7 +34,9 @@ export function GroupPage({ name }: { name: string }) {
         <Opener label="Reset offsets">{(close) => <Reset group={group} onClose={close} />}</Opener>
       )}
       {trend.allowed.includes('delete') && group.members.length === 0 && (
-        <Opener label="Delete">{(close) => <Delete name={name} path={path} onClose={close} />}</Opener>
+        <Opener label="Delete">
+          {(close) => <Delete name={name} path={path} isQueue={group.type === 'share'} onClose={close} />}
+        </Opener>
       )}
     </>
   );
@@ -47,10 +50,7 @@ export function GroupPage({ name }: { name: string }) {
       <Loaded result={described} what="the group">
         {(group) => (
           <>
-            <p>{visible(diagnosis(group, trend))}</p>
-            <GroupFacts group={group} trend={trend} />
-            {trend !== undefined && trend.history.length > 1 && <Chart name="lag" points={trend.history} />}
-            <Lags group={group} trend={trend} />
+            {group.type === 'share' ? <Queue path={path} /> : <ConsumerGroup group={group} trend={trend} />}
             {group.members.length > 0 && <h2>Members</h2>}
             {group.members.length > 0 && (
               <Table
@@ -64,6 +64,17 @@ export function GroupPage({ name }: { name: string }) {
           </>
         )}
       </Loaded>
+    </>
+  );
+}
+
+function ConsumerGroup({ group, trend }: { group: DescribedGroup; trend: GroupTrend | undefined }) {
+  return (
+    <>
+      <p>{visible(diagnosis(group, trend))}</p>
+      <GroupFacts group={group} trend={trend} />
+      {trend !== undefined && trend.history.length > 1 && <Chart name="lag" points={trend.history} />}
+      <Lags group={group} trend={trend} />
     </>
   );
 }
@@ -136,7 +147,17 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
   );
 }
 
-function Delete({ name, path, onClose }: { name: string; path: string; onClose: () => void }) {
+function Delete({
+  name,
+  path,
+  isQueue,
+  onClose,
+}: {
+  name: string;
+  path: string;
+  isQueue: boolean;
+  onClose: () => void;
+}) {
   return (
     <ChangeDialog
       title={`Delete group ${name}`}
@@ -148,7 +169,11 @@ function Delete({ name, path, onClose }: { name: string; path: string; onClose: 
       onDone={() => go(['groups'])}
       onClose={onClose}
     >
-      <p>This deletes its committed offsets. A consumer that uses the name again starts at its auto.offset.reset.</p>
+      <p>
+        {isQueue
+          ? 'This deletes its progress. A worker that uses the name again starts at share.auto.offset.reset.'
+          : 'This deletes its committed offsets. A consumer that uses the name again starts at its auto.offset.reset.'}
+      </p>
     </ChangeDialog>
   );
 }

@@ -1,0 +1,29 @@
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
+import { printLine } from '../../terminal/print.ts';
+
+export const options = {
+  ...connectOptions,
+  topic: { type: 'array', string: true, default: [] as string[], describe: 'A topic that the queue no longer reads' },
+} as const;
+
+export const help: Help = {
+  positionals: { group: 'The id of the share group; it must have no workers' },
+  examples: [["Forget a queue's progress in a topic", 'moldau queues delete-offsets mail --topic orders']],
+};
+
+export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<void> {
+  const { group } = args;
+  const topics = [...new Set(args.topic)];
+  if (topics.length === 0) throw new CommandFailure('usage', 'no topic is given; add --topic TOPIC');
+  await using cluster = await connectCluster(args);
+  const explained = throwExplainedForQueue(group);
+  const { partitions } = await cluster.admin.describeQueue(group, { ages: false }).catch(explained);
+  const unread = topics.find((name) => !partitions.some(({ topic }) => topic === name));
+  if (unread !== undefined)
+    throw new CommandFailure('rejected', `queue '${group}' has no progress in topic '${unread}'`);
+  await cluster.admin.deleteQueueOffsets(group, topics).catch(explained);
+  printLine(`deleted the progress of ${group} in ${topics.join(', ')}`);
+}

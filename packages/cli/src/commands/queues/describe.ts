@@ -1,0 +1,26 @@
+import { describedQueue } from '@moldau/operations';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { Exit } from '../../command-failure.ts';
+import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
+import { printQueue } from '../../queues/print-queue.ts';
+import { printJson, printNotice } from '../../terminal/print.ts';
+
+export const options = {
+  ...connectOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { group: 'The id of the share group' },
+  examples: [["Show a queue's progress, and why it is stalled", 'moldau queues describe mail']],
+};
+
+export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<number> {
+  await using cluster = await connectCluster(args);
+  const queue = await cluster.admin.describeQueue(args.group).catch(throwExplainedForQueue(args.group));
+  for (const { error } of queue.partitions) if (error !== undefined) printNotice(`moldau: ${error.message}`);
+  if (args.json) printJson(describedQueue(queue));
+  else printQueue(describedQueue(queue));
+  return queue.partitions.some(({ error }) => error !== undefined) ? Exit.failed : 0;
+}

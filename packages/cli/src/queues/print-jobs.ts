@@ -1,0 +1,123 @@
+import type { Cluster, MoldauError } from '@moldau/client';
+import { CommandFailure } from '../command-failure.ts';
+import { type PrintOptions, write } from '../records/print-records.ts';
+import { printNotice } from '../terminal/print.ts';
+import { throwExplainedForQueue } from './explain-queue-error.ts';
+
+export interface PrintJobsOptions extends Pick<PrintOptions, 'format' | 'maxMessages' | 'timeoutMs'> {
+  readonly group: string;
+  readonly topic: string;
+  /** Receives the function that closes the worker, for the case that the command must exit at once. */
+  readonly beforeExit: (leave: () => Promise<void>) => void;
+}
+
+/** Records that are not printed in the end are returned, which does not count as a delivery. */
+const PREFETCH = 500;
+const LEAVE_MS = 5000;
+/** How long the command waits beyond its timeout for records that are known to be ready. */
+const READY_WAIT_MS = 15_000;
+const RECHECK_MS = 250;
+
+/**
+ * Prints the records of a queue, and accepts each one after it is written. Throws a CommandFailure if fewer than
+ * `maxMessages` arrive, or if an acknowledgement fails.
+ */
+export async function printJobs(cluster: Cluster, options: PrintJobsOptions): Promise<void> {
+  const { group, topic, format, maxMessages = Infinity, timeoutMs } = options;
+  // A worker would create a group with a mistyped id.
+  await cluster.admin.describeQueue(group, { ages: false }).catch(throwExplainedForQueue(group));
+  if (maxMessages === 0) return;
+  const stop = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort());
+  const queue = cluster.queue({
+    group,
+    topics: [topic],
+    prefetch: Math.min(PREFETCH, maxMessages - 1),
+    signal: stop.signal,
+  });
+  const lost: MoldauError[] = [];
+  queue.on('lockLost', ({ error }) => lost.push(error));
+  queue.on('stalled', ({ error }) => printNotice(`still trying: ${error.message}`));
+  const leave = () => queue.close({ timeoutMs: LEAVE_MS });
+  options.beforeExit(leave);
+  const idle = new IdleTimer(cluster, options, () => stop.abort());
+  let printed = 0;
+  try {
+    for await (const job of queue) {
+      idle.stop();
+      if (!(await write(format([job.record]), stop.signal))) break;
+      void job.ack();
+      if (++printed === maxMessages) break;
+      idle.start();
+    }
+  } finally {
+    idle.stop();
+    await leave();
+  }
+  if (idle.failure !== undefined) throw idle.failure;
+  if (lost.length > 0)
+    throw new CommandFailure(
+      'failed',
+      `${lost.length} records were not acknowledged, the first because ${lost[0]!.message}`,
+    );
+  if (idle.hasExpired && Number.isFinite(maxMessages))
+    throw new CommandFailure('failed', `${printed} of ${maxMessages} records arrived, then none for ${timeoutMs} ms`);
+}
+
+/** Expires when no record has arrived for `timeoutMs`, once the brokers confirm that none is ready. */
+class IdleTimer {
+  hasExpired = false;
+  failure: unknown;
+  readonly #cluster: Cluster;
+  readonly #options: PrintJobsOptions;
+  readonly #expired: () => void;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(cluster: Cluster, options: PrintJobsOptions, expired: () => void) {
+    this.#cluster = cluster;
+    this.#options = options;
+    this.#expired = expired;
+    this.start();
+  }
+
+  start(): void {
+    const { timeoutMs } = this.#options;
+    if (timeoutMs !== undefined) this.#checkAfter(timeoutMs, performance.now() + timeoutMs + READY_WAIT_MS);
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #checkAfter(ms: number, giveUpAt: number): void {
+    const timer = setTimeout(
+      async () => {
+        const found = await this.#readyRecords().catch((error: unknown) => ({ error }));
+        if (this.#timer !== timer) return;
+        if (typeof found === 'object') this.failure = found.error;
+        else if (found > 0 && performance.now() < giveUpAt) return this.#checkAfter(RECHECK_MS, giveUpAt);
+        else if (found > 0) this.failure = notDelivered(this.#options.group, found);
+        this.hasExpired = true;
+        this.#expired();
+      },
+      Math.min(ms, 2 ** 31 - 1),
+    );
+    this.#timer = timer;
+  }
+
+  async #readyRecords(): Promise<number> {
+    const { group, topic } = this.#options;
+    const { partitions } = await this.#cluster.admin.describeQueue(group, { ages: false });
+    const own = partitions.filter((partition) => partition.topic === topic);
+    for (const { error } of own) if (error !== undefined) throw error;
+    return own.reduce((sum, { ready }) => sum + ready, 0);
+  }
+}
+
+function notDelivered(group: string, ready: number): CommandFailure {
+  return new CommandFailure(
+    'failed',
+    `${ready} records are ready but none arrives; run moldau queues describe ${group}`,
+  );
+}
