@@ -12,6 +12,7 @@ const pages: Readonly<Record<string, number>> = {
   'docs/sdk/from-kafkajs.md': 1,
   'docs/sdk/observability.md': 3,
   'docs/sdk/producer.md': 3,
+  'docs/sdk/queues.md': 3,
   'docs/sdk/streams.md': 2,
   'docs/sdk/transactions.md': 3,
   'docs/sdk/typed-topics.md': 3,

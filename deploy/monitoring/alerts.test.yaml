@@ -548,6 +548,87 @@ tests:
     alert_rule_test:
       - { alertname: HealingBlocked, eval_time: 16m, exp_alerts: [] }
 
+  - name: "QueueDeadLettersBlocked fires: the dead-letter topic was deleted"
+    interval: 1m
+    input_series:
+      - {
+          series: 'moldau_share_records{cluster="c",node="1",group="mail",topic="web",state="archiving"}',
+          values: 3x10,
+        }
+    alert_rule_test:
+      - alertname: QueueDeadLettersBlocked
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c, group: mail, topic: web }
+            exp_annotations:
+              summary: Queue mail cannot write the dead letters of 3 records of web.
+              runbook: docs/operations/runbook.md#blocked-dead-letters-of-a-queue
+
+  - name: "QueueDeadLettersBlocked is silent: dead letters flow all the time"
+    interval: 1m
+    input_series:
+      - {
+          series: 'moldau_share_records{cluster="c",node="1",group="mail",topic="web",state="archiving"}',
+          values: 3x10,
+        }
+      - { series: 'moldau_share_dead_letters_total{cluster="c",node="1",group="mail",topic="web"}', values: 0+50x10 }
+    alert_rule_test:
+      - { alertname: QueueDeadLettersBlocked, eval_time: 9m, exp_alerts: [] }
+
+  - name: "QueueRecordsDeleted fires: the counter appears with the loss"
+    interval: 1m
+    input_series:
+      - {
+          series: 'moldau_share_lost_to_retention_total{cluster="c",node="1",group="mail",topic="web"}',
+          values: _x20 500x10,
+        }
+    alert_rule_test:
+      - alertname: QueueRecordsDeleted
+        eval_time: 24m
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c, group: mail, topic: web }
+            exp_annotations:
+              summary: Records of web were deleted before queue mail had finished them.
+              runbook: docs/operations/runbook.md#stalled-queue
+
+  - name: "QueueRecordsDeleted is silent: that was long ago"
+    interval: 1m
+    input_series:
+      - {
+          series: 'moldau_share_lost_to_retention_total{cluster="c",node="1",group="mail",topic="web"}',
+          values: 500x40,
+        }
+    alert_rule_test:
+      - { alertname: QueueRecordsDeleted, eval_time: 35m, exp_alerts: [] }
+
+  - name: "QueueStalled fires: the workers are gone"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_share_records{cluster="c",node="1",group="mail",topic="web",state="ready"}', values: 40x20 }
+      - {
+          series: 'moldau_share_acknowledgements_total{cluster="c",node="1",group="mail",topic="web",type="accept"}',
+          values: 7x20,
+        }
+    alert_rule_test:
+      - alertname: QueueStalled
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, group: mail, topic: web }
+            exp_annotations:
+              summary: Queue mail has 40 ready records in web, and no worker acknowledges any.
+              runbook: docs/operations/runbook.md#stalled-queue
+
+  - name: "QueueStalled is silent: the workers work through a backlog"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_share_records{cluster="c",node="1",group="mail",topic="web",state="ready"}', values: 40x20 }
+      - {
+          series: 'moldau_share_acknowledgements_total{cluster="c",node="1",group="mail",topic="web",type="accept"}',
+          values: 0+9x20,
+        }
+    alert_rule_test:
+      - { alertname: QueueStalled, eval_time: 15m, exp_alerts: [] }
+
   - name: "MirrorFault fires: the source was truncated"
     interval: 1m
     input_series:

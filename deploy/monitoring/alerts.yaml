@@ -163,6 +163,38 @@ groups:
           summary: Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} read them.
           runbook: docs/operations/runbook.md#records-deleted-before-they-were-consumed
 
+  - name: moldau-queues
+    rules:
+      - alert: QueueDeadLettersBlocked
+        expr: |
+          max by (cluster, group, topic) (moldau_share_records{state="archiving"}) > 0
+          unless sum by (cluster, group, topic) (increase(moldau_share_dead_letters_total[5m])) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: Queue {{ $labels.group }} cannot write the dead letters of {{ $value }} records of {{ $labels.topic }}.
+          runbook: docs/operations/runbook.md#blocked-dead-letters-of-a-queue
+      - alert: QueueRecordsDeleted
+        # The counter appears with its first event, for which increase() has no earlier sample.
+        expr: |
+          sum by (cluster, group, topic) (
+            increase(moldau_share_lost_to_retention_total[15m]) > 0
+            or (moldau_share_lost_to_retention_total unless last_over_time(moldau_share_lost_to_retention_total[1h] offset 15m))
+          ) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: Records of {{ $labels.topic }} were deleted before queue {{ $labels.group }} had finished them.
+          runbook: docs/operations/runbook.md#stalled-queue
+      - alert: QueueStalled
+        expr: |
+          max by (cluster, group, topic) (moldau_share_records{state="ready"}) > 0
+          unless sum by (cluster, group, topic) (increase(moldau_share_acknowledgements_total{type!="return"}[5m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Queue {{ $labels.group }} has {{ $value }} ready records in {{ $labels.topic }}, and no worker acknowledges any.
+          runbook: docs/operations/runbook.md#stalled-queue
+
   - name: moldau-mirrors
     rules:
       - alert: MirrorFault

@@ -38,6 +38,26 @@ test('a work queue delivers each job to one worker, and continues when one is ki
   });
 });
 
+test('a queue shares one partition between workers, and a slow or invalid job holds up no other', async () => {
+  await using cluster = await startCluster({ brokers: 1, settings: { 'offsets.topic.num.partitions': 1 } });
+  const client = await cluster.client();
+  const send = (to: string, takesMs: number) =>
+    client.producer().send({ topic: 'mails', value: JSON.stringify({ to, takesMs }) });
+  await client.admin.createTopic({ name: 'mails', partitions: 1 });
+  await send('nowhere', 0);
+  await using first = new ChildProgram(example('queue'), cluster.bootstrap);
+  await until([first], () => first.lines.length > 0);
+  expect(first.lines).toEqual(['gave up on offset 0: NonRetriableError: nowhere is not an address']);
+  await Promise.all(Array.from({ length: 16 }, () => send('slow@example.com', 600_000)));
+  while ((await client.admin.listInflight('mail')).length < 16);
+  await using second = new ChildProgram(example('queue'), cluster.bootstrap);
+  await send('ada@example.com', 1);
+  await until([first, second], () => second.lines.length > 0);
+  expect(second.lines).toEqual(['sent to ada@example.com at attempt 1']);
+  expect(await second.end('SIGTERM')).toBe(0);
+  expect(await cluster.records('dlq.mail')).toHaveLength(1);
+});
+
 test('a broadcast reaches every reader, and a named reader catches up after a pause', async () => {
   await using cluster = await startCluster();
   const client = await cluster.client();
