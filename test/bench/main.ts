@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { v8Flags } from '../../packages/cli/src/cluster/v8-flags.ts';
 import { commandLine } from '../kit/command-line.ts';
 import { calibrate, machine } from './calibration.ts';
+import { compareQueues } from './compare-queues.ts';
 import { measureClusters } from './measure-clusters.ts';
 import { measureConsole, measureConsoleRequests } from './measure-console.ts';
 import { measureFloor } from './measure-floor.ts';
@@ -13,6 +14,7 @@ import { measureGroups } from './measure-groups.ts';
 import { measureHalfOpenConnections } from './measure-half-open-connections.ts';
 import { measureMetrics } from './measure-metrics.ts';
 import { measureMirroring } from './measure-mirroring.ts';
+import { measureQueues } from './measure-queues.ts';
 import { measureTls } from './measure-tls.ts';
 import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
@@ -27,6 +29,7 @@ const options = {
   partitions: { type: 'number', default: 10_000, describe: 'metrics, balancer: partitions to create' },
   topics: { type: 'number', default: 10_000, describe: 'page, console-requests: topics to create' },
   connections: { type: 'number', default: 5000, describe: 'half-open connections to keep' },
+  only: { type: 'string', default: '', describe: 'queues, queues-kafka: only the rows whose name contains this' },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
 } as const;
 const {
@@ -39,6 +42,7 @@ const {
   topics,
   connections,
   latency,
+  only,
 } = commandLine('bench', options, [
   'start-cluster',
   'groups',
@@ -53,6 +57,8 @@ const {
   'flush-methods',
   'balancer',
   'mirroring',
+  'queues',
+  'queues-kafka',
 ]);
 
 if (words[0] === 'groups') {
@@ -64,6 +70,10 @@ if (words[0] === 'groups') {
   process.stdout.write(`${machine()}\n${execFileSync(process.execPath, args)}`);
 } else if (words[0] === 'mirroring') {
   process.stdout.write(`${machine()}\n${await measureMirroring(2048)}`);
+} else if (words[0] === 'queues' || words[0] === 'queues-kafka') {
+  process.stdout.write(`${machine()}\n`);
+  for await (const line of (words[0] === 'queues' ? measureQueues : compareQueues)(only))
+    process.stdout.write(`${line}\n`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);

@@ -37,15 +37,35 @@ export async function consumerPerfTest({ bootstrap, topic }: Target, records: nu
     group: topic,
     'num-records': records,
   });
+  const column = columnsOf(output);
+  if (column('data.consumed.in.nMsg') !== records)
+    throw new Error(`kafka-consumer-perf-test did not receive ${records} records: ${output}`);
+  return column('fetch.nMsg.sec');
+}
+
+/** Reads the topic as a share group with `threads` consumers, and rejects unless they receive this many records. Returns records/s. */
+export async function shareConsumerPerfTest(
+  { bootstrap, topic }: Target,
+  group: string,
+  records: number,
+  threads: number,
+): Promise<number> {
+  const options = { 'bootstrap-server': bootstrap, topic, group, 'num-records': records, threads, timeout: 60_000 };
+  const output = await runTool('ShareConsumerPerformance', options);
+  const column = columnsOf(output);
+  if (!(column('data.consumed.in.nMsg') >= records))
+    throw new Error(`kafka-share-consumer-perf-test did not receive ${records} records: ${output}`);
+  return column('nMsg.sec');
+}
+
+/** Reads the last two lines with commas, which hold the names and the values. */
+function columnsOf(output: string): (name: string) => number {
   const [names = [], values = []] = output
     .split('\n')
     .filter((line) => line.includes(', '))
     .slice(-2)
     .map((line) => line.split(', '));
-  const column = (name: string) => Number(values[names.indexOf(name)]);
-  if (column('data.consumed.in.nMsg') !== records)
-    throw new Error(`kafka-consumer-perf-test did not receive ${records} records: ${output}`);
-  return column('fetch.nMsg.sec');
+  return (name) => Number(values[names.indexOf(name)]);
 }
 
 async function runTool(name: string, options: Readonly<Record<string, string | number>>): Promise<string> {

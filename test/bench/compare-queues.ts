@@ -1,0 +1,113 @@
+// Runs Kafka's kafka-share-consumer-perf-test against Moldau and against Apache Kafka, each after a warm-up.
+import { connect } from '@moldau/client';
+import { javaOptions } from '../conformance/clients/java.ts';
+import { runProgram } from '../kit/run-program.ts';
+import { fill, newQueue } from '../queues/scenarios.ts';
+import { shareConsumerPerfTest } from './load/kafka-tools.ts';
+import { stateLog } from './measure-queues.ts';
+import { percentile } from './statistics.ts';
+import { startKafka } from './systems/start-kafka.ts';
+import { startMoldau } from './systems/start-moldau.ts';
+import type { System } from './systems/system.ts';
+
+const LOADS = [
+  { topic: 'small', records: 2_000_000, bytes: 100 },
+  { topic: 'large', records: 500_000, bytes: 1024 },
+];
+const THREADS = 4;
+const WARM_UPS = 1;
+const RUNS = 3;
+
+/** Yields a line for each load and cluster size. `only` selects `1 node`, `3 nodes` or `state records`. */
+export async function* compareQueues(only: string): AsyncGenerator<string> {
+  for (const [name, nodes] of [
+    ['1 node', 1],
+    ['3 nodes', 3],
+  ] as const) {
+    if (!name.includes(only)) continue;
+    const moldau = await withSystem(startMoldau(nodes, 'fsync'), async (system) => {
+      await produceAll(system);
+      return medianRates(system, 'a');
+    });
+    const state = {
+      'share.coordinator.state.topic.replication.factor': nodes,
+      'share.coordinator.state.topic.min.isr': Math.max(1, nodes - 1),
+    };
+    const [kafka, flushing] = await withSystem(startKafka(nodes, state), async (system) => {
+      await produceAll(system);
+      const byDefault = await medianRates(system, 'a');
+      await alterConfig(system, 'topics', '__share_group_state', 'flush.messages=1');
+      return [byDefault, await medianRates(system, 'b')];
+    });
+    for (const [index, { bytes }] of LOADS.entries()) {
+      const [ours, theirs, flushed] = [moldau, kafka!, flushing!].map((rates) => rates[index]!) as [
+        number,
+        number,
+        number,
+      ];
+      const beside = (rate: number) => `${Math.round(rate).toLocaleString('en')} (${(ours / rate).toFixed(2)} ×)`;
+      yield `${name}, ${bytes} bytes: Moldau ${Math.round(ours).toLocaleString('en')} records/s, Kafka ${beside(theirs)}, Kafka with flushed state ${beside(flushed)}; goals: 0.8 and 1.0`;
+    }
+  }
+  if ('state records'.includes(only)) yield await withSystem(startMoldau(1, 'fsync'), countStateRecords);
+}
+
+async function withSystem<Result>(
+  starting: Promise<System>,
+  work: (system: System) => Promise<Result>,
+): Promise<Result> {
+  const system = await starting;
+  try {
+    return await work(system);
+  } finally {
+    await system.stop();
+  }
+}
+
+function runTool(name: string, words: readonly string[]): Promise<unknown> {
+  return javaOptions().then((options) => runProgram('java', [...options, name, ...words], { timeoutMs: 600_000 }));
+}
+
+function alterConfig({ bootstrap }: System, type: string, name: string, config: string): Promise<unknown> {
+  const entity = ['--entity-type', type, '--entity-name', name];
+  return runTool('kafka.admin.ConfigCommand', [
+    '--bootstrap-server',
+    bootstrap,
+    '--alter',
+    ...entity,
+    '--add-config',
+    config,
+  ]);
+}
+
+/** The topics are created automatically, with six partitions. */
+async function produceAll({ bootstrap }: System): Promise<void> {
+  for (const { topic, records, bytes } of LOADS) {
+    const load = ['--topic', topic, '--num-records', `${records}`, '--record-size', `${bytes}`, '--throughput', '-1'];
+    await runTool('org.apache.kafka.tools.ProducerPerformance', ['--bootstrap-server', bootstrap, ...load]);
+  }
+}
+
+/** Each run has a new group. Kafka assigns partitions at the second heartbeat, which the tool's time includes. */
+async function medianRates(system: System, series: string): Promise<number[]> {
+  const medians: number[] = [];
+  for (const { topic, records } of LOADS) {
+    const rates: number[] = [];
+    for (let run = 0; run < WARM_UPS + RUNS; run++) {
+      const group = `${topic}-${series}${run}`;
+      await alterConfig(system, 'groups', group, 'share.auto.offset.reset=earliest');
+      rates.push(await shareConsumerPerfTest({ bootstrap: system.bootstrap, topic }, group, records, THREADS));
+    }
+    medians.push(percentile(rates.slice(WARM_UPS), 0.5));
+  }
+  return medians;
+}
+
+async function countStateRecords({ bootstrap }: System): Promise<string> {
+  await using client = await connect({ bootstrap });
+  await newQueue({ client }, 'single', 1);
+  await fill({ client }, 'single', 100_000, 100);
+  const before = await stateLog({ client });
+  await shareConsumerPerfTest({ bootstrap, topic: 'single' }, 'single', 100_000, 1);
+  return `state records: ${(await stateLog({ client })).records - before.records} for 100,000 records and one thread; goal: 250`;
+}

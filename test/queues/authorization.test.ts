@@ -1,0 +1,88 @@
+import type { Cluster, Job, NewAcl } from '@moldau/client';
+import { startCluster, type TestCluster } from '@moldau/testing';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { until } from '../kit/until.ts';
+import { fill, lagOf, newQueue } from './scenarios.ts';
+
+const PASSWORD = 'hunter2';
+let cluster: TestCluster;
+let root: Cluster;
+let worker: Cluster;
+
+beforeAll(async () => {
+  const users = ['root', 'worker'].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
+  const settings = {
+    'authorizer.class.name': 'moldau',
+    'super.users': 'User:root',
+    'offsets.topic.num.partitions': 1,
+    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'listener.name.plaintext.plain.sasl.jaas.config': `org.apache.kafka.common.security.plain.PlainLoginModule required username="node" password="${PASSWORD}" ${users};`,
+  };
+  cluster = await startCluster({ brokers: 1, settings });
+  const as = (username: string) =>
+    cluster.client({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD });
+  [root, worker] = [await as('root'), await as('worker')];
+});
+afterAll(() => cluster.stop());
+
+const acl = (operation: string, resourceType: 'topic' | 'group', resourceName: string) =>
+  ({ permission: 'allow', principal: 'User:worker', operation, resourceType, resourceName }) as NewAcl;
+
+async function set(name: string, acls: readonly NewAcl[]): Promise<void> {
+  await newQueue({ client: root }, name, 1);
+  await fill({ client: root }, name, 2);
+  if (acls.length > 0) await root.admin.addAcls(acls);
+}
+
+test.each([
+  ['no-group', 'describe', 'read', /READ on group no-group/],
+  ['no-topic', 'read', 'describe', /READ on topic no-topic/],
+])(
+  'a worker without READ gets no record, and the error names the permission: %s',
+  async (name, onGroup, onTopic, hint) => {
+    await set(name, [acl(onGroup, 'group', name), acl(onTopic, 'topic', name)]);
+    await using queue = worker.queue({ group: name, topics: [name] });
+    await expect(queue.run({ handle() {} })).rejects.toThrow(hint);
+    expect(await worker.admin.describeQueue(name)).toMatchObject({
+      deadLetters: -1,
+      partitions: [{ ready: 2, inflight: 0 }],
+    });
+  },
+);
+
+test.each(['topic', 'group'] as const)(
+  'READ suffices to work, and revoking it on the %s stops deliveries and acknowledgements',
+  async (type) => {
+    const name = `revoked-${type}`;
+    await set(name, [acl('read', 'group', name), acl('read', 'topic', name), acl('describe', type, name)]);
+    await using queue = worker.queue({ group: name, topics: [name] });
+    const jobs = queue[Symbol.asyncIterator]();
+    const next = async () => (await jobs.next()).value as Job;
+    await (await next()).reject('the broker writes this dead letter');
+    const held = await next();
+    const waiting = next().catch((error) => error);
+    await until('the dead letter is written', async () => (await lagOf({ client: root }, name)) === 1);
+    await root.admin.removeAcls([acl('read', type, name)]);
+    await fill({ client: root }, name, 1);
+    const error = `${type.toUpperCase()}_AUTHORIZATION_FAILED`;
+    expect(await waiting).toMatchObject({ error });
+    await expect(held.ack()).rejects.toMatchObject({ error });
+    expect(await lagOf({ client: root }, name)).toBe(2);
+  },
+);
+
+test('the admin calls need their permissions, and hide the topics that the user may not describe', async () => {
+  await set('hidden', []);
+  const { admin } = worker;
+  const denied = { error: 'GROUP_AUTHORIZATION_FAILED' };
+  await expect(admin.describeQueue('hidden')).rejects.toMatchObject(denied);
+  await expect(admin.listInflight('hidden')).rejects.toMatchObject(denied);
+  await root.admin.addAcls([acl('describe', 'group', 'hidden')]);
+  expect((await admin.describeQueue('hidden')).partitions).toEqual([]);
+  await expect(admin.resetQueue('hidden', [{ topic: 'hidden', partition: 0, offset: 2 }])).rejects.toThrow(
+    /READ on group hidden/,
+  );
+  await expect(admin.deleteQueueOffsets('hidden', ['hidden'])).rejects.toThrow(/DELETE on group hidden/);
+  expect(await lagOf({ client: root }, 'hidden')).toBe(2);
+});
