@@ -5,6 +5,7 @@ import { connect } from '@moldau/client';
 import { until } from '../kit/until.ts';
 import * as scenarios from '../queues/scenarios.ts';
 import { mean, percentile } from './statistics.ts';
+import { nodeUsage } from './systems/node-usage.ts';
 import { startMoldau } from './systems/start-moldau.ts';
 
 type Stage = scenarios.Stage & { readonly pids: () => readonly number[] };
@@ -84,6 +85,9 @@ async function drain(
   const counts = clients.map(() => 0);
   const stop = new AbortController();
   let [began, started] = [0, 0];
+  const cpuOf = (pids: readonly number[]) => pids.reduce((sum, pid) => sum + nodeUsage(pid).cpuSeconds, 0);
+  const sides = [stage.pids(), [process.pid]];
+  const cpuBefore = sides.map(cpuOf);
   await Promise.all(
     clients.map((client, index) =>
       client.queue({ group: name, topics: [name], signal: stop.signal }).run({
@@ -98,10 +102,12 @@ async function drain(
     ),
   );
   const rate = Math.round((records * 1000) / (performance.now() - began)).toLocaleString('en');
+  const [nodes, workers] = sides.map((pids, index) => (((cpuOf(pids) - cpuBefore[index]!) * 1e6) / records).toFixed(0));
   await Promise.all(clients.map((client) => client.close()));
   if ((await lagOf(stage, name)) !== 0) throw new Error(`${name} has unfinished records`);
   const least = (percentile(counts, 0) / mean(counts)).toFixed(2);
-  return `${rate} records/s from one partition to ${load.workers} × ${concurrency} slots, and the least busy worker did ${least} of the mean`;
+  const cpu = `a record cost the nodes ${nodes} µs of CPU and the workers ${workers} µs`;
+  return `${rate} records/s from one partition to ${load.workers} × ${concurrency} slots, ${cpu}, and the least busy worker did ${least} of the mean`;
 }
 
 async function idleLatency(stage: Stage): Promise<string> {
