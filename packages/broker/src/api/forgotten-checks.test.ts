@@ -87,6 +87,8 @@ describe('without a permission a client is denied, learns nothing (W11), changes
     'Groups/Delete': ({ group }) => ({ groups: [group] }),
     'Groups/FetchOffsets': ({ group }) => ({ groups: [group] }),
     'Membership/Member': ({ group }) => ({ group, memberId: 'member', heartbeat: 1 }),
+    'Queues/Member': ({ group }) => ({ group, memberId: 'member', heartbeat: 1 }),
+    'Queues/Consume': ({ group }) => ({ group, memberId: 'member', deliveryLimit: 1 }),
     'Transactions/Describe': ({ transactionalId }) => ({ transactionalIds: [transactionalId] }),
   };
   const entryOn = (resourceName: string) =>
