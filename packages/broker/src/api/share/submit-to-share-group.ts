@@ -55,7 +55,7 @@ function raiseFeature(broker: ApiBroker, { requester }: RequestContext, done: (e
       if (errorCode !== Errors.INVALID_UPDATE_VERSION)
         return done(shareError(Errors.COORDINATOR_LOAD_IN_PROGRESS, 'the cluster is enabling share groups'));
       const cause = errorMessage?.endsWith('no such feature')
-        ? 'an earlier version on the active controller cannot read share groups: upgrade first'
+        ? `an earlier version on node ${broker.quorum.status().leader} cannot read share groups: upgrade first`
         : errorMessage;
       done(shareError(Errors.UNSUPPORTED_VERSION, `share groups are not available yet: ${cause}`));
     },

@@ -39,7 +39,7 @@ export function alterShareOffsets(
   });
   const createsGroup = group.isGone && (changes.size > 0 || request.topics.length === 0);
   const records = [
-    ...(createsGroup ? [groupRecords.make('ShareGroupMetadata', { groupId }, { epoch: 0, metadataHash: 0 })] : []),
+    ...(createsGroup ? [groupRecords.make('ShareGroupMetadata', { groupId }, { epoch: 1, metadataHash: 0 })] : []),
     ...(topics.size > group.topics.size ? [group.topicsRecord(topics.values())] : []),
     ...[...changes.values()].flat(),
   ];
