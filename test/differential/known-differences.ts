@@ -70,7 +70,9 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
     'both mechanisms at once': 'Moldau changes both atomically, so that no old password remains valid',
   },
   describeTopicPartitions: { 'an empty name': CRASH },
-  findCoordinator: { 'a share group': 'Moldau does not support share groups' },
+  findCoordinator: {
+    'a share group': 'Moldau has no share coordinator, because the group coordinator stores the state of share groups',
+  },
   joinGroup: {
     'the leader with another protocol': SOLE_MEMBER,
     'the leader with another protocol type': SOLE_MEMBER,
@@ -98,4 +100,5 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   deleteGroups: { 'a group and an empty name': ERRORS_FIRST },
   consumerGroupDescribe: { 'a group and an empty name': ERRORS_FIRST },
   consumerGroupHeartbeat: { 'a pattern': 'Kafka resolves the pattern later, and Moldau at once if matching is fast' },
+  shareGroupHeartbeat: { 'a new group': 'Kafka assigns partitions with a later heartbeat, and Moldau with the first' },
 };

@@ -75,6 +75,10 @@ Most cases that would differ in every version are sent only in the newest one.
 Moldau rejects a batch of more than 1,000,000 records with MESSAGE_TOO_LARGE, however small it is, because every consumer would have
 to decode them all. Kafka has no such limit. After this error, the Java producer and Moldau's SDK split the batch and send the parts.
 
+These differences of share groups show only over several requests. A heartbeat with an older member epoch is accepted. An accept or a reject
+of a finished record always succeeds, and a release or a renewal of one always fails with INVALID_RECORD_STATE. Transaction markers are never
+acquired, and acquired ranges are not split by \`BatchSize\`. A record whose deliveries were lost twice is delivered alone.
+
 ## What is not compared
 
 For these fields, only the presence of a value is compared:

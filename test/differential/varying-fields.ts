@@ -66,7 +66,12 @@ export const intendedDefaults: Readonly<Record<string, string>> = {
 export const servedInPart: ReadonlySet<unknown> = new Set([apis.addPartitionsToTxn.key]);
 
 /** Fields with text for people. The text may differ or be absent, but null and '' still count as different. */
-export const textFields: readonly string[] = ['errorMessage', 'batchIndexErrorMessage', 'documentation'];
+export const textFields: readonly string[] = [
+  'errorMessage',
+  'acknowledgeErrorMessage',
+  'batchIndexErrorMessage',
+  'documentation',
+];
 
 /**
  * Lists of a broker's capabilities, with the field that identifies an entry. Only the entries that both brokers have
