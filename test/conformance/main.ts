@@ -31,6 +31,8 @@ import { runTest } from './run-test.ts';
 import { sarama } from './sarama/sarama.ts';
 import { secure } from './secure.ts';
 import { SECURED } from './secured.ts';
+import { shareConsumers } from './share/share-consumers.ts';
+import { shareTools } from './share/share-tools.ts';
 import { storedBytes } from './stored-bytes.ts';
 import { voterChanges } from './voter-changes.ts';
 
@@ -74,12 +76,14 @@ const all = [
   ...clients.map(clientTest),
   kafkaTools,
   groupTools,
+  shareTools,
   voterChanges,
   quotas,
   aclTools,
   authentication,
   storedBytes(clients),
   kafkaDump,
+  shareConsumers,
   leaderKills,
   diskFull,
   ...faults,
