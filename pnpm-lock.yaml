@@ -537,6 +537,9 @@ importers:
       '@moldau/server':
         specifier: workspace:*
         version: link:../server
+      '@moldau/share':
+        specifier: workspace:*
+        version: link:../share
       '@moldau/storage':
         specifier: workspace:*
         version: link:../storage

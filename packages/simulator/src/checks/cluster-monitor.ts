@@ -59,8 +59,8 @@ export class ClusterMonitor {
   }
 
   /** Adds the checks of a profile, before any node has started. */
-  addChecks(ofImage: ImageCheck, ofPartition: (partition: Partition) => readonly PartitionCheck[]): void {
-    this.#image.add(ofImage);
+  addChecks(ofImage: ImageCheck | undefined, ofPartition: (partition: Partition) => readonly PartitionCheck[]): void {
+    if (ofImage !== undefined) this.#image.add(ofImage);
     this.#addedChecks = ofPartition;
   }
 

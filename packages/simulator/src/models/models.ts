@@ -3,6 +3,7 @@ import { FoundingModel } from './founding/founding-model.ts';
 import { RaftModel } from './raft/raft-model.ts';
 import { fourNodes, fourNodesShort, rivalChanges, staticQuorum, threeNodes } from './raft/raft-scenarios.ts';
 import { ReplicationModel } from './replication/replication-model.ts';
+import { SharesModel } from './shares/shares-model.ts';
 import type { Plan } from './transactions/transaction-client.ts';
 import { TransactionsModel } from './transactions/transactions-model.ts';
 
@@ -46,6 +47,8 @@ const searches = {
   'replication-page-cache': (limits: Limits) =>
     explore(new ReplicationModel({ durability: 'page-cache', ...bounds }), limits),
   transactions: (limits: Limits) => explore(new TransactionsModel(plans, [{ version: 2, commits: true }]), limits),
+  shares: (limits: Limits) => explore(new SharesModel({ requests: 3, faults: 2 }), limits),
+  'shares-four-requests': (limits: Limits) => explore(new SharesModel({ requests: 4, faults: 2 }), limits),
 };
 
 export type ModelName = keyof typeof searches;
@@ -53,7 +56,7 @@ export const modelNames = Object.keys(searches) as ModelName[];
 
 /** The states that the long models need to try every path with one fault. */
 export const LONG_MODEL_STATES = 500_000;
-export const longModels: readonly ModelName[] = ['raft-rival-changes', 'raft-four-nodes'];
+export const longModels: readonly ModelName[] = ['raft-rival-changes', 'raft-four-nodes', 'shares-four-requests'];
 
 export function search(name: ModelName, limits: Limits): Exploration {
   return searches[name](limits);

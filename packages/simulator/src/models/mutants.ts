@@ -18,6 +18,8 @@ const alsoFoundBy: Record<ModelName, readonly number[]> = {
   replication: [11, 13, 14, 57, 62],
   'replication-page-cache': [13, 57],
   transactions: [],
+  shares: [],
+  'shares-four-requests': [],
 };
 
 // Only types may be imported from the models, because edits do not apply to modules that are already loaded.

@@ -20,6 +20,7 @@ import { queueWorkerMutants } from './queue-worker-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
 import { recoveryMutants } from './recovery-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
+import { shareMutants } from './share-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
 import { twoHistoryMutants } from './two-history-mutants.ts';
@@ -46,6 +47,7 @@ export const mutants: readonly Mutant[] = [
   ...producerMutants,
   ...clientMutants,
   ...groupMutants,
+  ...shareMutants,
   ...transactionMutants,
   ...exactlyOnceMutants,
   ...unfinishedRecordMutants,

@@ -4,6 +4,7 @@ import type { KeyedOptions } from '../client/compaction-workload.ts';
 import type { MirrorOptions } from '../client/mirror/mirror-workload.ts';
 import type { OperationsOptions } from '../client/operations-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
+import type { QueueOptions } from '../client/queue/queue-workload.ts';
 import type { TransactionOptions } from '../client/transaction/transaction-workload.ts';
 import type { WorkloadOptions } from '../client/workload.ts';
 import type { ClusterOptions } from '../cluster/node-options.ts';
@@ -25,6 +26,8 @@ export interface RunOptions {
   readonly movePauseMs?: number;
   /** Set if the cluster mirrors a scripted source. */
   readonly mirror?: MirrorOptions;
+  /** Set if a share group reads some of the topics. */
+  readonly queue?: QueueOptions;
   /** Undefined for a run without faults. */
   readonly faults: FaultOptions | undefined;
 }
@@ -33,9 +36,19 @@ export interface RunOptions {
  * `swarm` gives every run its own mix of settings and faults. `calm` is the same without faults. `operations` adds
  * operators who grow, shrink and restart the cluster. `disaster` also destroys a majority of the voters.
  * `transactional-run` is `swarm` with the SDK's transactional `run` in place of its loop. `log-dirs` gives
- * every node several log directories. `mirror` adds a source cluster, and an operator who mirrors it.
+ * every node several log directories. `mirror` adds a source cluster, and an operator who mirrors it. `queue` adds share
+ * groups.
  */
-export const profiles = ['swarm', 'calm', 'operations', 'disaster', 'transactional-run', 'log-dirs', 'mirror'] as const;
+export const profiles = [
+  'swarm',
+  'calm',
+  'operations',
+  'disaster',
+  'transactional-run',
+  'log-dirs',
+  'mirror',
+  'queue',
+] as const;
 export type Profile = (typeof profiles)[number];
 
 /** The cluster layouts to pick from. The one with three nodes is repeated, so that it is the most common. */

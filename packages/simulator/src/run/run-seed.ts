@@ -8,6 +8,7 @@ import { startMoves } from '../client/directory-moves.ts';
 import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
 import { OperationsWorkload } from '../client/operations-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
+import { QueueWorkload } from '../client/queue/queue-workload.ts';
 import { TransactionWorkload } from '../client/transaction/transaction-workload.ts';
 import { Workload } from '../client/workload.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
@@ -22,6 +23,7 @@ import { SeededRandom } from '../kernel/seeded-random.ts';
 import { withDirectories } from './directory-options.ts';
 import { withMirror } from './mirror-options.ts';
 import { withOperations } from './operations-options.ts';
+import { withQueue } from './queue-options.ts';
 import { drawRunOptions, type Profile, type RunOptions } from './run-options.ts';
 import { type Counts, missing, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
 
@@ -35,6 +37,8 @@ const RECOVERY_MS = 60_000;
 const BALANCING_MS = 240_000;
 /** A mirror finds new topics only every 30 s, and its topics are then promoted one by one. */
 const MIRRORING_MS = 180_000;
+/** A share group with a low limit on locks needs this long for its backlog. */
+const DRAINING_MS = 120_000;
 const READING_MS = 10_000;
 /** The operator's pause between two unclean elections. */
 const ELECTION_MS = 2000;
@@ -92,6 +96,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
 function withProfile(common: RunOptions, random: SeededRandom, profile: Profile): RunOptions {
   if (profile === 'log-dirs') return withDirectories(common, random.fork('directories'));
   if (profile === 'mirror') return withMirror(common, random.fork('mirror options'));
+  if (profile === 'queue') return withQueue(common, random.fork('queue options'));
   return withOperations(common, random.fork('operations'), profile);
 }
 
@@ -118,6 +123,8 @@ class Run {
   readonly operations: OperationsWorkload | undefined;
   /** Defined only in runs with a source cluster. */
   readonly mirror: MirrorWorkload | undefined;
+  /** Defined only in runs with share groups. */
+  readonly queue: QueueWorkload | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
@@ -134,6 +141,7 @@ class Run {
     this.operations =
       options.operations && new OperationsWorkload(this.world, random.fork('operators'), options.operations);
     this.mirror = options.mirror && new MirrorWorkload(this.world, random.fork('mirror'), options.mirror);
+    this.queue = options.queue && new QueueWorkload(this.world, options.queue);
   }
 
   async execute(): Promise<RunOutcome> {
@@ -152,7 +160,7 @@ class Run {
 
   /** Resolves to what the run still waits for at the end, or to undefined if it completed. */
   async #runPhases(): Promise<string | undefined> {
-    const { world, plan, workload, keyed, transactions, pipeline, background, operations, mirror } = this;
+    const { world, plan, workload, keyed, transactions, pipeline, background, operations, mirror, queue } = this;
     const { scheduler } = world;
     world.startAll();
     workload.start(world.addClient(), world.addresses);
@@ -163,6 +171,7 @@ class Run {
     this.acls?.start();
     operations?.start(FAULTS_END);
     mirror?.start();
+    queue?.start();
     const { cluster, movePauseMs: pauseMs } = this.#options;
     if (pauseMs !== undefined) startMoves(world, { paths: logDirsOf(cluster), pauseMs, until: FAULTS_END });
     plan?.schedule(FAULTS_END);
@@ -174,19 +183,22 @@ class Run {
     const provesEnough = () =>
       this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged &&
       pipeline.hasCopies &&
+      queue?.provesEnough !== false &&
       background.checks.every(({ compared }) => compared > 0);
     await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
-    for (const users of [workload, keyed, transactions, pipeline, background, this.acls]) users?.stop();
+    for (const users of [workload, keyed, transactions, pipeline, background, this.acls, queue]) users?.stop();
     // `transactions` comes last, because its search for open transactions needs logs that have stopped changing.
-    const optional = [operations, mirror].filter((party) => party !== undefined);
+    const optional = [operations, mirror, queue].filter((party) => party !== undefined);
     const parties = [...optional, workload, keyed, pipeline, background, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
-    const end = FAULTS_END + RECOVERY_MS + (operations ? BALANCING_MS : 0) + (mirror ? MIRRORING_MS : 0);
+    const extraMs = (operations ? BALANCING_MS : 0) + (mirror ? MIRRORING_MS : 0) + (queue ? DRAINING_MS : 0);
+    const end = FAULTS_END + RECOVERY_MS + extraMs;
     await this.#runWithOperator(end, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
     const { members, monitor } = world;
     const unequal = unequalAtRest(members, monitor.image, workload.topic!.id) ?? unequalByKey(members, monitor.image);
     if (unequal !== undefined) throw new ViolationError(unequal);
+    queue?.checkAtRest();
     const readers = [workload, keyed, transactions, pipeline];
     for (const users of readers) users.readAll();
     const allRead = () => readers.every((users) => users.allRead);
@@ -208,7 +220,11 @@ class Run {
   compared(): Record<string, number> {
     const { workload, keyed, transactions, pipeline, background } = this;
     const users = [workload, keyed, transactions, pipeline, background].flatMap(({ checks }) => checks);
-    const optional = [...(this.acls?.checks ?? []), ...(this.mirror ? [this.mirror] : [])];
+    const optional = [
+      ...(this.acls?.checks ?? []),
+      ...(this.mirror ? [this.mirror] : []),
+      ...(this.queue?.checks ?? []),
+    ];
     const checks = [...this.checks, ...this.world.monitor.checks, ...users, ...optional];
     return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));
   }

@@ -1,0 +1,218 @@
+import { Cluster } from '@moldau/client';
+import { Errors, type Ports } from '@moldau/core';
+import { ACCEPTS_DEAD_LETTERS, ResourceType } from '@moldau/metadata';
+import type { PartitionCheck } from '../../checks/partition/partition-check.ts';
+import type { ClusterWorld } from '../../cluster/cluster-world.ts';
+import { type QueueContents, QueueHistory } from '../../history/queue-history.ts';
+import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';
+import { COMPACTED_TOPIC } from '../compacted-topic.ts';
+import { createTopic } from '../create-topic.ts';
+import { encodeValue } from '../record-value.ts';
+import { sleep } from '../sleep.ts';
+import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
+import { QueueClient } from './queue-client.ts';
+import { contentsOf, lettersOf } from './queue-contents.ts';
+import { QueueResets } from './queue-resets.ts';
+import { QueueWorker } from './queue-worker.ts';
+
+export interface QueueOptions {
+  readonly workers: number;
+  readonly lockMs: number;
+  readonly lockLimit: number;
+  readonly deliveryLimit: number;
+  readonly backoffMs: number;
+  /** The `retention.ms` of the topic `jobs`. */
+  readonly retentionMs: number;
+  /** How long the dead-letter topic is missing at the start. */
+  readonly letterlessMs: number;
+}
+
+const GROUP = 'workers';
+const JOBS = 'jobs';
+const LETTERS = 'dlq.workers';
+const TOPICS = [JOBS, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC];
+const PARTITIONS = 2;
+const PRODUCER_PAUSE_MS = 600;
+const OPERATOR_PAUSE_MS = 8000;
+const POLL_MS = 500;
+
+/**
+ * A share group on a transactional topic, a compacted one and one with a short retention, with an operator who deletes
+ * records and blocks the dead-letter topic. After the faults the group must finish every record (Q7).
+ */
+export class QueueWorkload {
+  /** After `stop`: describes what is unfinished, or is undefined. */
+  waitsFor: string | undefined = 'the share group is not set up, or its operator has not ended';
+  readonly #world: ClusterWorld;
+  readonly #options: QueueOptions;
+  readonly #history: QueueHistory;
+  /** The highest log start offset of any leader, by topic and partition. */
+  readonly #deletedTo = new Map<string, number>();
+  #workers: readonly QueueWorker[] = [];
+  #resets: QueueResets | undefined;
+  #finished: readonly Pick<QueueContents, 'topic' | 'partition' | 'finishedTo'>[] = [];
+  #isStopped = false;
+
+  constructor(world: ClusterWorld, options: QueueOptions) {
+    this.#world = world;
+    this.#options = options;
+    this.#history = new QueueHistory(options.deliveryLimit);
+    world.monitor.addChecks(undefined, ({ topicName, partition }) =>
+      TOPICS.includes(topicName) ? [this.#logStartWatcher(`${topicName}-${partition}`)] : [],
+    );
+  }
+
+  get checks(): readonly { readonly name: string; readonly compared: number }[] {
+    return [...this.#history.checks, ...(this.#resets ? [this.#resets] : [])];
+  }
+
+  /** Whether each check has had something to compare, other than the one at the end. */
+  get provesEnough(): boolean {
+    return this.#history.neverAgain.compared > 0 && Boolean(this.#resets?.compared);
+  }
+
+  start(): void {
+    this.#world.addClient().start((ports) => void this.#run(ports));
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Compares the history with the logs, which must be at rest. */
+  checkAtRest(): void {
+    const partitions = this.#finished.map((each) =>
+      contentsOf(this.#world, each, this.#deletedTo.get(`${each.topic}-${each.partition}`) ?? 0),
+    );
+    this.#history.checkAtRest(partitions, lettersOf(this.#world, LETTERS));
+  }
+
+  async #run(ports: Ports): Promise<void> {
+    const world = this.#world;
+    const { workers, lockMs, retentionMs } = this.#options;
+    const clientOf = (groupId: string) => new QueueClient(ports, world.addresses, groupId);
+    const client = clientOf(GROUP);
+    const jobs = await this.#createTopic(ports, JOBS, { 'retention.ms': String(retentionMs), 'segment.ms': '1000' });
+    const producing = this.#produce(ports);
+    await configure(client, ResourceType.GROUP, GROUP, this.#groupConfigs());
+    this.#workers = Array.from({ length: workers }, (_, index) => {
+      const options = { memberId: `worker-${index + 1}`, topics: TOPICS, lockMs, history: this.#history, world };
+      return new QueueWorker(clientOf(GROUP), options);
+    });
+    this.#resets = new QueueResets(clientOf('reset'), JOBS, () => world.monitor.committedTo(jobs.id, 0));
+    await Promise.all([producing, this.#operate(client, jobs)]);
+    this.#resets.isStopped = true;
+    for (const worker of this.#workers) worker.isCareful = true;
+    for (let lagging = await this.#lagging(client); lagging !== undefined; lagging = await this.#lagging(client)) {
+      this.waitsFor = lagging;
+      await sleep(ports, POLL_MS);
+    }
+    for (const worker of this.#workers) worker.isStopped = true;
+    this.waitsFor = undefined;
+  }
+
+  #groupConfigs(): Record<string, string | number> {
+    const { lockMs, lockLimit, deliveryLimit, backoffMs } = this.#options;
+    return {
+      'share.auto.offset.reset': 'earliest',
+      'share.isolation.level': 'read_committed',
+      'share.record.lock.duration.ms': lockMs,
+      'share.partition.max.record.locks': lockLimit,
+      'share.delivery.count.limit': deliveryLimit,
+      'share.retry.backoff.ms': backoffMs,
+      'errors.deadletterqueue.topic.name': LETTERS,
+      'errors.deadletterqueue.copy.record.enable': 'true',
+    };
+  }
+
+  #createTopic(ports: Ports, name: string, own: Record<string, string>): Promise<SimulatedTopic> {
+    const configs = new Map(Object.entries({ 'min.insync.replicas': '2', ...own }));
+    const client = new ClusterClient(ports, this.#world.addresses);
+    const spec = { name, partitions: PARTITIONS, replicationFactor: 3, configs };
+    return new Promise((resolve) => createTopic(client, spec, resolve));
+  }
+
+  async #produce(ports: Ports): Promise<void> {
+    const { random } = ports;
+    const producer = new Cluster({ bootstrap: this.#world.addresses }, ports).producer({ acks: 'all' });
+    producer.on('error', () => {});
+    let pending = 0;
+    for (let number = 0; !this.#isStopped; await sleep(ports, random.next() * 2 * PRODUCER_PAUSE_MS)) {
+      const partition = random.integer(PARTITIONS);
+      for (let left = 1 + random.integer(12); left > 0; left--, pending++)
+        producer.enqueue(
+          { topic: JOBS, partition, value: encodeValue(number++, random.integer(200)) },
+          () => pending--,
+        );
+    }
+    while (pending > 0) await sleep(ports, POLL_MS);
+  }
+
+  /** Creates the dead-letter topic late, withdraws its consent for a while, and deletes records. */
+  async #operate(client: QueueClient, jobs: SimulatedTopic): Promise<void> {
+    const { ports } = client;
+    await sleep(ports, this.#options.letterlessMs);
+    await this.#createTopic(ports, LETTERS, { [ACCEPTS_DEAD_LETTERS]: 'true' });
+    const setConsent = (value: boolean) =>
+      configure(client, ResourceType.TOPIC, LETTERS, { [ACCEPTS_DEAD_LETTERS]: String(value) });
+    for (; !this.#isStopped; await sleep(ports, ports.random.next() * OPERATOR_PAUSE_MS)) {
+      const offset = Math.max(this.#world.monitor.committedTo(jobs.id, 1) - ports.random.integer(20), 0);
+      const topics = [{ name: JOBS, partitions: [{ partitionIndex: 1, offset }] }];
+      if (ports.random.integer(2) === 0)
+        await client.untilAccepted('deleteRecords', { topics, timeoutMs: 500 }, Boolean);
+      else await setConsent(ports.random.integer(3) > 0);
+    }
+    await setConsent(true);
+  }
+
+  /** Describes a partition that the group has not finished, or notes where each of them ends. */
+  async #lagging(client: QueueClient): Promise<string | undefined> {
+    const request = { groups: [{ groupId: GROUP, topics: null }] };
+    const response = await client.toCoordinator(
+      'describeShareGroupOffsets',
+      request,
+      ({ groups }) => groups[0]!.errorCode,
+    );
+    const topics = response?.groups[0]?.topics ?? [];
+    if (topics.length < TOPICS.length) return 'the offsets of the share group cannot be described';
+    const all = topics.flatMap(({ topicName: topic, partitions }) =>
+      partitions.map(({ partitionIndex: partition, startOffset, lag }) => ({
+        topic,
+        partition,
+        finishedTo: startOffset,
+        lag,
+      })),
+    );
+    this.#finished = all;
+    const behind = all.find(({ lag }) => lag !== 0);
+    return behind && `the share group has a lag of ${behind.lag} on ${behind.topic}-${behind.partition}`;
+  }
+
+  #logStartWatcher(label: string): PartitionCheck {
+    const watcher = {
+      name: 'Q1 the log start excuses the records below it',
+      compared: 0,
+      leading: ({ memory }: Parameters<NonNullable<PartitionCheck['leading']>>[0]) => {
+        watcher.compared++;
+        if (memory.startOffset > (this.#deletedTo.get(label) ?? 0)) this.#deletedTo.set(label, memory.startOffset);
+        return undefined;
+      },
+    };
+    return watcher;
+  }
+}
+
+function configure(
+  client: QueueClient,
+  resourceType: number,
+  resourceName: string,
+  values: Record<string, string | number>,
+) {
+  const configs = Object.entries(values).map(([name, value]) => ({ name, configOperation: 0, value: String(value) }));
+  const request = { resources: [{ resourceType, resourceName, configs }], validateOnly: false };
+  return client.untilAccepted(
+    'incrementalAlterConfigs',
+    request,
+    ({ responses }) => responses[0]!.errorCode === Errors.NONE,
+  );
+}

@@ -1,0 +1,84 @@
+import type { Mutant } from './mutant.ts';
+
+const states = 'share/src/partition/record-states.ts';
+const partition = 'share/src/partition/share-partition.ts';
+const acquisition = 'share/src/partition/acquisition.ts';
+const lease = 'share/src/state/state-lease.ts';
+const letters = 'share/src/dead-letters/dead-letter-writer.ts';
+const store = 'coordinator/src/group/share/store-share-state.ts';
+
+const model = { model: 'shares' } as const;
+const seeds = { profile: 'queue' } as const;
+const fetchTest = { test: 'broker/src/api/share/share-fetch.test.ts' };
+const failoverTest = { test: 'broker/src/api/share/share-failover.test.ts' };
+const accessTest = { test: 'broker/src/api/share/share-access.test.ts' };
+const lettersTest = { test: 'broker/src/api/share/dead-letters.test.ts' };
+const groupsTest = { test: 'coordinator/src/group/share/share-groups.test.ts' };
+const statesTest = { test: 'share/src/partition/record-states.test.ts' };
+
+function mutant(id: number, name: string, by: Partial<Mutant>, file: string, from: string, to: string): Mutant {
+  return { id, name, edits: [{ file, from, to }], ...by };
+}
+
+/** Bugs in share groups. */
+// biome-ignore format: one line for the bug, and one for its edit
+export const shareMutants: readonly Mutant[] = [
+  mutant(320, 'a share fetch acquires records although its quota discards them', accessTest,
+    'broker/src/api/share/share-fetch.ts', ' && context.bytesMax !== 0', ''),
+  mutant(321, 'a write of a share-partition that has timed out is replaced by the next changes', model,
+    lease, 'if (this.#write === undefined && holder.hasChanges) {', 'if (holder.hasChanges) { if (this.#write) this.#sequence--;'),
+  mutant(322, 'a repeated accept is confirmed while the first is still being written', model,
+    lease, 'this.#waiters : this.#write?.waiters;', 'this.#waiters : undefined;'),
+  mutant(323, 'the coordinator takes the write of a deposed share-partition leader', model,
+    store, 'if (header.leaderEpoch !== leaderEpoch || header.writerEpoch !== writerEpoch) return FENCED;', ''),
+  mutant(324, 'a new share session is served without a check for a reset', failoverTest,
+    lease, 'return isConfirmed && this.isValid(now);', 'return this.isValid(now);'),
+  mutant(325, 'a share-partition leader delivers after its lease has ended', failoverTest,
+    lease, 'return isConfirmed && this.isValid(now);', 'return isConfirmed;'),
+  mutant(326, 'a late write matches a share-partition that was deleted and created again', groupsTest,
+    store, 'if (header?.stateId !== stateId) return FENCED;', 'if (header === undefined) return FENCED;'),
+  mutant(327, "a member acknowledges another member's record", fetchTest,
+    states, 'holder.memberId === memberId : delivery', 'true : delivery'),
+  mutant(328, 'an acknowledgement applies to a later delivery to the same member', failoverTest,
+    states, 'delivery.deliveryCount !== deliveryCount)', 'delivery.deliveryCount > deliveryCount)'),
+  mutant(329, 'an older connection replaces a share session', fetchTest,
+    'share/src/share-manager.ts', 'connection < previous.member.connection', 'connection < 0'),
+  mutant(330, 'a share session keeps its locks at its end if it has no partition left', fetchTest,
+    'share/src/session/member-session.ts', "    this.#owner().sessionClosed(", "    if (this.#partitions.size > 0) this.#owner().sessionClosed("),
+  mutant(331, "a share session's next request leaves its fetch waiting", fetchTest,
+    'broker/src/api/share/share-session-epochs.ts', '    session.completeFetch();\n', ''),
+  mutant(332, 'an acknowledgement is confirmed before it is stored', seeds,
+    partition, 'else stopWaiting = this.#lease.whenStored(finish);', 'else finish();'),
+  mutant(333, "a new leader's low high watermark is taken for a truncation of a share-partition", failoverTest,
+    partition, 'if (latest.error !== Errors.NONE) return;', ''),
+  mutant(334, 'a share-partition ignores that an unclean election has replaced its records', failoverTest,
+    partition, 'diverged?.endOffset ?? highWatermark, ', ''),
+  mutant(335, 'a share group receives aborted records under read_committed', seeds,
+    acquisition, '!isAborted && ', ''),
+  mutant(336, 'the offsets of an empty batch are acquired', fetchTest,
+    acquisition, ' && recordCountOf(piece, at) > 0;', ';'),
+  mutant(337, 'a released record that compaction has removed is never finished', fetchTest,
+    acquisition, 'this.#states.skip(cursor, hasRecords', 'this.#states.skip(Math.max(cursor, this.#states.endOffset), hasRecords'),
+  mutant(338, 'a share-partition does not follow the log start offset', fetchTest,
+    partition, 'states.startOffset < log.startOffset ?', 'states.startOffset < 0 ?'),
+  mutant(339, 'a share group begins at the end of a partition that was added later', groupsTest,
+    store, 'topic.partitions.includes(partition)', 'partition >= 0'),
+  mutant(340, 'a record that crashes its consumer is delivered with others', fetchTest,
+    states, 'value.lostDeliveries + Number(isLost)', 'value.lostDeliveries'),
+  mutant(341, 'a dead letter is written before the Archiving state is committed', model,
+    letters, 'this.#lease.whenStored(() => this.#write(failed));', 'this.#write(failed);'),
+  mutant(342, 'a record is finished although its dead letter has failed', seeds,
+    letters, 'else return this.#retry(error.errorMessage);', 'else return this.#finish(written);'),
+  mutant(343, 'dead letters go to a topic that has not allowed them', lettersTest,
+    'share/src/dead-letters/dead-letter-topics.ts', 'if (accepts || ', 'if (accepts !== undefined || '),
+  mutant(344, "a record's delay follows the wall clock of the next leader without a limit", statesTest,
+    states, 'Math.min(dueTime - wall, delayMs)', 'dueTime - wall'),
+  mutant(345, 'an empty share group expires', groupsTest,
+    'coordinator/src/group/offset-expiry.ts', "if (group.type === 'share') return [];", ''),
+  mutant(346, 'a consumer group takes over an empty share group', groupsTest,
+    'coordinator/src/group/group-shard.ts', "group?.type === 'share' ?", "group?.type === 'share' && group.hasMembers ?"),
+  mutant(347, "a share-partition's updates reuse a slot without a snapshot", { test: 'coordinator/src/group/share/share-partition-log.test.ts' },
+    'coordinator/src/group/share/share-partition-log.ts', 'this.#nextSlot = key.slot + 1;', 'this.#nextSlot = (key.slot + 1) % SLOTS;'),
+  mutant(348, 'a waiting share fetch keeps a permission that was revoked', accessTest,
+    'broker/src/api/share/share-fetch.ts', 'name !== undefined && authorizer.permissions.may(READ, AclResource.TOPIC, name)', 'name !== undefined'),
+];
