@@ -396,6 +396,7 @@ test('the metrics count what happened, and show the backlog of a queue without w
       expect.arrayContaining([
         `moldau_share_acknowledgements_total{${labels},type="accept"} 1`,
         `moldau_share_dead_letters_total{${labels}} 1`,
+        `moldau_share_lost_to_retention_total{${labels}} 0`,
         `moldau_share_lag{${labels}} 3`,
         `moldau_share_records{${labels},state="ready"} 2`,
         `moldau_share_records{${labels},state="delayed"} 1`,

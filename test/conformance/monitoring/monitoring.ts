@@ -59,12 +59,15 @@ export const monitoring: ConformanceTest = {
   },
 };
 
-/** Starts a producer and a group member. Resolves to a function that stops them. */
+/** Starts a producer, a group member and a queue's worker. Resolves to a function that stops them. */
 async function startTraffic({ cluster, reference }: TestContext): Promise<() => Promise<void>> {
   await reference.createTopic(TOPIC, { partitions: PARTITIONS });
   for (const group of [...HOSTILE, ...UNPRINTABLE]) await until('a commit succeeds', () => commit(cluster, group));
   const client = await connect({ bootstrap: cluster.bootstrap });
   const consumer = client.consumer({ group: 'monitoring.shop', topics: [TOPIC], from: 'beginning' });
+  const queue = { group: 'monitoring.mail', topics: [TOPIC] };
+  await client.admin.createQueue(queue);
+  const working = client.queue(queue).run({ handle() {} });
   let isOver = false;
   const running = (async () => {
     while (!isOver) {
@@ -73,10 +76,11 @@ async function startTraffic({ cluster, reference }: TestContext): Promise<() => 
       await sleep(POLL_MS);
     }
   })();
-  running.catch(() => {}); // a failure is reported when the traffic stops
+  for (const work of [running, working]) work.catch(() => {}); // a failure is reported when the traffic stops
   return async () => {
     isOver = true;
     await running.finally(() => client.close());
+    await working;
   };
 }
 

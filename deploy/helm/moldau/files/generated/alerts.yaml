@@ -176,7 +176,7 @@ groups:
           summary: Queue {{ $labels.group }} cannot write the dead letters of {{ $value }} records of {{ $labels.topic }}.
           runbook: docs/operations/runbook.md#blocked-dead-letters-of-a-queue
       - alert: QueueRecordsDeleted
-        # The counter appears with its first event, for which increase() has no earlier sample.
+        # The counter may appear with the loss, for which increase() has no earlier sample.
         expr: |
           sum by (cluster, group, topic) (
             increase(moldau_share_lost_to_retention_total[15m]) > 0
