@@ -1,4 +1,4 @@
-// Bundles the code that a node loads only when its console is used, so that it costs no startup time or memory.
+// Bundles the code that a node loads only when its console or S3 is used, so that it costs no startup time or memory.
 import { mkdirSync, readdirSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,7 +11,8 @@ const root = dirname(import.meta.dirname);
 const SOURCES = 'packages/server/src/io/console';
 /** They run beside the node's event loop, so each is one file. */
 const WHOLE = ['console-worker', 'worker-thread'];
-const FILES = ['serve-console.cjs', 'serve-console.json', ...WHOLE.map((name) => `${name}.cjs`)];
+const S3_STORE = 'packages/server/src/io/object-store/s3-store.ts';
+const FILES = ['serve-console.cjs', 'serve-console.json', 's3-store.cjs', ...WHOLE.map((name) => `${name}.cjs`)];
 
 /** For the checkout, unless they are newer than their sources. Returns whether there was anything to do. */
 export async function bundleLate(): Promise<boolean> {
@@ -43,7 +44,8 @@ export async function buildLate(folder: string, home: string, owner: string): Pr
     buildInParts(`${SOURCES}/serve-console.ts`, options),
     build({
       ...options,
-      entryPoints: WHOLE.map((name) => `${SOURCES}/${name}.ts`),
+      entryPoints: [...WHOLE.map((name) => `${SOURCES}/${name}.ts`), S3_STORE],
+      entryNames: '[name]',
       format: 'cjs',
       metafile: true,
       write: false,

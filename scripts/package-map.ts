@@ -19,17 +19,18 @@ export const mayImport: Readonly<Record<string, string>> = {
   replication: 'core records kafka-protocol metadata storage rpc',
   mirror: 'core records kafka-protocol metadata storage rpc replication coordinator security kafka-client',
   share: 'core records metadata rpc replication coordinator',
-  broker: 'core records kafka-protocol metadata storage rpc replication coordinator security mirror share',
+  tiering: 'core records metadata storage rpc replication',
+  broker: 'core records kafka-protocol metadata storage rpc replication coordinator security mirror share tiering',
   copy: 'core records kafka-protocol kafka-client coordinator',
   client: 'core records rpc security',
   placement: '',
   operations: 'core metadata security client placement',
   console: 'core records kafka-protocol metadata security rpc client operations',
   server:
-    'core records kafka-protocol raft metadata storage rpc controller replication broker security console kafka-client',
+    'core records kafka-protocol raft metadata storage rpc controller replication broker security console kafka-client tiering',
   cli: 'core client server records metadata rpc security operations console kafka-client copy',
   simulator:
-    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client server security console kafka-client share',
+    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client server security console kafka-client share tiering',
   'test-kit': 'core',
   testing: 'core server client',
 };

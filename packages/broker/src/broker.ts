@@ -25,6 +25,7 @@ import { type messages, methods, serveUnary, withHistoryPaths } from '@moldau/rp
 import type { Access, ListenerAuthenticator } from '@moldau/security';
 import { ShareManager } from '@moldau/share';
 import type { DirectorySet } from '@moldau/storage';
+import { RemoteStorageAdmin, TieredStorage, type TieringLimits } from '@moldau/tiering';
 import { accessRules } from './api/access-rules.ts';
 import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
@@ -34,6 +35,7 @@ import { DeletedTopics } from './api/cluster/deleted-topics.ts';
 import { mirrorsService } from './api/cluster/mirrors-service.ts';
 import { OperationsRelay } from './api/cluster/operations-relay.ts';
 import { operationsService } from './api/cluster/operations-service.ts';
+import { remoteStorageService } from './api/cluster/remote-storage-service.ts';
 import { groupsService } from './api/groups/groups-service.ts';
 import { membershipService } from './api/groups/membership-service.ts';
 import { queuesService } from './api/queues/queues-service.ts';
@@ -53,7 +55,7 @@ import { ClientConnections } from './kafka/client-connections.ts';
 import { type BrokerIdentity, BrokerLifecycle, type LifecycleState } from './lifecycle/broker-lifecycle.ts';
 import { ControllerChannel } from './lifecycle/controller-channel.ts';
 import { DirectoryReport } from './lifecycle/directory-report.ts';
-import { measureSizes } from './lifecycle/size-report.ts';
+import { measureDisks, measureSizes } from './lifecycle/size-report.ts';
 import type { QuorumView } from './quorum-view.ts';
 import { ClientQuotas } from './requests/client-quotas.ts';
 import { listClients } from './requests/list-clients.ts';
@@ -78,12 +80,13 @@ export interface BrokerOptions {
   readonly access: Access;
   /** The metadata offset below which all changes have been passed to `imageChanged`. `image` itself may be ahead. */
   readonly appliedMetadata: () => Offset;
+  readonly tieringLimits?: TieringLimits | undefined;
   readonly quorum: QuorumView;
 }
 
 type BrokerPorts = Pick<
   Ports,
-  'clock' | 'timers' | 'random' | 'transport' | 'dial' | 'frames' | 'logger' | 'metrics'
+  'clock' | 'timers' | 'random' | 'transport' | 'dial' | 'objectStore' | 'frames' | 'logger' | 'metrics'
 > & { readonly files: Pick<Ports['files'], 'space' | 'readFile'> };
 
 const MIRROR_UPDATE = { timeoutMs: 2000 };
@@ -109,6 +112,7 @@ export class Broker implements ApiBroker {
   readonly controller: ControllerChannel;
   readonly replicas: ReplicaManager;
   readonly mirrors: MirrorFetchers;
+  readonly tiering: TieredStorage;
   readonly traffic = new ClientTraffic((topicId) => this.image.topics.has(topicId));
   readonly deletedTopics = new DeletedTopics({ now: () => this.clock.now() });
   readonly stats: BrokerStats;
@@ -119,6 +123,7 @@ export class Broker implements ApiBroker {
   readonly transactions: Transactions;
   readonly lifecycle: BrokerLifecycle;
   readonly #mirrorManager: MirrorManager;
+  readonly #remoteStorageAdmin: RemoteStorageAdmin;
   readonly #operations: OperationsRelay;
   readonly #pipeline: RequestPipeline;
   readonly #connections: ClientConnections;
@@ -163,6 +168,8 @@ export class Broker implements ApiBroker {
     this.transactions = new Transactions({ ...coordination, nodeId, brokerEpoch, groups, producerIds, transport });
     this.lifecycle = this.#lifecycle(options, ports);
     this.#mirrorManager = this.#manageMirrors(sources, ports);
+    this.tiering = this.#tieredStorage(options, ports);
+    this.#remoteStorageAdmin = new RemoteStorageAdmin(this.tiering);
     this.#pipeline = new RequestPipeline({
       handlers: apiHandlers(this),
       rules: accessRules,
@@ -198,7 +205,18 @@ export class Broker implements ApiBroker {
         this.groups.onLeadershipChange(partition);
         this.transactions.onLeadershipChange(partition);
         this.mirrors.onLeadershipChange(partition);
+        this.tiering.onLeadershipChange(partition);
       },
+      prepareRemote: (partition, willLead) => this.tiering.prepare(partition, willLead),
+    });
+  }
+
+  #tieredStorage({ logs, tieringLimits: limits }: BrokerOptions, ports: BrokerPorts): TieredStorage {
+    const { nodeId, configuration, image, controller, replicas, lifecycle } = this;
+    return new TieredStorage({
+      ...ports,
+      ...{ nodeId, configuration, image, controller, replicas, lifecycle, logs, limits },
+      diskSpace: () => new Promise((resolve) => measureDisks(this, resolve)),
     });
   }
 
@@ -270,6 +288,7 @@ export class Broker implements ApiBroker {
     this.mirrors.imageChanged(delta);
     this.#mirrorManager.imageChanged(delta);
     this.replicas.imageChanged(delta);
+    this.tiering.imageChanged(delta);
     this.groups.imageChanged(delta);
     this.shares.imageChanged(delta);
     this.traffic.imageChanged(delta);
@@ -291,6 +310,7 @@ export class Broker implements ApiBroker {
       ...this.shares.peerServices(),
       ...this.stats.peerServices(),
       ...this.#mirrorManager.peerServices(),
+      this.#remoteStorageAdmin.peerService(),
     ];
   }
 
@@ -322,6 +342,7 @@ export class Broker implements ApiBroker {
       ...adminService(this, clients),
       ...operationsService(this, this.#operations, clients),
       ...mirrorsService(this, this.#mirrorManager, clients),
+      ...remoteStorageService(this, this.#remoteStorageAdmin, clients),
       ...groupsService(this, clients),
       ...membershipService(this, clients),
       ...queuesService(this, clients, () => this.#newestBroker),
@@ -357,6 +378,7 @@ export class Broker implements ApiBroker {
     this.transactions.close();
     this.mirrors.close();
     this.#mirrorManager.close();
+    this.tiering.close();
     this.replicas.close();
     this.#connections.end();
     this.scheduler.close();
@@ -372,6 +394,7 @@ function identityOf(options: BrokerOptions): BrokerIdentity {
     rack: configuration['broker.rack'] || undefined,
     features: supportedFeatures(configuration),
     cordoned: supportsOperations(configuration) && cordon.length > 0 && isAll,
+    hasObjectStore: configuration['remote.log.storage.url'] !== null,
     ...options,
   };
 }

@@ -96,6 +96,7 @@ import type {
   SetUserOptions,
   User,
 } from './admin/security-contract.ts';
+import { StorageAdmin } from './admin/storage-admin.ts';
 import { TopicAdmin } from './admin/topic-admin.ts';
 import { TransactionAdmin } from './admin/transaction-admin.ts';
 import type {
@@ -114,6 +115,8 @@ import type { TopicPartition } from './record.ts';
  * A method that returns a result for each topic, partition or group reports individual failures in that result's `error`.
  */
 export class Admin {
+  /** Inspects the object store of tiered topics, and restores topics from it. */
+  readonly storage: StorageAdmin;
   readonly #topics: TopicAdmin;
   readonly #cluster: ClusterAdmin;
   readonly #groups: GroupAdmin;
@@ -125,6 +128,7 @@ export class Admin {
 
   /** @internal */
   constructor(parts: AdminParts) {
+    this.storage = new StorageAdmin(parts);
     this.#topics = new TopicAdmin(parts);
     this.#cluster = new ClusterAdmin(parts);
     this.#groups = new GroupAdmin(parts);

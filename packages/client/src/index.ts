@@ -27,6 +27,8 @@ export type * from './admin/node-contract.ts';
 export type * from './admin/queue-contract.ts';
 export type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 export type * from './admin/security-contract.ts';
+export { StorageAdmin } from './admin/storage-admin.ts';
+export type * from './admin/storage-contract.ts';
 export type * from './admin/transaction-contract.ts';
 export { Admin } from './admin.ts';
 export type { ClientLogger } from './client-logger.ts';

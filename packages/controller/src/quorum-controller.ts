@@ -16,6 +16,7 @@ import {
   type LogPosition,
   MIRROR_VERSION,
   OPERATIONS_VERSION,
+  REMOTE_STORAGE_VERSION,
   SECURITY_VERSION,
   type UserCredential,
 } from '@moldau/metadata';
@@ -46,6 +47,15 @@ import { alterPartitionReassignments, listPartitionReassignments } from './parti
 import { TopicControl } from './partitions/topic-control.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
 import { type RecoveryPlan, recoveryOutcome } from './recovery/recovery-control.ts';
+import {
+  borrowOldPrefixes,
+  commitRemote,
+  finishRemoteDeletion,
+  markRemoteStore,
+  remoteResponse,
+  restoreRemoteTopic,
+} from './remote/remote-control.ts';
+import { TieredTopics } from './remote/tiered-topics.ts';
 import type { AdminName, CallName, ControllerCalls, ControllerInput, Requester } from './runtime/controller-calls.ts';
 import { operatorHandler } from './runtime/operator-handler.ts';
 import { PeriodicWork, RepeatingTask } from './runtime/periodic-work.ts';
@@ -124,7 +134,6 @@ export class QuorumController {
     const registrations = new BrokerRegistrationControl(image, options, this.#sessions, partitions, logDirs);
     this.balancer = new Balancer(image, configuration, partitions, now);
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions, this.balancer, logDirs);
-    const configs = new ConfigurationControl(image, configuration, gates);
     this.nodes = nodeControl(image, options, this.#sessions, gates, this, now);
 
     const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask((now + ms) as Instant, ms, work);
@@ -150,9 +159,10 @@ export class QuorumController {
     this.#handlers = {
       ...clusterHandlers(image, options, gates, this.voters),
       ...voterHandlers(image, options, gates, this.voters),
-      ...topicHandlers(image, options, partitions),
+      ...topicHandlers(image, options, gates, partitions),
       ...partitionHandlers(image, partitions),
       ...mirrorHandlers(image, options, gates, partitions),
+      ...remoteHandlers(image, topicControl(image, options, gates, partitions)),
       operate: operatorHandler(configuration, this.#authorizer, operations),
       requestRestart: (request, at) => this.nodes.requestRestart(request, at),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
@@ -162,8 +172,6 @@ export class QuorumController {
       brokerReached: softStateHandler(({ nodeId, brokerEpoch }) => this.#sessions.reached(nodeId, brokerEpoch)),
       applied: softStateHandler(({ nodeId, offset }) => this.#sessions.recordApplied(nodeId, offset)),
       allocateProducerIds: (request) => allocateProducerIds(request, image),
-      alterConfigs: (request) => configs.alterConfigs(request),
-      incrementalAlterConfigs: (request) => configs.incrementalAlterConfigs(request),
       unregisterBroker: (request, at) => registrations.unregister(request, at),
     };
     this.#rebuildSoftState();
@@ -230,20 +238,23 @@ export class QuorumController {
   }
 }
 
-/** The handlers that do not involve partitions: bootstrap, features, ACLs, quotas and credentials. */
+/** The handlers that do not involve partitions: bootstrap, features, configs, ACLs, quotas and credentials. */
 function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates: FeatureGates, voters: VoterControl) {
   const { configuration, random, firstUsers, founding } = options;
   const security = gates[SECURITY_VERSION];
   const acls = new AclControl(image, configuration, random, security);
   const firstRecords = () => [...bootstrapRecords(configuration, firstUsers, founding), ...voters.foundingRecords()];
+  const tiered = new TieredTopics(image, configuration, random, gates[REMOTE_STORAGE_VERSION]);
+  const configs = new ConfigurationControl(image, configuration, gates, tiered);
   return {
-    activate: () =>
-      decided(
-        recoveryOutcome(image, options.recovery) ?? {
-          records: image.features.size === 0 ? firstRecords() : [],
-          reports: [],
-        },
-      ),
+    activate: () => {
+      const recovery = recoveryOutcome(image, options.recovery);
+      if (recovery === undefined)
+        return decided({ records: image.features.size === 0 ? firstRecords() : [], reports: [] });
+      return decided({ ...recovery, records: [...recovery.records, ...borrowOldPrefixes(image, random)] });
+    },
+    alterConfigs: (request) => configs.alterConfigs(request),
+    incrementalAlterConfigs: (request) => configs.incrementalAlterConfigs(request),
     assignNodeId: (request) => {
       const voters = [configuration['node.id'], ...(options.voterFeatures?.(false).keys() ?? [])];
       return assignNodeId(request, { clusterId: options.clusterId, image, gate: gates[OPERATIONS_VERSION], voters });
@@ -301,14 +312,25 @@ function partitionHandlers(image: ClusterImage, partitions: PartitionControl) {
   } satisfies Partial<Handlers>;
 }
 
+function topicControl(
+  image: ClusterImage,
+  { configuration, random }: ControllerOptions,
+  gates: FeatureGates,
+  partitions: PartitionControl,
+): TopicControl {
+  const tiered = new TieredTopics(image, configuration, random, gates[REMOTE_STORAGE_VERSION]);
+  return new TopicControl(image, configuration, random, partitions.available, tiered);
+}
+
 /** The handlers whose partitions count against `controller_mutation_rate`. */
 function topicHandlers(
   image: ClusterImage,
-  { configuration, random }: ControllerOptions,
+  options: ControllerOptions,
+  gates: FeatureGates,
   partitions: PartitionControl,
 ) {
-  const topics = new TopicControl(image, configuration, random, partitions.available);
-  const quotas = new MutationQuotas(image, configuration);
+  const topics = topicControl(image, options, gates, partitions);
+  const quotas = new MutationQuotas(image, options.configuration);
   return {
     createTopics: (request, at, requester) =>
       topics.createTopics(request, quotas.budget('createTopics', requester, at)),
@@ -321,18 +343,27 @@ function topicHandlers(
 
 function mirrorHandlers(
   image: ClusterImage,
-  { clusterId, configuration, random }: ControllerOptions,
+  options: ControllerOptions,
   gates: FeatureGates,
   partitions: PartitionControl,
 ) {
-  const mirrors = new MirrorControl(image, clusterId, gates[MIRROR_VERSION]);
-  const topics = new TopicControl(image, configuration, random, partitions.available);
+  const mirrors = new MirrorControl(image, options.clusterId, gates[MIRROR_VERSION]);
+  const topics = topicControl(image, options, gates, partitions);
   return {
     alterMirror: (request) => mirrors.alter(request),
     syncMirrorTopics: (request) => syncMirrorTopics(request, image, topics.planner()),
     alterMirrorTopics: (request) => mirrorResponse(alterMirrorTopics(request, image)),
     cutMirrorPartitions: (request) => mirrorResponse(cutMirrorPartitions(request, image)),
     alterMirrorPartitions: (request) => alterMirrorPartitions(request, image),
+  } satisfies Partial<Handlers>;
+}
+
+function remoteHandlers(image: ClusterImage, topics: TopicControl) {
+  return {
+    commitRemote: (request) => remoteResponse(commitRemote(request, image)),
+    markRemoteStore: (request) => remoteResponse(markRemoteStore(request, image)),
+    finishRemoteDeletion: (request) => remoteResponse(finishRemoteDeletion(request, image)),
+    restoreRemoteTopic: (request) => remoteResponse(restoreRemoteTopic(request, image, topics.planner()), true),
   } satisfies Partial<Handlers>;
 }
 

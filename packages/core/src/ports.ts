@@ -320,6 +320,49 @@ export interface OutgoingStream extends ByteStream {
 /** Opens a raw connection to `host:port`. It never throws, and has no timeout of its own. */
 export type Dial = (address: string, tls: ClientTls | undefined) => OutgoingStream;
 
+export interface StoredObject {
+  readonly key: string;
+  readonly bytes: number;
+}
+
+export interface ObjectListing {
+  /** In any order. */
+  readonly objects: readonly StoredObject[];
+  /** With `isShallow`: the prefixes of the next level, each with its slash. One may have no object below it. */
+  readonly prefixes: readonly string[];
+  /** The `after` of the next page, or undefined on the last one. */
+  readonly next?: string | undefined;
+}
+
+export interface ListOptions {
+  /** Lists only the objects that have no further slash after the prefix. */
+  readonly isShallow?: boolean | undefined;
+  readonly after?: string | undefined;
+}
+
+export interface ByteRange {
+  readonly position: number;
+  readonly length: number;
+}
+
+/**
+ * The store of tiered storage. Keys are relative to its URL. Each call is one attempt, which rejects with an Error that
+ * names the cause. A write that failed or was aborted may still take effect later.
+ */
+export interface ObjectStore {
+  /** The object is durable, and visible to `get` and `list`, when this resolves. It is never visible in part. */
+  put(key: string, bytes: Buffer, signal: AbortSignal): Promise<void>;
+  /**
+   * Resolves to undefined only if the store works and has no such object. The result is shorter than `range` if the
+   * object ends earlier.
+   */
+  get(key: string, range: ByteRange | undefined, signal: AbortSignal): Promise<Buffer | undefined>;
+  /** `prefix` ends with a slash. */
+  list(prefix: string, options: ListOptions, signal: AbortSignal): Promise<ObjectListing>;
+  /** A missing object is not an error. */
+  delete(key: string, signal: AbortSignal): Promise<void>;
+}
+
 /** The structured fields of a log line. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
@@ -370,6 +413,8 @@ export interface Ports {
   readonly state: StateStore;
   readonly transport: Transport;
   readonly dial: Dial;
+  /** Undefined unless `remote.log.storage.url` is set. */
+  readonly objectStore?: ObjectStore | undefined;
   readonly frames: FrameMemory;
   readonly logger: Logger;
   readonly metrics: Metrics;

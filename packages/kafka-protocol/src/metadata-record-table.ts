@@ -81,6 +81,27 @@ const mirrorPartitionFields = {
   cuts: array({ leaderEpoch: int32(), offset: int64(), isReset: bool() }),
 };
 
+const remoteTopicFields = {
+  topicId: uuid(),
+  remoteId: uuid(),
+  borrowedIds: array(uuid()),
+  inheritedIds: array(uuid()),
+  restoredEpoch: int32(),
+};
+
+const remotePointerFields = {
+  topicId: uuid(),
+  partition: int32(),
+  version: int64(),
+  startOffset: int64(),
+  endOffset: int64(),
+  lastEpoch: int32(),
+  maxTimestamp: int64(),
+  bytes: int64(),
+  manifestKey: string(),
+  manifestCrc: int64(),
+};
+
 /**
  * The records of the KRaft metadata log. Names, type IDs and fields match Kafka's, so that Kafka's tools can read the
  * log. Moldau's extensions are tagged fields numbered from 1000, which those tools skip.
@@ -99,6 +120,7 @@ export const metadataRecordTable = {
     logDirs: array(uuid(), { from: 3, tag: 0 }),
     cordonedLogDirs: array(uuid(), { from: 4, nullable: true, default: null, tag: 1 }),
     logDirPaths: array(string(), { tag: 1000 }),
+    hasObjectStore: bool({ tag: 1001 }),
   }),
   UnregisterBrokerRecord: defineRecord(1, 0, { brokerId: int32(), brokerEpoch: int64() }),
   TopicRecord: defineRecord(2, 0, { name: string(), topicId: uuid() }),
@@ -221,6 +243,15 @@ export const metadataRecordTable = {
     /** Adds a topic to a mirror, or changes its state. */
     mirrorTopic: struct(mirrorTopicFields, { nullable: true, default: null, tag: 1051 }),
     removedMirror: string({ tag: 1052 }),
+    /** Names the marker object by which brokers recognize the object store. */
+    remoteStoreId: uuid({ tag: 1070 }),
+    /** Turns tiered storage on for a topic, or gives the topic another prefix. */
+    remoteTopic: struct(remoteTopicFields, { nullable: true, default: null, tag: 1071 }),
+    /** Turns tiered storage off for the topic with this id, which starts the deletion of its objects. */
+    removedRemoteTopic: uuid({ tag: 1072 }),
+    remotePointer: struct(remotePointerFields, { nullable: true, default: null, tag: 1073 }),
+    /** Adds or removes the remote id of a prefix that is still to be emptied. */
+    remoteDeletion: struct({ remoteId: uuid(), isFinished: bool() }, { nullable: true, default: null, tag: 1074 }),
   }),
   ZkMigrationStateRecord: defineRecord(21, 0, { zkMigrationState: int8() }),
   RemoveUserScramCredentialRecord: defineRecord(22, 0, { name: string(), mechanism: int8() }),

@@ -39,6 +39,8 @@ export interface BrokerRegistration {
   readonly cordoned?: true;
   /** The paths of the directories for replicas, if the broker has more than its home directory. */
   readonly logDirs?: readonly string[];
+  /** Set if the broker has `remote.log.storage.url`. */
+  readonly hasObjectStore?: true;
 }
 
 export function brokerFromRecord(record: RegisterBrokerRecord): BrokerRegistration {
@@ -63,6 +65,7 @@ export function brokerFromRecord(record: RegisterBrokerRecord): BrokerRegistrati
     })),
     ...(record.cordonedLogDirs?.length && { cordoned: true }),
     ...(record.logDirPaths.length > 0 && { logDirs: record.logDirPaths }),
+    ...(record.hasObjectStore && { hasObjectStore: true }),
   };
 }
 
@@ -90,5 +93,6 @@ export function brokerToRecord(broker: BrokerRegistration): RegisterBrokerRecord
     logDirs: [...broker.directoryIds],
     cordonedLogDirs: broker.cordoned ? [...broker.directoryIds] : null,
     logDirPaths: broker.logDirs ?? [],
+    hasObjectStore: broker.hasObjectStore ?? false,
   };
 }

@@ -32,6 +32,7 @@ import type { QuorumIdentity } from './quorum-identity.ts';
 import type { QuorumVoter } from './quorum-voters.ts';
 import { QuotaImage } from './quota-image.ts';
 import type { RecoveryReport } from './recovery-report.ts';
+import { changesRemoteStorage, RemoteImage } from './remote-image.ts';
 import { ReplicaIndex } from './replica-index.ts';
 import type { TopicImage } from './topic-image.ts';
 import { metricName } from './topic-names.ts';
@@ -71,6 +72,7 @@ export class ClusterImage {
   #quotas = new QuotaImage();
   #nodeGoals = new Map<NodeId, NodeGoals>();
   #mirrors = new MirrorImage();
+  #remote = new RemoteImage();
 
   /** All records below this offset are applied. */
   get endOffset(): Offset {
@@ -140,6 +142,9 @@ export class ClusterImage {
   get mirrors(): Pick<MirrorImage, 'all' | 'topic' | 'topics' | 'topicsOf'> {
     return this.#mirrors;
   }
+  get remote(): Omit<RemoteImage, 'replay' | 'removeTopic' | 'copy'> {
+    return this.#remote;
+  }
 
   topicNamed(name: string): TopicImage | undefined {
     return this.#topicsByName.get(name);
@@ -173,6 +178,7 @@ export class ClusterImage {
       record.nodeGoals.length === 0 &&
       record.quorum === null &&
       record.usedNodeId === null &&
+      !changesRemoteStorage(record) &&
       !changesMirrors(record);
     if (!isIdle) this.#unchangedSince = this.#endOffset;
   }
@@ -225,6 +231,7 @@ export class ClusterImage {
     this.#quotas = other.#quotas.copy();
     this.#nodeGoals = new Map(other.#nodeGoals);
     this.#mirrors = other.#mirrors.copy();
+    this.#remote = other.#remote.copy();
   }
 
   #apply(record: MetadataRecord, delta: ImageDelta | undefined): void {
@@ -297,6 +304,7 @@ export class ClusterImage {
     if (record.usedNodeId !== null)
       this.#usedNodeIds.set(record.usedNodeId.nodeId as NodeId, record.usedNodeId.directoryId);
     this.#mirrors.replay(record, delta);
+    this.#remote.replay(record, delta);
   }
 
   #retireId(id: NodeId): void {
@@ -425,6 +433,7 @@ export class ClusterImage {
     }
     this.#topics.delete(id);
     this.#mirrors.removeTopic(id, delta);
+    this.#remote.removeTopic(id, delta);
     this.#topicsByName.delete(topic.name);
     this.#topicsByMetricName.delete(metricName(topic.name));
     delta?.noteTopic(id, topic, undefined);

@@ -25,6 +25,8 @@ export const SHARE_STATE_VERSION = 'share.state.version';
  * advertise these levels as well, so the first use sets it together with `share.state.version`.
  */
 export const SHARE_VERSION = 'share.version';
+/** Level 1 allows tiered topics. An older node would take a replica's local part for its whole log. */
+export const REMOTE_STORAGE_VERSION = 'remote.storage.version';
 export const OPERATIONS_SETTING = 'operations.version.enable';
 export const UNSTABLE_FEATURES_SETTING = 'unstable.feature.versions.enable';
 
@@ -47,6 +49,7 @@ interface Gate {
 export type GatedFeature =
   | typeof SECURITY_VERSION
   | typeof OPERATIONS_VERSION
+  | typeof REMOTE_STORAGE_VERSION
   | typeof LOG_DIRS_VERSION
   | typeof MIRROR_VERSION
   | typeof SHARE_STATE_VERSION;
@@ -70,6 +73,11 @@ export const gatedFeatures: Readonly<Record<GatedFeature, Gate>> = {
   [LOG_DIRS_VERSION]: {
     records: 'offline replicas',
     firstUse: 'a broker first has several log directories',
+    needsRunningVoters: false,
+  },
+  [REMOTE_STORAGE_VERSION]: {
+    records: 'tiered topics',
+    firstUse: 'tiered storage is first turned on',
     needsRunningVoters: false,
   },
   [MIRROR_VERSION]: {
@@ -98,6 +106,7 @@ const features: Readonly<Record<string, Feature>> = {
   'metadata.version': { min: 23, max: 33, first: 33 },
   [MIRROR_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [OPERATIONS_VERSION]: { min: 0, max: 1, first: 1, staysUp: true },
+  [REMOTE_STORAGE_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [SECURITY_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [SHARE_STATE_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [SHARE_VERSION]: { min: 0, max: 2, first: 2 },

@@ -16,6 +16,10 @@ export function imageContents(image: ClusterImage): Set<string> {
     ...image.completedRequests.entries(),
     ...image.mirrors.all.values(),
     ...image.mirrors.topics(),
+    ...image.remote.topics.values(),
+    ...image.remote.pointers(),
+    ...image.remote.deletions,
+    ...(image.remote.storeId === undefined ? [] : [{ storeId: image.remote.storeId }]),
   ];
   const quotas = Array.from(image.quotas.entries(), ({ entity, limits }) => [entity, [...limits].sort()]);
   // Credentials are hashed, because callers print the strings that differ (W14).

@@ -12,6 +12,9 @@ export interface Changed<State> {
 
 const NO_NAMES: ReadonlySet<string> = new Set();
 const NO_NODES: ReadonlySet<NodeId> = new Set();
+const NO_TOPICS: ReadonlySet<TopicId> = new Set();
+
+type PartitionId = Pick<PartitionRegistration, 'topicId' | 'partition'>;
 
 /**
  * The changes to an image since it was last published, so that listeners need not compare images. Several changes to
@@ -25,6 +28,8 @@ export class ImageDelta {
   #credentials: Set<string> | undefined;
   #nodeGoals: Set<NodeId> | undefined;
   #mirrors: Set<string> | undefined;
+  #remoteTopics: Set<TopicId> | undefined;
+  #remotePointers: PartitionId[] | undefined;
   #clusterChanged = false;
 
   get brokers(): ReadonlyMap<NodeId, Changed<BrokerRegistration>> {
@@ -61,6 +66,16 @@ export class ImageDelta {
     return this.#clusterChanged;
   }
 
+  /** The topics whose tiered storage was turned on or off, or may have changed in any other way. */
+  get remoteTopics(): ReadonlySet<TopicId> {
+    return this.#remoteTopics ?? NO_TOPICS;
+  }
+
+  /** The partitions that have a new remote pointer. */
+  get remotePointers(): readonly PartitionId[] {
+    return this.#remotePointers ?? [];
+  }
+
   /** Every partition that changed, those of created and deleted topics included. */
   *partitions(): Generator<Changed<PartitionRegistration>> {
     for (const partitions of this.#partitions.values()) yield* partitions.values();
@@ -81,6 +96,8 @@ export class ImageDelta {
     for (const user of this.credentials) part.noteCredential(user);
     for (const id of this.nodeGoals) part.noteGoals(id);
     for (const name of this.mirrors) part.noteMirror(name);
+    for (const id of this.remoteTopics) part.noteRemoteTopic(id);
+    for (const pointer of this.remotePointers) part.noteRemotePointer(pointer);
     if (this.#clusterChanged) part.noteCluster();
     let remaining = partitionsMax;
     for (const { before, after } of this.partitions()) {
@@ -144,6 +161,17 @@ export class ImageDelta {
     this.#mirrors ??= new Set();
     this.#mirrors.add(name);
     this.noteCluster();
+  }
+
+  noteRemoteTopic(id: TopicId): void {
+    this.#remoteTopics ??= new Set();
+    this.#remoteTopics.add(id);
+    this.noteCluster();
+  }
+
+  noteRemotePointer(partition: PartitionId): void {
+    this.#remotePointers ??= [];
+    this.#remotePointers.push(partition);
   }
 
   noteConfig(resource: ConfigResource): void {

@@ -22,6 +22,7 @@ export function imageDifference(before: ClusterImage, after: ClusterImage): Imag
     if (!isDeepStrictEqual(before.nodeGoals.get(id), after.nodeGoals.get(id))) delta.noteGoals(id);
   }
   for (const name of [...before.mirrors.all.keys(), ...after.mirrors.all.keys()]) delta.noteMirror(name);
+  for (const id of [...before.remote.topics.keys(), ...after.remote.topics.keys()]) delta.noteRemoteTopic(id);
   delta.noteCluster();
   return delta;
 }

@@ -13,6 +13,7 @@ export { type ConfigResource, ConfigurationImage, ResourceType } from './configu
 export { type ControllerRegistration, controllerToRecord } from './controller-registration.ts';
 export { CORDONED_LOG_DIRS, isCordonedPath, isSamePath, unknownLogDir } from './cordoned-log-dirs.ts';
 export { credentialToRecord, type UserCredential } from './credential-image.ts';
+export { drawRemoteId } from './draw-remote-id.ts';
 export {
   cannotRead,
   type Feature,
@@ -27,6 +28,7 @@ export {
   type NamedFeature,
   OPERATIONS_SETTING,
   OPERATIONS_VERSION,
+  REMOTE_STORAGE_VERSION,
   SECURITY_VERSION,
   SHARE_STATE_VERSION,
   SHARE_VERSION,
@@ -97,6 +99,17 @@ export { quorumClusterId } from './quorum-cluster-id.ts';
 export { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
 export { decodeVotersBatch, encodeVotersBatch, type QuorumVoter } from './quorum-voters.ts';
 export { type RecoveryReport, recoveryRecord } from './recovery-report.ts';
+export {
+  hasRemoteRecords,
+  ownedIds,
+  type RemotePointer,
+  type RemoteTopic,
+  remoteDeletionRecord,
+  remotePointerRecord,
+  remoteStoreRecord,
+  remoteTopicRecord,
+  removeRemoteTopicRecord,
+} from './remote-image.ts';
 export {
   groupSettingOrigins,
   nodeSettingOrigins,

@@ -20,6 +20,13 @@ import { goalsToRecord, type NodeGoals } from './node-goals.ts';
 import { changeToRecord, type PartitionRegistration, partitionFromRecord } from './partition-registration.ts';
 import { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
 import type { QuorumVoter } from './quorum-voters.ts';
+import {
+  type RemotePointer,
+  remoteDeletionRecord,
+  remotePointerRecord,
+  remoteStoreRecord,
+  remoteTopicRecord,
+} from './remote-image.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 import { usedNodeIdRecord } from './used-node-ids.ts';
 
@@ -27,6 +34,29 @@ const nodes = (...ids: number[]) => ids as NodeId[];
 const uuid = (letter: string) => letter.repeat(21).concat('A') as Uuid;
 const topicId = uuid('t') as TopicId;
 
+const remoteRecords = [
+  remoteDeletionRecord(uuid('x'), false),
+  remoteTopicRecord({
+    topicId,
+    remoteId: uuid('r'),
+    borrowedIds: [uuid('b')],
+    inheritedIds: [uuid('i')],
+    restoredEpoch: 3 as LeaderEpoch,
+  }),
+  remotePointerRecord({
+    topicId,
+    partition: 0,
+    version: 1,
+    startOffset: 2,
+    endOffset: 3,
+    lastEpoch: 4,
+    maxTimestamp: 5,
+    bytes: 6,
+    manifestKey: 'key',
+    manifestCrc: 7,
+  } as RemotePointer),
+  remoteStoreRecord(uuid('s')),
+];
 const mirror: Mirror = {
   name: 'old',
   id: uuid('m'),
@@ -189,6 +219,7 @@ const records: MetadataRecord[] = [
   metadataRecord('NoOpRecord', { recovery }),
   mirrorToRecord(mirror),
   mirrorTopicToRecord(mirrorTopic),
+  ...remoteRecords,
   metadataRecord('ProducerIdsRecord', { brokerId: 7, nextProducerId: 4000 }),
   metadataRecord('NoOpRecord', { requestId: uuid('q'), responseVersion: 2, response: Buffer.from('done') }),
   metadataRecord('AccessControlEntryRecord', { id: uuid('g'), ...entry }),
@@ -214,6 +245,7 @@ const whole: Values = {
   endOffset: records.length,
   lastEpoch: 4,
   mirrors: [mirror, mirrorTopic],
+  remote: remoteRecords,
   brokers: new Map([[7, broker]]),
   nodeGoals: new Map([[7, goals]]),
   controllers: new Map([[8, controller]]),
@@ -249,6 +281,7 @@ function valuesOf(image: ClusterImage): Values {
     ...security,
     nodeGoals: image.nodeGoals,
     mirrors: [...image.mirrors.all.values(), ...image.mirrors.topics()],
+    remote: [...image.remote.records()],
     configs: [...configs.entries()],
     completedRequests: [...completedRequests.entries()],
   };

@@ -46,6 +46,7 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
   }
   for (const mirror of image.mirrors.all.values()) yield mirrorToRecord(mirror);
   for (const topic of image.mirrors.topics()) yield mirrorTopicToRecord(topic);
+  yield* image.remote.records();
   for (const { resource, settings } of image.configs.entries()) {
     for (const [name, value] of settings) {
       yield { type: 'ConfigRecord', resourceType: resource.type, resourceName: resource.name, name, value };

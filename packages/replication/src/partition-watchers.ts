@@ -1,5 +1,8 @@
-/** What changed. `log-start`: the smallest log start offset in the ISR may have moved. `log-end`: an append. */
-export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role';
+/**
+ * What changed. `log-start`: the smallest log start offset in the ISR may have moved. `log-end`: an append.
+ * `download`: a download from the object store has ended.
+ */
+export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role' | 'download';
 
 export interface Watcher<Partition> {
   /** A watcher that never watches again may set this before it unwatches. Its removal then needs no search. */

@@ -5,7 +5,6 @@ import {
   type Instant,
   invariant,
   type LeaderEpoch,
-  minOf,
   NO_EPOCH,
   NO_OFFSET,
   type NodeId,
@@ -27,6 +26,7 @@ import type { FollowerReport } from './leader/replica-progress.ts';
 import type { MirrorReplica } from './mirror/mirror-replica.ts';
 import type { HostOf } from './partition-host.ts';
 import { type PartitionEvent, PartitionWatchers, type Watcher } from './partition-watchers.ts';
+import type { RemoteLog } from './remote/remote-log.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
 import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
@@ -60,6 +60,8 @@ export class Partition {
   isZstd = false;
   /** Set if the partition is, or once was, a copy of one in another cluster. */
   mirror: MirrorReplica | undefined;
+  /** Set if the topic has tiered storage. */
+  remote: RemoteLog | undefined;
   #settings: TopicConfiguration | undefined;
   /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
   #leaderNeedsFlush = false;
@@ -89,6 +91,10 @@ export class Partition {
   /** Records below the high watermark are on all in-sync replicas and visible to consumers. */
   get highWatermark(): Offset {
     return this.log.highWatermark;
+  }
+  /** The first offset that clients can read. With tiered storage it may be below the log's own start. */
+  get logStartOffset(): Offset {
+    return (this.remote ?? this.log).startOffset;
   }
   get minInsyncReplicas(): number {
     return this.#minInsyncReplicas;
@@ -121,9 +127,9 @@ export class Partition {
     this.#watchers.remove(watcher);
   }
 
-  /** Called after a mirror has appended to the log. */
-  logGrew(): void {
-    this.#notifyWatchers('log-end');
+  /** Called after a mirror or tiered storage has appended to the log, or has changed what can be read. */
+  changed(change: PartitionEvent): void {
+    this.#notifyWatchers(change);
   }
 
   // --- producers and consumers
@@ -250,15 +256,12 @@ export class Partition {
     return { error: this.highWatermark < role.epochStart ? Errors.OFFSET_NOT_AVAILABLE : Errors.NONE, offset };
   }
 
-  /**
-   * Deletes the records below `offset`, which must be committed. Followers delete them after their next fetch response;
-   * `lowWatermark` shows their progress.
-   */
+  /** Deletes the committed records below `offset`. `lowWatermark` shows when all in-sync replicas have followed. */
   deleteRecords(offset: Offset): ErrorCode {
     if (this.#role.kind !== 'leader') return Errors.NOT_LEADER_OR_FOLLOWER;
     if (offset < 0 || offset > this.highWatermark) return Errors.OFFSET_OUT_OF_RANGE;
-    if (offset > this.log.startOffset) {
-      this.log.raiseStartOffset(offset);
+    if (offset > this.logStartOffset) {
+      (this.remote ?? this.log).raiseStartOffset(offset);
       this.#notifyWatchers('log-start');
     }
     return Errors.NONE;
@@ -266,11 +269,7 @@ export class Partition {
 
   /** The smallest log start offset in the ISR. */
   get lowWatermark(): Offset {
-    const role = this.#role;
-    if (role.kind !== 'leader') return NO_OFFSET;
-    const others = role.isr.isr.filter((id) => id !== this.#host.nodeId);
-    const starts = others.map((id) => role.replica(id)?.logStartOffset ?? NO_OFFSET);
-    return minOf(starts, this.log.startOffset) as Offset;
+    return this.#role.kind === 'leader' ? this.#role.lowWatermark(this.logStartOffset) : NO_OFFSET;
   }
 
   // --- followers of this leader
@@ -287,6 +286,7 @@ export class Partition {
     // The metadata image of the leader or of the follower is behind.
     if (role.replica(report.replicaId) === undefined) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
     const { logEndOffset } = report;
+    if (this.remote?.hasLeftBehind(report)) return Errors.OFFSET_MOVED_TO_TIERED_STORAGE;
     if (logEndOffset < this.log.startOffset) return Errors.OFFSET_OUT_OF_RANGE;
     const end = divergence(this.log, logEndOffset, report.lastFetchedEpoch);
     if (end !== undefined) return end;

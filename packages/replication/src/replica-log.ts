@@ -12,7 +12,7 @@ import type {
   TopicId,
 } from '@moldau/core';
 import type { DecompressionMeter } from '@moldau/records';
-import type { BatchInspection, DirectorySet, LogMirroring, LogOwner } from '@moldau/storage';
+import type { BatchInspection, DirectorySet, LogMirroring, LogOwner, LogTiering } from '@moldau/storage';
 
 /** The compaction progress of a log. */
 export interface CompactionState {
@@ -150,6 +150,8 @@ export interface ReplicaLogs {
     readonly settings: TopicConfiguration;
   }): ReplicaLog;
   delete(log: ReplicaLog): void;
+  /** In-memory logs omit it, and cannot belong to a tiered topic. */
+  tieringOf?(log: ReplicaLog): LogTiering;
 }
 
 /** A producer's last batch. Fields that do not apply are -1. */

@@ -34,6 +34,7 @@ import {
 import { methods, serveStream } from '@moldau/rpc';
 import { ReplicaFetchers } from './follower/replica-fetchers.ts';
 import { forEachInChunks } from './for-each-in-chunks.ts';
+import { hasOtherCopy } from './has-other-copy.ts';
 import { awaitAcknowledged } from './leader/await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './leader/delayed-append.ts';
 import { DelayedFetch, type FetchRequest, type PartitionFetchResult } from './leader/delayed-fetch.ts';
@@ -45,14 +46,14 @@ import { preferredReadReplica } from './leader/preferred-read-replica.ts';
 import { type FollowerStream, proveLeadership } from './leader/prove-leadership.ts';
 import { RejectedBatches } from './leader/rejected-batches.ts';
 import { ReplicaFetchSession, type ReplicaSource } from './leader/replica-fetch-session.ts';
-import { MirrorRoles, withoutOwnRetention } from './mirror/mirror-roles.ts';
+import { logSettings } from './log-settings.ts';
+import { MirrorRoles } from './mirror/mirror-roles.ts';
 import { OfflineReplicas } from './offline-replicas.ts';
 import { Partition, type PartitionHost } from './partition.ts';
 import { PeerBrokers } from './peer-brokers.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import type { LeaderAppend, ReplicaLog, ReplicaLogs } from './replica-log.ts';
 import { ReplicationThrottle } from './replication-throttle.ts';
-import { topicConfiguration } from './topic-configuration.ts';
 
 export interface ReplicaManagerOptions {
   readonly nodeId: NodeId;
@@ -68,6 +69,8 @@ export interface ReplicaManagerOptions {
   readonly lost: (replica: PartitionId) => void;
   /** Called when this broker gains or loses a leadership, so that coordinators can load or unload the partition. */
   readonly onLeadershipChange?: (partition: Partition) => void;
+  /** Sets `partition.remote`. If it returns false, the replica stays offline until `reapply` is called. */
+  readonly prepareRemote?: (partition: Partition, willLead: boolean) => boolean;
 }
 
 export interface FlushedPosition {
@@ -99,9 +102,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   #isCurrent = false;
   /** Leader epochs that a previous incarnation of this broker held. They are never resumed (P6). */
   readonly #previousEpochs = new Map<Partition, LeaderEpoch>();
-  /**
-   * Each topic's effective config, cached until the image changes, because a topic may have thousands of partitions.
-   */
+  /** Each topic's effective config, cached until the image changes, because a topic may have thousands of partitions. */
   readonly #settingsByTopic = new Map<string, TopicConfiguration>();
   /** Replicas that the current registration reported as lost. Their logs are replaced by empty ones. */
   #lostReplicas: PartitionId[] = [];
@@ -129,7 +130,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     });
     this.#mirrors = new MirrorRoles(options.image, this, {
       configure: (partition) => partition.configure(this.#settings(partition.topicName)),
-      onCut: (partition) => this.#partitionOf(partition.log) && this.#reconfigure(partition, scheduler.now()),
+      onCut: (partition) => this.reapply(partition),
     });
     this.throttle = new ReplicationThrottle(options.nodeId, configuration);
     this.#proposals = new IsrProposals(this, controller, scheduler, (partition, now) => partition.reviewIsr(now));
@@ -193,9 +194,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   // --- the cluster
 
-  /**
-   * Called when the controller has registered this incarnation. Roles apply once the image contains the registration.
-   */
+  /** Called when the controller has registered this incarnation. Roles apply once the image has the registration. */
   registered(brokerEpoch: BrokerEpoch, lost: readonly PartitionId[] = []): void {
     if (brokerEpoch === this.#brokerEpoch) return;
     this.#brokerEpoch = brokerEpoch;
@@ -220,6 +219,11 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
       else if (before !== undefined) this.#remove(before, after);
     }
     for (const resource of delta.configs) this.#settingsChanged(resource, now);
+  }
+
+  /** Applies the partition's current config and registration, if this broker still has that replica. */
+  reapply(partition: Partition): void {
+    if (this.#partitionOf(partition.log)) this.#reconfigure(partition, this.#options.scheduler.now());
   }
 
   /** Whether a stalled flush blocks acknowledgments. The broker then has the controller move its leaderships (L3). */
@@ -350,7 +354,8 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     if (this.offline.staysOffline(registration)) return;
     const { leader, leaderEpoch } = registration;
     const partition = this.#getOrCreate(registration);
-    if (!this.#mirrors.prepare(partition, registration)) {
+    const isPrepared = this.#mirrors.prepare(partition, registration);
+    if (!isPrepared || this.#options.prepareRemote?.(partition, leader === this.nodeId) === false) {
       this.#fetchers.unfollow(partition);
       partition.stop(leaderEpoch);
     } else if (leader === this.nodeId) {
@@ -388,7 +393,8 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     onAdvanced: (log) => this.#logAdvanced(log),
     onDiskFull: (log) => this.#partitionOf(log)?.onDiskFull(),
     onFailed: (log, error) => this.#logFailed(log, error),
-    hasOtherCopy: (log) => this.#hasOtherCopy(log),
+    hasOtherCopy: ({ topicId, partition: index }) =>
+      hasOtherCopy(this.nodeId, this.#options.image.partition(topicId, index), this.partition(topicId, index)?.role),
   };
 
   #logAdvanced(log: ReplicaLog): void {
@@ -410,15 +416,6 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#fetchers.unfollow(partition);
     partition.fail();
     if (error.code === CORRUPT) this.#options.lost({ topicId, partition: index });
-  }
-
-  /** Whether another replica is known to have all committed records. One that shut down uncleanly may lack some. */
-  #hasOtherCopy({ topicId, partition }: ReplicaLog): boolean {
-    const { isr = [], elr = [], inDoubt = [] } = this.#options.image.partition(topicId, partition) ?? {};
-    const role = this.partition(topicId, partition)?.role;
-    // The leader may know a newer ISR than the image does.
-    const inSync = role?.kind === 'leader' ? role.isr.isr : isr;
-    return [...inSync, ...elr].some((id) => id !== this.nodeId && !inDoubt.includes(id));
   }
 
   /** The partition that uses this log. Undefined for a log that is being deleted, even if a new one has replaced it. */
@@ -486,9 +483,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   #settings(topicName: string): TopicConfiguration {
     const { image, nodeId, configuration } = this.#options;
-    const settings =
-      this.#settingsByTopic.get(topicName) ??
-      withoutOwnRetention(topicConfiguration(image, nodeId, configuration, topicName), image, topicName);
+    const settings = this.#settingsByTopic.get(topicName) ?? logSettings(image, nodeId, configuration, topicName);
     this.#settingsByTopic.set(topicName, settings);
     return settings;
   }

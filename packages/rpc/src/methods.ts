@@ -8,6 +8,7 @@ export {
   Mirrors,
   Operations,
   Queues,
+  RemoteStorage,
   Session,
   Transactions,
 } from './generated/client.ts';

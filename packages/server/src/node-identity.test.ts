@@ -1,5 +1,11 @@
 import type { NodeId, Random, StateStore, Uuid } from '@moldau/core';
-import { encodeMetadataBatch, MetadataLoader, MIRROR_VERSION, SECURITY_VERSION } from '@moldau/metadata';
+import {
+  encodeMetadataBatch,
+  MetadataLoader,
+  MIRROR_VERSION,
+  REMOTE_STORAGE_VERSION,
+  SECURITY_VERSION,
+} from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
 import {
   identityChange,
@@ -7,6 +13,7 @@ import {
   markJournal,
   markMirrors,
   markSecurityRecords,
+  markTieredStorage,
   nodeIdentity,
   storedIdentity,
   unmarkJournal,
@@ -89,19 +96,22 @@ test('a directory with users, ACLs or quotas keeps its identity, and blocks vers
   expect(nodeId).toEqual(['1 with users, ACLs or quotas, which need a later version of Moldau']);
 });
 
-test('a directory blocks earlier versions once the cluster may have mirrors, whatever its other marks', async () => {
+test.each([
+  ['mirrors', markMirrors, MIRROR_VERSION],
+  ['tiered topics', markTieredStorage, REMOTE_STORAGE_VERSION],
+])('a directory blocks earlier versions once it may have %s, whatever its other marks', async (what, mark, name) => {
   const state = emptyState();
   const first = await nodeIdentity(state, random, wanted(1), '/data');
   const loader = new MetadataLoader();
-  markMirrors(state, loader);
+  mark(state, loader);
   expect(state.get('node/identity')).toEqual(first);
   await markJournal(state);
-  loader.load(encodeMetadataBatch([{ type: 'FeatureLevelRecord', name: MIRROR_VERSION, featureLevel: 1 }], 0 as never));
+  loader.load(encodeMetadataBatch([{ type: 'FeatureLevelRecord', name, featureLevel: 1 }], 0 as never));
   await markCompactedLogs(state);
   await unmarkJournal(state);
   expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
   const { nodeId } = state.get('node/identity') as { nodeId: unknown };
-  expect(String(nodeId)).toBe('1 with mirrors, which need a later version of Moldau');
+  expect(String(nodeId)).toBe(`1 with ${what}, which need a later version of Moldau`);
 });
 
 describe('the mark for a journal', () => {

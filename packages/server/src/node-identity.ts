@@ -4,6 +4,7 @@ import {
   type MetadataLoader,
   MIRROR_VERSION,
   quorumClusterId,
+  REMOTE_STORAGE_VERSION,
   SHARE_STATE_VERSION,
 } from '@moldau/metadata';
 
@@ -66,8 +67,16 @@ const MIRRORS = ' with mirrors, which need a later version of Moldau';
 /** Blocks a downgrade to versions that would give the id of a share group to a consumer group. It has no digits. */
 const SHARE_GROUPS = ' with share groups, which need a later version of Moldau';
 
+/** Blocks a downgrade to versions that would take the local part of a tiered log for all of it. It has no digits. */
+const TIERED = ' with tiered topics, which need a later version of Moldau';
+
 /** The marks that wrap the identity, innermost first, by the property that holds what they wrap. */
-const wrappers = { withLogDirs: LOG_DIRS, withMirrors: MIRRORS, withShareGroups: SHARE_GROUPS } as const;
+const wrappers = {
+  withLogDirs: LOG_DIRS,
+  withMirrors: MIRRORS,
+  withShareGroups: SHARE_GROUPS,
+  withTieredTopics: TIERED,
+} as const;
 type Wrapper = keyof typeof wrappers;
 const wrapperNames = Object.keys(wrappers) as Wrapper[];
 
@@ -203,6 +212,11 @@ export function markMirrors(state: StateStore, loader: MetadataLoader): void {
 /** Blocks a downgrade as soon as the cluster may have share groups. */
 export function markShareGroups(state: StateStore, loader: MetadataLoader): void {
   markFeature(state, loader, SHARE_STATE_VERSION, 'withShareGroups');
+}
+
+/** Like `markMirrors`, for tiered topics. */
+export function markTieredStorage(state: StateStore, loader: MetadataLoader): void {
+  markFeature(state, loader, REMOTE_STORAGE_VERSION, 'withTieredTopics');
 }
 
 function markFeature(state: StateStore, loader: MetadataLoader, feature: string, wrapper: Wrapper): void {

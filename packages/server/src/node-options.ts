@@ -1,6 +1,7 @@
 import type { Configuration, NodeId, Services, Uuid } from '@moldau/core';
 import type { UserCredential } from '@moldau/metadata';
 import type { JournalOptions } from '@moldau/storage';
+import type { TieringLimits } from '@moldau/tiering';
 import type { ProcessDetails } from './diagnostics/node-report.ts';
 import type { ProcessStats } from './stats/node-stats.ts';
 
@@ -51,6 +52,8 @@ export interface NodeOptions {
   readonly regionBytesMin?: number | undefined;
   /** The limits of the journal. The simulator lowers them, because it has few logs and small records. */
   readonly journal?: JournalOptions | undefined;
+  /** The sizes and times of tiered storage. The simulator lowers them, because its logs are small and its runs short. */
+  readonly tieringLimits?: TieringLimits | undefined;
   /** The entries of `controller.quorum.bootstrap.servers` that are this node, besides its advertised peer address. */
   readonly ownSeeds?: readonly string[] | undefined;
   /** Returns the addresses of a seed whose name has several, and otherwise none. Never rejects. */

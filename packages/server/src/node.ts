@@ -14,7 +14,7 @@ import {
 import { imageAuthorizer, MetadataLoader, supportsOperations } from '@moldau/metadata';
 import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
-import type { Log, LogManager } from '@moldau/storage';
+import { type Log, type LogManager, LogTiering } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
 import { clientPortDiscovery, describeMember, discoveryService } from './founding/discovery-service.ts';
 import { type Established, establishIdentity, foundOrJoin } from './founding/establish-identity.ts';
@@ -29,7 +29,14 @@ import {
 } from './founding/quorum-membership.ts';
 import { checkLoneNodeSeeds, SeedWatch } from './founding/seed-watch.ts';
 import { LiveIdentity } from './live-identity.ts';
-import { markMirrors, markSecurityRecords, markShareGroups, type NodeIdentity, storeVoters } from './node-identity.ts';
+import {
+  markMirrors,
+  markSecurityRecords,
+  markShareGroups,
+  markTieredStorage,
+  type NodeIdentity,
+  storeVoters,
+} from './node-identity.ts';
 import type { NodeOptions } from './node-options.ts';
 import { openLogs } from './open-logs.ts';
 import { NodeOperations } from './operations/node-operations.ts';
@@ -176,6 +183,7 @@ export class MoldauNode {
     markSecurityRecords(state, loader);
     markMirrors(state, loader);
     markShareGroups(state, loader);
+    markTieredStorage(state, loader);
     const liveIdentity = new LiveIdentity(loader, ports);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
@@ -406,6 +414,7 @@ function openRoles(
         directories: logs.directories,
         create: (replica) => logs.place(replica),
         delete: (log) => logs.delete(log as ReturnType<LogManager['create']>),
+        tieringOf: (log) => new LogTiering(log as Log),
         get flushingSince() {
           return logs.flushingSince;
         },
@@ -419,6 +428,7 @@ function openRoles(
       image: loader.image,
       access,
       appliedMetadata: () => loader.publishedOffset,
+      tieringLimits: options.tieringLimits,
       quorum: { status: () => quorum.status(), activeController, quorumId: quorumIdOf(options, quorum) },
     },
     ports,

@@ -13,6 +13,9 @@ export { type EpochEnd, type EpochStart, LeaderEpochCache } from './log/leader-e
 export { Log } from './log/log.ts';
 export type { LogMirroring } from './log/log-mirroring.ts';
 export type { LogOwner } from './log/log-owner.ts';
+export { type LocalSegment, LogTiering } from './log/log-tiering.ts';
+export type { ProducerSeed } from './log/producer-seed.ts';
+export type { PendingMarker } from './producers/pending-marker.ts';
 export { ProducerState } from './producers/producer-state.ts';
 export { FAILOVER_COORDINATOR_EPOCH } from './producers/promotion.ts';
 export type { ServedBatches } from './read/batch-cache.ts';

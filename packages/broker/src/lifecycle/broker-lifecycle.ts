@@ -52,6 +52,7 @@ export interface BrokerIdentity {
   readonly rack: string | undefined;
   /** The static settings close all log directories to new replicas. */
   readonly cordoned?: boolean;
+  readonly hasObjectStore?: boolean;
   readonly features: readonly FeatureRange[];
   /** The broker epoch recorded by the last shutdown; undefined if that shutdown was unclean. */
   readonly cleanShutdownEpoch: BrokerEpoch | undefined;
@@ -94,7 +95,9 @@ export class BrokerLifecycle {
   #wasActive = false;
   #epoch = -1 as BrokerEpoch;
   #cleanShutdownEpoch: BrokerEpoch | undefined;
-  #stream: { to: ActiveController; stream: TypedStream<HeartbeatRequest> } | undefined;
+  /** `sentAt` has the times of the heartbeats that have no response yet. */
+  #stream: { to: ActiveController; stream: TypedStream<HeartbeatRequest>; sentAt: Instant[] } | undefined;
+  #confirmedAt = Number.NEGATIVE_INFINITY as Instant;
   #timer: Timer | undefined;
   #registration: { cancel(): void } | undefined;
   #positionsWanted: { topicId: TopicId; partition: number }[] = [];
@@ -119,6 +122,11 @@ export class BrokerLifecycle {
   /** Whether the broker has ever been unfenced. Until then its metadata may be far behind and lack topics. */
   get wasActive(): boolean {
     return this.#wasActive;
+  }
+
+  /** When this broker sent the last heartbeat that found it unfenced. Its session lasts from then on. */
+  get confirmedAt(): Instant {
+    return this.#confirmedAt;
   }
 
   /** The epoch of this broker's registration, or -1 before the first one. */
@@ -176,6 +184,7 @@ export class BrokerLifecycle {
     const stream = this.#openStream();
     // Retry quickly without a stream: a new controller soon fences the brokers that have not contacted it.
     this.#timer = this.#after(stream ? this.#options.heartbeatMs : RETRY_MS, () => this.sendHeartbeat());
+    this.#stream?.sentAt.push(this.#options.clock.now());
     stream?.send(this.#heartbeat());
   }
 
@@ -193,6 +202,7 @@ export class BrokerLifecycle {
       endpoints: identity.endpoints.map((endpoint) => messages.peer.Endpoint.create(endpoint)),
       rack: identity.rack ?? '',
       cordoned: identity.cordoned ?? false,
+      hasObjectStore: identity.hasObjectStore ?? false,
       ...this.#options.directories?.registration(lost),
       features: identity.features.map(({ name, min, max }) => ({ name, min, max })),
       // A broker that registers again without a restart still has all its data, except for the replicas in `lost`.
@@ -277,7 +287,7 @@ export class BrokerLifecycle {
         this.#retrySoon();
       },
     });
-    this.#stream = { to, stream };
+    this.#stream = { to, stream, sentAt: [] };
     return stream;
   }
 
@@ -289,7 +299,9 @@ export class BrokerLifecycle {
       this.#dropStream();
       return this.#state === 'leaving' ? this.#finishLeaving() : this.#register();
     }
+    const sentAt = this.#stream?.sentAt.shift();
     if (response.error !== Errors.NONE) return;
+    if (!response.fenced && sentAt !== undefined) this.#confirmedAt = sentAt;
     if (this.#state === 'leaving') {
       if (response.shouldShutDown) this.#finishLeaving();
       return;

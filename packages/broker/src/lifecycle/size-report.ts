@@ -15,10 +15,18 @@ export function measureSizes(
   const measureDisk = (topics: messages.peer.TopicSizes[]) => {
     const report = ({ total, usable }: DiskSpace = UNKNOWN) =>
       done({ totalBytes: total, usableBytes: usable, deletedBytes: logs.deletedBytes ?? 0, topics });
-    if (broker.directories !== undefined) report(broker.directories.space);
-    else broker.files.space(broker.configuration['log.dirs'][0] ?? '', (_, space) => report(space));
+    measureDisks(broker, report);
   };
   runInSteps(broker.requestScheduler, sizesByTopic(broker.replicas.partitions()), measureDisk, () => done(undefined));
+}
+
+/** The space of all log directories together. `done` gets undefined if it is unknown. */
+export function measureDisks(
+  broker: Pick<ApiBroker, 'configuration' | 'files' | 'directories'>,
+  done: (space: DiskSpace | undefined) => void,
+): void {
+  if (broker.directories !== undefined) done(broker.directories.space);
+  else broker.files.space(broker.configuration['log.dirs'][0] ?? '', (_, space) => done(space));
 }
 
 function* sizesByTopic(partitions: Iterable<Partition>): Generator<undefined, messages.peer.TopicSizes[]> {

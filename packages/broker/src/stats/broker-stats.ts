@@ -60,7 +60,7 @@ export class BrokerStats implements LocalBroker {
       stats.replicaBytes += bytes;
       if (replica?.role.kind !== 'leader') continue;
       stats.leaderBytes += bytes;
-      stats.records += Math.max(0, replica.highWatermark - replica.log.startOffset);
+      stats.records += Math.max(0, replica.highWatermark - replica.logStartOffset);
     }
     return stats;
   }

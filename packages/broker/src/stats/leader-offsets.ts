@@ -32,7 +32,7 @@ export function* leaderOffsets(
       const latest = replica?.latestOffset();
       if (replica === undefined || latest?.error !== Errors.NONE) continue;
       led.partitions.push(partition);
-      led.logStartOffsets.push(replica.log.startOffset);
+      led.logStartOffsets.push(replica.logStartOffset);
       led.highWatermarks.push(latest.offset);
     }
     if (led.partitions.length > 0) topics.push(led);

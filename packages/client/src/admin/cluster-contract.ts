@@ -179,6 +179,8 @@ export interface ReplicasDescription {
   bytes: number;
   /** Absent if the topic is not compacted, or if the broker is too old to report compaction. */
   compaction?: CompactionProgress | undefined;
+  /** Absent unless the topic has tiered storage. */
+  remote?: RemoteProgress | undefined;
   /** Why the partition could not be described, or undefined. */
   readonly error: MoldauError | undefined;
 }
@@ -197,6 +199,20 @@ export interface ReplicaProgress {
   inSync: boolean;
   /** The milliseconds since the replica was last caught up with the leader, or -1 if it never was. */
   caughtUpMsAgo: number;
+}
+
+/** The part of a tiered partition that is in the object store. */
+export interface RemoteProgress {
+  /** The first offset on the leader's disk. */
+  localStartOffset: number;
+  /** The next offset to upload. */
+  endOffset: number;
+  /** The size of the records in the store. */
+  bytes: number;
+  /** The bytes that are due for upload. */
+  lagBytes: number;
+  /** For how long the oldest of them have been due. */
+  lagMs: number;
 }
 
 /** The progress of compaction in the leader's log. */

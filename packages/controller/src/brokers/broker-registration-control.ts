@@ -162,5 +162,6 @@ function registrationOf(request: Request, endOffset: number): BrokerRegistration
     features: request.features.map(({ name, min, max }) => ({ name, min, max })),
     ...(request.cordoned && { cordoned: true }),
     ...(request.logDirs.length > 0 && { logDirs: request.logDirs }),
+    ...(request.hasObjectStore && { hasObjectStore: true }),
   };
 }

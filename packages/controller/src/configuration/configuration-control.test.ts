@@ -76,7 +76,7 @@ test.each([
   ['listener.name.out.gssapi.sasl.login.refresh.buffer.seconds', '100'],
   ['listener.name.out.num.network.threads', '4'],
   ['metric.reporters', 'com.example.Reporter'],
-  ['log.remote.copy.lag.ms', '-1'],
+  ['remote.log.reader.threads', '5'],
 ])("AlterConfigs accepts Kafka's dynamic setting %s, which has no effect", (name, value) => {
   expect(alterBroker('1', name, value).errorCode).toBe(Errors.NONE);
 });

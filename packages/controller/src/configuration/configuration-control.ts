@@ -36,6 +36,7 @@ import {
 import { type Decision, respond } from '../decision.ts';
 import { type ApiError, apiError } from '../partitions/assignments.ts';
 import { MIN_ISR, minIsrChange } from '../partitions/min-isr-change.ts';
+import type { TieredTopics } from '../remote/tiered-topics.ts';
 import { loggerChanges, storedType } from './broker-loggers.ts';
 import { CompactionLags } from './compaction-lags.ts';
 import type { FeatureGate, FeatureGates } from './feature-gate.ts';
@@ -54,10 +55,12 @@ export class ConfigurationControl {
   readonly #configuration: Configuration;
   readonly #operations: FeatureGate;
   readonly #shares: FeatureGate;
+  readonly #tiered: TieredTopics;
 
-  constructor(image: ClusterImage, configuration: Configuration, gates: FeatureGates) {
+  constructor(image: ClusterImage, configuration: Configuration, gates: FeatureGates, tiered: TieredTopics) {
     this.#operations = gates[OPERATIONS_VERSION];
     this.#shares = gates[SHARE_STATE_VERSION];
+    this.#tiered = tiered;
     this.#image = image;
     this.#configuration = configuration;
   }
@@ -106,11 +109,13 @@ export class ConfigurationControl {
       done.add(key);
       const wanted = duplicate ?? this.#validateResource(resource) ?? changesOf(resource, requested);
       const changes = 'error' in wanted ? wanted : this.#keepClusterMinIsr(resource, wanted);
+      const topic = resource.type === ResourceType.TOPIC ? this.#image.topicNamed(resourceName) : undefined;
       const failure =
         'error' in changes
           ? changes
           : (this.#validateChanges(resource, changes) ??
             this.#validateMirrored(resource, changes) ??
+            (topic && this.#tiered.validate(resourceName, changes)) ??
             lags.apply(resource, changes));
       if (failure !== undefined)
         return { errorCode: failure.error, errorMessage: failure.message, resourceType, resourceName };
@@ -119,6 +124,7 @@ export class ConfigurationControl {
         records.push(metadataRecord('ConfigRecord', { resourceType: resource.type, resourceName, name, value }));
         if (name === MIN_ISR) minimums.set(resourceName, value);
       }
+      if (topic !== undefined) pushAll(records, this.#tiered.records(topic.id, resourceName, changes as Changes));
       return { errorCode: Errors.NONE, errorMessage: null, resourceType, resourceName };
     });
     if (request.validateOnly) records.length = 0;

@@ -81,6 +81,11 @@ function planTopic(
   const isOurs = known?.mirror === mirror.name;
   const conflict = isOurs ? validateSync(name, known, sourceTopicId) : validateAdoption(topic, known, source);
   if (conflict !== undefined) return conflict;
+  if (!isOurs && image.remote.topics.has(topic.id))
+    return apiError(
+      Errors.POLICY_VIOLATION,
+      `cannot adopt topic '${name}', because it has tiered storage; use --prefix`,
+    );
   const added = partitions > topic.partitions.length ? planner.grow(topic, partitions) : [];
   if ('error' in added) return added;
   return [

@@ -12,6 +12,7 @@ import {
 import { CompactionLags } from '../configuration/compaction-lags.ts';
 import { type DescribeSettings, settingsDescriber, validateTopicSetting } from '../configuration/topic-settings.ts';
 import { type Decision, respond } from '../decision.ts';
+import type { TieredTopics } from '../remote/tiered-topics.ts';
 import {
   type ApiError,
   apiError,
@@ -46,8 +47,16 @@ export class TopicControl {
   readonly #configuration: Configuration;
   readonly #random: Pick<Random, 'uuid'>;
   readonly #available: Available;
+  readonly #tiered: TieredTopics;
 
-  constructor(image: ClusterImage, configuration: Configuration, random: Pick<Random, 'uuid'>, available: Available) {
+  constructor(
+    image: ClusterImage,
+    configuration: Configuration,
+    random: Pick<Random, 'uuid'>,
+    available: Available,
+    tiered: TieredTopics,
+  ) {
+    this.#tiered = tiered;
     this.#image = image;
     this.#configuration = configuration;
     this.#random = random;
@@ -150,7 +159,8 @@ export class TopicControl {
     if (settingError !== undefined) return apiError(Errors.INVALID_CONFIG, settingError);
     if (configs.length === 0) return undefined;
     const overrides = new Map(configs.map((config) => [config.name, config.value]));
-    return new CompactionLags(this.#image, this.#configuration).apply({ type: ResourceType.TOPIC, name }, overrides);
+    const lags = new CompactionLags(this.#image, this.#configuration);
+    return lags.apply({ type: ResourceType.TOPIC, name }, overrides) ?? this.#tiered.validate(name, overrides);
   }
 
   #plan(
@@ -170,6 +180,7 @@ export class TopicControl {
         metadataRecord('ConfigRecord', { resourceType: ResourceType.TOPIC, resourceName: name, name: setting, value }),
       ),
       ...assignments.map((replicas, partition) => newPartition(topicId, partition, replicas, this.#available, pinned)),
+      ...this.#tiered.records(topicId, name, overrides),
     ];
     const created = {
       name,

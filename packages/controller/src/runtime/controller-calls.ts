@@ -65,6 +65,10 @@ export interface ControllerCalls extends AdminCalls {
   /** A node's metadata fetch has announced something new about it. */
   readonly nodeAnnounced: Call<undefined, undefined>;
   readonly alterPartition: Call<messages.peer.AlterPartitionRequest, messages.peer.AlterPartitionResponse>;
+  readonly commitRemote: Call<messages.peer.CommitRemoteRequest, messages.peer.RemoteResponse>;
+  readonly markRemoteStore: Call<messages.peer.MarkRemoteStoreRequest, messages.peer.RemoteResponse>;
+  readonly finishRemoteDeletion: Call<messages.peer.FinishRemoteDeletionRequest, messages.peer.RemoteResponse>;
+  readonly restoreRemoteTopic: Call<messages.peer.RestoreRemoteTopicRequest, messages.peer.RemoteResponse>;
   readonly alterMirror: Call<messages.peer.AlterMirrorRequest, messages.peer.MirrorResponse>;
   readonly syncMirrorTopics: Call<messages.peer.SyncMirrorTopicsRequest, messages.peer.SyncMirrorTopicsResponse>;
   readonly alterMirrorTopics: Call<messages.peer.AlterMirrorTopicsRequest, messages.peer.MirrorResponse>;

@@ -1,6 +1,6 @@
-import { Errors, type Services } from '@moldau/core';
+import { Errors, type Services, type StreamAcceptor } from '@moldau/core';
 import { type Method, messages, methods, serveStream, serveUnary } from '@moldau/rpc';
-import type { CallName, ControllerCalls } from './controller-calls.ts';
+import type { CallName, ControllerCalls, StreamHeartbeat } from './controller-calls.ts';
 import type { ControllerHost } from './controller-host.ts';
 import { forward } from './forward.ts';
 import { operate } from './operate.ts';
@@ -32,13 +32,16 @@ export function controllerServices(host: ControllerHost): Services {
     const serve = serveUnary(method, (request, _, reply) => submit(type, request, reply as never, empty));
     return [method.path, serve] as const;
   };
-  let streams = 0;
 
   return new Map([
     unary(Controller.RegisterBroker, 'registerBroker'),
     unary(Controller.AlterPartition, 'alterPartition'),
     unary(Controller.AllocateProducerIds, 'allocateProducerIds'),
     unary(Controller.RequestRestart, 'requestRestart'),
+    unary(Controller.CommitRemote, 'commitRemote'),
+    unary(Controller.MarkRemoteStore, 'markRemoteStore'),
+    unary(Controller.FinishRemoteDeletion, 'finishRemoteDeletion'),
+    unary(Controller.RestoreRemoteTopic, 'restoreRemoteTopic'),
     unary(Controller.AlterMirror, 'alterMirror'),
     unary(Controller.SyncMirrorTopics, 'syncMirrorTopics'),
     unary(Controller.AlterMirrorTopics, 'alterMirrorTopics'),
@@ -51,22 +54,27 @@ export function controllerServices(host: ControllerHost): Services {
     ),
     [
       Controller.Heartbeat.path,
-      serveStream(Controller.Heartbeat, (responses) => {
-        const stream = ++streams;
-        return {
-          message: (heartbeat) => {
-            submit(
-              'heartbeat',
-              { ...heartbeat, stream },
-              (response) => responses.send(response),
-              peer.HeartbeatResponse.create(),
-            );
-            host.ping(heartbeat);
-          },
-          ended: () => responses.end(),
-          closed: () => host.submit({ type: 'heartbeatStreamBroke', request: { stream } }),
-        };
-      }),
+      acceptHeartbeats(host, (heartbeat, reply) =>
+        submit('heartbeat', heartbeat, reply, peer.HeartbeatResponse.create()),
+      ),
     ],
   ]);
+}
+
+function acceptHeartbeats(
+  host: ControllerHost,
+  submit: (heartbeat: StreamHeartbeat, reply: (response: messages.peer.HeartbeatResponse) => void) => void,
+): StreamAcceptor {
+  let streams = 0;
+  return serveStream(methods.Controller.Heartbeat, (responses) => {
+    const stream = ++streams;
+    return {
+      message: (heartbeat) => {
+        submit({ ...heartbeat, stream }, (response) => responses.send(response));
+        host.ping(heartbeat);
+      },
+      ended: () => responses.end(),
+      closed: () => host.submit({ type: 'heartbeatStreamBroke', request: { stream } }),
+    };
+  });
 }

@@ -41,6 +41,7 @@ export interface Start {
   /** The partitions of the only topic whose log directory is offline. */
   readonly offline?: number[];
   readonly logDirs?: string[];
+  readonly hasObjectStore?: boolean;
   /** The feature ranges that the broker supports. By default it has `operations.version` if the controller has. */
   readonly features?: readonly messages.peer.FeatureRange[];
 }
@@ -110,7 +111,7 @@ export class ControllerHarness {
    */
   register(
     id: number,
-    { after = 'crash', rack = '', lost = [], offline = [], logDirs = [], features }: Start = {},
+    { after = 'crash', rack = '', lost = [], offline = [], logDirs = [], hasObjectStore = false, features }: Start = {},
   ): number {
     if (after === 'new-disk' || !this.#disks.has(id)) this.#disks.set(id, this.#uuid());
     const topicId = [...this.image.topics.keys()][0];
@@ -123,6 +124,7 @@ export class ControllerHarness {
       endpoints: [{ name: 'CLIENT', host: '127.0.0.1', port: 9092, securityProtocol: 'PLAINTEXT' }],
       rack,
       cordoned: false,
+      hasObjectStore,
       offline: offline.map((partition) => ({ topicId: uuidToBytes(topicId!), partitions: [partition] })),
       logDirs,
       previousBrokerEpoch: after === 'clean' ? (this.#epochs.get(id) ?? -1) : -1,

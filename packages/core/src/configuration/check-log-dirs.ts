@@ -29,12 +29,16 @@ export function checkLogDirs(
 /** Rejects a key file inside a log directory, because every copy of the data would then reveal the credentials. */
 export function secretInLogDirs(configuration: Configuration, given: ReadonlyMap<string, GivenSetting>): string[] {
   const file = configuration['mirror.secret.file'];
-  const plain = (path: string) => `${path}/`.replace(/^(?:\.\/)+/, '').replace(/\/(?:\.?\/)+/g, '/');
-  const directory = configuration['log.dirs'].find((path) => file && plain(file).startsWith(plain(path)));
+  const directory = file === null ? undefined : logDirContaining(configuration, file);
   if (directory === undefined) return [];
   return [
     `${given.get('mirror.secret.file')?.origin}=${file}: the file is inside the log directory ${directory}, so a copy of the data would include its keys; move it`,
   ];
+}
+
+export function logDirContaining(configuration: Configuration, inner: string): string | undefined {
+  const plain = (path: string) => `${path}/`.replace(/^(?:\.\/)+/, '').replace(/\/(?:\.?\/)+/g, '/');
+  return configuration['log.dirs'].find((path) => plain(inner).startsWith(plain(path)));
 }
 
 function newDirectoryProblem(path: string, { lostBackslash }: GivenSetting, exists: PathExists): string | undefined {

@@ -1,6 +1,6 @@
 import { MECHANISMS } from './listener-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
-import { GiB, MiB, SECOND, type Setting, type Settings, UNBOUNDED } from './setting.ts';
+import { GiB, MiB, SECOND, type Setting, type Settings } from './setting.ts';
 
 type Row = readonly [type: Setting['type'], defaultValue: Setting['default'], min?: number];
 
@@ -18,13 +18,9 @@ const rows: Readonly<Record<string, Row>> = {
   'remote.list.offsets.request.timeout.ms': ['long', 30 * SECOND],
   'remote.log.index.file.cache.total.size.bytes': ['long', GiB],
   'remote.log.manager.copier.thread.pool.size': ['int', 10],
-  'remote.log.manager.copy.max.bytes.per.second': ['long', UNBOUNDED],
   'remote.log.manager.expiration.thread.pool.size': ['int', 10],
-  'remote.log.manager.fetch.max.bytes.per.second': ['long', UNBOUNDED],
   'remote.log.manager.follower.thread.pool.size': ['int', 2],
   'remote.log.reader.threads': ['int', 10],
-  'log.remote.copy.lag.bytes': ['long', -1, -1],
-  'log.remote.copy.lag.ms': ['long', 0, -1],
   'group.consumer.assignor.offload.enable': ['boolean', true],
   'group.share.assignor.offload.enable': ['boolean', true],
   'group.streams.assignor.offload.enable': ['boolean', true],

@@ -6,6 +6,7 @@ import { logSettings } from './log-settings.ts';
 import { mirrorSettings } from './mirror-settings.ts';
 import { networkSettings } from './network-settings.ts';
 import { quorumSettings } from './quorum-settings.ts';
+import { remoteStorageSettings } from './remote-storage-settings.ts';
 import { replicationSettings } from './replication-settings.ts';
 import { saslSettings } from './sasl-settings.ts';
 import type { Settings } from './setting.ts';
@@ -21,6 +22,7 @@ export const nodeSettingTables = {
   sasl: saslSettings,
   console: consoleSettings,
   log: logSettings,
+  remoteStorage: remoteStorageSettings,
   replication: replicationSettings,
   balancer: balancerSettings,
   group: groupSettings,
@@ -37,6 +39,7 @@ export const nodeSettings = {
   ...saslSettings,
   ...consoleSettings,
   ...logSettings,
+  ...remoteStorageSettings,
   ...replicationSettings,
   ...balancerSettings,
   ...groupSettings,

@@ -111,13 +111,25 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'sasl.oauthbearer.header.urlencode',
     'sasl.oauthbearer.scope',
   ],
-  'tiered storage is not supported': [
-    'remote.*',
-    'log.remote.*',
-    'log.local.retention.*',
-    'local.retention.*',
-    'follower.fetch.last.tiered.offset.enable',
+  'tiered storage needs no plugin and no metadata topic; set remote.log.storage.url': [
+    'remote.log.storage.system.enable',
+    'remote.log.storage.manager.*',
+    'remote.log.metadata.*',
+    'rsm.config.*',
+    'rlmm.config.*',
   ],
+  'uploads and downloads use no threads, and remote.log.cache.bytes limits their memory': [
+    'remote.log.manager.*thread.pool.size',
+    'remote.log.reader.*',
+    'remote.log.index.file.cache.*',
+  ],
+  'requests to the object store have their own back-off, and end after remote.log.storage.request.timeout.ms': [
+    'remote.log.manager.task.retry.*',
+    'remote.log.manager.*.quota.window.*',
+    'remote.fetch.max.wait.ms',
+    'remote.list.offsets.request.timeout.ms',
+  ],
+  'a new replica always skips the records that are in the object store': ['follower.fetch.last.tiered.offset.enable'],
   'the broker sets it for all members of a group, through group.consumer.*': [
     'session.timeout.ms',
     'heartbeat.interval.ms',

@@ -193,11 +193,11 @@ test('an empty configuration gives the defaults of a standalone node', () => {
 });
 
 test('a setting of an unsupported feature is reported', () => {
-  const properties = 'remote.log.manager.task.interval.ms=2\nmetadata.log.segment.ms=9\nreplica.fetch.max.bytes=5\n';
+  const properties = 'remote.log.reader.threads=2\nmetadata.log.segment.ms=9\nreplica.fetch.max.bytes=5\n';
   expect(resolveConfiguration({ properties })).toMatchObject({
     errors: [],
     notes: [
-      'remote.log.manager.task.interval.ms: tiered storage is not supported',
+      expect.stringMatching(/^remote.log.reader.threads: uploads and downloads use no threads/),
       expect.stringMatching(/^metadata.log.segment.ms: the metadata log is kept/),
       expect.stringMatching(/^replica.fetch.max.bytes: /),
     ],

@@ -1,4 +1,5 @@
 import { checkLogDirs, type PathExists, secretInLogDirs } from './check-log-dirs.ts';
+import { remoteStorageErrors, remoteStorageNotes } from './check-remote-storage.ts';
 import { type ClientConfiguration, defaultClientConfiguration } from './client-configuration.ts';
 import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
@@ -88,12 +89,14 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
       ...contradictingLags(configuration),
       ...disabledSettingNotes(configuration, given),
       ...oneDirectoryNotes(configuration, given),
+      ...remoteStorageNotes(configuration, given),
     ],
     errors: [
       ...errors,
       ...read.errors,
       ...securityErrors(given),
       ...secretInLogDirs(configuration, given),
+      ...remoteStorageErrors(configuration, given),
       ...(isThere ? checkLogDirs(given.get('log.dirs'), defaults?.get('log.dirs'), isThere) : []),
     ],
   };

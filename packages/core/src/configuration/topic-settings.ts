@@ -11,11 +11,11 @@ export const topicOnlySettings = {
   'errors.deadletterqueue.group.enable': { type: 'boolean', default: false,
     meaning: 'Whether share groups may use the topic for their dead letters. The broker writes those without checking ACLs.' },
   'remote.storage.enable': { type: 'boolean', default: false,
-    meaning: 'Whether closed segments are copied to tiered storage.' },
+    meaning: 'Whether the records are copied to the object store of remote.log.storage.url, so that the brokers can delete them after the local retention.' },
   'remote.log.copy.disable': { type: 'boolean', default: false,
     meaning: 'Stops copying segments to tiered storage, and keeps those that are already there.' },
   'remote.log.delete.on.disable': { type: 'boolean', default: false,
-    meaning: 'Whether remote segments are deleted when tiered storage is disabled.' },
+    meaning: 'Must be true to turn remote.storage.enable off, which deletes the records that only the object store has.' },
 } as const satisfies Settings;
 
 /** All topic settings, by their topic-level names. `node` is the node setting that applies without an override. */

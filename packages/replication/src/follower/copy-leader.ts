@@ -45,7 +45,11 @@ export function appendFromLeader(partition: Partition, response: LeaderResponse)
 /** Truncates a log that diverges from the leader's before `fetchOffset` (KIP-101, KIP-279, KIP-595). */
 export function truncateToLeader(partition: Partition, response: LeaderResponse, shared: EpochEnd): ReplicationResult {
   if (!isCurrent(partition, response)) return 'outdated';
-  partition.log.truncateTo(truncationPoint(partition.log, shared));
+  const { log, remote } = partition;
+  const offset = truncationPoint(log, shared);
+  // An empty log below the remote end would copy from there without the producers of the records before (TS5).
+  if (remote !== undefined && offset < log.startOffset) log.resetTo(response.logStartOffset);
+  else log.truncateTo(offset);
   return DONE;
 }
 
@@ -54,6 +58,13 @@ export function restartFromLeader(partition: Partition, response: LeaderResponse
   if (!isCurrent(partition, response)) return 'outdated';
   partition.log.resetTo(response.logStartOffset);
   return DONE;
+}
+
+/** Handles a leader that has the next records only in the object store. The fetcher retries after its backoff. */
+export function skipToRemoteEnd(partition: Partition, response: LeaderResponse): ReplicationResult {
+  if (!isCurrent(partition, response)) return 'outdated';
+  partition.remote?.skipToRemoteEnd();
+  return { error: Errors.OFFSET_MOVED_TO_TIERED_STORAGE };
 }
 
 /**

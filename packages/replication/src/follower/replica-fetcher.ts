@@ -22,6 +22,7 @@ import {
   type LeaderResponse,
   type ReplicationResult,
   restartFromLeader,
+  skipToRemoteEnd,
   truncateToLeader,
 } from './copy-leader.ts';
 
@@ -248,6 +249,7 @@ export class ReplicaFetcher implements IterationTask {
     const { startOffset: previousStart, endOffset: previousEnd } = partition.log;
     let result: ReplicationResult;
     if (records.error === Errors.OFFSET_OUT_OF_RANGE) result = restartFromLeader(partition, response);
+    else if (records.error === Errors.OFFSET_MOVED_TO_TIERED_STORAGE) result = skipToRemoteEnd(partition, response);
     else if (records.error !== Errors.NONE) result = { error: errorInfo(records.error).code };
     else if (records.divergingEndOffset < 0) result = appendFromLeader(partition, response);
     else {

@@ -48,7 +48,7 @@ const COALESCED_BYTES_MAX = 256 * 1024;
 /**
  * One consumer's long poll (KIP-227). It responds immediately on an error, with `minBytes`, when a partition has more
  * records than fit, or when it may not wait. Otherwise it reads again, at most once per event-loop iteration, when a
- * partition's high watermark or role changes. The last stable offset advances only with the high watermark.
+ * partition's high watermark or role changes, or a download ends. The last stable offset advances only with the high watermark.
  *
  * When many consumers read the end of a partition, small responses are coalesced: each is held back until at most
  * `gatherMs` after its request arrived, so that it carries more records.
@@ -156,7 +156,8 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
         read = { kind: 'served', batches: [], bytes: 0, next: requested.fetchOffset };
       }
       // Take the offsets in the same synchronous step as the records, so that they are consistent with them.
-      const { highWatermark, lastStableOffset, startOffset: logStartOffset } = partition?.log ?? NO_OFFSETS;
+      const { highWatermark, lastStableOffset } = partition?.log ?? NO_OFFSETS;
+      const logStartOffset = partition?.logStartOffset ?? NONE;
       if (read.kind === 'served') {
         bytes += read.bytes;
         if (read.next < (requested.readCommitted ? lastStableOffset : highWatermark)) isLeftOver = true;
@@ -251,7 +252,7 @@ function isStillIdle(
 ): boolean {
   if (partition?.role !== role) return false;
   const { log } = partition;
-  if (log.highWatermark !== highWatermark || log.startOffset !== logStartOffset) return false;
+  if (log.highWatermark !== highWatermark || partition.logStartOffset !== logStartOffset) return false;
   return lastStableOffset === highWatermark || lastStableOffset === log.lastStableOffset;
 }
 
@@ -287,7 +288,7 @@ function partitionFetch(
 }
 
 const NONE = -1 as Offset;
-const NO_OFFSETS = { highWatermark: NONE, lastStableOffset: NONE, startOffset: NONE };
+const NO_OFFSETS = { highWatermark: NONE, lastStableOffset: NONE };
 const UNKNOWN = { kind: 'error', error: Errors.UNKNOWN_TOPIC_OR_PARTITION } as const;
 const NOT_LEADER = { kind: 'error', error: Errors.NOT_LEADER_OR_FOLLOWER } as const;
 const UNREADABLE = { kind: 'error', error: Errors.KAFKA_STORAGE_ERROR } as const;

@@ -90,22 +90,24 @@ export class FollowedPartition implements PartitionWatcher {
     const outcome = this.#outcome === Errors.NONE ? partition.checkLeader(report.leaderEpoch) : this.#outcome;
     if (outcome !== Errors.NONE) return this.#errorUpdate(report, outcome);
 
-    const { highWatermark, log } = partition;
+    const { highWatermark, logStartOffset, log } = partition;
     const from = report.logEndOffset;
     const read = from < log.endOffset ? partition.readForFollower(from, maxBytes, atLeastOne) : undefined;
     if (read?.kind === 'cold') return 'cold';
-    if (read?.kind === 'error') return this.#errorUpdate(report, read.error);
+    if (read?.kind === 'error') {
+      const hasMoved = partition.remote?.hasLeftBehind(report);
+      return this.#errorUpdate(report, hasMoved ? Errors.OFFSET_MOVED_TO_TIERED_STORAGE : read.error);
+    }
     if (read?.bytes === 0) return 'large';
     // A follower caps the high watermark at its log end offset. Without the same cap here, updates would never stop.
     const known = Math.min(highWatermark, from) as Offset;
-    const hasUpdate =
-      read !== undefined || known > this.#knownHighWatermark || log.startOffset > this.#knownStartOffset;
+    const hasUpdate = read !== undefined || known > this.#knownHighWatermark || logStartOffset > this.#knownStartOffset;
     const needsFlush = partition.durability === 'fsync';
     const mayNotFlush = needsFlush && !this.#knowsToFlush && report.flushedOffset < from;
     if (!hasUpdate && !mayNotFlush) return undefined;
     this.#knowsToFlush = needsFlush;
     this.#knownHighWatermark = known;
-    this.#knownStartOffset = log.startOffset;
+    this.#knownStartOffset = logStartOffset;
     return { ...this.#message(report), records: read?.batches ?? NO_BYTES, holds: read?.holds };
   }
 
@@ -131,7 +133,7 @@ export class FollowedPartition implements PartitionWatcher {
       leaderEpoch: report.leaderEpoch,
       fetchOffset: report.logEndOffset,
       highWatermark: this.#partition?.highWatermark ?? 0,
-      logStartOffset: log?.startOffset ?? 0,
+      logStartOffset: this.#partition?.logStartOffset ?? 0,
       divergingEpoch: -1,
       divergingEndOffset: -1,
       records: NO_BYTES,

@@ -1,5 +1,5 @@
 import type { BrokerEpoch, ErrorCode, Instant, LeaderEpoch, NodeId, Offset, PartitionEpoch } from '@moldau/core';
-import { Errors } from '@moldau/core';
+import { Errors, minOf, NO_OFFSET } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import { advanceHighWatermark } from './high-watermark.ts';
 import {
@@ -117,6 +117,13 @@ export class Leadership {
 
   highWatermark(current: Offset, minInsyncReplicas: number): Offset {
     return advanceHighWatermark(current, this.#isr, minInsyncReplicas, (id) => this.position(id));
+  }
+
+  /** The smallest log start offset in the ISR, given the leader's own. */
+  lowWatermark(own: Offset): Offset {
+    const others = this.#isr.isr.filter((id) => id !== this.#self);
+    const starts = others.map((id) => this.replica(id)?.logStartOffset ?? NO_OFFSET);
+    return minOf(starts, own) as Offset;
   }
 
   /**

@@ -1,6 +1,15 @@
-import { type ErrorCode, Errors, type FileRegion, type LeaderEpoch, type NodeId, type Offset } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  type FileRegion,
+  type LeaderEpoch,
+  NO_EPOCH,
+  type NodeId,
+  type Offset,
+} from '@moldau/core';
 import { divergence } from '../divergence.ts';
 import type { EmptyBatches } from '../mirror/empty-batches.ts';
+import type { RemoteLog } from '../remote/remote-log.ts';
 import type { EpochEnd, LogRead, ReplicaLog } from '../replica-log.ts';
 import type { ReplicaRole } from '../replica-role.ts';
 import type { Leadership } from './leadership.ts';
@@ -42,8 +51,10 @@ interface ReadablePartition {
   readonly role: ReplicaRole;
   readonly leaderEpoch: LeaderEpoch;
   readonly highWatermark: Offset;
+  readonly logStartOffset: Offset;
   readonly isZstd: boolean;
   readonly mirror?: { readonly emptyBatches: EmptyBatches } | undefined;
+  readonly remote?: RemoteLog | undefined;
   checkLeader(leaderEpoch: LeaderEpoch, orFollows?: boolean): ErrorCode;
 }
 
@@ -62,22 +73,42 @@ export function readPartition(
   fetch: PartitionFetch,
   others: OtherReplicas,
 ): PartitionRead {
-  const { log, role, leaderEpoch } = partition;
+  const { log, role, leaderEpoch, remote } = partition;
   const { fetchOffset, rack } = fetch;
   const error = partition.checkLeader(fetch.leaderEpoch, fetch.fromFollowers);
   if (error !== Errors.NONE) return { kind: 'error', error };
   if (fetch.lacksZstd && partition.isZstd) return { kind: 'error', error: Errors.UNSUPPORTED_COMPRESSION_TYPE };
   if (role.kind !== 'leader') return readOnFollower(partition, fetch);
-  if (fetchOffset < log.startOffset) return OUT_OF_RANGE;
+  if (fetchOffset < partition.logStartOffset) return OUT_OF_RANGE;
   // The consumer names an epoch that this leader does not know, so its end offset cannot be determined here.
   if (fetch.lastFetchedEpoch > leaderEpoch) return BEYOND_END;
   // Check divergence before the range: a consumer of truncated records may be beyond the log end offset.
-  const end = divergence(log, fetchOffset, fetch.lastFetchedEpoch);
+  const end = remote ? tieredDivergence(log, remote, fetch) : divergence(log, fetchOffset, fetch.lastFetchedEpoch);
+  if (end === Errors.OFFSET_NOT_AVAILABLE) return nothingAt(fetchOffset);
+  if (typeof end === 'number') return { kind: 'error', error: end };
   if (end !== undefined) return { kind: 'diverging', end };
-  if (isOutOfRange(log, fetchOffset)) return BEYOND_END;
+  if (fetchOffset > log.endOffset) return BEYOND_END;
   // Redirect only after these checks, because a follower does not report divergence to consumers.
   const replica = rack && others.preferredReadReplica(role, rack, fetchOffset);
   return replica ? { kind: 'preferred-replica', replica } : readVisible(partition, fetch);
+}
+
+/** Like `divergence`, with the epochs of the remote records. A read of the local log does not wait for those (TS6). */
+function tieredDivergence(
+  log: ReplicaLog,
+  remote: RemoteLog,
+  { fetchOffset, lastFetchedEpoch }: PartitionFetch,
+): EpochEnd | ErrorCode | undefined {
+  const { startOffset } = remote;
+  if (lastFetchedEpoch === NO_EPOCH || fetchOffset <= startOffset) return undefined;
+  const shared = remote.endOffsetForEpoch(lastFetchedEpoch);
+  if (typeof shared === 'number') return fetchOffset === log.startOffset ? undefined : shared;
+  const whole = { startOffset, endOffset: log.endOffset, endOffsetForEpoch: () => shared };
+  return divergence(whole, fetchOffset, lastFetchedEpoch);
+}
+
+function nothingAt(offset: Offset): LogRead {
+  return { kind: 'served', batches: [], bytes: 0, next: offset };
 }
 
 export function isOutOfRange(log: ReplicaLog, offset: Offset): boolean {
@@ -87,7 +118,7 @@ export function isOutOfRange(log: ReplicaLog, offset: Offset): boolean {
 /** Reads on a follower. Beyond its log end offset the consumer is sent back to the leader, which knows the true end. */
 function readOnFollower(partition: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
   if (fetch.fetchOffset > partition.log.endOffset) return { kind: 'error', error: Errors.OFFSET_NOT_AVAILABLE };
-  if (isOutOfRange(partition.log, fetch.fetchOffset)) return OUT_OF_RANGE;
+  if (fetch.fetchOffset < partition.logStartOffset) return OUT_OF_RANGE;
   return readVisible(partition, fetch);
 }
 
@@ -100,12 +131,14 @@ function readVisible(partition: ReadablePartition, fetch: PartitionFetch): LogRe
   );
 }
 
-function readBatches({ log, highWatermark }: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
+function readBatches(
+  { log, highWatermark, remote }: ReadablePartition,
+  fetch: PartitionFetch,
+): LogRead<Buffer | FileRegion> {
   const { fetchOffset, maxBytes, atLeastOne, readCommitted } = fetch;
   const end = readCommitted ? log.lastStableOffset : highWatermark;
-  if (fetchOffset >= end || (maxBytes <= 0 && !atLeastOne)) {
-    return { kind: 'served', batches: [], bytes: 0, next: fetchOffset };
-  }
+  if (fetchOffset >= end || (maxBytes <= 0 && !atLeastOne)) return nothingAt(fetchOffset);
+  if (remote && fetchOffset < log.startOffset) return remote.read(fetchOffset, maxBytes, atLeastOne, !!readCommitted);
   if (fetch.takesRegions && log.reader.readParts)
     return log.reader.readParts(fetchOffset, maxBytes, atLeastOne, !!readCommitted);
   if (readCommitted) return log.reader.readCommitted(fetchOffset, maxBytes, atLeastOne);

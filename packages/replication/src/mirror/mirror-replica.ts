@@ -12,7 +12,7 @@ import { EmptyBatches } from './empty-batches.ts';
 interface MirroredPartition {
   readonly log: ReplicaLog;
   readonly role: ReplicaRole;
-  logGrew(): void;
+  changed(change: 'log-end'): void;
 }
 
 export interface MirrorReplicaHost {
@@ -73,7 +73,7 @@ export class MirrorReplica {
       const append = log.appendAsLeader(encodeMarker(marker, timestamp), role.leaderEpoch, timestamp, 'node');
       if (append.error !== Errors.NONE) return append;
       this.abortedTransactions++;
-      this.#partition.logGrew();
+      this.#partition.changed('log-end');
     }
     return undefined;
   }
@@ -89,7 +89,7 @@ export class MirrorReplica {
     for (let at = 0; at < batches.length; at += batchBytes(batches, at))
       stampBatch(batches, at, baseOffset(batches, at), leaderEpoch);
     const result = log.appendAsFollower(batches);
-    if (result.error === Errors.NONE) this.#partition.logGrew();
+    if (result.error === Errors.NONE) this.#partition.changed('log-end');
     return result;
   }
 }

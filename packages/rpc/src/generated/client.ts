@@ -475,6 +475,26 @@ export const Compaction = message<Compaction>('Compaction', [
   [5, 'error', 'string'],
 ]);
 
+/** The part of a partition that is in the object store. */
+export interface RemoteLog {
+  /** the first offset on the leader's disk */
+  localStartOffset: number;
+  /** the next offset to upload */
+  endOffset: number;
+  bytes: number;
+  /** of closed segments that are due for upload */
+  lagBytes: number;
+  /** for how long an upload has been due */
+  lagMs: number;
+}
+export const RemoteLog = message<RemoteLog>('RemoteLog', [
+  [1, 'localStartOffset', 'int64'],
+  [2, 'endOffset', 'int64'],
+  [3, 'bytes', 'int64'],
+  [4, 'lagBytes', 'int64'],
+  [5, 'lagMs', 'int64'],
+]);
+
 export interface PartitionReplicas {
   topic: string;
   partition: number;
@@ -487,6 +507,8 @@ export interface PartitionReplicas {
   bytes: number;
   /** absent if the topic is not compacted, or the broker runs an older version */
   compaction?: Compaction | undefined;
+  /** absent if the topic is not tiered */
+  remote?: RemoteLog | undefined;
 }
 export const PartitionReplicas = message<PartitionReplicas>('PartitionReplicas', [
   [1, 'topic', 'string'],
@@ -498,6 +520,7 @@ export const PartitionReplicas = message<PartitionReplicas>('PartitionReplicas',
   [7, 'replicas', ReplicaState, 'repeated'],
   [8, 'bytes', 'int64'],
   [9, 'compaction', Compaction],
+  [10, 'remote', RemoteLog],
 ]);
 
 export interface DescribeReplicasResponse {
@@ -2760,6 +2783,247 @@ export const QueueResults = message<QueueResults>('QueueResults', [
   [1, 'error', 'int32'],
   [2, 'message', 'string'],
   [3, 'results', GroupOffsetResult, 'repeated'],
+export interface DescribeStorageRequest {
+  /** only the broker that serves the call reports */
+  ownOnly: boolean;
+}
+export const DescribeStorageRequest = message<DescribeStorageRequest>('DescribeStorageRequest', [
+  [1, 'ownOnly', 'bool'],
+]);
+
+export interface StalledUpload {
+  topic: string;
+  partition: number;
+  reason: string;
+}
+export const StalledUpload = message<StalledUpload>('StalledUpload', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'reason', 'string'],
+]);
+
+export interface BrokerStorage {
+  id: number;
+  /** ok, failing, unconfigured (it has no store) or unknown (it does not respond) */
+  state: string;
+  url: string;
+  /** why it is failing */
+  problem: string;
+  /** the last failed request, even if the store works again */
+  lastError: string;
+  lastErrorMsAgo: number;
+  /** of closed segments that are due for upload, in the partitions that it leads */
+  lagBytes: number;
+  lagMs: number;
+  /** at the present growth of what cannot be deleted locally; -1: that does not grow */
+  diskFullInMs: number;
+  /** at most 20 */
+  stalled: StalledUpload[];
+}
+export const BrokerStorage = message<BrokerStorage>('BrokerStorage', [
+  [1, 'id', 'int32'],
+  [2, 'state', 'string'],
+  [3, 'url', 'string'],
+  [4, 'problem', 'string'],
+  [5, 'lastError', 'string'],
+  [6, 'lastErrorMsAgo', 'int64'],
+  [7, 'lagBytes', 'int64'],
+  [8, 'lagMs', 'int64'],
+  [9, 'diskFullInMs', 'int64'],
+  [10, 'stalled', StalledUpload, 'repeated'],
+]);
+
+export interface TieredTopic {
+  name: string;
+  remoteId: string;
+  partitions: number;
+  bytes: number;
+}
+export const TieredTopic = message<TieredTopic>('TieredTopic', [
+  [1, 'name', 'string'],
+  [2, 'remoteId', 'string'],
+  [3, 'partitions', 'int32'],
+  [4, 'bytes', 'int64'],
+]);
+
+export interface DescribeStorageResponse {
+  error: number;
+  message: string;
+  brokers: BrokerStorage[];
+  topics: TieredTopic[];
+  /** the remote ids of deleted topics */
+  pendingDeletions: string[];
+  /** they have remote.storage.enable=true, but are not tiered */
+  inactiveTopics: string[];
+}
+export const DescribeStorageResponse = message<DescribeStorageResponse>('DescribeStorageResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'brokers', BrokerStorage, 'repeated'],
+  [4, 'topics', TieredTopic, 'repeated'],
+  [5, 'pendingDeletions', 'string', 'repeated'],
+  [6, 'inactiveTopics', 'string', 'repeated'],
+]);
+
+export interface ListStoredTopicsRequest {
+}
+export const ListStoredTopicsRequest = message<ListStoredTopicsRequest>('ListStoredTopicsRequest', [
+]);
+
+export interface StoredTopic {
+  remoteId: string;
+  /** empty if the prefix has no readable manifest */
+  name: string;
+  partitions: number;
+  bytes: number;
+  /** -1: it has no record */
+  newestTimestamp: number;
+  /** in this cluster: tiered, inherited (taken over), borrowed, deleting, or empty */
+  use: string;
+  /** the topic here that owns or borrows it */
+  usedBy: string;
+  /** the remote ids from which it was restored */
+  continues: string[];
+}
+export const StoredTopic = message<StoredTopic>('StoredTopic', [
+  [1, 'remoteId', 'string'],
+  [2, 'name', 'string'],
+  [3, 'partitions', 'int32'],
+  [4, 'bytes', 'int64'],
+  [5, 'newestTimestamp', 'int64'],
+  [6, 'use', 'string'],
+  [7, 'usedBy', 'string'],
+  [8, 'continues', 'string', 'repeated'],
+]);
+
+export interface ListStoredTopicsResponse {
+  error: number;
+  message: string;
+  topics: StoredTopic[];
+}
+export const ListStoredTopicsResponse = message<ListStoredTopicsResponse>('ListStoredTopicsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'topics', StoredTopic, 'repeated'],
+]);
+
+export interface CheckStoredPartitionRequest {
+  topic: string;
+  partition: number;
+  /** also downloads every object and verifies its checksums */
+  full: boolean;
+  /** 0, and then the next_offset of the last response */
+  fromOffset: number;
+}
+export const CheckStoredPartitionRequest = message<CheckStoredPartitionRequest>('CheckStoredPartitionRequest', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'full', 'bool'],
+  [4, 'fromOffset', 'int64'],
+]);
+
+export interface ObjectProblem {
+  /** missing, corrupt, or orphan: no manifest names it, so a leader will delete it */
+  kind: string;
+  key: string;
+  detail: string;
+}
+export const ObjectProblem = message<ObjectProblem>('ObjectProblem', [
+  [1, 'kind', 'string'],
+  [2, 'key', 'string'],
+  [3, 'detail', 'string'],
+]);
+
+export interface CheckStoredPartitionResponse {
+  error: number;
+  message: string;
+  /** -1: done */
+  nextOffset: number;
+  /** checked by this call */
+  segments: number;
+  bytes: number;
+  problems: ObjectProblem[];
+}
+export const CheckStoredPartitionResponse = message<CheckStoredPartitionResponse>('CheckStoredPartitionResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'nextOffset', 'int64'],
+  [4, 'segments', 'int32'],
+  [5, 'bytes', 'int64'],
+  [6, 'problems', ObjectProblem, 'repeated'],
+]);
+
+export interface RestoreTopicRequest {
+  remoteId: string;
+  /** empty: the stored name */
+  name: string;
+  /** 0: the stored one */
+  replicationFactor: number;
+  /** the cluster that wrote the prefix is gone, so this one may delete in it */
+  takeOver: boolean;
+  /** a partition with missing objects starts behind the last of them */
+  skipDamaged: boolean;
+  validateOnly: boolean;
+}
+export const RestoreTopicRequest = message<RestoreTopicRequest>('RestoreTopicRequest', [
+  [1, 'remoteId', 'string'],
+  [2, 'name', 'string'],
+  [3, 'replicationFactor', 'int32'],
+  [4, 'takeOver', 'bool'],
+  [5, 'skipDamaged', 'bool'],
+  [6, 'validateOnly', 'bool'],
+]);
+
+export interface RestoredPartition {
+  partition: number;
+  startOffset: number;
+  endOffset: number;
+  bytes: number;
+  skippedOffsets: number;
+}
+export const RestoredPartition = message<RestoredPartition>('RestoredPartition', [
+  [1, 'partition', 'int32'],
+  [2, 'startOffset', 'int64'],
+  [3, 'endOffset', 'int64'],
+  [4, 'bytes', 'int64'],
+  [5, 'skippedOffsets', 'int64'],
+]);
+
+export interface RestoreTopicResponse {
+  error: number;
+  message: string;
+  name: string;
+  partitions: RestoredPartition[];
+  /** the stored values of the retention settings, which are now unlimited */
+  replacedConfigs: Map<string, string>;
+}
+export const RestoreTopicResponse = message<RestoreTopicResponse>('RestoreTopicResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'name', 'string'],
+  [4, 'partitions', RestoredPartition, 'repeated'],
+  [5, 'replacedConfigs', 'string', 'map'],
+]);
+
+export interface PurgePrefixRequest {
+  remoteId: string;
+}
+export const PurgePrefixRequest = message<PurgePrefixRequest>('PurgePrefixRequest', [
+  [1, 'remoteId', 'string'],
+]);
+
+export interface PurgePrefixResponse {
+  error: number;
+  message: string;
+  /** by this call */
+  deleted: number;
+  remaining: number;
+}
+export const PurgePrefixResponse = message<PurgePrefixResponse>('PurgePrefixResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'deleted', 'int64'],
+  [4, 'remaining', 'int64'],
 ]);
 
 export interface AuthenticateRequest {
@@ -3150,6 +3414,23 @@ export const Queues = {
   Reset: method('/moldau.client.v1.Queues/Reset', 'unary', ResetQueueRequest, QueueResults),
   /** Deletes the progress of an empty group in topics. Send it to the coordinator. */
   DeleteOffsets: method('/moldau.client.v1.Queues/DeleteOffsets', 'unary', DeleteQueueOffsetsRequest, QueueResults),
+};
+
+/**
+ * Inspects the object store of tiered topics, and restores topics from it. Any broker serves a call. RestoreTopic and
+ * PurgePrefix need Alter on the cluster, and the other methods need Describe. A remote id names the prefix of a topic.
+ */
+export const RemoteStorage = {
+  /** Reports whether each broker reaches the store, and what it has yet to upload. */
+  DescribeStorage: method('/moldau.client.v1.RemoteStorage/DescribeStorage', 'unary', DescribeStorageRequest, DescribeStorageResponse),
+  /** Lists the topics in the store, whichever cluster wrote them. */
+  ListStoredTopics: method('/moldau.client.v1.RemoteStorage/ListStoredTopics', 'unary', ListStoredTopicsRequest, ListStoredTopicsResponse),
+  /** Compares the manifest of a partition with the objects in the store. Repeat the request until it is done. */
+  CheckStoredPartition: method('/moldau.client.v1.RemoteStorage/CheckStoredPartition', 'unary', CheckStoredPartitionRequest, CheckStoredPartitionResponse),
+  /** Creates a topic from the objects of a prefix. It copies no records. */
+  RestoreTopic: method('/moldau.client.v1.RemoteStorage/RestoreTopic', 'unary', RestoreTopicRequest, RestoreTopicResponse),
+  /** Deletes objects of a prefix that this cluster does not use. Repeat the request until none remain. */
+  PurgePrefix: method('/moldau.client.v1.RemoteStorage/PurgePrefix', 'unary', PurgePrefixRequest, PurgePrefixResponse),
 };
 
 /**

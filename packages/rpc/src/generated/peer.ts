@@ -256,6 +256,8 @@ export interface RegisterBrokerRequest {
   offline: TopicPartitions[];
   /** the paths of the directories for replicas; empty: it has only its home directory */
   logDirs: string[];
+  /** it has remote.log.storage.url */
+  hasObjectStore: boolean;
 }
 export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBrokerRequest', [
   [1, 'clusterId', 'string'],
@@ -271,6 +273,7 @@ export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBro
   [11, 'quorumId', 'string'],
   [12, 'offline', TopicPartitions, 'repeated'],
   [13, 'logDirs', 'string', 'repeated'],
+  [14, 'hasObjectStore', 'bool'],
 ]);
 
 export interface RegisterBrokerResponse {
@@ -856,6 +859,102 @@ export const AlterMirrorPartitionsResponse = message<AlterMirrorPartitionsRespon
   [1, 'error', 'int32'],
   [2, 'leaderId', 'int32'],
   [3, 'errors', 'int32', 'repeated'],
+]);
+
+/** Ids in the messages of tiered storage are in base64url. */
+export interface RemotePointer {
+  partition: number;
+  /** one above the version that it replaces */
+  version: number;
+  startOffset: number;
+  endOffset: number;
+  lastEpoch: number;
+  maxTimestamp: number;
+  bytes: number;
+  manifestKey: string;
+  manifestCrc: number;
+}
+export const RemotePointer = message<RemotePointer>('RemotePointer', [
+  [1, 'partition', 'int32'],
+  [2, 'version', 'int64'],
+  [3, 'startOffset', 'int64'],
+  [4, 'endOffset', 'int64'],
+  [5, 'lastEpoch', 'int32'],
+  [6, 'maxTimestamp', 'int64'],
+  [7, 'bytes', 'int64'],
+  [8, 'manifestKey', 'string'],
+  [9, 'manifestCrc', 'int64'],
+]);
+
+export interface CommitRemoteRequest {
+  brokerId: number;
+  brokerEpoch: number;
+  topicId: string;
+  remoteId: string;
+  leaderEpoch: number;
+  pointer?: RemotePointer | undefined;
+}
+export const CommitRemoteRequest = message<CommitRemoteRequest>('CommitRemoteRequest', [
+  [1, 'brokerId', 'int32'],
+  [2, 'brokerEpoch', 'int64'],
+  [3, 'topicId', 'string'],
+  [4, 'remoteId', 'string'],
+  [5, 'leaderEpoch', 'int32'],
+  [6, 'pointer', RemotePointer],
+]);
+
+export interface MarkRemoteStoreRequest {
+  storeId: string;
+}
+export const MarkRemoteStoreRequest = message<MarkRemoteStoreRequest>('MarkRemoteStoreRequest', [
+  [1, 'storeId', 'string'],
+]);
+
+export interface FinishRemoteDeletionRequest {
+  remoteId: string;
+}
+export const FinishRemoteDeletionRequest = message<FinishRemoteDeletionRequest>('FinishRemoteDeletionRequest', [
+  [1, 'remoteId', 'string'],
+]);
+
+export interface RestoreRemoteTopicRequest {
+  name: string;
+  partitions: number;
+  /** -1: default.replication.factor */
+  replicationFactor: number;
+  configs: Map<string, string>;
+  /** new and random, which makes the request safe to repeat */
+  remoteId: string;
+  borrowedIds: string[];
+  inheritedIds: string[];
+  /** above all epochs in those prefixes */
+  leaderEpoch: number;
+  /** omits the partitions without a manifest */
+  pointers: RemotePointer[];
+  validateOnly: boolean;
+}
+export const RestoreRemoteTopicRequest = message<RestoreRemoteTopicRequest>('RestoreRemoteTopicRequest', [
+  [1, 'name', 'string'],
+  [2, 'partitions', 'int32'],
+  [3, 'replicationFactor', 'int32'],
+  [4, 'configs', 'string', 'map'],
+  [5, 'remoteId', 'string'],
+  [6, 'borrowedIds', 'string', 'repeated'],
+  [7, 'inheritedIds', 'string', 'repeated'],
+  [8, 'leaderEpoch', 'int32'],
+  [9, 'pointers', RemotePointer, 'repeated'],
+  [10, 'validateOnly', 'bool'],
+]);
+
+export interface RemoteResponse {
+  error: number;
+  leaderId: number;
+  message: string;
+}
+export const RemoteResponse = message<RemoteResponse>('RemoteResponse', [
+  [1, 'error', 'int32'],
+  [2, 'leaderId', 'int32'],
+  [3, 'message', 'string'],
 ]);
 
 export interface NodeReportRequest {
@@ -1853,8 +1952,9 @@ export const ReplicaFetchRequest = message<ReplicaFetchRequest>('ReplicaFetchReq
 
 export interface ReplicaRecords {
   key: number;
-  /** FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_ID, OFFSET_OUT_OF_RANGE */
+  /** FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_ID, OFFSET_OUT_OF_RANGE, */
   error: number;
+  /** OFFSET_MOVED_TO_TIERED_STORAGE */
   leaderEpoch: number;
   /** the offset that this responds to; the follower discards it if its own has changed */
   fetchOffset: number;
@@ -2219,6 +2319,17 @@ export const Controller = {
   CutMirrorPartitions: method('/moldau.peer.v1.Controller/CutMirrorPartitions', 'unary', CutMirrorPartitionsRequest, MirrorResponse),
   /** A leader stores the state of mirror partitions that the next leader needs. */
   AlterMirrorPartitions: method('/moldau.peer.v1.Controller/AlterMirrorPartitions', 'unary', AlterMirrorPartitionsRequest, AlterMirrorPartitionsResponse),
+  /**
+   * The calls for tiered storage may be repeated. The calling broker has authorized them.
+   * A leader replaces the remote pointer of its partition.
+   */
+  CommitRemote: method('/moldau.peer.v1.Controller/CommitRemote', 'unary', CommitRemoteRequest, RemoteResponse),
+  /** Names the marker object of the store, unless one is named already. */
+  MarkRemoteStore: method('/moldau.peer.v1.Controller/MarkRemoteStore', 'unary', MarkRemoteStoreRequest, RemoteResponse),
+  /** Reports that the prefix of a deleted topic is empty. */
+  FinishRemoteDeletion: method('/moldau.peer.v1.Controller/FinishRemoteDeletion', 'unary', FinishRemoteDeletionRequest, RemoteResponse),
+  /** Creates a topic whose records are already in the store. */
+  RestoreRemoteTopic: method('/moldau.peer.v1.Controller/RestoreRemoteTopic', 'unary', RestoreRemoteTopicRequest, RemoteResponse),
 };
 
 /** What `moldau doctor` collects from each node. It works without a quorum, and no decision of a node depends on it. */

@@ -46,6 +46,7 @@ import { correctLocalAddress } from './net/published-port.ts';
 import { resolveSeed } from './net/resolve-seed.ts';
 import { RpcServer, type RpcServerOptions } from './net/rpc-server.ts';
 import { byteStreamOf } from './net/socket-stream.ts';
+import { objectStoreOf } from './object-store/object-store-of.ts';
 import { systemClock } from './process/clock.ts';
 import { descriptorLimit } from './process/descriptor-limit.ts';
 import { followLogLevel } from './process/follow-log-level.ts';
@@ -212,7 +213,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
-  const ports = systemPorts({ state, files, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
+  const own = { state, files, transport, frames, logger, metrics, objectStore: objectStoreOf(configuration, undo) };
+  const ports = systemPorts({ ...own, halt: halt ?? haltProcess(logger) });
   const forRpc = { ...time, frames, logger, metrics };
   const peerServer = new PeerServer(peerPort(peers, security, shares, logger), forRpc, GRACE_MS);
   undo.push(() => peerServer.close());

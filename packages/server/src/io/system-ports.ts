@@ -1,4 +1,14 @@
-import type { FileSystem, FrameMemory, Halt, Logger, Metrics, Ports, StateStore, Transport } from '@moldau/core';
+import type {
+  FileSystem,
+  FrameMemory,
+  Halt,
+  Logger,
+  Metrics,
+  ObjectStore,
+  Ports,
+  StateStore,
+  Transport,
+} from '@moldau/core';
 import { socketDial } from '@moldau/kafka-client/sockets';
 import { systemFiles } from './disk/file-system.ts';
 import { systemClock } from './process/clock.ts';
@@ -15,6 +25,7 @@ export function systemPorts(own: {
   readonly metrics: Metrics;
   readonly halt: Halt;
   readonly files?: FileSystem;
+  readonly objectStore?: ObjectStore | undefined;
 }): Ports {
   return {
     ...own,

@@ -151,6 +151,7 @@ export class LogManager {
 
   /** The current time for retention. It is 0 for an hour after a clock jump, so that no record counts as old. */
   get retentionTime(): Timestamp {
+    this.#retentionClock.refresh();
     return this.#retentionClock.time;
   }
 

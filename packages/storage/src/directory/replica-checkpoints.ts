@@ -1,4 +1,5 @@
 import type { IoDone, IoError, LeaderEpoch, Offset, StateStore, TopicId } from '@moldau/core';
+import type { PendingMarker } from '../producers/pending-marker.ts';
 import type { Promotion } from '../producers/promotion.ts';
 
 /** How far a log has been compacted. Checkpoints of uncompacted logs and of older versions lack these fields. */
@@ -51,6 +52,8 @@ export interface ReplicaCheckpoint extends Partial<CompactionOffsets> {
   readonly cutEpoch?: LeaderEpoch;
   /** Set if the partition was mirrored and then promoted. */
   readonly promotion?: Promotion;
+  /** Set if the replica was started at the remote end of a tiered partition. */
+  readonly pendingMarkers?: readonly PendingMarker[];
 }
 
 export interface OffsetRange {

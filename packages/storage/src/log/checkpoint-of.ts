@@ -10,7 +10,10 @@ interface CheckpointedLog extends Pick<ReplicaCheckpoint, 'topicId' | 'topicName
   readonly cleaned: CompactionOffsets;
   readonly journalTag: number | undefined;
   readonly cutEpoch: LeaderEpoch | undefined;
-  readonly producers: { readonly promotion: ReplicaCheckpoint['promotion'] };
+  readonly producers: {
+    readonly promotion: ReplicaCheckpoint['promotion'];
+    readonly pendingMarkers: ReplicaCheckpoint['pendingMarkers'];
+  };
 }
 
 /** The fields that come from parts of the log that may not exist. */
@@ -21,11 +24,15 @@ interface OptionalState {
   readonly segmentsFlushedOffset: Offset | undefined;
 }
 
+/** A crash before the seed is on disk leaves a log that is empty at offset 0, not one that lacks producers (TS5). */
+const UNSEEDED = { recoveryPoint: 0 as Offset, highWatermark: 0 as Offset, logStartOffset: 0 as Offset };
+
 /** Each checkpoint replaces the previous one, so it must record all work that is in progress. */
 export function checkpointOf(
   log: CheckpointedLog,
   { resetting, swap, transactionsFrom, segmentsFlushedOffset = log.flushedOffset }: OptionalState,
 ): ReplicaCheckpoint {
+  const { pendingMarkers } = log.producers;
   return {
     topicId: log.topicId,
     topicName: log.topicName,
@@ -43,5 +50,6 @@ export function checkpointOf(
     ...(log.cutEpoch !== undefined && { cutEpoch: log.cutEpoch }),
     ...(log.producers.promotion !== undefined && { promotion: log.producers.promotion }),
     ...(log.cleaned !== NEVER_CLEANED && log.cleaned),
+    ...(pendingMarkers !== undefined && (resetting ? UNSEEDED : { pendingMarkers })),
   };
 }

@@ -59,9 +59,13 @@ export class LogTransactions {
     return found.sort((a, b) => a.firstOffset - b.firstOffset);
   }
 
-  /** Loads the transaction indexes that are needed to read the segment that contains `from`. */
-  async load(from: Offset): Promise<void> {
-    const upTo = this.#files.segmentAt(from)?.nextOffset ?? from;
+  /** Returns undefined if the caller must `load` the range first. */
+  abortedIfLoaded(from: Offset, upTo: Offset): AbortedTransaction[] | undefined {
+    return this.#knownUpTo(from) < upTo ? undefined : this.#aborted(from, upTo);
+  }
+
+  /** Loads the transaction indexes that are needed to read from `from`, by default to the end of its segment. */
+  async load(from: Offset, upTo = this.#files.segmentAt(from)?.nextOffset ?? from): Promise<void> {
     const isUnknown = (segment: LogSegment) => segment.earliestAborted === undefined;
     const isNeeded = (segment: LogSegment) => segment.aborted === undefined && segment.earliestAborted! < upTo;
     // First load every index whose earliest offset is unknown. Then reload the needed ones that were evicted meanwhile.

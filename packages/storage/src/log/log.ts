@@ -41,6 +41,7 @@ import { LogMirroring } from './log-mirroring.ts';
 import type { LogOwner } from './log-owner.ts';
 import type { LogState } from './log-state.ts';
 import { LogTransactions, type LogTransactionsHost } from './log-transactions.ts';
+import { type ProducerSeed, plantSeed } from './producer-seed.ts';
 import { type Sidecars, sidecarsOf } from './sidecars.ts';
 
 const NO_OWNER: LogOwner<Log> = {};
@@ -55,10 +56,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   readonly partition: number;
   settings: TopicConfiguration;
   owner = NO_OWNER;
-  /**
-   * The number of readers that must not see records vanish, such as a coordinator that is loading the log. While it is
-   * above zero, the cleaner replaces no segments.
-   */
+  /** Counts the readers, such as a loading coordinator, for whose sake the cleaner must replace no segments. */
   pinned = 0;
   /** Every replica has flushed the log below this offset, so tombstones there may go. Undefined prevents compaction. */
   allHave: Offset | undefined;
@@ -314,17 +312,18 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     });
   }
 
-  /** Empties the log and restarts it at `offset`. */
-  resetTo(offset: Offset): void {
+  /** Empties the log and restarts it at `offset`. It then knows only the producers of `seed`. */
+  resetTo(offset: Offset, seed?: ProducerSeed): void {
     const writer = this.#writer;
     this.#truncateInMemory(0 as Offset);
+    const resetFiles = plantSeed(this, offset, seed);
     this.#startOffset = offset;
     this.durableStartOffset = 0 as Offset;
     this.#endOffset = offset;
     this.#highWatermark = offset;
     if (this.#lazyCleanup !== undefined) this.#lazyCleanup.cleaned = NEVER_CLEANED;
     const persist = () => this.directory.checkpoints.flush(this.checkpoint);
-    writer.resetTo(offset, persist, () => this.leaveJournal().then(() => this.files.truncateTo(0 as Offset, 0)));
+    writer.resetTo(offset, persist, () => this.leaveJournal().then(resetFiles));
   }
 
   /** Hides the records below `offset` at once. Their segments are deleted when the new start offset is durable. */

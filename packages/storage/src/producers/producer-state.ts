@@ -19,6 +19,7 @@ import {
   writeInt64,
 } from '@moldau/records';
 import { OpenTransactions } from './open-transactions.ts';
+import type { PendingMarker } from './pending-marker.ts';
 import { ProducerHistory } from './producer-history.ts';
 import { type ProducerStateEntry, producerAfter } from './producer-state-entry.ts';
 import { isOfLocalProducer, type Promotion, promotionBelow } from './promotion.ts';
@@ -45,6 +46,8 @@ export class ProducerState {
   untrimmedBatches = 0;
   /** Set if the log was copied from another cluster and then promoted. */
   promotion: Promotion | undefined;
+  /** Set if the log was restarted at the remote end of a tiered partition. */
+  pendingMarkers: readonly PendingMarker[] | undefined;
   #transactions: OpenTransactions | undefined;
 
   get size(): number {
@@ -187,6 +190,20 @@ export class ProducerState {
     this.#producers = rebuilt.#producers;
     this.#transactions = rebuilt.#transactions ?? new OpenTransactions();
     this.#transactions.replaceAborted(unindexed);
+  }
+
+  /** Takes everything from a state that was decoded for the start of an empty log. */
+  adopt(decoded: ProducerState): void {
+    this.#producers = decoded.#producers;
+    this.#transactions = decoded.#transactions;
+    this.settledOffset = decoded.settledOffset;
+    this.promotion = decoded.promotion;
+  }
+
+  /** Forgets the producers that have no open transaction and for which `isKept` is false. */
+  retain(isKept: (id: ProducerId) => boolean): void {
+    for (const [id, { last }] of this.#producers)
+      if (last.transactionStart === NO_OFFSET && !isKept(id)) this.#producers.delete(id);
   }
 
   clear(): void {

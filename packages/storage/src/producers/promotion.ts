@@ -12,14 +12,15 @@ export interface Promotion {
   readonly producersFrom?: Offset;
 }
 
-/** The coordinator epoch of the markers with which a leader aborts the source's open transactions. */
+/** The coordinator epoch of the markers with which a leader itself ends a transaction, such as one of the source. */
 export const FAILOVER_COORDINATOR_EPOCH = -1;
 
 /** Whether a batch that has a producer id comes from one of this cluster's producers or coordinators. */
 export function isOfLocalProducer({ epoch }: Promotion, batch: Buffer, at: number): boolean {
   if (leaderEpochOf(batch, at) < epoch) return false;
   const marker = isControl(batch, at) ? decodeControlRecord(batch, at) : undefined;
-  return marker?.type !== 'abort' || marker.coordinatorEpoch !== FAILOVER_COORDINATOR_EPOCH;
+  const isMarker = marker?.type === 'abort' || marker?.type === 'commit';
+  return !isMarker || marker.coordinatorEpoch !== FAILOVER_COORDINATOR_EPOCH;
 }
 
 /** The promotion of the log's part below `endOffset`. */

@@ -111,6 +111,7 @@ class Recovery {
     const files = this.#files;
     // Older versions did not store `transactionsFrom`.
     if (this.#producers.transactions !== undefined) files.transactionsFrom ??= files.segments[0]?.baseOffset;
+    this.#producers.pendingMarkers = this.#checkpoint.pendingMarkers;
     return {
       checkpoint: { ...this.#checkpoint, recoveryPoint: endOffset, highWatermark },
       files,

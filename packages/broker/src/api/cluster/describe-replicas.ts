@@ -1,5 +1,5 @@
 import { Errors } from '@moldau/core';
-import type { CompactionState, Partition } from '@moldau/replication';
+import type { CompactionState, Partition, RemoteLog } from '@moldau/replication';
 import { messages, type Sendable } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
 import type { Requester } from '../../requests/requester.ts';
@@ -35,11 +35,12 @@ function describe(partition: Partition, now: number): Partial<PartitionReplicas>
   const { log, role, highWatermark } = partition;
   if (role.kind !== 'leader') return {};
   return {
-    logStartOffset: log.startOffset,
+    logStartOffset: partition.logStartOffset,
     highWatermark,
     logEndOffset: log.endOffset,
     bytes: log.bytes,
     ...(log.compaction && { compaction: compactionOf(log.compaction) }),
+    ...(partition.remote && { remote: remoteOf(partition.remote, log.startOffset) }),
     replicas: role.replicas.map((progress) => ({
       id: progress.id,
       logEndOffset: progress.logEndOffset,
@@ -53,4 +54,9 @@ function describe(partition: Partition, now: number): Partial<PartitionReplicas>
 
 function compactionOf({ lastAt, ...state }: CompactionState): messages.client.Compaction {
   return { ...state, lastCompactedMs: lastAt };
+}
+
+function remoteOf({ pointer, lag }: RemoteLog, localStartOffset: number): messages.client.RemoteLog {
+  const endOffset = pointer?.endOffset ?? localStartOffset;
+  return { localStartOffset, endOffset, bytes: pointer?.bytes ?? 0, lagBytes: lag.bytes, lagMs: Math.round(lag.ms) };
 }

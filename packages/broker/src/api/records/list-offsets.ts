@@ -8,7 +8,8 @@ import {
   type Timestamp,
 } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { Partition } from '@moldau/replication';
+import { hasRemoteRecords } from '@moldau/metadata';
+import type { Partition, TimedOffset } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { leaderPartition } from '../leader-partition.ts';
@@ -16,7 +17,7 @@ import { leaderPartition } from '../leader-partition.ts';
 type PartitionRequest = RequestOf<'listOffsets'>['topics'][number]['partitions'][number];
 type PartitionResult = ResponseInputOf<'listOffsets'>['topics'][number]['partitions'][number];
 
-/** Negative timestamps select special offsets. There is no tiered storage, so the tiered ones find nothing. */
+/** Negative timestamps select special offsets. The last two find nothing until records are uploaded. */
 const LATEST = -1;
 const EARLIEST = -2;
 const MAX_TIMESTAMP = -3;
@@ -141,16 +142,21 @@ function lookUp(
 }
 
 function find(partition: Partition, wanted: number, { isDebugging, readCommitted }: Reader, done: Done): void {
-  const { log, leaderEpoch } = partition;
+  const { log, leaderEpoch, remote } = partition;
   /** The leader epoch at an offset. A log that never had a record has no epochs, so it reports the current one. */
-  const epochAt = (offset: Offset) => (log.endOffset === 0 ? leaderEpoch : log.epochAt(offset));
+  const epochAt = (offset: Offset) => (log.endOffset === 0 ? leaderEpoch : (remote ?? log).epochAt(offset));
   switch (wanted) {
     case EARLIEST:
+      return done({ offset: partition.logStartOffset, leaderEpoch: epochAt(partition.logStartOffset) });
     case EARLIEST_LOCAL:
       return done({ offset: log.startOffset, leaderEpoch: epochAt(log.startOffset) });
     case LATEST_TIERED:
-    case EARLIEST_PENDING_UPLOAD:
-      return done({ offset: -1, leaderEpoch: NO_EPOCH });
+    case EARLIEST_PENDING_UPLOAD: {
+      const pointer = remote?.pointer;
+      if (!hasRemoteRecords(pointer)) return done({ offset: -1, leaderEpoch: NO_EPOCH });
+      if (wanted === LATEST_TIERED) return done({ offset: pointer.endOffset - 1, leaderEpoch: pointer.lastEpoch });
+      return done({ offset: pointer.endOffset, leaderEpoch: epochAt(pointer.endOffset) });
+    }
     case LATEST: {
       const latest = isDebugging
         ? { error: Errors.NONE, offset: log.endOffset }
@@ -159,14 +165,21 @@ function find(partition: Partition, wanted: number, { isDebugging, readCommitted
     }
   }
   const timestamp = wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp);
-  log.reader.offsetForTimestamp(timestamp, (error, found) => {
-    if (error) return done({ errorCode: Errors.KAFKA_STORAGE_ERROR });
+  const respond = (error: ErrorCode, found?: TimedOffset) => {
+    if (error !== Errors.NONE) return done({ errorCode: error });
     // A new leader's high watermark may still be below records that its predecessor committed. A match there gets the
     // retriable error of `latestOffset` instead of "not found".
     const end = readCommitted ? log.lastStableOffset : partition.highWatermark;
     const isUncommitted = !isDebugging && found !== undefined && found.offset >= end;
     const errorCode = isUncommitted ? partition.latestOffset().error : Errors.NONE;
     if (found === undefined || isUncommitted) return done({ errorCode, leaderEpoch: NO_EPOCH });
-    done({ offset: found.offset, timestamp: found.timestamp, leaderEpoch: epochAt(found.offset) });
-  });
+    done({ offset: found.offset, timestamp: found.timestamp, leaderEpoch: found.leaderEpoch });
+  };
+  if (remote !== undefined) return remote.offsetForTimestamp(timestamp, respond);
+  log.reader.offsetForTimestamp(timestamp, (error, found) =>
+    respond(
+      error ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE,
+      found && { ...found, leaderEpoch: epochAt(found.offset) },
+    ),
+  );
 }

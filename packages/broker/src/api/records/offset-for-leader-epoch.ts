@@ -58,6 +58,8 @@ function isEndFinal({ leaderEpoch: current, log, highWatermark }: Partition, epo
 function endOfEpoch(partition: Partition, leaderEpoch: LeaderEpoch): EpochResult {
   // The end of a future epoch is unknown.
   if (leaderEpoch > partition.leaderEpoch) return { errorCode: Errors.NONE };
-  const { epoch, endOffset } = partition.log.endOffsetForEpoch(leaderEpoch);
+  const end = (partition.remote ?? partition.log).endOffsetForEpoch(leaderEpoch);
+  if (typeof end === 'number') return { errorCode: end };
+  const { epoch, endOffset } = end;
   return { errorCode: Errors.NONE, leaderEpoch: epoch === NO_EPOCH ? leaderEpoch : epoch, endOffset };
 }

@@ -159,7 +159,7 @@ function appended(
 }
 
 function logStartOffset(replicas: ReplicaManager, topicId: TopicId, index: number): number {
-  return replicas.partition(topicId, index)?.log.startOffset ?? -1;
+  return replicas.partition(topicId, index)?.logStartOffset ?? -1;
 }
 
 function failed({ image, replicas }: ApiBroker, topic: Topic, index: number, append: LeaderAppend): PartitionResponse {

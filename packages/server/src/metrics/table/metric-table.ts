@@ -10,7 +10,14 @@ import {
   quorumMetrics,
   trafficMetrics,
 } from './kafka-metrics.ts';
-import { mirrorMetrics, replicationMetrics, requestMetrics, shareMetrics, storageMetrics } from './moldau-metrics.ts';
+import {
+  mirrorMetrics,
+  remoteStorageMetrics,
+  replicationMetrics,
+  requestMetrics,
+  shareMetrics,
+  storageMetrics,
+} from './moldau-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 
 export const metricSections = {
@@ -24,6 +31,7 @@ export const metricSections = {
   replication: replicationMetrics,
   storage: storageMetrics,
   shares: shareMetrics,
+  remoteStorage: remoteStorageMetrics,
   mirrors: mirrorMetrics,
   process: processMetrics,
   cluster: clusterMetrics,

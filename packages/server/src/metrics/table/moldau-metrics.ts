@@ -127,6 +127,20 @@ export const shareMetrics = {
   moldau_share_state_write_seconds: histogram("Time until the group coordinator confirmed a write of a group's state."),
 };
 
+/** Tiered storage. */
+export const remoteStorageMetrics = {
+  moldau_remote_bytes: gauge('Bytes in the object store of the partitions that this broker leads.'),
+  moldau_remote_copy_lag_bytes: gauge('Bytes that are due for upload in the partitions that this broker leads.'),
+  moldau_remote_copy_lag_seconds: gauge('Time for which the oldest of those bytes have been due.'),
+  moldau_remote_store_failing: gauge('1 if the last request to the object store has failed.'),
+  moldau_remote_requests_total: counter('Requests to the object store.', ['operation', 'result']),
+  moldau_remote_transferred_bytes_total: counter('Bytes sent to and received from the object store.', ['direction']),
+  moldau_remote_cache_bytes: gauge('Memory that downloads use or have reserved.'),
+  moldau_remote_deletions_pending: gauge(
+    'Prefixes of deleted topics that the cluster still has to empty or to check again.',
+  ),
+};
+
 /** Mirrors. A broker reports the partitions that it leads. */
 export const mirrorMetrics = {
   moldau_mirror_lag_records: gauge('Offsets that the source has and that are not copied yet.', ['mirror', 'topic']),

@@ -1,0 +1,158 @@
+import type { CallOptions, ChangeOptions } from './admin-contract.ts';
+
+/** The state of tiered storage in a cluster. */
+export interface StorageStatus {
+  /** The registered brokers, by id. */
+  readonly brokers: BrokerStorageStatus[];
+  /** The topics with tiered storage, by name. */
+  readonly topics: TieredTopic[];
+  /** The remote ids of deleted topics whose prefixes the cluster has yet to empty, or to check a second time. */
+  readonly pendingDeletions: string[];
+  /** The topics that have `remote.storage.enable=true` without effect, because it was set while there was no store. */
+  readonly inactiveTopics: string[];
+}
+
+/** How one broker gets on with the object store. */
+export interface BrokerStorageStatus {
+  /** The broker id. */
+  readonly id: number;
+  /** `unconfigured` if the broker has no store, and `unknown` if it does not respond. */
+  readonly state: 'ok' | 'failing' | 'unconfigured' | 'unknown';
+  /** The broker's `remote.log.storage.url`, or an empty string. */
+  readonly url: string;
+  /** Why the store fails now, or an empty string. */
+  readonly problem: string;
+  /** The last failure since the broker started, or an empty string. */
+  readonly lastError: string;
+  /** The time since that failure, or -1. */
+  readonly lastErrorMsAgo: number;
+  /** The bytes that are due for upload in the partitions that the broker leads. */
+  readonly lagBytes: number;
+  /** For how long the oldest of them have been due. */
+  readonly lagMs: number;
+  /** When records that cannot be uploaded will have filled the broker's disks, or -1 if they do not pile up. */
+  readonly diskFullInMs: number;
+  /** Up to 20 partitions that make no progress for a reason of their own. */
+  readonly stalled: StalledPartition[];
+}
+
+/** A partition whose records cannot be uploaded, or whose replica cannot start. */
+export interface StalledPartition {
+  /** The topic name. */
+  readonly topic: string;
+  /** The partition number. */
+  readonly partition: number;
+  /** The cause. */
+  readonly reason: string;
+}
+
+/** A topic of this cluster that has tiered storage. */
+export interface TieredTopic {
+  /** The topic name. */
+  readonly name: string;
+  /** Names the topic's prefix in the store. */
+  readonly remoteId: string;
+  /** The number of partitions. */
+  readonly partitions: number;
+  /** The size of its records in the store. */
+  readonly bytes: number;
+}
+
+/** A topic in the object store, which any cluster may have written. */
+export interface StoredTopic {
+  /** Names its prefix. */
+  readonly remoteId: string;
+  /** The topic name, or an empty string if the prefix has no readable manifest. */
+  readonly name: string;
+  /** The number of partitions. */
+  readonly partitions: number;
+  /** The size of its records. */
+  readonly bytes: number;
+  /** The largest timestamp of its records, or -1. */
+  readonly newestTimestamp: number;
+  /**
+   * What this cluster does with the prefix: a topic uploads to it (`tiered`), has taken it over (`inherited`) or only
+   * reads from it (`borrowed`), or the cluster is emptying it (`deleting`). It is empty if the cluster does not know it.
+   */
+  readonly use: 'tiered' | 'inherited' | 'borrowed' | 'deleting' | '';
+  /** The topic of this cluster that uses the prefix, or an empty string. */
+  readonly usedBy: string;
+  /** The remote ids of earlier prefixes that hold some of its records, because it was restored from them. */
+  readonly continues: string[];
+}
+
+/** The options of {@link StorageAdmin.check}. `timeoutMs` applies to each of its requests. */
+export interface CheckStorageOptions extends CallOptions {
+  /** The topics to check. Defaults to all tiered topics. */
+  readonly topics?: readonly string[] | undefined;
+  /** Also downloads every object and verifies its checksums. */
+  readonly full?: boolean | undefined;
+  /** Called with the finished share, from 0 to 1, and the size of the records checked so far. */
+  readonly onProgress?: ((fraction: number, bytes: number) => void) | undefined;
+}
+
+/** The result of checking one partition against the object store. */
+export interface CheckedPartition {
+  /** The topic name. */
+  readonly topic: string;
+  /** The partition number. */
+  readonly partition: number;
+  /** The number of its remote segments. */
+  readonly segments: number;
+  /** The size of their records. */
+  readonly bytes: number;
+  /** Empty if the store has exactly the objects that the partition's manifest names. */
+  readonly problems: ObjectProblem[];
+}
+
+/** An object that differs from what a manifest says. */
+export interface ObjectProblem {
+  /** No manifest names an `orphan`. That is normal during an upload, and the leader deletes the others by itself. */
+  readonly kind: 'missing' | 'corrupt' | 'orphan';
+  /** The object's key, relative to the store's URL. */
+  readonly key: string;
+  /** What is wrong with a corrupt object. */
+  readonly detail: string;
+}
+
+/** The options of {@link StorageAdmin.restore}. */
+export interface RestoreOptions extends ChangeOptions {
+  /** The name of the new topic. Defaults to the stored name. */
+  readonly name?: string | undefined;
+  /** Defaults to the stored replication factor. */
+  readonly replicationFactor?: number | undefined;
+  /** States that the cluster which wrote the prefix is gone, so that retention and topic deletion may delete in it. */
+  readonly takeOver?: boolean | undefined;
+  /** Lets a partition with missing objects start behind the last of them. Otherwise the restore fails. */
+  readonly skipDamaged?: boolean | undefined;
+}
+
+/** A topic that was created from the object store. */
+export interface RestoredTopic {
+  /** The topic name. */
+  readonly name: string;
+  /** The partitions, in order. */
+  readonly partitions: RestoredPartition[];
+  /** The stored values of `retention.ms` and `retention.bytes`. The new topic has no such limits. */
+  readonly replacedConfigs: Record<string, string>;
+}
+
+/** The records with which a restored partition begins. */
+export interface RestoredPartition {
+  /** The partition number. */
+  readonly partition: number;
+  /** The offset of its first record. */
+  readonly startOffset: number;
+  /** The offset after its last restored record. */
+  readonly endOffset: number;
+  /** The size of its records. */
+  readonly bytes: number;
+  /** The offsets that `skipDamaged` has left out. */
+  readonly skippedOffsets: number;
+}
+
+/** The options of {@link StorageAdmin.purge}. `timeoutMs` applies to each of its requests. */
+export interface PurgeOptions extends CallOptions {
+  /** Called with the finished share, from 0 to 1, and the number of objects deleted so far. */
+  readonly onProgress?: ((fraction: number, objects: number) => void) | undefined;
+}

@@ -1,0 +1,141 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Errors, type LeaderEpoch, type NodeId, type Random, type TopicId, type Uuid, ZERO_UUID } from '@moldau/core';
+import type { MetadataRecord } from '@moldau/kafka-protocol';
+import {
+  type ClusterImage,
+  drawRemoteId,
+  ownedIds,
+  partitionFromRecord,
+  partitionToRecord,
+  type RemotePointer,
+  remoteDeletionRecord,
+  remotePointerRecord,
+  remoteStoreRecord,
+  remoteTopicRecord,
+} from '@moldau/metadata';
+import { messages } from '@moldau/rpc';
+import { type Decision, respond } from '../decision.ts';
+import { type ApiError, apiError } from '../partitions/assignments.ts';
+import type { TopicPlanner } from '../partitions/topic-control.ts';
+
+type Records = readonly MetadataRecord[];
+
+/** Replaces a partition's pointer, but only for its present leader, and only the version that the leader has seen. */
+export function commitRemote(request: messages.peer.CommitRemoteRequest, image: ClusterImage): Records | ApiError {
+  if (request.pointer === undefined) return apiError(Errors.INVALID_REQUEST, 'the request has no pointer');
+  const pointer = pointerOf(request.topicId as TopicId, request.pointer);
+  const partition = image.partition(pointer.topicId, pointer.partition);
+  if (partition === undefined || image.remote.topics.get(pointer.topicId)?.remoteId !== request.remoteId)
+    return apiError(Errors.UNKNOWN_TOPIC_ID, 'the topic was deleted, or its tiered storage was turned off');
+  if (image.brokers.get(request.brokerId as NodeId)?.epoch !== request.brokerEpoch)
+    return apiError(Errors.STALE_BROKER_EPOCH, 'the broker has registered again');
+  if (partition.leader !== request.brokerId || partition.leaderEpoch !== request.leaderEpoch)
+    return apiError(Errors.FENCED_LEADER_EPOCH, 'the partition has a newer leader epoch');
+  const current = image.remote.pointer(pointer.topicId, pointer.partition);
+  if (current !== undefined && isDeepStrictEqual({ ...current }, pointer)) return []; // The response was lost.
+  if (pointer.version !== (current?.version ?? 0) + 1)
+    return apiError(Errors.INVALID_UPDATE_VERSION, 'the partition has a newer pointer');
+  const falls = pointer.startOffset < (current?.startOffset ?? 0) || pointer.endOffset < (current?.endOffset ?? 0);
+  if (falls || pointer.endOffset < pointer.startOffset)
+    return apiError(Errors.INVALID_REQUEST, 'neither the log start offset nor the remote end may fall');
+  return [remotePointerRecord(pointer)];
+}
+
+/** The first id stays, so that a broker with another store finds no marker in it. */
+export function markRemoteStore(
+  { storeId }: messages.peer.MarkRemoteStoreRequest,
+  image: ClusterImage,
+): Records | ApiError {
+  if (!isId(storeId)) return apiError(Errors.INVALID_REQUEST, 'the store id is invalid');
+  return image.remote.isUsed && image.remote.storeId === undefined ? [remoteStoreRecord(storeId)] : [];
+}
+
+export function finishRemoteDeletion(
+  { remoteId }: messages.peer.FinishRemoteDeletionRequest,
+  image: ClusterImage,
+): Records {
+  return image.remote.deletions.has(remoteId as Uuid) ? [remoteDeletionRecord(remoteId as Uuid, true)] : [];
+}
+
+/** Creates a topic that begins with these pointers. Its leader epochs continue above those of the stored records. */
+export function restoreRemoteTopic(
+  request: messages.peer.RestoreRemoteTopicRequest,
+  image: ClusterImage,
+  planner: TopicPlanner,
+): Records | ApiError {
+  const { name, remoteId, borrowedIds, inheritedIds, pointers } = request;
+  const isInTopic = ({ partition }: messages.peer.RemotePointer) => partition >= 0 && partition < request.partitions;
+  if (!isId(remoteId) || !borrowedIds.every(isId) || !inheritedIds.every(isId) || !pointers.every(isInTopic))
+    return apiError(Errors.INVALID_REQUEST, 'a remote id or a partition of the restore is invalid');
+  if (image.remote.ownerOf(remoteId) !== undefined) return []; // The response was lost.
+  const conflict = prefixConflict(image, borrowedIds, inheritedIds);
+  if (conflict !== undefined) return apiError(Errors.POLICY_VIOLATION, conflict);
+  const planned = planner.create({
+    name,
+    numPartitions: request.partitions,
+    replicationFactor: request.replicationFactor,
+    assignments: [],
+    configs: Array.from(request.configs, ([setting, value]) => ({ name: setting, value })),
+  });
+  if ('error' in planned) return planned;
+  if (!planned.records.some(isRemoteTopicRecord))
+    return apiError(Errors.INVALID_CONFIG, 'a restored topic needs remote.storage.enable=true and a store');
+  if (request.validateOnly) return [];
+  const { topicId } = planned;
+  const leaderEpoch = request.leaderEpoch as LeaderEpoch;
+  const records = planned.records.map((record) => {
+    if (record.type === 'PartitionRecord') return partitionToRecord({ ...partitionFromRecord(record), leaderEpoch });
+    if (!isRemoteTopicRecord(record)) return record;
+    return remoteTopicRecord({ topicId, remoteId, borrowedIds, inheritedIds, restoredEpoch: leaderEpoch });
+  });
+  return [...records, ...pointers.map((pointer) => remotePointerRecord(pointerOf(topicId, pointer)))];
+}
+
+/**
+ * After a recovery of the quorum, the pointers may be older than the store, and the cluster may be a drill beside the
+ * real one. So each topic gets a new prefix, and no longer deletes in its old ones (TS4).
+ */
+export function borrowOldPrefixes(image: ClusterImage, random: Pick<Random, 'uuid'>): Records {
+  return Array.from(image.remote.topics.values(), (topic) =>
+    remoteTopicRecord({
+      ...topic,
+      remoteId: drawRemoteId(random),
+      borrowedIds: [...ownedIds(topic), ...topic.borrowedIds],
+      inheritedIds: [],
+    }),
+  );
+}
+
+/** With `everywhere`, the response waits until all brokers have applied the records. */
+export function remoteResponse(result: Records | ApiError, everywhere = false): Decision<messages.peer.RemoteResponse> {
+  const { RemoteResponse } = messages.peer;
+  if ('error' in result) return respond(RemoteResponse.create(result));
+  return respond(RemoteResponse.create(), { records: result, reports: [] }, { everywhere });
+}
+
+function prefixConflict(
+  image: ClusterImage,
+  borrowed: readonly Uuid[],
+  inherited: readonly Uuid[],
+): string | undefined {
+  const deleted = [...borrowed, ...inherited].find((id) => image.remote.deletions.has(id));
+  if (deleted !== undefined) return `prefix ${deleted} belongs to a deleted topic, and is being emptied`;
+  for (const id of inherited) {
+    const user = image.remote.topics.values().find((topic) => [...ownedIds(topic), ...topic.borrowedIds].includes(id));
+    if (user !== undefined)
+      return `topic '${image.topics.get(user.topicId)!.name}' uses prefix ${id}, so it cannot be taken over`;
+  }
+  return undefined;
+}
+
+function isRemoteTopicRecord(record: MetadataRecord): boolean {
+  return record.type === 'NoOpRecord' && record.remoteTopic !== null;
+}
+
+function isId(text: string): text is Uuid {
+  return /^[\w-]{22}$/.test(text) && text !== ZERO_UUID;
+}
+
+function pointerOf(topicId: TopicId, pointer: messages.peer.RemotePointer): RemotePointer {
+  return { topicId, ...pointer } as RemotePointer;
+}

@@ -1,0 +1,52 @@
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { type Configuration, type ObjectStore, storeLocation } from '@moldau/core';
+import { isCurrent } from '@moldau/core/is-current';
+import { DirectoryStore } from './directory-store.ts';
+import type { S3Options, S3Store } from './s3-store.ts';
+
+/** The store of `remote.log.storage.url`, if any. It does no I/O until its first request. `undo` gets its cleanup. */
+export function objectStoreOf(configuration: Configuration, undo: (() => unknown)[]): ObjectStore | undefined {
+  const url = configuration['remote.log.storage.url'];
+  if (url === null) return undefined;
+  const location = storeLocation(url);
+  if (location.kind === 'directory') return new DirectoryStore(location.path);
+  const options = { ...location, ...s3Options(configuration) };
+  let loading: Promise<S3Store> | undefined;
+  const store = () => {
+    loading ??= loadS3().then(({ S3Store }) => new S3Store(options));
+    return loading;
+  };
+  undo.push(() => loading?.then((loaded) => loaded.close()).catch(() => {}));
+  return {
+    put: async (...request) => (await store()).put(...request),
+    get: async (...request) => (await store()).get(...request),
+    list: async (...request) => (await store()).list(...request),
+    delete: async (...request) => (await store()).delete(...request),
+  };
+}
+
+function s3Options(configuration: Configuration): Omit<S3Options, 'bucket' | 'prefix'> {
+  const endpoint = configuration['remote.log.storage.s3.endpoint'] ?? undefined;
+  const keys = {
+    accessKeyId: configuration['remote.log.storage.s3.access.key.id'] ?? '',
+    secretAccessKey: configuration['remote.log.storage.s3.secret.access.key']?.reveal() ?? '',
+  };
+  return {
+    endpoint,
+    region: configuration['remote.log.storage.s3.region'],
+    isPathStyle: configuration['remote.log.storage.s3.path.style'] ?? endpoint !== undefined,
+    credentials: configuration['remote.log.storage.s3.credentials'] === 'aws' ? 'aws' : keys,
+  };
+}
+
+/** The AWS SDK is a separate bundle (scripts/bundle-late.ts), so that only a broker that uses S3 pays for it. */
+async function loadS3(): Promise<{ readonly S3Store: typeof S3Store }> {
+  const packed = new URL('../../../../../lib/s3-store.cjs', import.meta.url);
+  const bundled = new URL('../../../dist/console/s3-store.cjs', import.meta.url);
+  const built = existsSync(packed) ? packed : isCurrent(bundled) ? bundled : undefined;
+  if (built !== undefined) return createRequire(built)(fileURLToPath(built));
+  const source = new URL('s3-store.ts', import.meta.url);
+  return await import(source.href);
+}

@@ -1,0 +1,46 @@
+import { Errors, type Uuid } from '@moldau/core';
+import { hasRemoteRecords, type RemoteTopic } from '@moldau/metadata';
+import type { messages } from '@moldau/rpc';
+import { isRemoteId, parseKey, topicPrefix } from '../format/object-keys.ts';
+import { RemoteError } from '../remote-error.ts';
+import { hasForeignManifest, readManifest } from '../store/stored-objects.ts';
+import type { Tier } from '../tier.ts';
+import { unknownPrefix } from './restore-topic.ts';
+
+/** One call deletes this many objects, or a tenth of them if that is more, so that listing does not dominate. */
+const DELETIONS_MIN = 1000;
+
+/** Deletes objects of a prefix at an operator's request, unless a topic of this cluster needs them. */
+export async function purgePrefix(tier: Tier, remoteId: string): Promise<Partial<messages.client.PurgePrefixResponse>> {
+  const { host, store, lifetime } = tier;
+  if (!isRemoteId(remoteId)) throw unknownPrefix(remoteId);
+  const inUse = ({ topicId }: RemoteTopic, how: string) =>
+    new RemoteError(
+      `topic '${host.image.topics.get(topicId)?.name}' ${how} prefix ${remoteId}; delete the topic first`,
+      Errors.POLICY_VIOLATION,
+    );
+  const keys = (await store.list(topicPrefix(remoteId))).map(({ key }) => key);
+  const owner = host.image.remote.ownerOf(remoteId);
+  if (owner !== undefined) throw inUse(owner, 'owns');
+  for (const topic of [...host.image.remote.topics.values()])
+    if (topic.borrowedIds.includes(remoteId) && (await stillBorrows(tier, topic, remoteId)))
+      throw inUse(topic, 'reads from');
+  if (keys.length === 0) throw unknownPrefix(remoteId);
+  const isManifest = (key: string) => Number(parseKey(key)?.counter !== undefined);
+  const chosen = keys
+    .sort((a, b) => isManifest(b) - isManifest(a))
+    .slice(0, Math.max(DELETIONS_MIN, Math.ceil(keys.length / 10)));
+  await store.delete(chosen, lifetime);
+  return { deleted: chosen.length, remaining: keys.length - chosen.length };
+}
+
+/** Once retention has dropped the last borrowed segment, no manifest of the topic can name the prefix again. */
+async function stillBorrows({ host, store }: Tier, topic: RemoteTopic, remoteId: Uuid): Promise<boolean> {
+  for (const { partition } of host.image.topics.get(topic.topicId)?.partitions ?? []) {
+    const pointer = host.image.remote.pointer(topic.topicId, partition);
+    if (pointer !== undefined && hasForeignManifest(pointer, topic.remoteId)) return true;
+    if (hasRemoteRecords(pointer) && (await readManifest(store, pointer, topic.remoteId)).remoteIds.includes(remoteId))
+      return true;
+  }
+  return false;
+}

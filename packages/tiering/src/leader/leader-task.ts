@@ -1,0 +1,210 @@
+import { Errors, type LeaderEpoch, type Offset } from '@moldau/core';
+import { encodeMarker } from '@moldau/replication';
+import { FAILOVER_COORDINATOR_EPOCH, type ProducerSeed } from '@moldau/storage';
+import type { Manifest, RemoteSegment } from '../format/manifest.ts';
+import { decodeState, emptyState } from '../format/segment-state.ts';
+import { Lifetime } from '../lifetime.ts';
+import { expected, isDamage } from '../remote-error.ts';
+import type { TieredPartition } from '../replica/tiered-partition.ts';
+import { hasForeignManifest, newestManifest, readState } from '../store/stored-objects.ts';
+import type { Tier } from '../tier.ts';
+import type { LeaderContext } from './leader-context.ts';
+import { ManifestWriter } from './manifest-writer.ts';
+import { PointerWriter } from './pointer-writer.ts';
+import { SegmentUpload } from './segment-upload.ts';
+import { Sweeper } from './sweeper.ts';
+import { retainedFrom } from './total-retention.ts';
+import { UploadSchedule } from './upload-schedule.ts';
+
+/** What the leader of a tiered partition does in one leader epoch: retention, uploads and sweeps, one after the other. */
+export class LeaderTask {
+  /** The replica's role when the task began. */
+  readonly role: { readonly leaderEpoch: LeaderEpoch };
+  readonly #context: LeaderContext;
+  readonly #pointers: PointerWriter;
+  readonly #manifests: ManifestWriter;
+  readonly #schedule: UploadSchedule;
+  readonly #sweeper: Sweeper;
+  /** The last upload of this leader, whose state the next one continues. */
+  #uploaded: { readonly segment: RemoteSegment; readonly state: Buffer } | undefined;
+  #isRunning = false;
+  #failure: string | undefined;
+
+  constructor(tier: Tier, replica: TieredPartition, role: LeaderTask['role']) {
+    this.role = role;
+    this.#context = { tier, replica, leaderEpoch: role.leaderEpoch, lifetime: new Lifetime(tier.host) };
+    this.#pointers = new PointerWriter(this.#context);
+    this.#sweeper = new Sweeper(this.#context);
+    this.#manifests = new ManifestWriter(this.#context, this.#pointers, this.#sweeper);
+    this.#schedule = new UploadSchedule(this.#context);
+  }
+
+  get lag(): { readonly bytes: number; readonly ms: number } {
+    return this.#schedule.lag(this.#pointers.pointer.endOffset);
+  }
+
+  /** Why the task makes no progress, if it does not. */
+  get problem(): string | undefined {
+    return this.#failure ?? this.#schedule.obstacle(this.#pointers.pointer.endOffset);
+  }
+
+  /** Called before the leader serves its first request. */
+  begin(): void {
+    const { replica } = this.#context;
+    const { pointer } = this.#pointers;
+    this.pointerChanged();
+    this.#writeMissingMarkers();
+    if (replica.log.startOffset > pointer.endOffset || hasForeignManifest(pointer, replica.topic.remoteId)) this.tick();
+  }
+
+  end(): void {
+    this.#context.lifetime.end();
+  }
+
+  pointerChanged(): void {
+    const { tier, replica, leaderEpoch } = this.#context;
+    const { topicId, partition, startOffset } = this.#pointers.pointer;
+    // The image may be ahead of the replica's role. A successor's start must not commit this leader's records.
+    if (tier.host.image.partition(topicId, partition)?.leaderEpoch === leaderEpoch)
+      replica.log.raiseStartOffset(startOffset);
+    this.#pointers.changed();
+  }
+
+  tick(): void {
+    this.#writeMissingMarkers();
+    this.#schedule.observe(this.#pointers.pointer.endOffset);
+    if (this.#isRunning || this.#context.lifetime.isOver) return;
+    this.#isRunning = true;
+    void this.#runUntilIdle()
+      .catch(expected)
+      .then(() => {
+        this.#isRunning = false;
+      });
+  }
+
+  /** Needs no store, and does not wait for an upload. A start above the remote end takes the end along. */
+  raiseStartOffset(startOffset: Offset): Promise<void> {
+    return this.#pointers.update((current) =>
+      startOffset > current.startOffset
+        ? { startOffset, endOffset: Math.max(current.endOffset, startOffset) as Offset }
+        : undefined,
+    );
+  }
+
+  async #runUntilIdle(): Promise<void> {
+    const { tier, replica, lifetime } = this.#context;
+    for (let failures = 0; ; ) {
+      try {
+        const hasUploaded = await this.#round();
+        failures = 0;
+        this.#failure = undefined;
+        if (!hasUploaded) return;
+      } catch (error) {
+        const { message } = expected(error);
+        lifetime.check();
+        const fields = { topic: replica.partition.topicName, partition: replica.partition.partition, cause: message };
+        // The store reports its own failures, once for all partitions.
+        if (isDamage(error) && message !== this.#failure)
+          tier.host.logger.error('uploads have stopped; retrying', fields);
+        else tier.host.logger.debug('the remote task of a partition has failed; retrying', fields);
+        this.#failure = message;
+        await lifetime.backOff(++failures);
+      }
+    }
+  }
+
+  /** Resolves to whether it has uploaded a segment, after which there may be another. */
+  async #round(): Promise<boolean> {
+    const { tier, replica } = this.#context;
+    await this.#reachLocalStart();
+    await this.raiseStartOffset(
+      await retainedFrom(this.#context, this.#pointers.pointer, () => this.#manifests.current()),
+    );
+    await tier.marker.ensure();
+    const hasUploaded = await this.#writing(() => this.#upload());
+    await this.#writing(() => this.#manifests.refresh());
+    await this.#sweeper.run(replica.reader.held);
+    return hasUploaded;
+  }
+
+  /** A step that fails may leave objects behind. */
+  async #writing<Result>(step: () => Promise<Result>): Promise<Result> {
+    try {
+      return await step();
+    } catch (error) {
+      this.#sweeper.sweepSoon();
+      throw error;
+    }
+  }
+
+  async #upload(): Promise<boolean> {
+    const manifest = await this.#manifests.current();
+    if (this.#schedule.needsTimes) await this.#context.replica.tiering.loadTimes(this.#pointers.pointer.endOffset);
+    const from = this.#pointers.pointer.endOffset;
+    this.#schedule.observe(from);
+    const upTo = this.#schedule.nextEnd(from);
+    if (upTo === undefined) return false;
+    const { startOffset, epochs, segments } = this.#manifests.retained(manifest);
+    const state = await this.#stateAt(from, segments.at(-1));
+    const uploaded = await new SegmentUpload(this.#context, { from, upTo, state, epochs }).run();
+    await this.#manifests.commit({ startOffset, epochs: uploaded.epochs, segments: [...segments, uploaded.segment] });
+    this.#uploaded = uploaded;
+    return true;
+  }
+
+  /** The log itself knows only the last batches of each producer, so each upload continues the state of the one before. */
+  async #stateAt(offset: Offset, previous: RemoteSegment | undefined): Promise<ProducerSeed> {
+    const uploaded = this.#uploaded;
+    if (uploaded?.segment.endOffset === offset) return decodeState(uploaded.segment, uploaded.state);
+    return previous === undefined ? emptyState() : await readState(this.#context.tier.store, previous);
+  }
+
+  /**
+   * Closes a gap between the remote end and the local start. After a recovery of the quorum, a newer manifest than the
+   * pointer's has those records. Otherwise retention deleted them before this replica knew of tiered storage.
+   */
+  async #reachLocalStart(): Promise<void> {
+    const { tier, replica } = this.#context;
+    const { log, topic, pointer } = replica;
+    const localStart = log.startOffset;
+    if (localStart <= (pointer?.endOffset ?? 0)) return;
+    const [previousId] = topic.borrowedIds;
+    const hasOwnManifest =
+      pointer !== undefined && pointer.manifestKey !== '' && !hasForeignManifest(pointer, topic.remoteId);
+    if (previousId !== undefined && !hasOwnManifest) {
+      await tier.marker.ensure();
+      const newer = this.#agreedPart(await newestManifest(tier.store, previousId, replica.partition.partition));
+      if (newer !== undefined) return await this.#writing(() => this.#manifests.commit(newer.contents));
+    }
+    await this.#pointers.update(({ version, endOffset }) =>
+      version === 0 || endOffset < localStart ? { startOffset: localStart, endOffset: localStart } : undefined,
+    );
+  }
+
+  /** The manifest up to the segment that reaches the local start, provided that the log goes on from there. */
+  #agreedPart(manifest: Manifest | undefined): Manifest | undefined {
+    const { log } = this.#context.replica;
+    const endOffset = manifest?.segmentAt((log.startOffset - 1) as Offset)?.endOffset;
+    if (manifest === undefined || endOffset === undefined || manifest.startOffset >= log.startOffset) return undefined;
+    const last = (endOffset - 1) as Offset;
+    const isInLog = endOffset <= log.endOffset && log.epochAt(last) === manifest.epochs.epochAt(last);
+    return endOffset === log.startOffset || isInLog ? manifest.upTo(endOffset) : undefined;
+  }
+
+  /** Ends the transactions whose markers were committed, but are not in the store and never reached this log. */
+  #writeMissingMarkers(): void {
+    const { replica, leaderEpoch } = this.#context;
+    for (const { producerId, committed, last } of replica.tiering.missingMarkers()) {
+      const coordinatorEpoch = FAILOVER_COORDINATOR_EPOCH;
+      const marker = { producerId, producerEpoch: last.epoch, coordinatorEpoch, transactionVersion: 0, committed };
+      const { error } = replica.log.appendAsLeader(
+        encodeMarker(marker, last.timestamp),
+        leaderEpoch,
+        last.timestamp,
+        'node',
+      );
+      if (error !== Errors.NONE) return;
+      replica.partition.changed('log-end');
+    }
+  }
+}

@@ -1,0 +1,152 @@
+import { type ErrorCode, Errors, type Instant, type Ports } from '@moldau/core';
+import type { Lifetime } from '../lifetime.ts';
+import { CorruptObject, Ended, expected, RemoteError } from '../remote-error.ts';
+import { RemoteCache } from './remote-cache.ts';
+
+/** Called when it is worth polling again. */
+export type Wake = () => void;
+
+/** The state of an object or chunk that is not in the cache. */
+export class Miss {
+  /** A download that has failed is `pausing`, and then `idle` until a reader wants it again. */
+  state: 'running' | 'pausing' | 'idle' = 'idle';
+  /** What a consumer gets. OFFSET_NOT_AVAILABLE means that it should just wait. */
+  error: ErrorCode = Errors.OFFSET_NOT_AVAILABLE;
+  /** Why the last attempt failed. */
+  cause: RemoteError | undefined;
+  failures = 0;
+  readonly waiting = new Set<Wake>();
+  readonly since: Instant;
+  triedAt: Instant;
+
+  constructor(now: Instant) {
+    this.since = now;
+    this.triedAt = now;
+  }
+}
+
+/** A short outage only delays a consumer. After this time it gets a retriable error. */
+const WAIT_MS_MAX = 30_000;
+/** How long a failure that is remembered after its readers have gone. */
+const REMEMBERED_MS = 60_000;
+
+type Host = Pick<Ports, 'clock' | 'timers' | 'logger'>;
+
+/** The downloads of a broker. Readers of the same bytes share one, and it goes on when their requests have ended. */
+export class Downloads {
+  readonly cache: RemoteCache;
+  readonly #host: Host;
+  readonly #lifetime: Lifetime;
+  readonly #misses = new Map<string, Miss>();
+
+  constructor(host: Host, lifetime: Lifetime, cacheBytes: number) {
+    this.#host = host;
+    this.#lifetime = lifetime;
+    this.cache = new RemoteCache(host, cacheBytes);
+  }
+
+  /** Returns the cached value. Otherwise it calls `begin`, which must call `run`, unless an attempt runs or has just failed. */
+  poll<Value>(key: string, wake: Wake, begin: () => void): Value | Miss {
+    const cached = this.cache.take<Value>(key);
+    if (cached !== undefined) return cached;
+    const miss = this.#missOf(key);
+    miss.waiting.add(wake);
+    if (miss.state === 'idle') {
+      miss.state = 'running';
+      begin();
+    }
+    return miss;
+  }
+
+  /** Like `poll`, for an object that is downloaded whole. */
+  pollObject<Value>(
+    key: string,
+    wake: Wake,
+    read: () => Promise<Value>,
+    bytesOf: (value: Value) => number,
+  ): Value | Miss {
+    return this.poll<Value>(key, wake, () =>
+      this.run([{ key, reservedBytes: 0 }], async () => [await read()], bytesOf),
+    );
+  }
+
+  /** Whether reading ahead may download this. */
+  isUntouched(key: string): boolean {
+    return !this.cache.has(key) && !this.#misses.has(key);
+  }
+
+  /** Runs one attempt. `read` gives a value or an error for each key. */
+  run<Value>(
+    wanted: readonly { readonly key: string; readonly reservedBytes: number }[],
+    read: () => Promise<readonly (Value | RemoteError)[]>,
+    bytesOf: (value: Value) => number,
+  ): void {
+    for (const { key } of wanted) this.#missOf(key).state = 'running';
+    void read()
+      .catch((error) => wanted.map(() => expected(error)))
+      .then((results) => {
+        for (const [index, { key, reservedBytes }] of wanted.entries()) {
+          const result = results[index] as Value | RemoteError;
+          const miss = this.#missOf(key);
+          if (result instanceof RemoteError) {
+            this.cache.release(reservedBytes);
+            this.#failed(miss, result);
+          } else {
+            this.#misses.delete(key);
+            this.cache.add(key, result, bytesOf(result), reservedBytes);
+          }
+          wakeAll(miss);
+        }
+      });
+  }
+
+  /** Repeats `poll` until it has a value. Unlike a fetch, it rejects at the first failure. */
+  async until<Value>(poll: (wake: Wake) => Value | Miss): Promise<Value> {
+    for (;;) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const result = poll(resolve);
+      if (!(result instanceof Miss)) return result;
+      if (result.cause !== undefined && result.state === 'pausing') throw result.cause;
+      await promise;
+    }
+  }
+
+  /** Called periodically. */
+  forgetOldFailures(): void {
+    const now = this.#host.clock.now();
+    for (const [key, { state, triedAt }] of this.#misses)
+      if (state === 'idle' && now - triedAt > REMEMBERED_MS) this.#misses.delete(key);
+  }
+
+  #missOf(key: string): Miss {
+    const miss = this.#misses.get(key) ?? new Miss(this.#host.clock.now());
+    this.#misses.set(key, miss);
+    return miss;
+  }
+
+  #failed(miss: Miss, cause: RemoteError): void {
+    const { clock, logger } = this.#host;
+    const before = miss.error;
+    // The bytes may have been damaged on their way, so one bad download proves nothing.
+    if (cause instanceof CorruptObject && miss.cause instanceof CorruptObject) miss.error = Errors.CORRUPT_MESSAGE;
+    else if (clock.now() - miss.since >= WAIT_MS_MAX) miss.error = Errors.KAFKA_STORAGE_ERROR;
+    if (miss.error !== before && !(cause instanceof Ended))
+      logger.error('consumers cannot read from the object store', { cause: cause.message });
+    miss.cause = cause;
+    miss.state = 'pausing';
+    miss.triedAt = clock.now();
+    this.#lifetime.backOff(++miss.failures).then(
+      () => {
+        miss.state = 'idle';
+        wakeAll(miss);
+      },
+      () => {},
+    );
+  }
+}
+
+function wakeAll({ waiting }: Miss): void {
+  const all = [...waiting];
+  waiting.clear();
+  for (const wake of all) wake();
+}

@@ -1,0 +1,40 @@
+import { VirtualTime } from '@moldau/test-kit';
+import { expect, test } from 'vitest';
+import { RemoteCache } from './remote-cache.ts';
+
+/** A cache of 100 bytes, in which each download ends as soon as it may start. */
+function smallCache() {
+  const clock = new VirtualTime();
+  const cache = new RemoteCache({ clock, timers: clock }, 100);
+  const download = (key: string, bytes: number) => cache.reserve(bytes, () => cache.add(key, key, bytes, bytes));
+  const cached = () => [...'abcd'].filter((key) => cache.has(key)).join('');
+  return { clock, cache, download, cached };
+}
+
+test('a download waits in order until an earlier one was read', () => {
+  const { cache, download, cached } = smallCache();
+  download('a', 60);
+  download('b', 60);
+  download('c', 10);
+  expect([cached(), cache.tryReserve(1)]).toEqual(['a', false]);
+  cache.take('a');
+  expect([cached(), cache.bytes]).toEqual(['bc', 70]);
+});
+
+test('a chunk whose reader has gone makes way after 30 s', () => {
+  const { clock, download, cached } = smallCache();
+  download('a', 60);
+  download('b', 60);
+  clock.advance(29_999);
+  expect(cached()).toBe('a');
+  clock.advance(1);
+  expect(cached()).toBe('b');
+});
+
+test('a chunk that is larger than the cache gets it alone', () => {
+  const { cache, download, cached } = smallCache();
+  download('a', 10);
+  download('b', 500);
+  cache.take('a');
+  expect(cached()).toBe('b');
+});

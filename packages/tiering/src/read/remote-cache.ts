@@ -1,0 +1,127 @@
+import type { Instant, Ports, Timer } from '@moldau/core';
+
+interface Entry {
+  readonly value: unknown;
+  readonly bytes: number;
+  readonly keptUntil: Instant;
+}
+
+/** How long a download waits for its reader before it may be evicted. */
+const KEPT_MS = 30_000;
+
+/**
+ * The memory for downloads. Room is reserved before a request, and an entry stays until it was read once, so that many
+ * readers take turns instead of evicting each other's chunks.
+ */
+export class RemoteCache {
+  readonly #ports: Pick<Ports, 'clock' | 'timers'>;
+  readonly #capacity: number;
+  /** In the order of their arrival. */
+  readonly #unread = new Map<string, Entry>();
+  /** The entries that may be evicted, least recently used first. */
+  readonly #read = new Map<string, Entry>();
+  readonly #queue = new Set<{ readonly bytes: number; readonly granted: () => void }>();
+  /** The bytes that are reserved or unread. */
+  #heldBytes = 0;
+  #readBytes = 0;
+  #timer: Timer | undefined;
+
+  constructor(ports: Pick<Ports, 'clock' | 'timers'>, capacity: number) {
+    this.#ports = ports;
+    this.#capacity = capacity;
+  }
+
+  get bytes(): number {
+    return this.#heldBytes + this.#readBytes;
+  }
+
+  has(key: string): boolean {
+    return this.#unread.has(key) || this.#read.has(key);
+  }
+
+  /** Returns an entry, which counts as read from now on. */
+  take<Value>(key: string): Value | undefined {
+    const entry = this.#unread.get(key) ?? this.#read.get(key);
+    if (entry === undefined) return undefined;
+    this.#markRead(key, entry);
+    this.#grant();
+    return entry.value as Value;
+  }
+
+  /** Calls `granted` when there is room, possibly at once. Requests are served in order. */
+  reserve(bytes: number, granted: () => void): void {
+    this.#queue.add({ bytes, granted });
+    this.#grant();
+  }
+
+  /** Reserves room for reading ahead, which gets at most half of the cache and never delays a reader that waits. */
+  tryReserve(bytes: number): boolean {
+    if (this.#queue.size > 0 || this.#heldBytes + bytes > this.#capacity / 2) return false;
+    this.#hold(bytes);
+    return true;
+  }
+
+  /** Returns reserved room that is not needed after all. */
+  release(bytes: number): void {
+    this.#heldBytes -= bytes;
+    this.#grant();
+  }
+
+  /** Adds an entry that is not cached. An index or manifest needs no reservation, because its size is unknown before. */
+  add(key: string, value: unknown, bytes: number, reservedBytes: number): void {
+    this.#unread.set(key, { value, bytes, keptUntil: (this.#ports.clock.now() + KEPT_MS) as Instant });
+    this.#hold(bytes - reservedBytes);
+    this.#grant();
+  }
+
+  /** Drops what may be evicted. */
+  shrink(): void {
+    this.#grant();
+    this.#read.clear();
+    this.#readBytes = 0;
+  }
+
+  close(): void {
+    this.#timer?.cancel();
+    this.#queue.clear();
+  }
+
+  #markRead(key: string, entry: Entry): void {
+    if (this.#unread.delete(key)) {
+      this.#heldBytes -= entry.bytes;
+      this.#readBytes += entry.bytes;
+    }
+    this.#read.delete(key);
+    this.#read.set(key, entry);
+  }
+
+  #hold(bytes: number): void {
+    this.#heldBytes += bytes;
+    for (const [key, entry] of this.#read) {
+      if (this.bytes <= this.#capacity) return;
+      this.#read.delete(key);
+      this.#readBytes -= entry.bytes;
+    }
+  }
+
+  #grant(): void {
+    const { clock, timers } = this.#ports;
+    for (const [key, entry] of this.#unread) {
+      if (entry.keptUntil > clock.now()) break;
+      this.#markRead(key, entry);
+    }
+    for (const request of this.#queue) {
+      // A chunk that is larger than the cache gets it alone.
+      if (this.#heldBytes > 0 && this.#heldBytes + request.bytes > this.#capacity) break;
+      this.#queue.delete(request);
+      this.#hold(request.bytes);
+      request.granted();
+    }
+    const [oldest] = this.#unread.values();
+    if (this.#queue.size === 0 || oldest === undefined) return;
+    this.#timer ??= timers.at(oldest.keptUntil, () => {
+      this.#timer = undefined;
+      this.#grant();
+    });
+  }
+}

@@ -1,0 +1,23 @@
+import { isUnlimited, localRetention, withRetention } from '../retention-limits.ts';
+import type { Tier } from '../tier.ts';
+import { continuesRemote, type TieredPartition } from './tiered-partition.ts';
+
+/** Deletes the segments of one replica that `local.retention.*` allows, but only those that the store has (TS1). */
+export async function applyLocalRetention(tier: Tier, replica: TieredPartition): Promise<void> {
+  const { partition, log, tiering } = replica;
+  const settings = tier.settingsOf(partition.topicName);
+  const limits = localRetention(settings);
+  if (isUnlimited(limits)) return;
+  const expiredBelow = await tiering.expiredBelow(withRetention(settings, limits), tier.host.logs.retentionTime);
+  if (expiredBelow === undefined || !tier.marker.isVerified) return;
+  const { pointer } = replica;
+  const remoteEnd = pointer?.endOffset ?? 0;
+  // An idle partition would otherwise keep its active segment until that is uploaded by time.
+  const isAllDue = expiredBelow === tiering.segments.at(-1)?.nextOffset;
+  if (isAllDue && remoteEnd < expiredBelow && !settings['remote.log.copy.disable']) tiering.roll();
+  // A log that differs from the store must keep its epochs, by which the leader finds where it diverges.
+  if (!continuesRemote(log, pointer)) return;
+  const limit = Math.min(expiredBelow, remoteEnd, log.highWatermark);
+  const last = tiering.segments.findLast(({ nextOffset, bytes }) => nextOffset <= limit && bytes > 0);
+  if (last !== undefined) log.raiseStartOffset(last.nextOffset);
+}

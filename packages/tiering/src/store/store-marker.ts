@@ -1,0 +1,79 @@
+import type { Uuid } from '@moldau/core';
+import { methods } from '@moldau/rpc';
+import { markerKey, STORES_PREFIX } from '../format/object-keys.ts';
+import type { Lifetime } from '../lifetime.ts';
+import { MissingObject, RemoteError } from '../remote-error.ts';
+import { callController, type TieringHost } from '../tiering-host.ts';
+import type { RemoteStore } from './remote-store.ts';
+
+const IMAGE_POLL_MS = 50;
+const MARKER_TEXT = 'The brokers of a Moldau cluster recognize their store by this object. Do not delete it.\n';
+
+/**
+ * Proves that this broker reaches the same store as the others. Without that proof, a missing mount or a wrong bucket
+ * would take uploads that no other broker can read, and the replicas would delete the only other copies (TS1).
+ */
+export class StoreMarker {
+  readonly #host: TieringHost;
+  readonly #store: RemoteStore;
+  readonly #lifetime: Lifetime;
+  #seenId: Uuid | undefined;
+  /** The id that this broker has proposed. It stays the same over retries, so that they leave no further markers. */
+  #proposedId: Uuid | undefined;
+  #verifying: Promise<void> | undefined;
+
+  constructor(host: TieringHost, store: RemoteStore, lifetime: Lifetime) {
+    this.#host = host;
+    this.#store = store;
+    this.#lifetime = lifetime;
+  }
+
+  /** Whether this process has read the cluster's marker, and has not missed it since. */
+  get isVerified(): boolean {
+    return this.#seenId !== undefined && this.#seenId === this.#host.image.remote.storeId;
+  }
+
+  async ensure(): Promise<void> {
+    if (!this.isVerified) await this.verify();
+  }
+
+  /** Reads the marker now. If the cluster has none yet, this broker proposes one. */
+  verify(): Promise<void> {
+    this.#verifying ??= this.#verify().finally(() => {
+      this.#verifying = undefined;
+    });
+    return this.#verifying;
+  }
+
+  async #verify(): Promise<void> {
+    const storeId = this.#host.image.remote.storeId ?? (await this.#propose());
+    try {
+      await this.#store.get(markerKey(storeId));
+    } catch (error) {
+      if (!(error instanceof MissingObject)) throw error;
+      this.#seenId = undefined;
+      throw this.#store.failed(
+        `${this.#store.url} lacks the object ${error.key}, so it is not the store that this cluster uses; check the URL and the mount`,
+      );
+    }
+    this.#seenId = storeId;
+    const proposedId = this.#proposedId;
+    if (proposedId !== undefined && proposedId !== storeId)
+      await this.#store.delete([markerKey(proposedId)], this.#lifetime);
+    this.#proposedId = undefined;
+  }
+
+  async #propose(): Promise<Uuid> {
+    const { image, random } = this.#host;
+    // Some servers create a mistyped bucket on the first PUT, but fail to list it.
+    await this.#store.list(STORES_PREFIX);
+    this.#proposedId ??= random.uuid();
+    const storeId = this.#proposedId;
+    await this.#store.put(markerKey(storeId), Buffer.from(MARKER_TEXT));
+    const response = await callController(this.#host, this.#lifetime, methods.Controller.MarkRemoteStore, { storeId });
+    for (let polls = 0; response !== undefined && image.remote.storeId === undefined && polls < 100; polls++)
+      await this.#lifetime.sleep(IMAGE_POLL_MS);
+    if (image.remote.storeId === undefined) throw new RemoteError('the controller has not confirmed the object store');
+    return image.remote.storeId;
+  }
+}

@@ -1,0 +1,84 @@
+import type { Uuid } from '@moldau/core';
+import type { RemotePointer } from '@moldau/metadata';
+import { crc32c } from '@moldau/records';
+import type { ProducerSeed } from '@moldau/storage';
+import { Manifest, type RemoteSegment } from '../format/manifest.ts';
+import { indexKey, manifestsPrefix, newestManifestsFirst, parseKey, partKey, stateKey } from '../format/object-keys.ts';
+import { type Chunk, decodeIndex, type SegmentIndex } from '../format/segment-index.ts';
+import { decodeState } from '../format/segment-state.ts';
+import { CorruptObject, isDamage, MissingObject } from '../remote-error.ts';
+import type { RemoteStore } from './remote-store.ts';
+
+export interface StoredManifest {
+  readonly key: string;
+  readonly manifest: Manifest;
+}
+
+/** Whether the pointer still names a manifest from before a restore or a recovery. */
+export function hasForeignManifest({ manifestKey }: RemotePointer, remoteId: Uuid): boolean {
+  return manifestKey !== '' && parseKey(manifestKey)?.remoteId !== remoteId;
+}
+
+/** Reads the manifest of a pointer. A foreign one may have been replaced, but its successors list the same segments. */
+export async function readManifest(store: RemoteStore, pointer: RemotePointer, remoteId: Uuid): Promise<Manifest> {
+  const { manifestKey, manifestCrc, partition, endOffset } = pointer;
+  try {
+    return Manifest.decode(manifestKey, await store.get(manifestKey), manifestCrc);
+  } catch (error) {
+    const owner = parseKey(manifestKey)?.remoteId;
+    if (!(error instanceof MissingObject) || owner === undefined || owner === remoteId) throw error;
+    const successor = (await newestManifest(store, owner, partition))?.upTo(endOffset);
+    if (successor?.endOffset !== endOffset) throw error;
+    return successor;
+  }
+}
+
+/** The newest readable manifest of a partition. It may be uncommitted, but then too it has only committed records. */
+export async function newestManifest(
+  store: RemoteStore,
+  remoteId: Uuid,
+  partition: number,
+): Promise<Manifest | undefined> {
+  const keys = (await store.list(manifestsPrefix(remoteId, partition))).map(({ key }) => key);
+  for await (const { manifest } of readableManifests(store, keys)) return manifest;
+  return undefined;
+}
+
+/** The manifests among these keys, newest first. Those that are corrupt, or were deleted meanwhile, are skipped. */
+export async function* readableManifests(store: RemoteStore, keys: readonly string[]): AsyncGenerator<StoredManifest> {
+  for (const key of newestManifestsFirst(keys)) {
+    const manifest = await store
+      .get(key)
+      .then((bytes) => Manifest.decode(key, bytes))
+      .catch((error) => {
+        if (!isDamage(error)) throw error;
+      });
+    if (manifest !== undefined) yield { key, manifest };
+  }
+}
+
+export async function readIndex(store: RemoteStore, segment: RemoteSegment): Promise<SegmentIndex> {
+  return decodeIndex(segment, await store.get(indexKey(segment)));
+}
+
+export async function readState(store: RemoteStore, segment: RemoteSegment): Promise<ProducerSeed> {
+  return decodeState(segment, await store.get(stateKey(segment)));
+}
+
+/** Downloads neighboring chunks of one part with one request. A corrupt one does not fail the others. */
+export async function readChunks(
+  store: RemoteStore,
+  segment: RemoteSegment,
+  chunks: readonly Chunk[],
+): Promise<(Buffer | CorruptObject)[]> {
+  const { partOffset, position } = chunks[0]!;
+  const key = partKey(segment, partOffset);
+  const bytes = await store.get(key, { position, length: chunks.reduce((sum, { length }) => sum + length, 0) });
+  return chunks.map((chunk) => {
+    const own = bytes.subarray(chunk.position - position, chunk.position - position + chunk.length);
+    if (own.length !== chunk.length || crc32c(own) !== chunk.crc)
+      return new CorruptObject(key, `the ${chunk.length} bytes at position ${chunk.position} differ from the upload`);
+    // A view would keep all chunks in memory for as long as one is cached.
+    return chunks.length === 1 ? own : Buffer.from(own);
+  });
+}

@@ -1,0 +1,50 @@
+import type { TopicConfiguration } from '@moldau/core';
+import { topicConfiguration } from '@moldau/replication';
+import { Lifetime } from './lifetime.ts';
+import { Downloads } from './read/downloads.ts';
+import { Slots } from './slots.ts';
+import { RemoteStore } from './store/remote-store.ts';
+import { StoreMarker } from './store/store-marker.ts';
+import { Throttle } from './store/throttle.ts';
+import { DEFAULT_LIMITS, type TieringHost, type TieringLimits } from './tiering-host.ts';
+
+/** Bounds the memory of uploads, because a part is read only when it has a slot. */
+const PARTS_IN_FLIGHT = 4;
+
+/** What all tiered partitions of a broker share. Nothing here has a timer while it is idle. */
+export class Tier {
+  readonly host: TieringHost;
+  readonly limits: TieringLimits;
+  /** Ends when the broker closes. */
+  readonly lifetime: Lifetime;
+  readonly store: RemoteStore;
+  readonly marker: StoreMarker;
+  readonly downloads: Downloads;
+  readonly uploadSlots = new Slots(PARTS_IN_FLIGHT);
+  readonly uploadThrottle: Throttle;
+  readonly downloadThrottle: Throttle;
+  readonly #settings = new Map<string, TopicConfiguration>();
+
+  constructor(host: TieringHost) {
+    this.host = host;
+    this.limits = host.limits ?? DEFAULT_LIMITS;
+    this.lifetime = new Lifetime(host);
+    this.store = new RemoteStore(host, this.lifetime);
+    this.marker = new StoreMarker(host, this.store, this.lifetime);
+    this.downloads = new Downloads(host, this.lifetime, host.configuration['remote.log.cache.bytes']);
+    this.uploadThrottle = new Throttle(host, 'remote.log.manager.copy.max.bytes.per.second');
+    this.downloadThrottle = new Throttle(host, 'remote.log.manager.fetch.max.bytes.per.second');
+  }
+
+  /** A topic's own config. Its logs have another one, without any retention. */
+  settingsOf(topicName: string): TopicConfiguration {
+    const { image, nodeId, configuration } = this.host;
+    const settings = this.#settings.get(topicName) ?? topicConfiguration(image, nodeId, configuration, topicName);
+    this.#settings.set(topicName, settings);
+    return settings;
+  }
+
+  forgetSettings(): void {
+    this.#settings.clear();
+  }
+}
