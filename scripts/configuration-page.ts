@@ -37,6 +37,7 @@ const NODE_SUBJECTS: readonly Subject[] = [
   ['Consumer groups', nodeSettingTables.group],
   ['Transactions', nodeSettingTables.group, /transaction|txn/],
   ['Share groups', nodeSettingTables.share],
+  ['Tiered storage', nodeSettingTables.remoteStorage],
   ['Mirroring', nodeSettingTables.mirror],
   ['TLS', nodeSettingTables.tls, /^ssl\./],
   ['Authentication of clients', nodeSettingTables.sasl],

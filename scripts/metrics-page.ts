@@ -23,6 +23,10 @@ const SECTIONS: Readonly<Record<Section, readonly [title: string, introduction: 
     'Queues',
     'Each broker counts for the partitions that it leads. The lag of a [queue](../sdk/queues.md) is [on the cluster page](#offsets-and-consumer-lag).',
   ],
+  remoteStorage: [
+    'Tiered storage',
+    'These exist while the cluster has a [tiered topic](../operations/tiered-storage.md).',
+  ],
   mirrors: [
     'Mirrors',
     'These exist while the cluster has a [mirror](../operations/mirroring.md). Each broker reports the partitions that it leads.',

@@ -38,6 +38,7 @@ export function verifyParts(freshSeed: string): Part[] {
     part('sim', `sim --profile log-dirs --seeds 50 --start ${freshSeed}`),
     part('sim', `sim --profile mirror --seeds 50 --start ${freshSeed}`),
     part('sim', `sim --profile queue --seeds 50 --start ${freshSeed}`),
+    part('sim', `sim --profile tiered --seeds 50 --start ${freshSeed}`),
     part('mutants', 'sim:mutants'),
     part('mutants', 'models --mutants --states 100000'),
     part('mutants', 'costs:plants'),

@@ -32,6 +32,8 @@ interface MonitoredReplica {
 
 /** Inspects a node after each of its events and runs the invariant checks on its state. */
 export class ClusterMonitor {
+  /** A scenario that forces an unclean election turns this off. */
+  checksPartitions = true;
   readonly #quorum = new QuorumMonitor();
   readonly #image: ImageMonitor;
   readonly #partitions = new Map<string, PartitionMonitor>();
@@ -123,6 +125,7 @@ export class ClusterMonitor {
     const { member, running, metadata, quorum, replicas } = monitored;
     this.#quorum.inspect(quorum);
     this.#image.inspect(running.node, metadata, () => storedBatches(member.machine, METADATA.directory));
+    if (!this.checksPartitions) return;
     let index = 0;
     for (const partition of running.node.broker?.replicas.partitions() ?? []) {
       if (partition.mirror !== undefined) {

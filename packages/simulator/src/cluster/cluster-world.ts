@@ -12,6 +12,7 @@ import { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
+import { SimulatedStore } from '../store/simulated-store.ts';
 import { notAtRest } from './at-rest.ts';
 import { clientServices } from './client-services.ts';
 import type { ClusterMember, RunningNode } from './cluster-member.ts';
@@ -30,6 +31,8 @@ const LED_TOPICS = { partition: CHECKED_TOPIC, input: INPUT_TOPIC, transactions:
 export class ClusterWorld implements FaultContext {
   readonly scheduler = new Scheduler();
   readonly network: SimulatedNetwork;
+  /** The nodes reach it if their settings have `remote.log.storage.url`. */
+  readonly store: SimulatedStore;
   readonly members: readonly ClusterMember[];
   readonly machines: readonly SimulatedMachine[];
   readonly voters: readonly SimulatedMachine[];
@@ -50,6 +53,7 @@ export class ClusterWorld implements FaultContext {
     this.#random = random;
     this.#options = options;
     this.network = new SimulatedNetwork(this.scheduler, random.fork('network'));
+    this.store = new SimulatedStore(this.scheduler, random.fork('store'));
     const { membership } = options;
     this.members = Array.from({ length: options.nodes }, (_, index) => {
       const machine = this.#machine(`node-${index + 1}`);
@@ -294,7 +298,9 @@ export class ClusterWorld implements FaultContext {
       serveWhileFounding: (services) => this.network.listen(incarnation, peerPort, services),
       restart: () => this.#reopen(member, incarnation),
     };
-    const node = await MoldauNode.start(options, { ...ports, transport });
+    const hasStore = options.configuration['remote.log.storage.url'] !== null;
+    const objectStore = hasStore ? this.store.mount(member.machine.name, incarnation) : undefined;
+    const node = await MoldauNode.start(options, { ...ports, transport, objectStore });
     if (!incarnation.alive) return;
     this.network.listen(incarnation, peerPort, node.peerServices);
     this.network.listen(

@@ -31,6 +31,8 @@ export interface ClusterOptions {
   readonly regionBytesMin?: number;
   /** The limits of a node's journal. With the defaults a simulated node would never trim it, or bypass it. */
   readonly journal?: NodeOptions['journal'];
+  /** The sizes and times of tiered storage. With the defaults every simulated segment would be one chunk. */
+  readonly tieringLimits?: NodeOptions['tieringLimits'];
   /** The id of the node that has no `sendfile`, and must copy file regions through memory. */
   readonly withoutSendfile?: number;
   /** Set if the nodes have several log directories. With `metadata`, the home directory gets no replicas. */
@@ -102,6 +104,7 @@ export function nodeOptions(
     cacheBytesMax,
     regionBytesMin,
     journal,
+    tieringLimits: options.tieringLimits,
   };
 }
 

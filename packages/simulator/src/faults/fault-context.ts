@@ -5,6 +5,7 @@ import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import type { SimulatedNetwork } from '../network/simulated-network.ts';
+import type { SimulatedStore } from '../store/simulated-store.ts';
 import type { DiskFaultPolicy } from './disk-fault-policy.ts';
 
 /**
@@ -26,6 +27,8 @@ export type Effect =
   | 'replica moved'
   | 'directory replaced'
   | 'replica offline'
+  | 'stop in an upload'
+  | 'start at the remote end'
   | 'offline replica released'
   | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'adopted' | 'promoted' | 'failed over'}`;
 
@@ -39,6 +42,7 @@ export interface FaultContext {
   /** The client machines. Faults never crash them, but may cut their links. */
   readonly clients: readonly SimulatedMachine[];
   readonly network: SimulatedNetwork;
+  readonly store: SimulatedStore;
   readonly scheduler: Scheduler;
   readonly diskPolicy: DiskFaultPolicy;
   /** The committed metadata. */

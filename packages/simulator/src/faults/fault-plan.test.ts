@@ -10,7 +10,7 @@ test('every run has its required faults, also when nothing was running at their 
   const start = (machine: SimulatedMachine) => {
     if (machine.incarnation === undefined) machine.start(() => {});
   };
-  const { voters, others, clients, network, diskPolicy, image } = world;
+  const { voters, others, clients, network, store, diskPolicy, image } = world;
   const leader = () => undefined;
   const context = {
     machines,
@@ -18,6 +18,7 @@ test('every run has its required faults, also when nothing was running at their 
     others,
     clients,
     network,
+    store,
     scheduler,
     diskPolicy,
     image,

@@ -27,6 +27,14 @@ import {
   ring,
   slowLinks,
 } from './network-faults.ts';
+import {
+  damagedDownloads,
+  slowStore,
+  stopInUpload,
+  storeOutage,
+  storeOutOfReach,
+  uncertainWrites,
+} from './store-faults.ts';
 
 /** The faults of every cluster, by the names that appear in the results. */
 export const commonFaults = {
@@ -81,6 +89,16 @@ export const directoryFaults = {
   'failure in a move': failureInMove,
 } satisfies Record<string, Fault>;
 
-export const faults = { ...commonFaults, ...membershipFaults, ...directoryFaults };
+/** The faults of a cluster with an object store. */
+export const storeFaults = {
+  'store outage': storeOutage,
+  'store out of reach': storeOutOfReach,
+  'slow store': slowStore,
+  'uncertain writes': uncertainWrites,
+  'damaged downloads': damagedDownloads,
+  'stop in an upload': stopInUpload,
+} satisfies Record<string, Fault>;
+
+export const faults = { ...commonFaults, ...membershipFaults, ...directoryFaults, ...storeFaults };
 
 export type FaultName = keyof typeof faults;

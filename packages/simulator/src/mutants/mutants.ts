@@ -22,6 +22,7 @@ import { recoveryMutants } from './recovery-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
 import { shareMutants } from './share-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
+import { tieringMutants } from './tiering-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
 import { twoHistoryMutants } from './two-history-mutants.ts';
 import { unfinishedRecordMutants } from './unfinished-record-mutants.ts';
@@ -43,6 +44,7 @@ export const mutants: readonly Mutant[] = [
   ...mirrorFetchMutants,
   ...mirrorSyncMutants,
   ...mirrorResyncMutants,
+  ...tieringMutants,
   ...compactionMutants,
   ...producerMutants,
   ...clientMutants,

@@ -5,6 +5,7 @@ import type { MirrorOptions } from '../client/mirror/mirror-workload.ts';
 import type { OperationsOptions } from '../client/operations-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
 import type { QueueOptions } from '../client/queue/queue-workload.ts';
+import type { RemoteOptions } from '../client/remote/remote-workload.ts';
 import type { TransactionOptions } from '../client/transaction/transaction-workload.ts';
 import type { WorkloadOptions } from '../client/workload.ts';
 import type { ClusterOptions } from '../cluster/node-options.ts';
@@ -28,6 +29,8 @@ export interface RunOptions {
   readonly mirror?: MirrorOptions;
   /** Set if a share group reads some of the topics. */
   readonly queue?: QueueOptions;
+  /** Set if the cluster has an object store. */
+  readonly remote?: RemoteOptions;
   /** Undefined for a run without faults. */
   readonly faults: FaultOptions | undefined;
 }
@@ -37,7 +40,7 @@ export interface RunOptions {
  * operators who grow, shrink and restart the cluster. `disaster` also destroys a majority of the voters.
  * `transactional-run` is `swarm` with the SDK's transactional `run` in place of its loop. `log-dirs` gives
  * every node several log directories. `mirror` adds a source cluster, and an operator who mirrors it. `queue` adds share
- * groups.
+ * groups. `tiered` adds an object store, and tiers the main topic and the transactional one.
  */
 export const profiles = [
   'swarm',
@@ -48,6 +51,7 @@ export const profiles = [
   'log-dirs',
   'mirror',
   'queue',
+  'tiered',
 ] as const;
 export type Profile = (typeof profiles)[number];
 

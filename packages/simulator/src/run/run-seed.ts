@@ -9,6 +9,7 @@ import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
 import { OperationsWorkload } from '../client/operations-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
 import { QueueWorkload } from '../client/queue/queue-workload.ts';
+import { RemoteWorkload } from '../client/remote/remote-workload.ts';
 import { TransactionWorkload } from '../client/transaction/transaction-workload.ts';
 import { Workload } from '../client/workload.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
@@ -26,6 +27,7 @@ import { withOperations } from './operations-options.ts';
 import { withQueue } from './queue-options.ts';
 import { drawRunOptions, type Profile, type RunOptions } from './run-options.ts';
 import { type Counts, missing, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
+import { withTieredStorage } from './tiered-options.ts';
 
 const FAULTS_END = 60_000;
 /** How long the clients keep running after the faults have ended. */
@@ -39,6 +41,8 @@ const BALANCING_MS = 240_000;
 const MIRRORING_MS = 180_000;
 /** A share group with a low limit on locks needs this long for its backlog. */
 const DRAINING_MS = 120_000;
+/** The last garbage goes with a periodic sweep, perhaps after the longest back-off. */
+const SWEEPING_MS = 60_000;
 const READING_MS = 10_000;
 /** The operator's pause between two unclean elections. */
 const ELECTION_MS = 2000;
@@ -95,6 +99,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
 
 function withProfile(common: RunOptions, random: SeededRandom, profile: Profile): RunOptions {
   if (profile === 'log-dirs') return withDirectories(common, random.fork('directories'));
+  if (profile === 'tiered') return withTieredStorage(common, random.fork('tiered options'));
   if (profile === 'mirror') return withMirror(common, random.fork('mirror options'));
   if (profile === 'queue') return withQueue(common, random.fork('queue options'));
   return withOperations(common, random.fork('operations'), profile);
@@ -125,6 +130,8 @@ class Run {
   readonly mirror: MirrorWorkload | undefined;
   /** Defined only in runs with share groups. */
   readonly queue: QueueWorkload | undefined;
+  /** Defined only in runs with an object store. */
+  readonly remote: RemoteWorkload | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
@@ -142,6 +149,8 @@ class Run {
       options.operations && new OperationsWorkload(this.world, random.fork('operators'), options.operations);
     this.mirror = options.mirror && new MirrorWorkload(this.world, random.fork('mirror'), options.mirror);
     this.queue = options.queue && new QueueWorkload(this.world, options.queue);
+    this.remote = options.remote && new RemoteWorkload(this.world, random.fork('remote'), options.remote);
+    this.transactions.wholeLog = this.remote?.transactionalLog;
   }
 
   async execute(): Promise<RunOutcome> {
@@ -149,6 +158,7 @@ class Run {
       const waitsFor = await this.#runPhases();
       if (waitsFor !== undefined)
         return { outcome: 'stuck', problem: `no progress after everything healed: ${waitsFor}` };
+      await this.remote?.drillRestore(this.#options.cluster);
     } catch (error) {
       if (error instanceof EventLimitReached) return { outcome: 'unknown', problem: error.message };
       const problem = error instanceof ViolationError ? error.message : `a node threw ${(error as Error).stack}`;
@@ -160,7 +170,8 @@ class Run {
 
   /** Resolves to what the run still waits for at the end, or to undefined if it completed. */
   async #runPhases(): Promise<string | undefined> {
-    const { world, plan, workload, keyed, transactions, pipeline, background, operations, mirror, queue } = this;
+    const { world, plan, workload, keyed, transactions, pipeline, background } = this;
+    const { operations, mirror, queue, remote } = this;
     const { scheduler } = world;
     world.startAll();
     workload.start(world.addClient(), world.addresses);
@@ -172,6 +183,7 @@ class Run {
     operations?.start(FAULTS_END);
     mirror?.start();
     queue?.start();
+    remote?.start();
     const { cluster, movePauseMs: pauseMs } = this.#options;
     if (pauseMs !== undefined) startMoves(world, { paths: logDirsOf(cluster), pauseMs, until: FAULTS_END });
     plan?.schedule(FAULTS_END);
@@ -184,14 +196,15 @@ class Run {
       this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged &&
       pipeline.hasCopies &&
       queue?.provesEnough !== false &&
+      remote?.hasReadRemotely !== false &&
       background.checks.every(({ compared }) => compared > 0);
     await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
-    for (const users of [workload, keyed, transactions, pipeline, background, this.acls, queue]) users?.stop();
+    for (const users of [workload, keyed, transactions, pipeline, background, this.acls, queue, remote]) users?.stop();
     // `transactions` comes last, because its search for open transactions needs logs that have stopped changing.
-    const optional = [operations, mirror, queue].filter((party) => party !== undefined);
+    const optional = [operations, mirror, queue, remote].filter((party) => party !== undefined);
     const parties = [...optional, workload, keyed, pipeline, background, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
-    const extraMs = (operations ? BALANCING_MS : 0) + (mirror ? MIRRORING_MS : 0) + (queue ? DRAINING_MS : 0);
+    const extraMs = (operations ? BALANCING_MS : 0) + (mirror ? MIRRORING_MS : 0) + (queue ? DRAINING_MS : 0) + (remote ? SWEEPING_MS : 0);
     const end = FAULTS_END + RECOVERY_MS + extraMs;
     await this.#runWithOperator(end, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
@@ -202,7 +215,7 @@ class Run {
     const readers = [workload, keyed, transactions, pipeline];
     for (const users of readers) users.readAll();
     const allRead = () => readers.every((users) => users.allRead);
-    await scheduler.runUntil(scheduler.now + READING_MS, allRead);
+    await scheduler.runUntil(scheduler.now + READING_MS + (remote ? SWEEPING_MS : 0), allRead);
     return allRead() ? undefined : 'the final reads have not finished';
   }
 
@@ -224,6 +237,7 @@ class Run {
       ...(this.acls?.checks ?? []),
       ...(this.mirror ? [this.mirror] : []),
       ...(this.queue?.checks ?? []),
+      ...(this.remote?.checks ?? []),
     ];
     const checks = [...this.checks, ...this.world.monitor.checks, ...users, ...optional];
     return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));

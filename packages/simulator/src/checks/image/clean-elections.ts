@@ -1,5 +1,5 @@
 import { NO_LEADER } from '@moldau/core';
-import type { ClusterImage, ImageDelta, PartitionRegistration } from '@moldau/metadata';
+import { type ClusterImage, type ImageDelta, type PartitionRegistration, ResourceType } from '@moldau/metadata';
 import type { ImageCheck } from './image-check.ts';
 import { isReassigning } from './is-reassigning.ts';
 
@@ -12,7 +12,7 @@ export class CleanElections implements ImageCheck {
   readonly name = 'P14 P22 elections are clean';
   compared = 0;
 
-  changed(_image: ClusterImage, delta: ImageDelta): string | undefined {
+  changed(image: ClusterImage, delta: ImageDelta): string | undefined {
     for (const { before, after } of delta.partitions()) {
       if (before === undefined || after === undefined) continue;
       this.compared++;
@@ -21,7 +21,7 @@ export class CleanElections implements ImageCheck {
         return `an epoch decreased, ${where}`;
       if (after.leader === before.leader) continue;
       if (after.leaderEpoch === before.leaderEpoch) return `a new leader in an old epoch, ${where}`;
-      if (after.leader === NO_LEADER) continue;
+      if (after.leader === NO_LEADER || allowsUnclean(image, after)) continue;
       if (completesReassignment(before, after) && after.isr.includes(after.leader)) continue;
       const members = [...before.isr, ...before.elr];
       if (!members.includes(after.leader)) return `elected from outside the ISR and ELR, ${where}`;
@@ -38,4 +38,10 @@ export class CleanElections implements ImageCheck {
  */
 function completesReassignment(before: PartitionRegistration, after: PartitionRegistration): boolean {
   return isReassigning(before) && !isReassigning(after) && after.partitionEpoch === before.partitionEpoch + 2;
+}
+
+/** Only scenario tests set this on a topic. No profile does. */
+function allowsUnclean(image: ClusterImage, { topicId }: PartitionRegistration): boolean {
+  const configs = image.configs.of(ResourceType.TOPIC, image.topics.get(topicId)!.name);
+  return configs.get('unclean.leader.election.enable') === 'true';
 }

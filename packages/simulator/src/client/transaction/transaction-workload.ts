@@ -105,12 +105,17 @@ export class TransactionWorkload {
     return busy?.waitsFor ?? this.#atRest!.waitsFor;
   }
 
+  /** Returns a partition's batches, if its leader's disk does not have them all. */
+  wholeLog: ((partition: number) => Buffer) | undefined;
+
   /** Reads the leaders' logs and fetches the committed offsets of the groups. No transaction may still be open. */
   readAll(): void {
     const { members, monitor } = this.#cluster!;
     const { partitions } = monitor.image.topicNamed(TRANSACTIONAL_TOPIC)!;
-    const logs = partitions.map(({ partition, leader }) =>
-      storedBatches(members[leader - 1]!.machine, `${TRANSACTIONAL_TOPIC}-${partition}`),
+    const logs = partitions.map(
+      ({ partition, leader }) =>
+        this.wholeLog?.(partition) ??
+        storedBatches(members[leader - 1]!.machine, `${TRANSACTIONAL_TOPIC}-${partition}`),
     );
     this.#checker.take(logs);
     for (const id of ids) void this.#readOffset(id);

@@ -1,0 +1,112 @@
+import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
+import type { ClusterWorld } from '../../cluster/cluster-world.ts';
+import type { ClusterOptions } from '../../cluster/node-options.ts';
+import type { SeededRandom } from '../../kernel/seeded-random.ts';
+import { CHECKED_TOPIC } from '../checked-topic.ts';
+import { sleep } from '../sleep.ts';
+import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
+import { ARCHIVE_TOPIC, ArchiveOperator } from './archive-operator.ts';
+import { HistoryReader } from './history-reader.ts';
+import { LeaderClient, type Place } from './leader-client.ts';
+import { drillRestore, RESTORE_CHECK } from './restore-drill.ts';
+
+export interface RemoteOptions {
+  /** The configs that turn tiered storage on. */
+  readonly configs: Readonly<Record<string, string>>;
+  /** When they are set on the main topic and the transactional one, which have records by then. */
+  readonly enableAtMs: number;
+  /** The mean pause between two changes of the archive topic. */
+  readonly pauseMs: number;
+}
+
+/** These topics keep all their records. */
+const LASTING_TOPICS = [CHECKED_TOPIC, TRANSACTIONAL_TOPIC];
+const REST_CHECK_MS = 500;
+
+/** Tiers the main topic and the transactional one, reads their history, and operates a third topic. */
+export class RemoteWorkload {
+  readonly #world: ClusterWorld;
+  readonly #random: SeededRandom;
+  readonly #options: RemoteOptions;
+  readonly #checks: RemoteChecks;
+  readonly #reader: HistoryReader;
+  readonly #restore = { name: RESTORE_CHECK, compared: 0 };
+  #operator: ArchiveOperator | undefined;
+  #leftover: { readonly at: number; readonly what: string | undefined } | undefined;
+
+  constructor(world: ClusterWorld, random: SeededRandom, options: RemoteOptions) {
+    this.#world = world;
+    this.#random = random;
+    this.#options = options;
+    this.#checks = new RemoteChecks(world, (topic) => topic === ARCHIVE_TOPIC || LASTING_TOPICS.includes(topic));
+    this.#reader = new HistoryReader(world.image, this.#checks, (place) => this.#localStartOf(place));
+  }
+
+  get checks(): readonly { readonly name: string; readonly compared: number }[] {
+    return [this.#checks, this.#reader, this.#restore];
+  }
+
+  get hasReadRemotely(): boolean {
+    return this.#reader.compared > 0;
+  }
+
+  start(): void {
+    const world = this.#world;
+    const { configs, enableAtMs, pauseMs } = this.#options;
+    world.addClient().start((ports) => {
+      const newClient = () => new LeaderClient(ports, world.addresses);
+      const operator = new ArchiveOperator(ports, world, newClient(), configs);
+      this.#operator = operator;
+      void operator.operate(pauseMs);
+      void operator.write();
+      for (const topic of LASTING_TOPICS) {
+        void sleep(ports, enableAtMs).then(() => operator.enable(topic));
+        void this.#reader.run(ports, newClient(), topic);
+      }
+    });
+  }
+
+  stop(): void {
+    this.#reader.isStopped = true;
+    if (this.#operator !== undefined) this.#operator.isStopped = true;
+  }
+
+  /** After `stop`: describes what is unfinished, or returns undefined. At rest the store has no garbage (TS4). */
+  get waitsFor(): string | undefined {
+    const { image, scheduler } = this.#world;
+    if (this.#operator?.busyWith !== undefined)
+      return `the archive's task '${this.#operator.busyWith}' has not completed`;
+    if (image.remote.deletions.size > 0) return `the prefixes ${[...image.remote.deletions]} are not deleted`;
+    // This is called after every event, and the search takes long.
+    if (this.#leftover === undefined || scheduler.now - this.#leftover.at >= REST_CHECK_MS)
+      this.#leftover = { at: scheduler.now, what: this.#checks.leftover };
+    return this.#leftover.what;
+  }
+
+  /** All committed batches of a partition of the transactional topic. */
+  readonly transactionalLog = (partition: number): Buffer => {
+    const { id } = this.#world.image.topicNamed(TRANSACTIONAL_TOPIC)!;
+    return Buffer.concat(this.#checks.historyOf(id, partition)!.batches);
+  };
+
+  async drillRestore(cluster: ClusterOptions): Promise<void> {
+    const { image, store } = this.#world;
+    const topics = LASTING_TOPICS.flatMap((name) => {
+      const { id, partitions } = image.topicNamed(name)!;
+      const lost = partitions.map(({ partition }) => ({
+        history: this.#checks.historyOf(id, partition)!,
+        remoteEnd: image.remote.pointer(id, partition)?.endOffset ?? 0,
+      }));
+      return lost.some(({ remoteEnd }) => remoteEnd > 0)
+        ? { remoteId: image.remote.topics.get(id)!.remoteId, partitions: lost }
+        : [];
+    });
+    this.#restore.compared = await drillRestore(this.#random.fork('restore'), cluster, store.objects, topics);
+  }
+
+  #localStartOf({ topic, partition }: Place): number {
+    const { id, partitions } = this.#world.image.topicNamed(topic)!;
+    const leader = this.#world.members[partitions[partition]!.leader - 1];
+    return leader?.running?.node.logs.get(id, partition)?.startOffset ?? 0;
+  }
+}
