@@ -23,6 +23,7 @@ const ORDER = [
   'transactions list', 'transactions describe', 'transactions abort', 'transactions find-hanging',
   'reassign apply', 'log dump', 'reassign balance', 'reassign drain', 'reassign topic', 'reassign list', 'reassign wait',
   'reassign cancel', 'elect-leaders', 'perf produce', 'perf consume', 'perf topics',
+  'storage status', 'storage check', 'storage list',
   'node pause', 'node resume', 'node kill', 'node start', 'node stop', 'node start',
   'secure', 'users add', 'users list', 'acls add', 'acls grant', 'acls list', 'acls explain', 'acls remove',
   'quotas set', 'quotas list', 'quotas use', 'quotas remove', 'users remove', 'down',
@@ -40,8 +41,8 @@ const RESIZING = [
   'storage mark-restored',
   'quorum recover',
 ];
-/** These need a second cluster. Their tests are in test/mirroring. */
-const TWO_CLUSTERS = /^(?:copy$|mirror )/;
+/** These need a second cluster. Their tests are in test/mirroring and test/tiering. */
+const TWO_CLUSTERS = /^(?:copy$|mirror |storage (?:restore|purge)$)/;
 const TIMEOUT_MS = 300_000;
 
 const cwd = mkdtempSync(join(tmpdir(), 'moldau-examples-'));

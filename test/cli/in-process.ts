@@ -46,7 +46,8 @@ const needsProcess = /^--help$|(?:^|=)(?:-|\/dev\/stdin)$/;
 /** `CLI_PROCESSES=1` gives every command its own process, as `npm run verify` does. */
 export function canRunInProcess(words: readonly string[]): boolean {
   if (process.env.CLI_PROCESSES !== undefined) return false;
-  return inProcessCommands.has(words[0]) && !words.some((word) => needsProcess.test(word));
+  const isOfStore = words[0] === 'storage' && !['format', 'mark-restored'].includes(words[1] ?? 'format');
+  return (isOfStore || inProcessCommands.has(words[0])) && !words.some((word) => needsProcess.test(word));
 }
 
 /** Runs a command with its own standard streams and environment. */

@@ -19,7 +19,12 @@ export const commandTree: readonly CommandEntry[] = [
   ] },
   { usage: 'secure', summary: 'Enable TLS, authentication and ACLs on a running local cluster', load: () => import('./commands/secure.ts') },
   { usage: 'server [file]', summary: 'Run one node in the foreground', load: () => import('./commands/server.ts') },
-  { usage: 'storage', summary: 'Prepare the data directory of a stopped node', commands: [
+  { usage: 'storage', summary: 'Manage tiered storage, or prepare the data directory of a stopped node', commands: [
+    { usage: 'status', summary: 'Show whether each broker reaches the object store, and what waits for upload', load: () => import('./commands/storage/status.ts') },
+    { usage: 'check [topics..]', summary: 'Find missing, corrupt and unused objects in the store', load: () => import('./commands/storage/check.ts') },
+    { usage: 'list', summary: 'List the topics in the store, also those of other clusters', load: () => import('./commands/storage/list.ts') },
+    { usage: 'restore [topic]', summary: 'Create topics from their objects in the store', load: () => import('./commands/storage/restore.ts') },
+    { usage: 'purge <id>', summary: 'Delete the objects of a topic that this cluster does not use', load: () => import('./commands/storage/purge.ts') },
     { usage: 'format [file]', summary: 'Found a cluster on this node alone, with --standalone', load: () => import('./commands/storage/format.ts') },
     { usage: 'mark-restored <file>', summary: 'Mark a directory as a copy from a backup', load: () => import('./commands/storage/mark-restored.ts') },
   ] },

@@ -20,6 +20,7 @@ export {
 } from './findings/findings.ts';
 export { mirrorFindings, mirrorRemedy } from './findings/mirror-findings.ts';
 export { PartitionSurvey, surveyTopics } from './findings/partition-survey.ts';
+export { storageFindings } from './findings/storage-findings.ts';
 export {
   aclProblem,
   aclWarning,

@@ -8,6 +8,7 @@ import { hostAndPort } from './host-and-port.ts';
 import type { CommonSettings } from './node-process.ts';
 import type { Layout, SettingsPlan, UserSettings } from './plan-settings.ts';
 import { mirrorSecretFile } from './security-files.ts';
+import { storeDirectory } from './store-directory.ts';
 
 export interface GivenSettings {
   readonly file: string | undefined;
@@ -65,6 +66,7 @@ export async function writeCommonSettings(
     writeForOwner(join(directory, SETS), JSON.stringify(given.sets));
     writeForOwner(join(directory, VARIABLES), JSON.stringify(plan?.environment ?? {}));
     if (!plan?.hasMirrorSecretFile) createMirrorSecret(mirrorSecretFile(directory));
+    if (!plan?.hasObjectStore) createDirectories(storeDirectory(directory));
   } catch (error) {
     const { message } = error as Error;
     throw new CommandFailure(

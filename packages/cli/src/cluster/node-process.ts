@@ -7,6 +7,7 @@ import type { SettingsPlan } from './plan-settings.ts';
 import { commandByPs, commandInProc, isProcessOf } from './process-command.ts';
 import { mirrorSecretFile, securitySettings } from './security-files.ts';
 import { serverProgram } from './server-program.ts';
+import { storeDirectory } from './store-directory.ts';
 import { v8Flags } from './v8-flags.ts';
 
 /** The settings that all nodes of a local cluster share. They are stored so that `moldau node start` can reuse them. */
@@ -47,7 +48,14 @@ export function allSetsOf(cluster: Cluster, node: ClusterNode, common: CommonSet
 export function assignedSets(cluster: Cluster, node: ClusterNode, { file, plan }: CommonSettings): string[] {
   const listener = plan?.listenerSets(node.client) ?? [`listeners=PLAINTEXT://${node.client}`];
   const mirrorKeys = plan?.hasMirrorSecretFile ? [] : [`mirror.secret.file=${mirrorSecretFile(dirname(file))}`];
-  return [...listener, ...mirrorKeys, ...settingsOf(cluster, node), ...securitySettings(dirname(file), cluster, node)];
+  const store = plan?.hasObjectStore ? [] : [`remote.log.storage.url=file://${storeDirectory(dirname(file))}`];
+  return [
+    ...listener,
+    ...mirrorKeys,
+    ...store,
+    ...settingsOf(cluster, node),
+    ...securitySettings(dirname(file), cluster, node),
+  ];
 }
 
 export function logFileOf(node: ClusterNode): string {

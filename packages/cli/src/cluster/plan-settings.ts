@@ -38,6 +38,7 @@ export interface SettingsPlan {
   readonly minInSync: number;
   readonly supportsOperations: boolean;
   readonly hasMirrorSecretFile: boolean;
+  readonly hasObjectStore: boolean;
   /** The environment variables that are settings. `moldau node start` needs them too. */
   readonly environment: Readonly<Record<string, string>>;
   /** The listener settings, as `name=value`, of the node with this client address. */
@@ -84,6 +85,7 @@ export async function planSettings(directory: string, user: UserSettings, layout
     minInSync: configuration['min.insync.replicas'],
     supportsOperations: supportsOperations(configuration),
     hasMirrorSecretFile: given.has('mirror.secret.file'),
+    hasObjectStore: given.has('remote.log.storage.url'),
     environment: settingVariables(user.environment),
     listenerSets: (client) => [
       `listeners=${listener.name}://${client}`,

@@ -8,6 +8,7 @@ import {
   leaderImbalanceFinding,
   mirrorFindings,
   mirrorRow,
+  storageFindings,
   surveyTopics,
   throttledTopics,
   voterFindings,
@@ -47,6 +48,8 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   const described = await cluster.admin.describeMirrors({ timeoutMs: TIMEOUT_MS }).catch(() => []);
   const mirrors = mirrorFindings(described.map(mirrorRow));
   pushAll(findings, mirrors.problems);
+  const storage = await examineStorage(cluster);
+  pushAll(findings, storage.problems);
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
   const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, TIMEOUT_MS)));
   const open = securityFindings(
@@ -73,6 +76,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
     ...(hasController ? await voterFindings(cluster) : []),
     ...(hasLeaderImbalance(survey) ? [`${what}: run ${command}`] : []),
     ...mirrors.warnings,
+    ...storage.warnings,
     ...open,
     ...unmatchable,
     ...singleReplicaFindings({ brokers, topics }),
@@ -82,4 +86,10 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
     ),
   ];
   return { problems: findings, warnings };
+}
+
+/** A broker waits some seconds for a silent store. Older brokers lack the method, and a missing permission is reported elsewhere. */
+function examineStorage(cluster: Cluster): Promise<Findings> {
+  const status = cluster.admin.storage.status({ timeoutMs: 2 * TIMEOUT_MS });
+  return status.then(storageFindings, () => ({ problems: [], warnings: [] }));
 }

@@ -36,6 +36,7 @@ export async function describeTopics(
           logStartOffset: known ? state.logStartOffset : -1,
           highWatermark: known ? state.highWatermark : -1,
           ...(known && state.compaction && { compaction: state.compaction }),
+          ...(known && state.remote && { remote: { ...state.remote, localBytes: state.bytes } }),
         };
       }),
       states: inOrder.flatMap(({ partition }) => stateOf.get(`${name}-${partition}`) ?? []),

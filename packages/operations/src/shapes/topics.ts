@@ -45,6 +45,18 @@ export interface Compaction {
   readonly error: string;
 }
 
+/** Where the records of a tiered partition are. The local values are the leader's. */
+export interface RemotePart {
+  readonly localStartOffset: number;
+  readonly localBytes: number;
+  /** The next offset to upload, and the size of the records in the object store. */
+  readonly endOffset: number;
+  readonly bytes: number;
+  /** What is due for upload, and for how long it has been. */
+  readonly lagBytes: number;
+  readonly lagMs: number;
+}
+
 export interface PartitionRow {
   readonly partition: number;
   /** -1 if there is no leader. */
@@ -61,6 +73,7 @@ export interface PartitionRow {
   readonly logStartOffset: number;
   readonly highWatermark: number;
   readonly compaction?: Compaction;
+  readonly remote?: RemotePart;
 }
 
 export interface DescribedTopic {

@@ -5,6 +5,7 @@ import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 import { COMPACTION_HEADINGS, compactionColumns, compactionFailures } from './compaction-columns.ts';
+import { REMOTE_HEADINGS, remoteColumns } from './remote-columns.ts';
 
 export const options = {
   ...connectOptions,
@@ -28,17 +29,19 @@ export async function run(args: Arguments<typeof options, { readonly name?: stri
     const { name, id, partitionCount, replicationFactor } = topic;
     printLine(`${name}  id ${id}, ${partitionCount} partitions, ${replicationFactor} replicas each${configs.join('')}`);
     if (args.replicas) printReplicas(topic.states);
-    else printPartitions(topic.partitions);
+    else printPartitions(topic.partitions, topic.states);
     for (const failure of compactionFailures(topic.states)) printLine(failure);
   }
 }
 
-function printPartitions(partitions: DescribedTopic['partitions']): void {
+function printPartitions(partitions: DescribedTopic['partitions'], states: readonly ReplicasDescription[]): void {
+  const tiered = new Map(states.flatMap((state) => (state.remote === undefined ? [] : [[state.partition, state]])));
   const isCompacted = partitions.some(({ compaction }) => compaction !== undefined);
   printTable([
     [
       ...['partition', 'leader', 'epoch', 'replicas', 'isr', 'first offset', 'high watermark'],
       ...(isCompacted ? COMPACTION_HEADINGS : []),
+      ...(tiered.size > 0 ? REMOTE_HEADINGS : []),
     ],
     ...partitions.map((partition) => [
       partition.partition,
@@ -49,6 +52,7 @@ function printPartitions(partitions: DescribedTopic['partitions']): void {
       partition.logStartOffset,
       partition.highWatermark,
       ...(isCompacted ? compactionColumns(partition.compaction) : []),
+      ...(tiered.size > 0 ? remoteColumns(tiered.get(partition.partition)) : []),
     ]),
   ]);
 }

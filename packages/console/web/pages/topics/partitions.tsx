@@ -32,12 +32,29 @@ interface Props {
 
 const offset = (value: number | undefined) => count(value === undefined || value < 0 ? null : value);
 
+const remoteColumns: Column<PartitionRow>[] = [
+  {
+    name: 'remote size',
+    cell: ({ remote }) => bytes(remote?.bytes),
+    sort: ({ remote }) => remote?.bytes,
+    is: 'number',
+  },
+  {
+    name: 'to upload',
+    cell: ({ remote }) =>
+      remote?.lagBytes ? `${bytes(remote.lagBytes)} for ${duration(remote.lagMs)}` : bytes(remote?.lagBytes),
+    sort: ({ remote }) => remote?.lagMs,
+    is: 'number',
+  },
+];
+
 export function Partitions(props: Props) {
   const { topic } = props;
   const replicas = useApi<TopicReplicas>(`topics/${named(topic.name)}/replicas`, POLL_MS);
   const known = new Map(replicas.value?.partitions.map((each) => [each.partition, each]));
   const sizeOf = ({ partition }: PartitionRow) => (known.get(partition)?.error ? null : known.get(partition)?.bytes);
   const open = topic.partitions.find(({ partition }) => String(partition) === route.value.query.get('open'));
+  const isTiered = topic.partitions.some(({ remote }) => remote !== undefined);
   const columns: Column<PartitionRow>[] = [
     {
       name: 'partition',
@@ -55,7 +72,8 @@ export function Partitions(props: Props) {
       sort: (row) => row.highWatermark,
       is: 'number mono',
     },
-    { name: 'size', cell: (row) => bytes(sizeOf(row)), sort: sizeOf, is: 'number' },
+    { name: isTiered ? 'local size' : 'size', cell: (row) => bytes(sizeOf(row)), sort: sizeOf, is: 'number' },
+    ...(isTiered ? remoteColumns : []),
     { name: 'behind', cell: (row) => <Behind row={row} known={known.get(row.partition)} /> },
   ];
   return (
@@ -131,6 +149,8 @@ function Partition({
           ['leader epoch', row.leaderEpoch],
           ['first', offset(row.logStartOffset)],
           ['high watermark', offset(row.highWatermark)],
+          row.remote !== undefined && ['local start', offset(row.remote.localStartOffset)],
+          row.remote !== undefined && ['remote end', offset(row.remote.endOffset)],
           row.elr.length > 0 && ['eligible leaders', row.elr.join(' ')],
           row.compaction !== undefined && [
             'compacted',

@@ -1,0 +1,42 @@
+import { formatByteSize } from '@moldau/operations';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { counted } from '../../storage/counted.ts';
+import { STORE_CALL } from '../../storage/store-call.ts';
+import { printLine } from '../../terminal/print.ts';
+import { ProgressBar } from '../../terminal/progress-bar.ts';
+
+export const options = {
+  ...connectOptions,
+  yes: { type: 'boolean', default: false, describe: 'Confirm that no other cluster needs these records' },
+} as const;
+
+export const help: Help = {
+  positionals: { id: 'The id of the prefix, from moldau storage list' },
+  examples: [['Delete what a former cluster has left', 'moldau storage purge q1Sh-9_ISia_zwGINzRvyQ --yes']],
+};
+
+export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
+  const { id } = args;
+  await using cluster = await connectCluster(args);
+  const { storage } = cluster.admin;
+  const stored = await storage.list(STORE_CALL);
+  const topic = stored.find(({ remoteId }) => remoteId === id);
+  if (topic === undefined)
+    throw new CommandFailure('rejected', `the store has no topic with the id ${id}; see moldau storage list`);
+  if (!args.yes) {
+    const heirs = stored.filter(({ continues }) => continues.includes(id)).map(({ remoteId }) => remoteId);
+    const needed = heirs.length === 0 ? '' : `, and which ${heirs.join(', ')} also needs`;
+    const what = `${formatByteSize(topic.bytes)}${topic.name && ` of topic ${topic.name}`}`;
+    throw new CommandFailure(
+      'rejected',
+      `this deletes ${what} for good, which another cluster may still use${needed}; confirm with --yes`,
+    );
+  }
+  using bar = new ProgressBar();
+  const onProgress = (fraction: number, objects: number) => bar.show(fraction, `${objects} objects deleted`);
+  const objects = await storage.purge(id, { ...STORE_CALL, onProgress });
+  bar.end();
+  printLine(`deleted ${counted(objects, 'object')} of prefix ${id}`);
+}

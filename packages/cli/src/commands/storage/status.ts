@@ -1,0 +1,42 @@
+import type { BrokerStorageStatus } from '@moldau/client';
+import { formatByteSize, formatDuration, storageFindings } from '@moldau/operations';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { Exit } from '../../command-failure.ts';
+import { counted } from '../../storage/counted.ts';
+import { printJson, printLine, printTable } from '../../terminal/print.ts';
+
+export const options = {
+  ...connectOptions,
+  json: {
+    type: 'boolean',
+    default: false,
+    describe: 'Print JSON: { brokers, topics, pendingDeletions, inactiveTopics }',
+  },
+} as const;
+
+export const help: Help = { examples: [['Check that every broker reaches the object store', 'moldau storage status']] };
+
+export async function run(args: Arguments<typeof options>): Promise<number> {
+  await using cluster = await connectCluster(args);
+  const status = await cluster.admin.storage.status();
+  const { brokers, topics, pendingDeletions } = status;
+  const { problems, warnings } = storageFindings(status);
+  if (args.json) printJson(status);
+  else {
+    printTable([['broker', 'store', 'state', 'to upload', 'waiting for', 'disk full in'], ...brokers.map(brokerRow)]);
+    const bytes = formatByteSize(topics.reduce((sum, topic) => sum + topic.bytes, 0));
+    const deletions = pendingDeletions.length === 0 ? '' : `; prefixes to delete: ${pendingDeletions.length}`;
+    printLine(`${counted(topics.length, 'tiered topic')} with ${bytes} in the store${deletions}`);
+    for (const { id, state, lastError, lastErrorMsAgo } of brokers)
+      if (state === 'ok' && lastError !== '')
+        printLine(`broker ${id} last failed ${formatDuration(lastErrorMsAgo)} ago: ${lastError}`);
+    for (const line of [...problems, ...warnings]) printLine(line);
+  }
+  return problems.length === 0 && brokers.every(({ state }) => state !== 'failing') ? 0 : Exit.failed;
+}
+
+function brokerRow({ id, url, state, lagBytes, lagMs, diskFullInMs }: BrokerStorageStatus): (string | number)[] {
+  const waiting = lagBytes === 0 ? ['-', '-'] : [formatByteSize(lagBytes), formatDuration(lagMs)];
+  return [id, url || '-', state, ...waiting, diskFullInMs < 0 ? '-' : formatDuration(diskFullInMs)];
+}
