@@ -649,6 +649,46 @@ tests:
     alert_rule_test:
       - { alertname: MirrorFault, eval_time: 3m, exp_alerts: [] }
 
+  - name: "ObjectStoreFails fires: the store is down"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_remote_store_failing{cluster="c",node="1"}', values: 0 1x10 }
+    alert_rule_test:
+      - alertname: ObjectStoreFails
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, node: "1" }
+            exp_annotations:
+              summary: Node 1 cannot use the object store. Old records cannot be read, and new ones stay on its disk.
+              runbook: docs/operations/runbook.md#outage-of-the-object-store
+
+  - name: "ObjectStoreFails is silent: the store restarts"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_remote_store_failing{cluster="c",node="1"}', values: 0 1x3 0x7 }
+    alert_rule_test:
+      - { alertname: ObjectStoreFails, eval_time: 8m, exp_alerts: [] }
+
+  - name: "UploadsLag fires: a transaction hangs"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_remote_copy_lag_seconds{cluster="c",node="1"}', values: 0+60x30 }
+    alert_rule_test:
+      - alertname: UploadsLag
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, node: "1" }
+            exp_annotations:
+              summary: Node 1 has had records to upload for more than 15 minutes. Local retention cannot delete them.
+              runbook: docs/operations/runbook.md#outage-of-the-object-store
+
+  - name: "UploadsLag is silent: the backlog is gone after 17 minutes"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_remote_copy_lag_seconds{cluster="c",node="1"}', values: 0+60x17 0x13 }
+    alert_rule_test:
+      - { alertname: UploadsLag, eval_time: 25m, exp_alerts: [] }
+
   - name: "MirrorLags fires: the source is unreachable"
     interval: 1m
     input_series:

@@ -195,6 +195,23 @@ groups:
           summary: Queue {{ $labels.group }} has {{ $value }} ready records in {{ $labels.topic }}, and no worker acknowledges any.
           runbook: docs/operations/runbook.md#stalled-queue
 
+  - name: moldau-tiered-storage
+    rules:
+      - alert: ObjectStoreFails
+        expr: moldau_remote_store_failing > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.node }} cannot use the object store. Old records cannot be read, and new ones stay on its disk.
+          runbook: docs/operations/runbook.md#outage-of-the-object-store
+      - alert: UploadsLag
+        expr: moldau_remote_copy_lag_seconds > 900
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.node }} has had records to upload for more than 15 minutes. Local retention cannot delete them.
+          runbook: docs/operations/runbook.md#outage-of-the-object-store
+
   - name: moldau-mirrors
     rules:
       - alert: MirrorFault

@@ -102,6 +102,22 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     expect(release.get('StatefulSet', 'shop-logs').spec.template.metadata.labels).not.toMatchObject(selector);
   });
 
+  test('gives the nodes their object store, with keys from a Secret or else with the role of the pod', async () => {
+    const { url, endpoint } = everyFeature.tieredStorage;
+    expect(configurationOf(await render({ tieredStorage: { url, endpoint } }))).toMatchObject({
+      'remote.log.storage.url': url,
+      'remote.log.storage.s3.endpoint': endpoint,
+      'remote.log.storage.s3.credentials': 'aws',
+    });
+    configurationOf(await render({ tieredStorage: { url: 'file:///shared' } }));
+    const release = await render({ tieredStorage: everyFeature.tieredStorage });
+    const variables: Manifest[] = release.pod.spec.containers[0].env;
+    const fromSecret = variables.filter(({ valueFrom }) => valueFrom?.secretKeyRef?.name === 'bucket');
+    const environment = Object.fromEntries(fromSecret.map(({ name, valueFrom }) => [name, valueFrom.secretKeyRef.key]));
+    const { configuration, errors } = resolveConfiguration({ properties: propertiesOf(release), environment });
+    expect([errors, configuration['remote.log.storage.s3.access.key.id']]).toEqual([[], 'access-key-id']);
+  });
+
   test('gives each volume of a pod one log directory', async () => {
     const release = await render({ persistence: { volumes: 3 } });
     const mounts: Manifest[] = release.pod.spec.containers[0].volumeMounts;
@@ -232,6 +248,8 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     [{ tls: { clientAuth: 'required' } }, 'tls.clientAuth needs tls.enabled'],
     [{ sasl, serviceMonitor: { enabled: true } }, 'Prometheus must authenticate'],
     [{ tls: { ...tls, clientAuth: 'required' }, serviceMonitor: { enabled: true } }, 'cannot authenticate'],
+    [{ tieredStorage: { existingSecret: 'bucket' } }, 'but no bucket'],
+    [{ config: { 'remote.log.storage.url': 's3://records' } }, 'use the value tieredStorage.url'],
     [{ external: { enabled: true } }, 'needs external.host'],
     [{ external: { host: 'kafka-{id}' } }, 'no effect while external.enabled is false'],
     [{ external: { enabled: true, host: 'kafka.example.com' } }, 'external.host needs {id}'],

@@ -43,6 +43,16 @@ sasl:
   existingSecret: ""
   mechanisms: [SCRAM-SHA-512]
 
+# The object store of topics with remote.storage.enable=true. See docs/operations/tiered-storage.md.
+tieredStorage:
+  # s3://BUCKET/PREFIX, or file:///PATH on a volume that all pods share. Empty: the cluster has no store.
+  url: ""
+  # The URL of an S3-compatible server. Empty selects Amazon S3.
+  endpoint: ""
+  region: us-east-1
+  # A Secret with access-key-id and secret-access-key. Without it, the nodes use the AWS role of serviceAccountName.
+  existingSecret: ""
+
 # One Service for each pod, for clients outside Kubernetes.
 external:
   enabled: false

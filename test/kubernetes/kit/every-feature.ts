@@ -10,6 +10,7 @@ export const everyFeature = {
   },
   serviceMonitor: { enabled: true, existingSecret: 'prometheus', labels: { release: 'prometheus' } },
   persistence: { storageClass: 'fast', volumes: 2 },
+  tieredStorage: { url: 's3://records/shop', endpoint: 'https://s3.example.com', existingSecret: 'bucket' },
   imagePullSecrets: [{ name: 'registry' }],
   affinity: { podAntiAffinity: {} },
   nodeSelector: { ssd: true },

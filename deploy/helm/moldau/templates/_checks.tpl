@@ -20,6 +20,14 @@
 {{- include "moldau.checkEnvironment" . -}}
 {{- include "moldau.checkSecurity" . -}}
 {{- include "moldau.checkExternal" . -}}
+{{- include "moldau.checkTieredStorage" . -}}
+{{- end -}}
+
+{{- define "moldau.checkTieredStorage" -}}
+{{- $store := default dict .Values.tieredStorage -}}
+{{- if and (or $store.endpoint $store.existingSecret) (not (hasPrefix "s3:" (default "" $store.url))) -}}
+  {{- fail "tieredStorage has an endpoint or a Secret, but no bucket; set tieredStorage.url to s3://BUCKET/PREFIX" -}}
+{{- end -}}
 {{- end -}}
 
 {{- define "moldau.checkImage" -}}
@@ -61,6 +69,10 @@ listener.name.client.ssl.client.auth: *clientAuth
 listener.name.external.ssl.client.auth: *clientAuth
 sasl.enabled.mechanisms: use the value sasl.mechanisms
 add.scram: use the value sasl.existingSecret
+remote.log.storage.url: use the value tieredStorage.url
+remote.log.storage.s3.region: use the value tieredStorage.region
+remote.log.storage.s3.endpoint: use the value tieredStorage.endpoint
+remote.log.storage.s3.credentials: use the value tieredStorage.existingSecret
 {{- end -}}
 
 {{- define "moldau.checkSettings" -}}
@@ -87,7 +99,7 @@ add.scram: use the value sasl.existingSecret
 {{/* A JAAS text and a URL are secrets only if they hold credentials. */}}
 {{- define "moldau.checkSecretSettings" -}}
 {{- range $comparable, $setting := include "moldau.userSettings" . | fromJson -}}
-  {{- $isSecret := regexMatch `(password|secret|consoletoken|sslkeystorekey)$` $comparable -}}
+  {{- $isSecret := regexMatch `(password|secret|secretaccesskey|consoletoken|sslkeystorekey)$` $comparable -}}
   {{- $hasLogin := and (hasSuffix "sasljaasconfig" $comparable) (regexMatch `(?i)(password|secret|user_\S+)\s*=` $setting.text) -}}
   {{- if and $setting.text (or $isSecret $hasLogin (regexMatch `://[^/]*@` $setting.text)) -}}
     {{- $variable := $setting.name | upper | replace "_" "__" | replace "-" "___" | replace "." "_" -}}

@@ -27,6 +27,12 @@ securityContext: {{- toYaml . | nindent 2 }}
 
 {{- define "moldau.env" -}}
 - { name: HOST_IP, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }
+{{- with (default dict .Values.tieredStorage).existingSecret }}
+- name: MOLDAU_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID
+  valueFrom: { secretKeyRef: { name: {{ quote . }}, key: access-key-id } }
+- name: MOLDAU_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY
+  valueFrom: { secretKeyRef: { name: {{ quote . }}, key: secret-access-key } }
+{{- end }}
 {{- range .Values.extraEnv }}
 {{- $variable := omit . "value" }}
 {{- if not (kindIs "invalid" .value) }}{{ $_ := set $variable "value" (include "moldau.text" .value) }}{{ end }}

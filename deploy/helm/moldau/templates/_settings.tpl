@@ -99,6 +99,16 @@ listener.name.external.ssl.client.auth: {{ .Values.tls.clientAuth }}
 {{- if .Values.sasl.enabled }}
 sasl.enabled.mechanisms: {{ join "," .Values.sasl.mechanisms }}
 {{- end }}
+{{- with .Values.tieredStorage }}{{ if .url }}
+remote.log.storage.url: {{ quote .url }}
+{{- if hasPrefix "s3:" .url }}
+remote.log.storage.s3.region: {{ default "us-east-1" .region | quote }}
+remote.log.storage.s3.credentials: {{ ternary "aws" "static" (empty .existingSecret) }}
+{{- with .endpoint }}
+remote.log.storage.s3.endpoint: {{ quote . }}
+{{- end }}
+{{- end }}
+{{- end }}{{ end }}
 {{- end -}}
 
 {{/* Everything that write-settings.mjs needs, except the founders. A change restarts the pods. */}}
