@@ -31,6 +31,7 @@ const options = {
   connections: { type: 'number', default: 5000, describe: 'half-open connections to keep' },
   only: { type: 'string', default: '', describe: 'queues, queues-kafka: only the rows whose name contains this' },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
+  scale: { type: 'number', default: 1, describe: 'tiering: the factor for sizes and outages; 1 writes 2 GiB' },
 } as const;
 const {
   _: words,
@@ -43,6 +44,7 @@ const {
   connections,
   latency,
   only,
+  scale,
 } = commandLine('bench', options, [
   'start-cluster',
   'groups',
@@ -59,6 +61,7 @@ const {
   'mirroring',
   'queues',
   'queues-kafka',
+  'tiering',
 ]);
 
 if (words[0] === 'groups') {
@@ -74,6 +77,9 @@ if (words[0] === 'groups') {
   process.stdout.write(`${machine()}\n`);
   for await (const line of (words[0] === 'queues' ? measureQueues : compareQueues)(only))
     process.stdout.write(`${line}\n`);
+} else if (words[0] === 'tiering') {
+  const { measureTiering } = await import('./measure-tiering.ts'); // its import removes the AWS variables
+  process.stdout.write(`${machine()}\n${await measureTiering(scale)}`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);

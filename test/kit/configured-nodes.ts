@@ -39,6 +39,10 @@ export class ConfiguredNode {
     return this.#child?.exitCode === null && this.#child.signalCode === null;
   }
 
+  get pid(): number {
+    return this.#child!.pid!;
+  }
+
   /** What the node has printed in all its runs. */
   get log(): string {
     return readFileSync(`${this.dir}.log`, 'utf8');
