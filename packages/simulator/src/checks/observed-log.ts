@@ -30,6 +30,8 @@ export interface Mark {
 /** The digests seen on any replica of one partition, by epoch and end offset. They outlive the deletion of records. */
 export class Digests {
   readonly #known = new Map<string, number>();
+  /** The epochs in `#known`. After a recovery of the quorum, the numbers between them are too many to try. */
+  readonly epochs = new Set<LeaderEpoch>();
   /** The batches as they were written, before any compaction. */
   readonly #batches: Map<string, Buffer> | undefined;
   /** False if a digest covers only its own batch, because the log may begin at an offset that no replica has reached. */
@@ -47,6 +49,7 @@ export class Digests {
   add({ epoch, endOffset, digest }: Mark, batches: Buffer, at: number): void {
     if (digest === undefined) return;
     this.#known.set(`${epoch} ${endOffset}`, digest);
+    this.epochs.add(epoch);
     this.#batches?.set(`${epoch} ${endOffset}`, Buffer.from(batches.subarray(at, at + batchBytes(batches, at))));
   }
 
@@ -54,7 +57,9 @@ export class Digests {
   inherit(former: Digests, selects: (epoch: LeaderEpoch, endOffset: Offset) => boolean): void {
     for (const [key, digest] of former.#known) {
       const [epoch, endOffset] = key.split(' ').map(Number);
-      if (!this.#known.has(key) && selects(epoch as LeaderEpoch, endOffset as Offset)) this.#known.set(key, digest);
+      if (this.#known.has(key) || !selects(epoch as LeaderEpoch, endOffset as Offset)) continue;
+      this.#known.set(key, digest);
+      this.epochs.add(epoch as LeaderEpoch);
     }
   }
 
@@ -170,17 +175,17 @@ export class ObservedLog {
     if (within !== undefined) return within;
     // A batch of an earlier epoch that ended here may have been truncated since. With several candidates the digest is
     // unknown.
-    const earlier = Array.from({ length: first }, (_, epoch) => this.#digests.find(epoch as LeaderEpoch, startOffset));
-    const known = earlier.filter((digest) => digest !== undefined);
+    const earlier = [...this.#digests.epochs].filter((epoch) => epoch < first);
+    const known = earlier.flatMap((epoch) => this.#digests.find(epoch, startOffset) ?? []);
     return known.length === 1 ? known[0] : undefined;
   }
 
   /** The leader epoch of the oldest remaining batch. */
   #firstEpoch(): LeaderEpoch {
-    const { epoch: last } = this.log.endOffsetForEpoch(Number.MAX_SAFE_INTEGER as LeaderEpoch);
-    let first = 0 as LeaderEpoch;
-    while (first < last && this.log.endOffsetForEpoch(first).epoch !== first) first++;
-    return first;
+    const upTo = (epoch: number) => this.log.endOffsetForEpoch(epoch as LeaderEpoch).epoch;
+    let first = upTo(Number.MAX_SAFE_INTEGER);
+    for (let earlier = upTo(first - 1); earlier >= 0 && earlier < first; earlier = upTo(first - 1)) first = earlier;
+    return Math.max(first, 0) as LeaderEpoch;
   }
 
   /** Drops the marks of removed batches. A batch remains if both the log and its epoch still reach its end. */
