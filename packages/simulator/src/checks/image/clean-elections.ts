@@ -42,6 +42,6 @@ function completesReassignment(before: PartitionRegistration, after: PartitionRe
 
 /** Only scenario tests set this on a topic. No profile does. */
 function allowsUnclean(image: ClusterImage, { topicId }: PartitionRegistration): boolean {
-  const configs = image.configs.of(ResourceType.TOPIC, image.topics.get(topicId)!.name);
+  const configs = image.configs.of(ResourceType.TOPIC, image.topics.get(topicId)?.name ?? '');
   return configs.get('unclean.leader.election.enable') === 'true';
 }
