@@ -71,12 +71,12 @@ export const tieringMutants: readonly Mutant[] = [
   },
   {
     id: 405,
-    name: 'a leader goes on without a response to its commit',
+    name: 'a leader deletes its manifest when its commit gets no response',
     edits: [
       {
         file: 'tiering/src/leader/pointer-writer.ts',
         from: 'await lifetime.sleep(RETRY_MS);',
-        to: 'throw new Ended();',
+        to: 'await tier.store.delete([pointer.manifestKey], lifetime);',
       },
     ],
     test: DELETION_TEST,
@@ -243,9 +243,13 @@ export const tieringMutants: readonly Mutant[] = [
   },
   {
     id: 424,
-    name: "a follower keeps a last record that differs from the store's",
+    name: "a follower below the leader's local start is not sent to the remote end",
     edits: [
-      { file: 'tiering/src/replica/remote-replica.ts', from: ' || lastFetchedEpoch !== pointer.lastEpoch', to: '' },
+      {
+        file: 'tiering/src/replica/remote-replica.ts',
+        from: 'if (logEndOffset < localStart) return true;',
+        to: 'if (logEndOffset < localStart) return false;',
+      },
     ],
     test: REPLICAS_TEST,
   },

@@ -4,7 +4,6 @@ import { LeaderClient } from '../client/remote/leader-client.ts';
 import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
 import type { StoreRequest } from './simulated-store.ts';
 
-const isManifestPut = ({ operation, key }: StoreRequest) => operation === 'put' && key.includes('/manifests/');
 const emptied = (s: TieredScenario) => s.until('the store is empty', () => s.keys().length === 0);
 
 test('retention.bytes counts a record once, whether it is in one tier or in both', () =>
@@ -125,11 +124,15 @@ test('a leader that is cut off sweeps nothing of its successor', () =>
 
 test('a leader starts no upload after its broker session has ended', () =>
   runScenario({ nodes: 3 }, async (s) => {
-    await s.create({ 'local.retention.bytes': '-2', 'remote.copy.interval.ms': '5000' }, [1, 2, 3]);
+    await s.create({}, [1, 2, 3]);
+    await s.writeAndOffload(1);
+    await s.set({ 'local.retention.bytes': '-2', 'remote.copy.interval.ms': '5000' });
     await s.write(1);
+    await s.sleep(1000);
     s.isolate(1);
-    await s.until('the successor has uploaded the record', () => s.pointer?.endOffset === 1);
-    const puts = s.store.requests.filter(({ operation, key }) => operation === 'put' && key.startsWith('topics/'));
+    const before = s.store.requests.length;
+    await s.until('the successor has uploaded the record', () => s.pointer?.endOffset === 2);
+    const puts = s.store.requests.slice(before).filter(({ operation }) => operation === 'put');
     expect(new Set(puts.map(({ machine }) => machine))).toEqual(new Set(['node-2']));
   }));
 
@@ -137,14 +140,13 @@ test('a commit whose response is lost is repeated, and its objects are not swept
   runScenario({ nodes: 4 }, async (s) => {
     await s.create({ 'min.insync.replicas': '1' }, [4]);
     await s.writeAndOffload(1);
-    const stop = s.store.inject((request) => {
-      if (!isManifestPut(request)) return undefined;
-      stop();
-      for (const id of [1, 2, 3]) s.world.network.cut(`node-${id}`, 'node-4');
-      return undefined;
+    s.world.monitor.onDelta(({ remotePointers }) => {
+      if ([...remotePointers].length > 0) for (const id of [1, 2, 3]) s.world.network.cut(`node-${id}`, 'node-4');
     });
     await s.write(1);
     await s.sleep(20_000);
+    expect([s.pointer!.endOffset, s.replicaOn(4)!.remote!.pointer!.endOffset]).toEqual([2, 1]);
+    s.world.monitor.onDelta(undefined);
     s.world.network.heal();
     await s.atRest();
     await s.offloaded();

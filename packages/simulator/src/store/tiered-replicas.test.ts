@@ -115,7 +115,7 @@ test('while the store is down, a new replica copies what the leader still has on
 
 test('a broker that finds no marker in its store neither uploads nor deletes local records', () =>
   runScenario({}, async (s) => {
-    await s.create({ 'local.retention.bytes': '-2', 'remote.copy.interval.ms': '300' });
+    await s.create({ 'local.retention.bytes': '-2', 'remote.copy.interval.ms': '300', 'segment.ms': '100' });
     await s.write(2);
     await s.until('the records are uploaded', () => s.pointer?.endOffset === 2);
     const [marker] = s.store.keys('stores/');
