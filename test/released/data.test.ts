@@ -198,6 +198,35 @@ test('mirrors of format 10 go on copying, and keep what was promoted', {
   expect(orders).toEqual([...numbers(10).map((n) => `${n - 1}: orders ${n}`), '12: local', '13: today']);
 });
 
+/**
+ * One node, which was killed, and its directory store. Only the store has the first records of `web`, among them an
+ * aborted transaction, and only the node has the last one.
+ */
+test('a tiered topic of format 12 is read from both tiers, and restored from its store', {
+  timeout: 180_000,
+}, async () => {
+  await using nodes = new ConfiguredNodes();
+  const archive = new URL('format-12.tar.gz', import.meta.url).pathname;
+  expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
+  const store = { 'remote.log.storage.url': `file://${nodes.directory}/store` };
+  const [node, empty] = [
+    await nodes.add(1, { ...store, 'log.dirs': join(nodes.directory, 'node') }),
+    await nodes.add(1, store),
+  ];
+  await startReady(node, empty);
+  const [client, restored] = [await nodes.connect([node]), await nodes.connect([empty])];
+  const [stored] = await restored.admin.storage.list();
+  await restored.admin.storage.restore(stored!.remoteId);
+  await restored.producer().send({ topic: 'web', value: 'today' });
+  const read = async (from: Cluster) => (await take(from, 'web', 5)).map(({ offset, value }) => `${offset}: ${value}`);
+  const uploaded = ['0: old 1', '1: old 2', '2: old 3', '5: committed'];
+  expect(await Promise.all([read(client), read(restored)])).toEqual([
+    [...uploaded, '7: local'],
+    [...uploaded, '7: today'],
+  ]);
+  expect(await client.admin.storage.check({ full: true })).toMatchObject([{ topic: 'web', problems: [] }]);
+});
+
 /** Runs the nodes of a directory of this format for as long as `look` takes. */
 async function opened(
   format: number,
