@@ -2783,6 +2783,8 @@ export const QueueResults = message<QueueResults>('QueueResults', [
   [1, 'error', 'int32'],
   [2, 'message', 'string'],
   [3, 'results', GroupOffsetResult, 'repeated'],
+]);
+
 export interface DescribeStorageRequest {
   /** only the broker that serves the call reports */
   ownOnly: boolean;

@@ -204,7 +204,11 @@ class Run {
     const optional = [operations, mirror, queue, remote].filter((party) => party !== undefined);
     const parties = [...optional, workload, keyed, pipeline, background, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
-    const extraMs = (operations ? BALANCING_MS : 0) + (mirror ? MIRRORING_MS : 0) + (queue ? DRAINING_MS : 0) + (remote ? SWEEPING_MS : 0);
+    const extraMs =
+      (operations ? BALANCING_MS : 0) +
+      (mirror ? MIRRORING_MS : 0) +
+      (queue ? DRAINING_MS : 0) +
+      (remote ? SWEEPING_MS : 0);
     const end = FAULTS_END + RECOVERY_MS + extraMs;
     await this.#runWithOperator(end, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
