@@ -4,7 +4,7 @@ export { DelayedDeletion } from './leader/delayed-deletion.ts';
 export type { FetchRequest, FetchTarget, PartitionFetchResult } from './leader/delayed-fetch.ts';
 export type { IsrController } from './leader/isr-proposals.ts';
 export type { Acks, AppendWaiter } from './leader/parked-appends.ts';
-export type { PartitionRead } from './leader/read-partition.ts';
+export { type PartitionRead, tieredDivergence } from './leader/read-partition.ts';
 export { RejectedBatches, type TopicIdPartition } from './leader/rejected-batches.ts';
 export type { MirrorReplica } from './mirror/mirror-replica.ts';
 export type { PartitionWatcher } from './partition.ts';

@@ -94,10 +94,10 @@ export function readPartition(
 }
 
 /** Like `divergence`, with the epochs of the remote records. A read of the local log does not wait for those (TS6). */
-function tieredDivergence(
+export function tieredDivergence(
   log: ReplicaLog,
   remote: RemoteLog,
-  { fetchOffset, lastFetchedEpoch }: PartitionFetch,
+  { fetchOffset, lastFetchedEpoch }: Pick<PartitionFetch, 'fetchOffset' | 'lastFetchedEpoch'>,
 ): EpochEnd | ErrorCode | undefined {
   const { startOffset } = remote;
   if (lastFetchedEpoch === NO_EPOCH || fetchOffset <= startOffset) return undefined;

@@ -1,9 +1,10 @@
-import type { Clock, Expiring, Instant, Logger, Offset, WheelEntry } from '@moldau/core';
-import { Errors } from '@moldau/core';
+import type { Clock, Expiring, Instant, Logger, WheelEntry } from '@moldau/core';
+import { Errors, errorInfo } from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import { encodeBatch, type RecordToEncode, recordBytes } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
 import type { RecordStates } from '../partition/record-states.ts';
+import { SharedLog } from '../partition/shared-log.ts';
 import type { ShareError, ShareEvent } from '../share-interface.ts';
 import type { StateLease } from '../state/state-lease.ts';
 import type { StateWriterOptions } from '../state/state-writer.ts';
@@ -40,6 +41,7 @@ export class DeadLetterWriter implements Expiring {
   /** Why the last attempt failed. */
   error: string | undefined;
   readonly #partition: Partition;
+  readonly #log: SharedLog;
   readonly #states: RecordStates;
   readonly #lease: StateLease;
   readonly #owner: DeadLetterOwner;
@@ -62,6 +64,7 @@ export class DeadLetterWriter implements Expiring {
     finished: () => void,
   ) {
     this.#partition = partition;
+    this.#log = new SharedLog(partition);
     this.#states = states;
     this.#lease = lease;
     this.#owner = owner;
@@ -117,7 +120,7 @@ export class DeadLetterWriter implements Expiring {
 
   /** Encodes the letters of the first `count` records. There is no batch if the first record is not in memory. */
   #encode(failed: readonly FailedRecord[]): { batch: Buffer | undefined; count: number } {
-    const lookup = new RecordLookup(this.#partition.log);
+    const lookup = new RecordLookup(this.#log);
     const wall = this.#owner.clock.wall();
     const { copiesRecord } = this.#owner.settings;
     const records: RecordToEncode[] = [];
@@ -138,12 +141,20 @@ export class DeadLetterWriter implements Expiring {
 
   #load(failed: readonly FailedRecord[]): void {
     const { offset } = failed[0]!;
-    this.#partition.log.reader.load(offset as Offset, BATCH_BYTES, (error) => {
+    if (this.#log.isRemote(offset)) return this.#awaitDownload(offset);
+    this.#log.load(offset, BATCH_BYTES, (error) => {
       if (this.#isClosed) return;
       if (error?.code === 'EBADMSG') this.#omitted = { offset, why: CORRUPT };
       else if (error !== null) return this.#retry(`the record of offset ${offset} cannot be read: ${error.code}`);
       this.#write(failed);
     });
+  }
+
+  /** A corrupt object can be put back, so the letter waits for it too. */
+  #awaitDownload(offset: number): void {
+    const read = this.#log.read(offset, 1, false);
+    const cause = read.kind === 'error' ? errorInfo(read.error).name : undefined;
+    this.#retry(cause && `the record of offset ${offset} cannot be read from the object store: ${cause}`);
   }
 
   #appended(written: readonly FailedRecord[], error: ShareError | undefined): void {
@@ -169,10 +180,10 @@ export class DeadLetterWriter implements Expiring {
     this.#finished();
   }
 
-  #retry(error: string): void {
+  #retry(error: string | undefined): void {
     const { scheduler, logger, groupId } = this.#owner;
     const { topicName, partition } = this.#partition;
-    if (error !== this.error)
+    if (error !== undefined && error !== this.error)
       logger.warn(`the dead letters of share group '${groupId}' for ${topicName}-${partition} must wait: ${error}`);
     this.error = error;
     this.#timer = scheduler.at((scheduler.now() + this.#retryMs) as Instant, this);

@@ -1,27 +1,27 @@
-import { type Hold, MoldauError, type Offset, pushAll, releaseAll } from '@moldau/core';
+import { type Hold, MoldauError, pushAll, releaseAll } from '@moldau/core';
 import { baseOffset, type DecodedRecord, decodeBatch, lastOffset } from '@moldau/records';
-import type { ReplicaLog } from '@moldau/replication';
+import type { SharedLog } from '../partition/shared-log.ts';
 
 export const DELETED = 'retention or compaction has removed it';
 export const CORRUPT = 'it is corrupt';
 
 /** Finds records by ascending offsets, and decodes each batch once. The records are valid until `release`. */
 export class RecordLookup {
-  readonly #log: Pick<ReplicaLog, 'reader' | 'startOffset' | 'highWatermark'>;
+  readonly #log: SharedLog;
   readonly #holds: Hold[] = [];
   #batch: { readonly lastOffset: number; readonly records: ReadonlyMap<number, DecodedRecord> | undefined } | undefined;
 
-  constructor(log: Pick<ReplicaLog, 'reader' | 'startOffset' | 'highWatermark'>) {
+  constructor(log: SharedLog) {
     this.#log = log;
   }
 
-  /** Returns the record, or why there is none, or undefined if it must be loaded from the disk first. */
+  /** Returns the record, or why there is none, or undefined if it must be loaded or downloaded first. */
   find(offset: number): DecodedRecord | string | undefined {
     const log = this.#log;
     if (offset < log.startOffset) return DELETED;
     if (this.#batch === undefined || this.#batch.lastOffset < offset) {
-      const read = log.reader.read(offset as Offset, log.highWatermark, 1, true);
-      if (read.kind !== 'served') return undefined;
+      const read = log.read(offset, 1, false);
+      if (read.kind !== 'served' || (log.isRemote(offset) && read.next <= offset)) return undefined;
       pushAll(this.#holds, read.holds ?? []);
       const [batch] = read.batches;
       if (batch === undefined || baseOffset(batch) > offset) return DELETED;

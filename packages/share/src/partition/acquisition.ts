@@ -1,4 +1,4 @@
-import { type ErrorCode, type Hold, type Instant, MoldauError, type Offset, pushAll, releaseAll } from '@moldau/core';
+import { type ErrorCode, type Hold, type Instant, MoldauError, pushAll, releaseAll } from '@moldau/core';
 import {
   AbortedBatches,
   baseOffset,
@@ -9,9 +9,10 @@ import {
   lastOffset,
   recordCountOf,
 } from '@moldau/records';
-import type { LogRead, ReplicaLog } from '@moldau/replication';
+import type { LogRead } from '@moldau/replication';
 import type { AcquiredRange } from '../share-interface.ts';
 import type { Delivered, Holder, RecordStates } from './record-states.ts';
+import type { SharedLog } from './shared-log.ts';
 
 /** What one fetch may still take. */
 export interface Demand {
@@ -23,23 +24,11 @@ export interface Demand {
   readonly isFirst: boolean;
 }
 
-export type SharedLog = Pick<ReplicaLog, 'reader' | 'highWatermark' | 'lastStableOffset' | 'epochAt'>;
-
 const READ_BYTES = 128 * 1024;
 /** Bounds the work of one acquisition among aborted transactions or scattered records. */
 const READS_MAX = 64;
 /** A smaller batch is sent whole, however few of its records are acquired. */
 const TRIMMED_BYTES_MIN = 1024;
-
-/** The offset below which a group may read. */
-export function visibleEnd(log: SharedLog, isReadCommitted: boolean): number {
-  return isReadCommitted ? log.lastStableOffset : log.highWatermark;
-}
-
-export function readVisible(log: SharedLog, isReadCommitted: boolean, from: number, maxBytes: number): LogRead {
-  if (isReadCommitted) return log.reader.readCommitted(from as Offset, maxBytes, true);
-  return log.reader.read(from as Offset, log.highWatermark, maxBytes, true);
-}
 
 /**
  * One pass over the log that acquires records of one partition for one fetch. A share consumer cannot filter, so the
@@ -55,29 +44,42 @@ export class Acquisition {
   /** The offset at which the pass stopped because the records are not in memory. */
   coldOffset: number | undefined;
   error: ErrorCode | undefined;
+  /** Whether it acquires the first isolated record and nothing else. */
+  isIsolated = false;
   readonly #log: SharedLog;
   readonly #states: RecordStates;
   readonly #demand: Demand;
-  readonly #isIsolated: boolean;
   readonly #now: Instant;
   #isFull = false;
 
-  /** With `isIsolated`, it acquires the first isolated record and nothing else. */
-  constructor(log: SharedLog, states: RecordStates, demand: Demand, isIsolated: boolean, now: Instant) {
+  constructor(log: SharedLog, states: RecordStates, demand: Demand, now: Instant) {
     this.#log = log;
     this.#states = states;
     this.#demand = demand;
-    this.#isIsolated = isIsolated;
     this.#now = now;
   }
 
-  run(isReadCommitted: boolean): void {
-    const end = visibleEnd(this.#log, isReadCommitted);
+  /** With `takesIsolated`, an isolated record comes first, unless it cannot be read now. */
+  run(isReadCommitted: boolean, takesIsolated: boolean): void {
+    this.isIsolated = takesIsolated;
+    if (takesIsolated) this.#pass(isReadCommitted);
+    if (this.records > 0 || this.coldOffset !== undefined) return;
+    this.isIsolated = false;
+    this.#pass(isReadCommitted);
+  }
+
+  #pass(isReadCommitted: boolean): void {
+    const end = this.#log.visibleEnd(isReadCommitted);
     let from = this.#next(0);
     for (let reads = 0; from !== undefined && from < end && reads < READS_MAX; reads++) {
-      const read = readVisible(this.#log, isReadCommitted, from, READ_BYTES);
+      const read = this.#log.read(from, READ_BYTES, isReadCommitted);
       if (read.kind === 'cold') this.coldOffset = from;
       if (read.kind === 'error') this.error = read.error;
+      // An old record that the object store does not give now must not hold up the local ones.
+      if (this.#log.isRemote(from) && !(read.kind === 'served' && read.next > from)) {
+        from = this.isIsolated ? undefined : this.#next(this.#log.localStartOffset);
+        continue;
+      }
       if (read.kind !== 'served') return;
       const { bytes } = this;
       const reached = this.#walk(read, from, Math.min(read.next, end));
@@ -90,7 +92,7 @@ export class Acquisition {
   /** The next offset to acquire, or undefined if the pass is complete. */
   #next(from: number): number | undefined {
     if (this.#isFull || this.records >= this.#demand.maxRecords || this.#states.freeLocks <= 0) return undefined;
-    if (!this.#isIsolated) return this.#states.nextDeliverable(from);
+    if (!this.isIsolated) return this.#states.nextDeliverable(from);
     return this.records === 0 ? this.#states.firstIsolated : undefined;
   }
 
@@ -120,7 +122,7 @@ export class Acquisition {
     this.#isFull = this.bytes + size > maxBytes && !(isFirst && this.bytes === 0);
     if (this.#isFull) return;
     const max = isRecordLimit ? maxRecords - this.records : Number.POSITIVE_INFINITY;
-    const delivered = this.#isIsolated
+    const delivered = this.isIsolated
       ? this.#states.acquireIsolated(first, last, holder, this.#now)
       : this.#states.acquire(first, last, max, holder, this.#now);
     const { records } = this;
@@ -131,7 +133,7 @@ export class Acquisition {
   }
 
   #addRange({ firstOffset, lastOffset, deliveryCount }: Delivered): void {
-    const recordEpoch = this.#log.epochAt(firstOffset as Offset);
+    const recordEpoch = this.#log.epochAt(firstOffset);
     const previous = this.ranges.at(-1);
     const continues =
       previous?.lastOffset === firstOffset - 1 &&

@@ -8,13 +8,12 @@ import {
   type IterationTask,
   type LeaderEpoch,
   type Logger,
-  type Offset,
   releaseAll,
   type Timestamp,
   type WheelEntry,
 } from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
-import { divergence, type Partition, type PartitionEvent, type PartitionWatcher } from '@moldau/replication';
+import type { Partition, PartitionEvent, PartitionWatcher } from '@moldau/replication';
 import { type DeadLetterSink, DeadLetterWriter } from '../dead-letters/dead-letter-writer.ts';
 import { shareError } from '../share-error.ts';
 import type {
@@ -27,8 +26,9 @@ import type {
 } from '../share-interface.ts';
 import { type LeaseHolder, StateLease } from '../state/state-lease.ts';
 import type { StateWriter, StateWriterOptions } from '../state/state-writer.ts';
-import { Acquisition, type Demand, readVisible, visibleEnd } from './acquisition.ts';
+import { Acquisition, type Demand } from './acquisition.ts';
 import { type Holder, RecordStates } from './record-states.ts';
+import { SharedLog } from './shared-log.ts';
 
 /** The group on this broker, as its share-partitions see it. */
 export interface SharePartitionOwner {
@@ -77,11 +77,14 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   /** In order of arrival. */
   readonly waiters = new Set<RecordWaiter>();
   readonly #owner: SharePartitionOwner;
+  readonly #log: SharedLog;
   readonly #role: Partition['role'];
   readonly #lease: StateLease;
   readonly #pending = new Set<PendingAcknowledgement>();
   /** Undefined until the stored state is open. */
   #states: RecordStates | undefined;
+  /** The stored state, while comparing it with the log needs a download. */
+  #unchecked: ShareProgress | undefined;
   #deadLetters: DeadLetterWriter | undefined;
   #phase: 'new' | 'opening' | 'open' | 'closed' = 'new';
   #isLoading = false;
@@ -93,6 +96,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   constructor(partition: Partition, owner: SharePartitionOwner) {
     this.partition = partition;
     this.#owner = owner;
+    this.#log = new SharedLog(partition);
     this.#role = partition.role;
     const { topicId, partition: index, leaderEpoch } = partition;
     const nextNumber = (floor?: number) => owner.nextNumber(floor);
@@ -129,13 +133,12 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   /** Estimates, up to about `max`, the bytes that a fetch could acquire. */
   availableBytes(max: number): number {
     const { isReadCommitted } = this.#owner.settings;
-    const { log } = this.partition;
     const from = this.#nextOffset();
     if (from === undefined) return 0;
-    const read = readVisible(log, isReadCommitted, from, max);
+    const read = this.#log.read(from, max, isReadCommitted);
     if (read.kind !== 'served') return max;
     releaseAll(read.holds);
-    return read.next < visibleEnd(log, isReadCommitted) ? max : read.bytes;
+    return read.next < this.#log.visibleEnd(isReadCommitted) ? max : read.bytes;
   }
 
   /** Acquires records, which the caller must send at once. `session` is the number that the session drew at its start. */
@@ -145,13 +148,10 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     this.#usedAt = now;
     if (states === undefined || !this.#lease.use(now, session) || this.#isLoading) return undefined;
     this.#followLogStart(states);
-    const { isReadCommitted } = this.#owner.settings;
-    const { log } = this.partition;
-    const isIsolated = takesIsolated && (states.firstIsolated ?? NEVER) < visibleEnd(log, isReadCommitted);
-    const acquisition = new Acquisition(log, states, demand, isIsolated, now);
     const before = this.#nextOffset();
-    acquisition.run(isReadCommitted);
-    const { batches, bytes, ranges, holds, coldOffset, error } = acquisition;
+    const acquisition = new Acquisition(this.#log, states, demand, now);
+    acquisition.run(this.#owner.settings.isReadCommitted, takesIsolated);
+    const { batches, bytes, ranges, holds, coldOffset, isIsolated, error } = acquisition;
     if (coldOffset !== undefined) this.#load(coldOffset);
     this.#lease.changed();
     this.#arm();
@@ -159,9 +159,9 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     if (ranges.length > 0)
       return { stateId: this.#lease.stateId, batches, bytes, ranges, holds, isIsolated, hasMore: next !== undefined };
     // The pass has only skipped offsets, and continues in the next event-loop iteration.
-    if (next !== undefined && (next !== before || isIsolated) && coldOffset === undefined && states.hasChanges)
+    if (next !== undefined && next !== before && coldOffset === undefined && states.hasChanges)
       this.#owner.scheduler.atIterationEnd(this);
-    return error === undefined ? undefined : shareError(Errors.KAFKA_STORAGE_ERROR);
+    return error === undefined ? undefined : readError(error === Errors.CORRUPT_MESSAGE);
   }
 
   /** A success is reported only when it is committed, also for a record that an earlier request has finished (Q2). */
@@ -236,6 +236,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     if (change === 'log-end') return;
     if (this.partition.role !== this.#role) this.close(undefined);
     else if (this.#phase === 'new') this.#open();
+    else if (this.#unchecked !== undefined) this.opened(this.#unchecked);
     else this.#wake();
   }
 
@@ -273,8 +274,11 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   }
 
   opened(progress: ShareProgress): void {
-    const { log, topicName, partition, highWatermark } = this.partition;
-    const diverged = divergence(log, progress.endOffset as Offset, progress.endEpoch as LeaderEpoch);
+    const { topicName, partition, highWatermark } = this.partition;
+    const diverged = this.#log.divergence(progress.endOffset, progress.endEpoch);
+    this.#unchecked = diverged === Errors.OFFSET_NOT_AVAILABLE ? progress : undefined;
+    if (this.#unchecked !== undefined) return;
+    if (typeof diverged === 'number') return this.close(readError(false));
     const endOffset = Math.min(progress.endOffset, diverged?.endOffset ?? highWatermark, highWatermark);
     if (endOffset === progress.endOffset) return this.#begin(progress, endOffset);
     // A deposed leader lacks the records up to which the group may just have been reset.
@@ -302,16 +306,15 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   /** Waits until the high watermark is at least the previous leader's. A lower one would look like a truncation. */
   #open(): void {
     const { offsetReset, isReadCommitted } = this.#owner.settings;
-    const { log } = this.partition;
     const latest = this.partition.latestOffset(isReadCommitted);
     if (latest.error !== Errors.NONE) return;
     this.#phase = 'opening';
     const open = (offset: number) => this.#lease.open(this.#openingAt(offset));
     if (offsetReset === 'latest') return open(latest.offset);
-    if (offsetReset === 'earliest') return open(log.startOffset);
+    if (offsetReset === 'earliest') return open(this.#log.startOffset);
     const since = Math.max(this.#owner.clock.wall() - offsetReset, 0) as Timestamp;
-    log.reader.offsetForTimestamp(since, (error, found) => {
-      if (error !== null) this.close(shareError(Errors.KAFKA_STORAGE_ERROR));
+    this.#log.offsetForTimestamp(since, (error, found) => {
+      if (error !== Errors.NONE) this.close(readError(false));
       else open(Math.min(found?.offset ?? latest.offset, latest.offset));
     });
   }
@@ -334,30 +337,31 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   }
 
   #openingAt(resetOffset: number): ShareOpening {
-    return { resetOffset, resetEpoch: this.#epochBefore(resetOffset), logStartOffset: this.partition.log.startOffset };
+    return { resetOffset, resetEpoch: this.#epochBefore(resetOffset), logStartOffset: this.#log.startOffset };
   }
 
   #epochBefore(offset: number): LeaderEpoch {
-    return this.partition.log.epochAt((offset - 1) as Offset);
+    return this.#log.epochAt(offset - 1);
   }
 
   /** An acknowledgement must not apply to another record at the same offset, or to the group after a reset (Q6). */
   #checkDeliveries(acknowledgements: readonly Acknowledgement[]): ShareError | undefined {
-    const { log } = this.partition;
     for (const { lastOffset, delivery } of acknowledgements) {
       if (delivery === undefined) continue;
       if (delivery.stateId !== this.#lease.stateId)
         return shareError(Errors.INVALID_RECORD_STATE, "the group's offsets have been reset since the delivery");
-      if (lastOffset >= log.startOffset && log.epochAt(lastOffset as Offset) !== delivery.recordEpoch)
+      const isSame = this.#log.hasRecordOf(lastOffset, delivery.recordEpoch);
+      if (isSame === undefined) return shareError(Errors.OFFSET_NOT_AVAILABLE, 'the leader waits for the object store');
+      if (!isSame)
         return shareError(Errors.INVALID_RECORD_STATE, `the log no longer has the record of offset ${lastOffset}`);
     }
     return undefined;
   }
 
   #followLogStart(states: RecordStates): void {
-    const { log, topicName } = this.partition;
+    const log = this.#log;
     const lost = states.startOffset < log.startOffset ? states.skip(0, log.startOffset - 1) : 0;
-    if (lost > 0) this.#owner.count(topicName, 'lost-to-retention', lost);
+    if (lost > 0) this.#owner.count(this.partition.topicName, 'lost-to-retention', lost);
   }
 
   /** The first offset that a fetch could acquire now. */
@@ -365,7 +369,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     const states = this.#states;
     if (states === undefined || states.freeLocks <= 0) return undefined;
     const next = Math.min(states.firstIsolated ?? NEVER, states.nextDeliverable(0) ?? NEVER);
-    return next < visibleEnd(this.partition.log, this.#owner.settings.isReadCommitted) ? next : undefined;
+    return next < this.#log.visibleEnd(this.#owner.settings.isReadCommitted) ? next : undefined;
   }
 
   #stallCause(states: RecordStates): StallCause | undefined {
@@ -379,11 +383,10 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
 
   #load(offset: number): void {
     this.#isLoading = true;
-    this.partition.log.reader.load(offset as Offset, LOAD_BYTES, (error) => {
+    this.#log.load(offset, LOAD_BYTES, (error) => {
       this.#isLoading = false;
       if (this.#phase === 'closed') return;
-      const failure =
-        error && shareError(error.code === 'EBADMSG' ? Errors.CORRUPT_MESSAGE : Errors.KAFKA_STORAGE_ERROR);
+      const failure = error && readError(error.code === 'EBADMSG');
       // Read at once, before the cache can evict the records.
       for (const waiter of [...this.waiters]) {
         if (failure) waiter.interrupted(this, failure);
@@ -427,4 +430,9 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     this.#timerAt = at as Instant;
     this.#timer = scheduler.at(this.#timerAt, this);
   }
+}
+
+/** Share consumers know only these two errors of a read. */
+function readError(isCorrupt: boolean): ShareError {
+  return shareError(isCorrupt ? Errors.CORRUPT_MESSAGE : Errors.KAFKA_STORAGE_ERROR);
 }

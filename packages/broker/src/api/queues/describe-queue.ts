@@ -61,7 +61,7 @@ export function describeInflight(
       const led = denial?.errorCode ?? leaderPartition(broker, topic, partition);
       if (typeof led === 'number') return InflightPartition.create({ topic, partition, error: led });
       const { error, offset: readableOffset } = led.latestOffset(isReadCommitted);
-      const offsets = { logStartOffset: led.log.startOffset, highWatermark: led.highWatermark, readableOffset };
+      const offsets = { logStartOffset: led.logStartOffset, highWatermark: led.highWatermark, readableOffset };
       const status = statuses.get(`${topic}-${partition}`);
       const locks = status === undefined ? [] : locksOf(status, Math.min(locksMax, locksLeft), clock.now());
       locksLeft -= locks.length;

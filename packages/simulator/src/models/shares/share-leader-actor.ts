@@ -204,5 +204,5 @@ function partitionOf(leaderEpoch: number): Partition {
   };
   const latestOffset = () => ({ error: Errors.NONE, offset: RECORDS });
   const identity = { topicId: TOPIC.id, topicName: TOPIC.name, partition: 0, leaderEpoch, highWatermark: RECORDS };
-  return { ...identity, log, latestOffset, watch() {}, unwatch() {} } as unknown as Partition;
+  return { ...identity, log, logStartOffset: 0, latestOffset, watch() {}, unwatch() {} } as unknown as Partition;
 }

@@ -1,0 +1,56 @@
+import type { Job, Queue } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { runScenario, type TieredScenario, TOPIC } from '../testing/tiered-scenario.ts';
+
+const QUEUE = { group: 'mail', topics: [TOPIC] };
+
+async function take(queue: Queue, count: number): Promise<Job[]> {
+  const jobs: Job[] = [];
+  for await (const job of queue) if (jobs.push(job) === count) break;
+  return jobs;
+}
+
+const deliveries = (jobs: readonly Job[]) => jobs.map(({ record, attempt }) => `${record.offset}#${attempt}`);
+const described = (s: TieredScenario) => s.admin.describeQueue(QUEUE.group, { ages: false });
+
+test('while the store is down, a queue delivers its local records, and the remote ones and their dead letters wait', () =>
+  runScenario({}, async (s) => {
+    await s.create();
+    await s.admin.createQueue(QUEUE);
+    await s.write(2);
+    await using queue = s.cluster.queue(QUEUE);
+    const [retried, rejected] = await take(queue, 2);
+    await s.offloaded();
+    const endOutage = s.store.inject(() => 'rejected');
+    await Promise.all([retried!.release(), rejected!.reject()]);
+    // After 30 s a remote read fails instead of waiting.
+    for (const [offset, waitMs] of [1000, 40_000].entries()) {
+      await s.sleep(waitMs);
+      await s.write(1);
+      const [local] = await take(queue, 1);
+      expect(local!.record.offset).toBe(2 + offset);
+      await local!.ack();
+    }
+    const deadLetterFault = expect.stringContaining('object store');
+    expect(await described(s)).toMatchObject({ deadLetters: 0, partitions: [{ lag: 2, deadLetterFault }] });
+    endOutage();
+    expect(deliveries(await take(queue, 1))).toEqual(['0#2']);
+    await using letters = s.cluster.consumer({ topics: ['dlq.mail'], from: 'beginning' });
+    expect((await letters[Symbol.asyncIterator]().next()).value!.value).toEqual(rejected!.record.value);
+  }));
+
+test('a new leader takes over a queue and its running jobs in the remote records of earlier leaders', () =>
+  runScenario({ nodes: 3 }, async (s) => {
+    await s.create({}, [1, 2]);
+    await s.admin.createQueue(QUEUE);
+    await s.write(3);
+    await s.moveTo(2, 1);
+    await s.writeAndOffload(1);
+    await using queue = s.cluster.queue(QUEUE);
+    const [finished, running] = await take(queue, 2);
+    await finished!.ack();
+    s.store.inject(({ operation }) => (operation === 'get' ? 'slow' : undefined));
+    await s.moveTo(1, 2);
+    await running!.ack();
+    expect(deliveries(await take(queue, 2))).toEqual(['2#1', '3#1']);
+  }));
