@@ -291,7 +291,7 @@ export class RecordStates {
   #apply(range: OffsetRange<Unfinished>, acknowledgement: Acknowledgement, holder: Holder, now: Instant): void {
     const { firstOffset, lastOffset, value } = range;
     const { type, delayMs } = acknowledgement;
-    const reason = acknowledgement.reason?.slice(0, REASON_CHARACTERS_MAX) || undefined;
+    const reason = acknowledgement.reason ? shortened(acknowledgement.reason) : undefined;
     switch (type) {
       case 'accept':
       case 'gap':
@@ -365,6 +365,11 @@ function storedForm({ firstOffset, lastOffset, value }: OffsetRange<Unfinished>,
 function waiting({ deliveryCount, lostDeliveries }: Unfinished, now: Instant, waitMs: number): Unfinished {
   const record = { ...NEW, deliveryCount, lostDeliveries };
   return waitMs > 0 ? { ...record, state: 'delayed', deadline: (now + waitMs) as Instant } : record;
+}
+
+/** Copies the text, because a slice would keep all of it in memory. */
+function shortened(reason: string): string {
+  return Buffer.from(reason.slice(0, REASON_CHARACTERS_MAX)).toString();
 }
 
 function invalidState(errorMessage: string): ShareError {

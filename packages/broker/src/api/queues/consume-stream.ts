@@ -196,6 +196,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
   #acknowledge({ correlation, acknowledgements }: ConsumeRequest): void {
     const acknowledgementErrors = acknowledgements.map((): number => Errors.NONE);
     const denials = new Map<TopicId, ShareError | undefined>();
+    const order = new RangeOrder();
     let undecided = acknowledgements.length;
     for (const [index, range] of acknowledgements.entries()) {
       const decided = (error?: Pick<ShareError, 'errorCode'>) => {
@@ -206,8 +207,8 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
       const topicId = uuidFromBytes(range.topicId);
       if (!denials.has(topicId)) denials.set(topicId, this.#authorize(topicId));
       const type = ACKNOWLEDGE_TYPES[range.type];
-      const rejection =
-        denials.get(topicId) ?? (type === undefined ? { errorCode: Errors.INVALID_REQUEST } : undefined);
+      const isValid = type !== undefined && order.admits({ topicId, partition }, firstOffset, lastOffset);
+      const rejection = denials.get(topicId) ?? (isValid ? undefined : { errorCode: Errors.INVALID_REQUEST });
       if (rejection !== undefined) {
         decided(rejection);
         continue;
@@ -305,6 +306,18 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
     if (!this.#more) return;
     this.#more = false;
     this.#push({});
+  }
+}
+
+/** A range costs as much as the locks in it, so one message may not cover the same locks again and again. */
+class RangeOrder {
+  readonly #lastOffsets = new Map<string, number>();
+
+  admits(partition: TopicIdPartition, firstOffset: number, lastOffset: number): boolean {
+    if (lastOffset <= firstOffset) return true;
+    if (firstOffset < (this.#lastOffsets.get(keyOf(partition)) ?? 0)) return false;
+    this.#lastOffsets.set(keyOf(partition), lastOffset);
+    return true;
   }
 }
 

@@ -355,3 +355,18 @@ describe('the log', () => {
     expect(events).toContainEqual([GROUP, 'jobs', 'lost-to-retention', 4]);
   });
 });
+
+test('a session cannot collect invented partitions with requests that fetch nothing', () => {
+  const cluster = new ShareCluster();
+  const consumer = cluster.consumer('a');
+  const responses = Array.from({ length: 4 }, (_, round) => {
+    const partitions = Array.from({ length: 400 }, (_, index) => ({
+      partitionIndex: round * 400 + index,
+      acknowledgementBatches: [],
+    }));
+    const request = consumer.fetchRequest({ maxRecords: 0, topics: [{ topicId: JOBS, partitions }] });
+    return acquiredIn(consumer.client.call('shareFetch', request));
+  });
+  expect(responses.at(-1)).toEqual([`error ${Errors.SHARE_SESSION_NOT_FOUND}`]);
+  expect(cluster.broker(1).broker.shares.findSession(GROUP, 'a')).toBeUndefined();
+});

@@ -36,8 +36,12 @@ interface PartitionOutcome extends TopicIdPartition {
 /** The values of `shareAcquireMode` (KIP-1206). */
 const BATCH_OPTIMIZED = 0;
 const RECORD_LIMIT = 1;
-/** A session in which more partitions fail is closed, so that a client cannot fill the memory with invented ones. */
-const FAILED_PARTITIONS_MAX = 10_000;
+/** A session with more unknown partitions is closed, so that a client cannot fill the memory with invented ones. */
+const UNKNOWN_PARTITIONS_MAX = 1000;
+const TOO_MANY_UNKNOWN = shareError(
+  Errors.SHARE_SESSION_NOT_FOUND,
+  `the session is closed, because more than ${UNKNOWN_PARTITIONS_MAX} of its partitions do not exist`,
+);
 
 /**
  * Acknowledges records of a share group, and then acquires more. It acquires only when the acknowledgements are
@@ -57,6 +61,11 @@ export function shareFetch(broker: ApiBroker, sessions: ShareSessionEpochs): Api
     for (const partition of requested) session.add(partition);
     for (const { topicId, partitions } of request.forgottenTopicsData)
       for (const partition of partitions) session.remove({ topicId, partition });
+    const isUnknown = ({ topicId, partition }: TopicIdPartition) => !broker.image.partition(topicId, partition);
+    if (requested.some(isUnknown) && [...session.partitions()].filter(isUnknown).length > UNKNOWN_PARTITIONS_MAX) {
+      turn.close();
+      return reply(failedShareResponse(TOO_MANY_UNKNOWN));
+    }
     // The first response of a session lists all of its partitions.
     const listed = epoch === OPEN_EPOCH ? requested : acknowledged;
     const respond = context.guard((results: readonly ShareFetchResult[]) =>
@@ -144,7 +153,6 @@ function responseOf(
   results: readonly ShareFetchResult[],
 ): ResponseInputOf<'shareFetch'> {
   const errors = results.flatMap((result) => ('error' in result ? result.error : []));
-  if (errors.length > FAILED_PARTITIONS_MAX) turn.close();
   const ofRequest = errors.find(
     ({ errorCode }) => errorCode === Errors.GROUP_AUTHORIZATION_FAILED || errorCode === Errors.UNSUPPORTED_VERSION,
   );
