@@ -66,7 +66,7 @@ test('the command and the console show who holds a record, and a redrive brings 
     'queues reset held --all-topics --to-latest --execute',
     'queues delete-offsets held --topic held',
   ])
-    expect(await run(line)).toMatchObject({ code: 3, stderr: expect.stringContaining('has workers') });
+    expect(await run(line)).toMatchObject({ code: 2, stderr: expect.stringContaining('has workers') });
 
   await job.reject('no such address');
   await until('the dead letter is written', async () => (await json('queues describe held')).deadLetters === 1);
