@@ -86,3 +86,19 @@ test('the admin calls need their permissions, and hide the topics that the user 
   await expect(admin.deleteQueueOffsets('hidden', ['hidden'])).rejects.toThrow(/DELETE on group hidden/);
   expect(await lagOf({ client: root }, 'hidden')).toBe(2);
 });
+
+test('createQueue needs the permissions that the manual lists, and leaves a running queue where it is', async () => {
+  await root.admin.createTopic({ name: 'own', partitions: 1 });
+  await root.admin.addAcls([
+    ...(['read', 'alter-configs', 'describe-configs'] as const).map((operation) => acl(operation, 'group', 'own')),
+    ...(['create', 'describe-configs'] as const).map((operation) => acl(operation, 'topic', 'dlq.own')),
+    acl('read', 'topic', 'own'),
+  ]);
+  const own = { group: 'own', topics: ['own'] };
+  await worker.admin.createQueue(own);
+  await fill({ client: root }, 'own', 2);
+  await using queue = worker.queue(own);
+  await (await queue[Symbol.asyncIterator]().next()).value!.ack();
+  await worker.admin.createQueue(own);
+  expect(await lagOf({ client: root }, 'own')).toBe(1);
+});

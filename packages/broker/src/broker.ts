@@ -160,7 +160,11 @@ export class Broker implements ApiBroker {
     this.mirrors = this.#mirrorFetchers(sources, ports);
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
-    this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.stats.watchLag() });
+    this.groups = new GroupCoordinator({
+      ...coordination,
+      hasOffsets: () => this.stats.watchLag(),
+      resumeDeadLetters: (groupId, partitions) => this.shares.resumeDeadLetters(groupId, partitions),
+    });
     this.shares = new ShareManager(shareHost(this, transport));
     const brokerEpoch = () => this.lifecycle.brokerEpoch;
     this.producerIds = new ProducerIds({ brokerId: nodeId, brokerEpoch, controller: this.controller });

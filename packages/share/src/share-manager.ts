@@ -2,6 +2,7 @@ import { checkGroupId, IdMap, SHARE_MEMBER_ID_MAX } from '@moldau/coordinator';
 import { Errors, type StreamAcceptor } from '@moldau/core';
 import { type ImageDelta, sharesDisabledReason } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
+import { DeadLetterReminders } from './dead-letters/dead-letter-reminders.ts';
 import { DeadLetterTopics } from './dead-letters/dead-letter-topics.ts';
 import { LedGroup, type LedGroupOwner } from './led-group.ts';
 import { MemberSession } from './session/member-session.ts';
@@ -14,6 +15,7 @@ import type {
   SharePartitionStatus,
   ShareSession,
   Shares,
+  TopicIdPartition,
 } from './share-interface.ts';
 import { CoordinatorLink } from './state/coordinator-link.ts';
 
@@ -24,6 +26,7 @@ export class ShareManager implements Shares {
   readonly #groups = new IdMap<LedGroup>();
   readonly #link: CoordinatorLink;
   readonly #deadLetters: DeadLetterTopics;
+  readonly #reminders: DeadLetterReminders;
   readonly #owner: LedGroupOwner;
   #sessionCount = 0;
   #lastNumber = 0;
@@ -32,6 +35,9 @@ export class ShareManager implements Shares {
     this.#host = host;
     this.#link = new CoordinatorLink(host);
     this.#deadLetters = new DeadLetterTopics(host);
+    this.#reminders = new DeadLetterReminders(host, (groupId, partitions) => {
+      for (const partition of partitions) this.#groupOf(groupId).resolve(partition);
+    });
     this.#owner = {
       host,
       deadLetters: this.#deadLetters,
@@ -90,6 +96,11 @@ export class ShareManager implements Shares {
       for (const { status } of group?.partitions.values() ?? []) if (status !== undefined) yield status;
   }
 
+  /** Makes the leaders of these partitions open them, and write the dead letters that wait there. */
+  resumeDeadLetters(groupId: string, partitions: readonly TopicIdPartition[]): void {
+    this.#reminders.send(groupId, partitions);
+  }
+
   imageChanged(delta: ImageDelta): void {
     if (this.#groups.size === 0) return;
     this.#link.coordinatorsChanged();
@@ -102,6 +113,7 @@ export class ShareManager implements Shares {
     return [
       [methods.Shares.State.path, this.#link.accept],
       [methods.Shares.Append.path, this.#deadLetters.accept],
+      [methods.Shares.Resume.path, this.#reminders.accept],
     ];
   }
 

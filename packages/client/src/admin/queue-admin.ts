@@ -1,4 +1,12 @@
-import { checkIsList, checkOptions, Errors, errorInfo, invalidCall, MoldauError } from '@moldau/core';
+import {
+  checkIsList,
+  checkOptions,
+  DEAD_LETTER_TOPIC_CONFIGS,
+  Errors,
+  errorInfo,
+  invalidCall,
+  MoldauError,
+} from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import { checkGroupAndTopics } from '../queue/queue-options.ts';
 import type { TopicPartition } from '../record.ts';
@@ -82,8 +90,6 @@ export class QueueAdmin {
     await cluster.alterConfigs(resource, { set: others }, { ...options, validateOnly: true });
     if (deadLetterTopic !== '') await this.#createDeadLetterTopic(resource, deadLetterTopic, options);
     await cluster.alterConfigs(resource, { set }, options);
-    // Workers that already run get their start offsets from the setting.
-    if (existing !== undefined && existing.members.length > 0) return;
     const stored = existing === undefined ? [] : (await this.#progress(group, options)).partitions;
     await this.#storeStart(group, set[OFFSET_RESET]!, without(partitions, stored), options);
   }
@@ -135,7 +141,11 @@ export class QueueAdmin {
         hint: 'pass the first offset to deliver',
       });
     });
-    const { results } = await this.#send(methods.Queues.Reset, { group, offsets: requested }, 'READ', options);
+    return this.#setOffsets({ group, offsets: requested, keepsStarts: false }, options);
+  }
+
+  async #setOffsets(request: messages.client.ResetQueueRequest, options: CallOptions): Promise<GroupOffsetResult[]> {
+    const { results } = await this.#send(methods.Queues.Reset, request, 'READ', options);
     return results.map(({ topic, partition, error }) => {
       return {
         topic,
@@ -186,13 +196,16 @@ export class QueueAdmin {
     const [configs] = await cluster.describeConfigs([{ type: 'topic', name }], options);
     const [accepts] = Object.keys(ACCEPTS_DEAD_LETTERS);
     if (configs!.entries.some((entry) => entry.name === accepts && entry.value === 'true')) return;
-    const [created] = await topics.createTopics([{ name, configs: ACCEPTS_DEAD_LETTERS }], options);
+    const [created] = await topics.createTopics([{ name, configs: DEAD_LETTER_TOPIC_CONFIGS }], options);
     if (created!.error?.error === 'TOPIC_ALREADY_EXISTS')
       await cluster.alterConfigs({ type: 'topic', name }, { set: ACCEPTS_DEAD_LETTERS }, options);
     else if (created!.error !== undefined) throw created!.error;
   }
 
-  /** For a start by duration it stores nothing, but it still creates the group. */
+  /**
+   * The coordinator keeps any start that another process has stored meanwhile. For a start by duration this stores
+   * nothing, but it still creates the group.
+   */
   async #storeStart(
     group: string,
     reset: string,
@@ -203,10 +216,8 @@ export class QueueAdmin {
     const queries = at === undefined ? [] : partitions.map((partition) => ({ ...partition, at }));
     const found =
       queries.length === 0 ? [] : await this.#others.topics.listOffsets(queries, { ...options, readCommitted: true });
-    const results = await this.resetQueue(group, found.map(withoutError), options).catch((error: MoldauError) => {
-      if (error.error === 'NON_EMPTY_GROUP') return []; // A worker has just joined.
-      throw error;
-    });
+    const offsets = found.map(withoutError).map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+    const results = await this.#setOffsets({ group, offsets, keepsStarts: true }, options);
     for (const { error } of results) if (error !== undefined) throw error;
   }
 

@@ -74,7 +74,11 @@ export interface GroupCalls {
     readonly request: { readonly groupId: string };
     readonly response: { readonly states: readonly StoredShareState[]; readonly topics: readonly TopicId[] };
   };
-  readonly alterShareGroupOffsets: Whole<'alterShareGroupOffsets'>;
+  /** With `keepsStarts`, it changes only partitions whose start is not settled, and so the group may have members. */
+  readonly alterShareGroupOffsets: {
+    readonly request: RequestOf<'alterShareGroupOffsets'> & { readonly keepsStarts?: boolean };
+    readonly response: ResponseInputOf<'alterShareGroupOffsets'>;
+  };
   readonly deleteShareGroupOffsets: Whole<'deleteShareGroupOffsets'>;
   /** A partition leader's call. The results are in the order of the operations. */
   readonly shareState: {

@@ -1,4 +1,4 @@
-import type { Configuration, Random } from '@moldau/core';
+import type { Configuration, Random, TopicId } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 
 /** What the group coordinator needs from its broker. */
@@ -7,4 +7,9 @@ export interface GroupPorts {
   readonly image: ClusterImage;
   readonly configuration: Configuration;
   readonly random: Random;
+  /** Reminds the leaders of these partitions that records of a share group wait for their dead letters. */
+  readonly resumeDeadLetters?: (
+    groupId: string,
+    partitions: readonly { readonly topicId: TopicId; readonly partition: number }[],
+  ) => void;
 }

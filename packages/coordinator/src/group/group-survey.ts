@@ -39,10 +39,10 @@ export class GroupSurvey {
     return ids === undefined ? this.#groups : ids.flatMap((id) => this.#groups.get(id) ?? []);
   }
 
-  /** The stored state of each partition of a share group. It trails the leader's acquisitions by up to 100 ms. */
+  /** The state of each partition of a share group that has a start. It trails the leader's acquisitions by up to 100 ms. */
   shareStates(groupId: string): StoredShareState[] {
     const group = this.#groups.get(groupId);
-    return group instanceof ShareGroup ? group.states() : [];
+    return group instanceof ShareGroup ? [...group.states(), ...group.unopenedStates(this.#image)] : [];
   }
 
   *topicsOf(groupId: string): Generator<TopicCommits> {

@@ -81,7 +81,7 @@ export class GroupShardHarness {
     sender: Sender = {},
   ): PendingResponse<Name> {
     const fields = type in apis && !('requireStable' in overrides) ? apis[type as ApiName].request.fields : undefined;
-    const request = fields === undefined ? overrides : completed(fields, overrides);
+    const request = fields === undefined ? overrides : { ...overrides, ...completed(fields, overrides) };
     const caller = this.#callers++ as Caller;
     const pending = { reply: undefined };
     this.#waiting.set(caller, pending);

@@ -59,7 +59,7 @@ export {
 } from './security-protocol.ts';
 export { MINUTE, MiB, SECOND, type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 export { ownNameOf } from './setting-names.ts';
-export { ISO_DURATION, SHARE_DELAY_MS_MAX } from './share-settings.ts';
+export { DEAD_LETTER_TOPIC_CONFIGS, ISO_DURATION, SHARE_DELAY_MS_MAX } from './share-settings.ts';
 export { jaasFileIn, systemProperties } from './system-properties.ts';
 export { commonTlsSettings } from './tls-settings.ts';
 export { topicSettings } from './topic-settings.ts';

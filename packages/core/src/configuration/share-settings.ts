@@ -1,7 +1,17 @@
-import { HOUR, MINUTE, SECOND, type Settings } from './setting.ts';
+import { HOUR, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 
 /** The longest delay before a released record of a share group is delivered again. */
 export const SHARE_DELAY_MS_MAX = 12 * HOUR;
+
+/**
+ * The configs with which a dead-letter topic is created, whatever the cluster's defaults are. Compaction would drop dead
+ * letters, and one is not compressed, so it can be as large as the largest decompressed batch.
+ */
+export const DEAD_LETTER_TOPIC_CONFIGS = {
+  'errors.deadletterqueue.group.enable': 'true',
+  'cleanup.policy': 'delete',
+  'max.message.bytes': String(60 * MiB),
+};
 
 /** Share groups (KIP-932). The upper limits on records keep the state of one partition below 1 MiB. */
 // biome-ignore format: one line of properties and one line of description per setting

@@ -2514,6 +2514,7 @@ export interface ConsumeRequest {
   deliveryLimit: number;
   /** the broker must not deliver a suspect record now */
   holdsSuspect: boolean;
+  /** A range of several offsets must not begin below the last offset of an earlier one of its partition. */
   acknowledgements: RecordAcknowledgement[];
 }
 export const ConsumeRequest = message<ConsumeRequest>('ConsumeRequest', [
@@ -2757,10 +2758,13 @@ export const QueueOffset = message<QueueOffset>('QueueOffset', [
 export interface ResetQueueRequest {
   group: string;
   offsets: QueueOffset[];
+  /** Sets only the partitions whose start is not settled yet. The group may then have members. */
+  keepsStarts: boolean;
 }
 export const ResetQueueRequest = message<ResetQueueRequest>('ResetQueueRequest', [
   [1, 'group', 'string'],
   [2, 'offsets', QueueOffset, 'repeated'],
+  [3, 'keepsStarts', 'bool'],
 ]);
 
 export interface DeleteQueueOffsetsRequest {

@@ -2124,6 +2124,29 @@ export const DeadLetterRequest = message<DeadLetterRequest>('DeadLetterRequest',
   [3, 'batch', 'bytes'],
 ]);
 
+export interface ResumedPartition {
+  topicId: string;
+  partition: number;
+}
+export const ResumedPartition = message<ResumedPartition>('ResumedPartition', [
+  [1, 'topicId', 'string'],
+  [2, 'partition', 'int32'],
+]);
+
+export interface ResumeDeadLettersRequest {
+  groupId: string;
+  partitions: ResumedPartition[];
+}
+export const ResumeDeadLettersRequest = message<ResumeDeadLettersRequest>('ResumeDeadLettersRequest', [
+  [1, 'groupId', 'string'],
+  [2, 'partitions', ResumedPartition, 'repeated'],
+]);
+
+export interface ResumeDeadLettersResponse {
+}
+export const ResumeDeadLettersResponse = message<ResumeDeadLettersResponse>('ResumeDeadLettersResponse', [
+]);
+
 export interface DeadLetterResponse {
   error: number;
   message: string;
@@ -2408,12 +2431,14 @@ export const Replication = {
   Fetch: method('/moldau.peer.v1.Replication/Fetch', 'stream', ReplicaFetchRequest, ReplicaFetchResponse),
 };
 
-/** The calls that a partition leader makes for a share group. */
+/** The calls between brokers for a share group. */
 export const Shares = {
   /** To a group coordinator, which stores the state of the group's partitions. Results may come in any order. */
   State: method('/moldau.peer.v1.Shares/State', 'stream', ShareStateRequest, ShareStateResponse),
   /** To the leader of a partition of a dead-letter topic. It responds when the batch is committed. */
   Append: method('/moldau.peer.v1.Shares/Append', 'unary', DeadLetterRequest, DeadLetterResponse),
+  /** From a group coordinator to the leader of partitions whose stored state has records that wait for their dead letters. */
+  Resume: method('/moldau.peer.v1.Shares/Resume', 'unary', ResumeDeadLettersRequest, ResumeDeadLettersResponse),
 };
 
 /** The calls between transaction coordinators and the leaders of the partitions in a transaction. */

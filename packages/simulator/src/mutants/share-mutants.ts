@@ -3,6 +3,7 @@ import type { Mutant } from './mutant.ts';
 const states = 'share/src/partition/record-states.ts';
 const partition = 'share/src/partition/share-partition.ts';
 const acquisition = 'share/src/partition/acquisition.ts';
+const log = 'share/src/partition/shared-log.ts';
 const lease = 'share/src/state/state-lease.ts';
 const letters = 'share/src/dead-letters/dead-letter-writer.ts';
 const store = 'coordinator/src/group/share/store-share-state.ts';
@@ -14,6 +15,7 @@ const failoverTest = { test: 'broker/src/api/share/share-failover.test.ts' };
 const accessTest = { test: 'broker/src/api/share/share-access.test.ts' };
 const lettersTest = { test: 'broker/src/api/share/dead-letters.test.ts' };
 const groupsTest = { test: 'coordinator/src/group/share/share-groups.test.ts' };
+const tieredTest = { test: 'simulator/src/store/tiered-queue.test.ts' };
 const statesTest = { test: 'share/src/partition/record-states.test.ts' };
 
 function mutant(id: number, name: string, by: Partial<Mutant>, file: string, from: string, to: string): Mutant {
@@ -81,4 +83,18 @@ export const shareMutants: readonly Mutant[] = [
     'coordinator/src/group/share/share-partition-log.ts', 'this.#nextSlot = key.slot + 1;', 'this.#nextSlot = (key.slot + 1) % SLOTS;'),
   mutant(348, 'a waiting share fetch keeps a permission that was revoked', accessTest,
     'broker/src/api/share/share-fetch.ts', 'name !== undefined && authorizer.permissions.may(READ, AclResource.TOPIC, name)', 'name !== undefined'),
+  mutant(376, 'a share group takes the records that are only in the object store for deleted', tieredTest,
+    log, 'return this.#partition.logStartOffset;', 'return this.localStartOffset;'),
+  mutant(377, 'a dead letter omits a record that is not downloaded yet', tieredTest,
+    'share/src/dead-letters/record-lookup.ts', ' || (log.isRemote(offset) && read.next <= offset)', ''),
+  mutant(378, 'a remote record that cannot be read holds up the local records of a share group', tieredTest,
+    acquisition, 'this.isIsolated ? undefined : this.#next(this.#log.localStartOffset)', 'undefined'),
+  mutant(379, 'a share-partition is compared with the local log alone', tieredTest,
+    log, 'if (remote === undefined) return divergence(log,', 'if (remote !== null) return divergence({ ...log, startOffset: this.startOffset, endOffsetForEpoch: (epoch) => log.endOffsetForEpoch(epoch) },'),
+  mutant(380, 'a coordinator reminds a leader of waiting dead letters only once', lettersTest,
+    'coordinator/src/group/share/share-groups.ts', "      this.#scheduleReminder(groupId);\n      effects", '      effects'),
+  mutant(381, 'a reset drops the dead letters that wait', lettersTest,
+    'coordinator/src/group/share/share-offsets.ts', 'owedDeadLetters(log?.state, endOffset)', '[]'),
+  mutant(382, 'createQueue moves the start of a partition that was added later', groupsTest,
+    'coordinator/src/group/share/share-group.ts', 'partitions.includes(partition) === false', 'partitions.length === -1'),
 ];

@@ -21,7 +21,7 @@ export function queuesService(
     clients.unary(Queues.Inflight, (request, client, reply) =>
       reply(describeInflight(broker, request, client.requester)),
     ),
-    clients.unary(Queues.Reset, ({ group: groupId, offsets }, client, reply) => {
+    clients.unary(Queues.Reset, ({ group: groupId, offsets, keepsStarts }, client, reply) => {
       const topics = Array.from(
         Map.groupBy(offsets, ({ topic }) => topic),
         ([topicName, its]) => ({
@@ -29,7 +29,8 @@ export function queuesService(
           partitions: its.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
         }),
       );
-      client.call('alterShareGroupOffsets', { groupId, topics }, ({ errorCode, errorMessage, responses }) => {
+      const request = { groupId, topics, keepsStarts };
+      client.callDirect('alterShareGroupOffsets', request, ({ errorCode, errorMessage, responses }) => {
         const results = responses.flatMap(({ topicName: topic, partitions }) =>
           partitions.map(({ partitionIndex: partition, errorCode: error }) => ({ topic, partition, error })),
         );

@@ -135,7 +135,10 @@ test('the broker creates the topic only if it may', () => {
   expect(created).toEqual([]);
   cluster.configure({ 'errors.deadletterqueue.auto.create.topics.enable': 'true' }, ResourceType.BROKER, '');
   cluster.run(3000);
-  expect(created[0]).toMatchObject({ name: 'dlq.jobs', configs: [{ name: ACCEPTS, value: 'true' }] });
+  expect(created[0]).toMatchObject({
+    name: 'dlq.jobs',
+    configs: expect.arrayContaining([expect.objectContaining({ name: ACCEPTS, value: 'true' })]),
+  });
 });
 
 test('share.version 1 turns dead letters off, and 0 the whole group, which keeps its state', () => {
@@ -147,4 +150,30 @@ test('share.version 1 turns dead letters off, and 0 the whole group, which keeps
   expect([cluster.consumer('b').fetch(), cluster.heartbeatOf('second', 0).errorCode]).toEqual([['error 35'], 35]);
   cluster.setFeature(SHARE_VERSION, 2);
   expect([cluster.progress(), cluster.consumer('b').fetch()]).toEqual([[1, 1], ['1-1#1']]);
+});
+
+test.each([
+  ['leader', (cluster: ShareCluster) => cluster.elect(JOBS, 0, 2)],
+  ['leader and coordinator', (cluster: ShareCluster) => [cluster.elect(JOBS, 0, 2), cluster.elect(OFFSETS, 0, 4)]],
+  ['feature level', (cluster: ShareCluster) => [0, 2].map((level) => cluster.setFeature(SHARE_VERSION, level))],
+])('after a change of %s, a waiting dead letter is written although no member fetches', (_, change) => {
+  const cluster = withDeadLetters();
+  reject(cluster);
+  cluster.run(10_000);
+  change(cluster);
+  createTopic(cluster);
+  cluster.run(15_000);
+  expect([letters(cluster), cluster.progress()]).toMatchObject([[{ value: 'job' }], [1, 0]]);
+});
+
+test('a reset keeps the waiting dead letters of the records that it skips', () => {
+  const cluster = withDeadLetters();
+  reject(cluster, 3);
+  cluster.heartbeatOf('first', -1);
+  expect(cluster.reset(2).errorCode).toBe(Errors.NONE);
+  cluster.run(3000);
+  createTopic(cluster);
+  cluster.run(15_000);
+  expect(letters(cluster)).toMatchObject([{ offset: '0' }, { offset: '1' }]);
+  expect(cluster.consumer('b').fetch()).toEqual(['2-2#1']);
 });

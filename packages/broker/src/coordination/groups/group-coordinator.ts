@@ -4,6 +4,7 @@ import {
   type GroupCalls,
   type GroupClient,
   type GroupInput,
+  type GroupPorts,
   type GroupReply,
   type GroupShard,
   type GroupSurvey,
@@ -22,7 +23,7 @@ export const OFFSETS_TOPIC = '__consumer_offsets';
 
 const WARNING_INTERVAL_MS = 10_000;
 
-export interface GroupCoordinatorOptions {
+export interface GroupCoordinatorOptions extends Pick<GroupPorts, 'resumeDeadLetters'> {
   readonly image: ClusterImage;
   readonly configuration: Configuration;
   readonly logs: Pick<ReplicaLogs, 'retentionTime'>;
@@ -53,7 +54,7 @@ export class GroupCoordinator {
   #noWarningBefore = 0;
 
   constructor(options: GroupCoordinatorOptions) {
-    const { image, configuration, logs, clock, timers, random, logger } = options;
+    const { image, configuration, logs, clock, timers, logger } = options;
     this.#options = options;
     this.watchers = new GroupWatchers({ clock, timers });
     this.shards = new Shards<GroupInput, GroupRecord, GroupReply>({
@@ -69,7 +70,7 @@ export class GroupCoordinator {
         timers,
         logger: logger.child({ coordinator: 'groups' }),
       },
-      makeShard: () => new WatchedGroupShard({ image, configuration, random }, this.watchers, options.hasOffsets),
+      makeShard: () => new WatchedGroupShard(options, this.watchers, options.hasOffsets),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
     this.#leadership = new ShardLeadership(this.shards, { clock, image, maxBytes, replicas: options.replicas });

@@ -1,5 +1,4 @@
-import { Errors, errorInfo, NO_LEADER, type Transport } from '@moldau/core';
-import { ACCEPTS_DEAD_LETTERS } from '@moldau/metadata';
+import { DEAD_LETTER_TOPIC_CONFIGS, Errors, errorInfo, NO_LEADER, type Transport } from '@moldau/core';
 import type { ShareHost } from '@moldau/share';
 import type { ApiBroker } from '../../api/api-broker.ts';
 import { forwardToController } from '../../api/forward-to-controller.ts';
@@ -26,7 +25,7 @@ export function shareHost(broker: ApiBroker, transport: Transport): ShareHost {
 function createDeadLetterTopic(broker: ApiBroker, name: string, done: (failure?: string) => void): void {
   const identity = { principal: `Node:${broker.nodeId}`, roles: [] };
   const origin = { requester: newRequester('grpc', 'PEER', { address: '', identity }), isClustersOwn: true };
-  const configs = [{ name: ACCEPTS_DEAD_LETTERS, value: 'true' }];
+  const configs = Object.entries(DEAD_LETTER_TOPIC_CONFIGS).map(([name, value]) => ({ name, value }));
   const topics = [{ name, numPartitions: -1, replicationFactor: -1, assignments: [], configs }];
   forwardToController(
     broker,

@@ -1,5 +1,6 @@
-import { type ErrorCode, Errors, type TopicId } from '@moldau/core';
+import { type ErrorCode, Errors, NO_EPOCH, type TopicId, type Uuid } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
+import type { ClusterImage } from '@moldau/metadata';
 import type { Group } from '../group.ts';
 import { SharePartitionLog } from './share-partition-log.ts';
 import type { StoredShareState } from './share-state.ts';
@@ -10,6 +11,11 @@ export type ShareGroupMember = NonNullable<GroupRecord<'ShareGroupMemberMetadata
 export type KnownTopic = NonNullable<
   GroupRecord<'ShareGroupStatePartitionMetadata'>['value']
 >['initializedTopics'][number];
+
+const UNOPENED = {
+  ...{ stateId: '' as Uuid, leaderEpoch: NO_EPOCH, sequence: 0 },
+  ...{ startOffset: 0, endOffset: 0, endEpoch: NO_EPOCH, ranges: [] },
+};
 
 export function isShareRecord(record: GroupRecord): record is ShareRecord {
   return record.type.startsWith('Share');
@@ -74,6 +80,26 @@ export class ShareGroup implements Group {
 
   states(): StoredShareState[] {
     return [...this.#partitions.values()].flatMap(({ state }) => state ?? []);
+  }
+
+  /** Whether the group's start in a partition is settled. A partition added after the subscription begins at its log start. */
+  hasStart(topicId: TopicId, partition: number): boolean {
+    if (this.partition(topicId, partition)?.header !== undefined) return true;
+    return this.topics.get(topicId)?.partitions.includes(partition) === false;
+  }
+
+  /** The states with which the added partitions will begin. They are stored only when a leader opens them. */
+  unopenedStates(image: ClusterImage): StoredShareState[] {
+    return [...this.topics.values()].flatMap(({ topicId, partitions: known }) => {
+      const added = image.topics.get(topicId)?.partitions.slice(known.length) ?? [];
+      const unopened = added.filter(({ partition }) => this.partition(topicId, partition)?.header === undefined);
+      return unopened.map(({ partition }) => ({ ...UNOPENED, topicId, partition }));
+    });
+  }
+
+  /** The partitions in which records wait for their dead letters. */
+  archivingPartitions(): SharePartitionLog['key'][] {
+    return [...this.#partitions.values()].filter(({ hasArchiving }) => hasArchiving).map(({ key }) => key);
   }
 
   replay(record: ShareRecord): void {

@@ -181,6 +181,19 @@ describe('the state of a partition', () => {
     ]);
   });
 
+  test('is set by keepsStarts only where the start is not settled, also while the group has members', () => {
+    const shard = new Shard(2);
+    shard.beat('a');
+    shard.open();
+    const replicas = { replicas: [1], isr: [1], leader: 1, removingReplicas: [], addingReplicas: [] };
+    shard.changeImage([metadataRecord('PartitionRecord', { topicId: shard.topicId, partitionId: 2, ...replicas })]);
+    const partitions = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, startOffset: 50 }));
+    const request = { groupId, topics: [{ topicName: 'jobs', partitions }], keepsStarts: true };
+    shard.call('alterShareGroupOffsets', request);
+    shard.open({ partition: 2 });
+    expect(shard.endOffsets).toEqual([10, 50, 2]);
+  });
+
   test('takes each write once and in order, also at the next coordinator', () => {
     const shard = new Shard();
     shard.beat('a');

@@ -15,10 +15,13 @@ import { type AssignedTopic, assignShares, metadataHash, subscriptions } from '.
 import { isShareRecord, ShareGroup } from './share-group.ts';
 import { checkShareHeartbeat, checkShareMember, isAssignedAlike, memberAfter, nextEpoch } from './share-heartbeat.ts';
 import { alterShareOffsets, deleteShareOffsets } from './share-offsets.ts';
+import { isArchiving } from './share-state.ts';
 import { storeShareState } from './store-share-state.ts';
 
 /** The maximum number of groups handled in one event-loop iteration. */
 const GROUPS_MAX = 100;
+/** How often leaders are reminded of records that wait for their dead letters. */
+const REMINDER_MS = 5000;
 
 type OffsetsCall = 'alterShareGroupOffsets' | 'deleteShareGroupOffsets';
 type ShareCallName = 'shareGroupHeartbeat' | 'describeShareGroup' | 'shareGroupStates' | 'shareState' | OffsetsCall;
@@ -39,6 +42,8 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
   readonly #anyGroup: (groupId: string) => Group | undefined;
   readonly #entries = new IdMap<Entry>();
   readonly #deadlineQueue = new DeadlineQueue();
+  /** The groups that may have records which wait for their dead letters. */
+  readonly #reminders = new DeadlineQueue();
   readonly #connections = new LastConnections();
   /** The time of the decision whose records are being replayed. */
   #now = 0 as Instant;
@@ -86,7 +91,7 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
       this.#deadlineQueue.cancel(groupId);
       if (entry?.group.hasMembers) this.#deadlineQueue.schedule(groupId, entry.deadlines.next);
     }
-    return NOTHING;
+    return this.#remindLeaders();
   }
 
   replay(record: GroupRecord): void {
@@ -96,7 +101,10 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
     entry.group.replay(record);
     if (entry.group.isGone) this.#entries.delete(groupId);
     else this.#entries.set(groupId, entry);
-    if (record.type === 'ShareSnapshot' || record.type === 'ShareUpdate') return;
+    if (record.type === 'ShareSnapshot' || record.type === 'ShareUpdate') {
+      if (record.value?.ranges.some(isArchiving)) this.#scheduleReminder(groupId);
+      return;
+    }
     entry.assignment = undefined;
     if (record.type !== 'ShareGroupMemberMetadata') return;
     if (record.value === null) entry.deadlines.forget(record.key.memberId);
@@ -132,7 +140,8 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
   }
 
   nextDeadline(): Instant | undefined {
-    return this.#deadlineQueue.next;
+    const [work, reminder] = [this.#deadlineQueue.next, this.#reminders.next];
+    return work === undefined || (reminder !== undefined && reminder < work) ? reminder : work;
   }
 
   /**
@@ -255,6 +264,24 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
     return undefined;
   }
 
+  #remindLeaders(): GroupDecision {
+    const effects: GroupEffect[] = [];
+    for (let left = GROUPS_MAX; left > 0; left--) {
+      const groupId = this.#reminders.nextDue(this.#now);
+      if (groupId === undefined) break;
+      this.#reminders.cancel(groupId);
+      const partitions = this.get(groupId)?.archivingPartitions() ?? [];
+      if (partitions.length === 0) continue;
+      this.#scheduleReminder(groupId);
+      effects.push({ type: 'work', begin: () => this.#ports.resumeDeadLetters?.(groupId, partitions) });
+    }
+    return effects.length === 0 ? NOTHING : { records: [], whenCommitted: effects };
+  }
+
+  #scheduleReminder(groupId: string): void {
+    this.#reminders.schedule(groupId, (this.#now + REMINDER_MS) as Instant);
+  }
+
   #describe({ request: { groupId }, caller }: GroupInput<'describeShareGroup'>): GroupDecision {
     const group = this.#find(groupId, false);
     if ('errorCode' in group) {
@@ -279,7 +306,8 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
     if (groupId === '') return reject(heartbeatError(Errors.INVALID_GROUP_ID, 'The group id is empty.'));
     const group = this.#find(groupId, input.type === 'alterShareGroupOffsets');
     if ('errorCode' in group) return reject(group);
-    if (group.hasMembers)
+    const keepsStarts = input.type === 'alterShareGroupOffsets' && input.request.keepsStarts;
+    if (group.hasMembers && !keepsStarts)
       return reject(heartbeatError(Errors.NON_EMPTY_GROUP, `Group '${groupId}' has members; stop them first.`));
     if (input.type === 'alterShareGroupOffsets') return alterShareOffsets(input, group, this.#ports);
     return deleteShareOffsets(input, group, this.#ports);

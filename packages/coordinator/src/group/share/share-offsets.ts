@@ -1,13 +1,14 @@
 import { type ErrorCode, Errors, NO_EPOCH, type TopicId, ZERO_UUID } from '@moldau/core';
-import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
+import { groupRecords } from '@moldau/kafka-protocol';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
 import { respond } from '../respond.ts';
 import type { ShareGroup } from './share-group.ts';
+import { isArchiving, type StoredRange, type StoredShareState } from './share-state.ts';
 
 const NO_ERROR = { errorCode: Errors.NONE as ErrorCode, errorMessage: null };
 
-/** Handles AlterShareGroupOffsets for an empty group. After a negative offset, `share.auto.offset.reset` applies again. */
+/** Handles AlterShareGroupOffsets. After a negative offset, `share.auto.offset.reset` applies again. */
 export function alterShareOffsets(
   { request, caller }: GroupInput<'alterShareGroupOffsets'>,
   group: ShareGroup,
@@ -16,23 +17,16 @@ export function alterShareOffsets(
   const { groupId } = request;
   const topics = new Map(group.topics);
   /** By partition, because a request may repeat one many times. */
-  const changes = new Map<string, GroupRecord[]>();
+  const changes = new Map<string, { topicId: TopicId; partition: number; startOffset: number }>();
   const responses = request.topics.map(({ topicName, partitions: requested }) => {
     const topic = image.topicNamed(topicName);
     const partitions = requested.map(({ partitionIndex: partition, startOffset }) => {
       if (topic?.partitions[partition] === undefined)
         return { partitionIndex: partition, ...unknown(`There is no partition ${partition} of this topic.`) };
       const { id: topicId } = topic;
+      if (request.keepsStarts && group.hasStart(topicId, partition)) return { partitionIndex: partition, ...NO_ERROR };
       if (!topics.has(topicId)) topics.set(topicId, { topicId, topicName, partitions: [...topic.partitions.keys()] });
-      const state = { stateId: random.uuid(), leaderEpoch: NO_EPOCH, writerEpoch: 0, sequence: 0, ranges: [] };
-      const endOffset = Math.min(startOffset, Number.MAX_SAFE_INTEGER);
-      const value = { ...state, endOffset, endEpoch: NO_EPOCH };
-      changes.set(
-        `${topicId}${partition}`,
-        startOffset < 0
-          ? (group.partition(topicId, partition)?.tombstones() ?? [])
-          : [groupRecords.make('ShareSnapshot', { groupId, topicId, partition }, value)],
-      );
+      changes.set(`${topicId}${partition}`, { topicId, partition, startOffset });
       return { partitionIndex: partition, ...NO_ERROR };
     });
     return { topicName, topicId: topic?.id ?? ZERO_UUID, partitions };
@@ -41,9 +35,23 @@ export function alterShareOffsets(
   const records = [
     ...(createsGroup ? [groupRecords.make('ShareGroupMetadata', { groupId }, { epoch: 1, metadataHash: 0 })] : []),
     ...(topics.size > group.topics.size ? [group.topicsRecord(topics.values())] : []),
-    ...[...changes.values()].flat(),
+    ...[...changes.values()].flatMap(({ topicId, partition, startOffset }) => {
+      const log = group.partition(topicId, partition);
+      if (startOffset < 0) return log?.tombstones() ?? [];
+      const state = { stateId: random.uuid(), leaderEpoch: NO_EPOCH, writerEpoch: 0, sequence: 0 };
+      const endOffset = Math.min(startOffset, Number.MAX_SAFE_INTEGER);
+      const value = { ...state, endOffset, endEpoch: NO_EPOCH, ranges: owedDeadLetters(log?.state, endOffset) };
+      return groupRecords.make('ShareSnapshot', { groupId, topicId, partition }, value);
+    }),
   ];
   return respond(caller, { throttleTimeMs: 0, ...NO_ERROR, responses }, [], records);
+}
+
+/** A reset keeps the dead letters that wait (Q5), unless it delivers their records again. */
+function owedDeadLetters(state: StoredShareState | undefined, endOffset: number): StoredRange[] {
+  return (state?.ranges ?? [])
+    .filter((range) => isArchiving(range) && range.firstOffset < endOffset)
+    .map((range) => ({ ...range, lastOffset: Math.min(range.lastOffset, endOffset - 1) }));
 }
 
 /** Handles DeleteShareGroupOffsets for an empty group. */

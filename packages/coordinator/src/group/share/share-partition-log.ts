@@ -1,7 +1,13 @@
 import type { TopicId } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import { OffsetRanges } from './offset-ranges.ts';
-import { RecordState, type ShareProgress, type StoredRange, type StoredShareState } from './share-state.ts';
+import {
+  isArchiving,
+  RecordState,
+  type ShareProgress,
+  type StoredRange,
+  type StoredShareState,
+} from './share-state.ts';
 
 type Snapshot = NonNullable<GroupRecord<'ShareSnapshot'>['value']>;
 export type ShareHeader = Omit<Snapshot, 'ranges'>;
@@ -30,6 +36,10 @@ export class SharePartitionLog {
 
   get isGone(): boolean {
     return this.header === undefined && this.#usedSlots.size === 0;
+  }
+
+  get hasArchiving(): boolean {
+    return this.#ranges.all.some(({ value }) => isArchiving(value));
   }
 
   get state(): StoredShareState | undefined {

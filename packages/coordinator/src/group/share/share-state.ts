@@ -20,6 +20,11 @@ export interface StoredRange {
   readonly delayMs: number;
 }
 
+/** Whether the records have failed, and wait for their dead letters. */
+export function isArchiving({ state }: Pick<StoredRange, 'state'>): boolean {
+  return state === RecordState.ARCHIVING;
+}
+
 /** As a state, `ranges` has the unfinished records in offset order. As a change, its ranges are applied in order. */
 export interface ShareProgress {
   /** The number of writes since the state was opened. */

@@ -1,0 +1,78 @@
+// `createQueue` runs at every start of a program, in many processes at once, and must never move a queue.
+import type { Cluster } from '@moldau/client';
+import { startCluster, type TestCluster } from '@moldau/testing';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { TopicAdmin } from '../../packages/client/src/admin/topic-admin.ts';
+import { moldau } from '../cli/moldau.ts';
+import { until } from '../kit/until.ts';
+import { fill, lagOf, newQueue } from './scenarios.ts';
+
+let cluster: TestCluster;
+let client: Cluster;
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, settings: { 'offsets.topic.num.partitions': 1 } });
+  client = await cluster.client();
+});
+afterAll(() => cluster.stop());
+
+async function sendToNewPartition(topic: string): Promise<void> {
+  await client.admin.createPartitions(topic, 2);
+  await using producer = client.producer();
+  await producer.send({ topic, partition: 1, value: 'new' });
+}
+
+test('it keeps the records of a partition that was added while no worker ran', async () => {
+  await newQueue({ client }, 'grown', 1, { from: 'end' });
+  await sendToNewPartition('grown');
+  await client.admin.createQueue({ group: 'grown', topics: ['grown'], from: 'end' });
+  expect(await lagOf({ client }, 'grown')).toBe(1);
+});
+
+test('the backlog of an added partition shows before a worker has read from it', async () => {
+  await newQueue({ client }, 'shown', 1);
+  await sendToNewPartition('shown');
+  expect(await lagOf({ client }, 'shown')).toBe(1);
+});
+
+test('a call that is overtaken by another one does not skip the jobs that follow that one', async () => {
+  await client.admin.createTopic({ name: 'raced', partitions: 1 });
+  const queue = { group: 'raced', topics: ['raced'], from: 'end' } as const;
+  // Another process creates the queue and produces a job, just after this one has found no queue.
+  const { listOffsets } = TopicAdmin.prototype;
+  using _ = vi.spyOn(TopicAdmin.prototype, 'listOffsets').mockImplementationOnce(async function (
+    this: TopicAdmin,
+    ...query
+  ) {
+    await client.admin.createQueue(queue);
+    await fill({ client }, 'raced', 1);
+    return listOffsets.apply(this, query);
+  });
+  await client.admin.createQueue(queue);
+  expect(await lagOf({ client }, 'raced')).toBe(1);
+});
+
+test('it stores the start of a further topic while workers run', async () => {
+  await newQueue({ client }, 'busy', 1, { from: 'end' });
+  await fill({ client }, 'busy', 1);
+  await using queue = client.queue({ group: 'busy', topics: ['busy'] });
+  await (await queue[Symbol.asyncIterator]().next()).value!.ack();
+  await client.admin.createTopic({ name: 'further', partitions: 1 });
+  await fill({ client }, 'further', 2);
+  await client.admin.createQueue({ group: 'busy', topics: ['busy', 'further'] });
+  await fill({ client }, 'further', 3);
+  expect(await lagOf({ client }, 'busy')).toBe(3);
+});
+
+test('its dead-letter topic has room for a record that only fits its own topic compressed', async () => {
+  await newQueue({ client }, 'large', 1);
+  const value = 'x'.repeat(3_000_000);
+  await using producer = client.producer({ compressionType: 'gzip', maxRequestSize: 4_000_000 });
+  await producer.send({ topic: 'large', value });
+  await using queue = client.queue({ group: 'large', topics: ['large'] });
+  await (await queue[Symbol.asyncIterator]().next()).value!.reject('too much');
+  await until('the dead letter is written', async () => (await lagOf({ client }, 'large')) === 0);
+  expect((await cluster.records('dlq.large')).map((letter) => letter.value?.length)).toEqual([value.length]);
+  expect(await moldau(['redrive', 'dlq.large', '--execute'], '', cluster.bootstrap)).toMatchObject({ code: 0 });
+  expect(await lagOf({ client }, 'large')).toBe(1);
+});
