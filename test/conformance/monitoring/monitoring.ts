@@ -64,6 +64,8 @@ async function startTraffic({ cluster, reference }: TestContext): Promise<() => 
   await reference.createTopic(TOPIC, { partitions: PARTITIONS });
   for (const group of [...HOSTILE, ...UNPRINTABLE]) await until('a commit succeeds', () => commit(cluster, group));
   const client = await connect({ bootstrap: cluster.bootstrap });
+  // The inputs of the alerts on tiered storage exist only while a topic uses it.
+  await client.admin.createTopic({ name: 'monitoring.tiered', configs: { 'remote.storage.enable': 'true' } });
   const consumer = client.consumer({ group: 'monitoring.shop', topics: [TOPIC], from: 'beginning' });
   const queue = { group: 'monitoring.mail', topics: [TOPIC] };
   await client.admin.createQueue(queue);
