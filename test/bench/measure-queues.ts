@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import { until } from '../kit/until.ts';
 import * as scenarios from '../queues/scenarios.ts';
+import { kafkaWorkers, sdkWorker } from '../queues/workers.ts';
 import { mean, percentile } from './statistics.ts';
 import { nodeUsage } from './systems/node-usage.ts';
 import { startMoldau } from './systems/start-moldau.ts';
@@ -31,11 +32,17 @@ const rows: Readonly<Record<string, (stage: Stage) => Promise<string>>> = {
     return `50 jobs ran once; a new record was finished ${pausesMs.map(seconds).join(' and ')} after the kills of leader and coordinator; goal: 4 s`;
   },
   kills: async (stage) => {
-    const { repeated } = await scenarios.kills(stage, { records: 200_000, kills: 20, workers: 3 });
-    return `none of 200,000 records was lost in 20 kills, and ${repeated} ran twice`;
+    const workers = [sdkWorker(16, 5), ...(await kafkaWorkers())];
+    const { repeated, finished } = await scenarios.kills(stage, { records: 200_000, kills: 20, workers });
+    const shares = workers.map(({ name }, index) => `${name} ${finished[index]}`).join(', ');
+    return `none of 200,000 records was lost in 20 kills, and ${repeated} ran twice; the workers that were killed ran ${shares}`;
   },
-  'killed worker': async (stage) =>
-    `its record came again after ${seconds((await scenarios.killedWorker(stage)).againMs)}; goal: 6 s`,
+  'killed worker': async (stage) => {
+    const times: string[] = [];
+    for (const kind of [sdkWorker(1), ...(await kafkaWorkers())])
+      times.push(`${seconds((await scenarios.killedWorker(stage, kind)).againMs)} with ${kind.name}`);
+    return `its record came again after ${times.join(', ')}; goals: 6 s with the SDK, and 1 s with the others`;
+  },
   'poison record': async (stage) => {
     const { crashes } = await scenarios.poisonRecord(stage, { records: 1000, maxAttempts: 5 });
     return `1 of 1,000 records became a dead letter after ${crashes} crashes, and was redriven`;

@@ -12,9 +12,13 @@ export class ChildProgram implements AsyncDisposable {
   readonly #ended: Promise<unknown>;
   #nextOutput = Promise.withResolvers<void>();
 
-  constructor(program: URL, ...args: readonly string[]) {
-    const words = ['--import', endWithParent.href, fileURLToPath(program), ...args];
-    const child = spawn(process.execPath, words, { stdio: ['pipe', 'pipe', 'inherit'] });
+  /** `program` is a script for Node, or the command of another program, whose error output is dropped. */
+  constructor(program: URL | readonly string[], ...args: readonly string[]) {
+    const isScript = program instanceof URL;
+    const [command, ...words] = isScript
+      ? [process.execPath, '--import', endWithParent.href, fileURLToPath(program)]
+      : ['setpriv', '--pdeathsig', 'KILL', ...program];
+    const child = spawn(command!, [...words, ...args], { stdio: ['pipe', 'pipe', isScript ? 'inherit' : 'ignore'] });
     this.#process = child;
     this.#ended = once(child, 'close').then(() => this.#announce());
     createInterface(child.stdout).on('line', (line) => {

@@ -4,8 +4,9 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, type NewQueue, NonRetriableError } from '@moldau/client';
 import { moldau } from '../cli/moldau.ts';
-import { ChildProgram, until as untilOutput } from '../client/child-program.ts';
+import { type ChildProgram, until as untilOutput } from '../client/child-program.ts';
 import { until, within } from '../kit/until.ts';
+import { sdkWorker, type WorkerKind } from './workers.ts';
 
 /** A cluster of three nodes, and a client of it. */
 export interface Stage {
@@ -18,7 +19,6 @@ export interface Stage {
 const NODES = [1, 2, 3];
 const LONG_MS = 600_000;
 const PRODUCE_CHUNK = 20_000;
-const WORKER = new URL('worker.ts', import.meta.url);
 
 /** Creates a topic and a queue of the same name. */
 export async function newQueue(
@@ -79,8 +79,7 @@ async function heal(stage: Stage, id: number): Promise<void> {
   });
 }
 
-const valuesIn = ({ lines }: ChildProgram, word: string) =>
-  lines.filter((line) => line.startsWith(word)).map((line) => line.split(' ')[1]!);
+const finishedBy = (kind: WorkerKind, { lines }: ChildProgram) => lines.flatMap((line) => kind.finishedIn(line) ?? []);
 
 /** One record is held for three lock durations. All records behind it finish meanwhile, and it is delivered once. */
 export async function slowRecord(
@@ -154,16 +153,21 @@ export async function failovers(
 
 /**
  * Workers, leaders and coordinators are killed in turn. No record is lost, and none is delivered again after its
- * acknowledgement was confirmed (Q2).
+ * acknowledgement was confirmed (Q2). `finished` counts the work of each kind of worker.
  */
 export async function kills(
   stage: Stage,
-  size: { readonly records: number; readonly kills: number; readonly workers: number },
-): Promise<{ repeated: number }> {
+  size: { readonly records: number; readonly kills: number; readonly workers: readonly WorkerKind[] },
+): Promise<{ repeated: number; finished: number[] }> {
   await newQueue(stage, 'kills', 6, { maxAttempts: 10 });
-  const newWorker = () => new ChildProgram(WORKER, stage.bootstrap, 'kills', '16', '5');
-  const workers = Array.from({ length: size.workers }, newWorker);
-  const [handled, confirmed, again]: [string[], Set<string>, string[]] = [[], new Set(), []];
+  const [handled, confirmed, again]: [string[], Map<string, number>, string[]] = [[], new Map(), []];
+  const newWorker = (kind: WorkerKind) => {
+    const program = kind.start(stage.bootstrap, 'kills');
+    void watchForConfirmed(kind, program, confirmed, again);
+    return program;
+  };
+  /** For each kind, the running worker comes last. */
+  const workers = size.workers.map((kind) => [newWorker(kind)]);
   await using queue = stage.client.queue({ group: 'kills', topics: ['kills'], prefetch: 16 });
   const looping = (async () => {
     for await (const job of queue) {
@@ -171,12 +175,14 @@ export async function kills(
       if (confirmed.has(value)) again.push(value);
       handled.push(value);
       job.ack().then(
-        () => confirmed.add(value),
+        () => confirmed.set(value, job.attempt),
         () => {},
       );
     }
   })();
   try {
+    const members = async () => (await stage.client.admin.describeQueue('kills', { ages: false })).members.length;
+    await until('all workers have joined', async () => (await members()) > workers.length, LONG_MS, 200);
     await using producer = stage.client.producer();
     const perRound = size.records / size.kills;
     for (let round = 0; round < size.kills; round++) {
@@ -190,8 +196,9 @@ export async function kills(
       const before = handled.length;
       await until('the round is under way', () => handled.length > before, LONG_MS, 5);
       if (round % 3 === 0) {
-        await workers.at(-size.workers)!.end('SIGKILL');
-        workers.push(newWorker());
+        const index = (round / 3) % workers.length;
+        await workers[index]!.at(-1)!.end('SIGKILL');
+        workers[index]!.push(newWorker(size.workers[index]!));
       } else {
         const id = await (round % 3 === 1 ? leaderOf : coordinatorOf)(stage, 'kills');
         await stage.kill(id);
@@ -201,26 +208,45 @@ export async function kills(
     }
     await drained(stage, 'kills');
   } finally {
-    await Promise.all(workers.map((worker) => worker.end('SIGKILL')));
+    await Promise.all(workers.flat().map((worker) => worker.end('SIGKILL')));
     await queue.close();
     await looping;
   }
-  const done = handled.concat(workers.flatMap((worker) => valuesIn(worker, 'done')));
+  const finished = size.workers.map((kind, index) => workers[index]!.flatMap((worker) => finishedBy(kind, worker)));
+  const done = handled.concat(...finished);
   assert.deepEqual([new Set(done).size, again], [size.records, []]);
-  return { repeated: done.length - size.records };
+  return { repeated: done.length - size.records, finished: finished.map(({ length }) => length) };
+}
+
+/** Adds to `again` each value that a worker gets after its confirmation. A line may be late, so the attempt must be later too. */
+async function watchForConfirmed(
+  kind: WorkerKind,
+  program: ChildProgram,
+  confirmed: ReadonlyMap<string, number>,
+  again: string[],
+): Promise<void> {
+  for (let read = 0; !program.hasEnded; ) {
+    await program.nextOutput;
+    for (; read < program.lines.length; read++) {
+      const delivery = kind.deliveryIn(program.lines[read]!);
+      if (delivery !== undefined && delivery.attempt > (confirmed.get(delivery.value) ?? delivery.attempt))
+        again.push(delivery.value);
+    }
+  }
 }
 
 /** A worker is killed with SIGKILL, and another one gets its records. */
-export async function killedWorker(stage: Stage): Promise<{ againMs: number }> {
-  await newQueue(stage, 'killed', 1);
-  await send(stage, 'killed', 'hang');
-  await using worker = new ChildProgram(WORKER, stage.bootstrap, 'killed', '1');
+export async function killedWorker(stage: Stage, kind: WorkerKind): Promise<{ againMs: number }> {
+  const name = `killed-${kind.name}`;
+  await newQueue(stage, name, 1);
+  await send(stage, name, kind.hanging);
+  await using worker = kind.start(stage.bootstrap, name);
   await untilOutput([worker], () => worker.lines.length > 0);
-  await using queue = stage.client.queue({ group: 'killed', topics: ['killed'] });
+  await using queue = stage.client.queue({ group: name, topics: [name] });
   const next = queue[Symbol.asyncIterator]().next();
   await until(
     'both workers are members',
-    async () => (await stage.client.admin.describeQueue('killed')).members.length === 2,
+    async () => (await stage.client.admin.describeQueue(name)).members.length === 2,
   );
   const began = performance.now();
   await worker.end('SIGKILL');
@@ -230,7 +256,9 @@ export async function killedWorker(stage: Stage): Promise<{ againMs: number }> {
   await job.ack();
   await until(
     'the killed worker has left',
-    async () => (await stage.client.admin.describeQueue('killed')).members.length === 1,
+    async () => (await stage.client.admin.describeQueue(name)).members.length === 1,
+    LONG_MS,
+    200,
   );
   return { againMs };
 }
@@ -247,9 +275,10 @@ export async function poisonRecord(
   );
   await producer.sendMany(values.map((value) => ({ topic: 'poison', key: value, value })));
   const done = new Set<string>();
+  const kind = sdkWorker(16, 10);
   let crashes = 0;
   for (let isDrained = false; !isDrained; ) {
-    await using worker = new ChildProgram(WORKER, stage.bootstrap, 'poison', '16', '10');
+    await using worker = kind.start(stage.bootstrap, 'poison');
     await until(
       'the worker dies or is done',
       async () => worker.hasEnded || (await lagOf(stage, 'poison')) === 0,
@@ -259,7 +288,7 @@ export async function poisonRecord(
     isDrained = !worker.hasEnded;
     await worker.end('SIGTERM');
     if (!isDrained) crashes++;
-    for (const value of valuesIn(worker, 'done')) done.add(value);
+    for (const value of finishedBy(kind, worker)) done.add(value);
   }
   assert.deepEqual([done.size, (await stage.client.admin.describeQueue('poison')).deadLetters], [size.records - 1, 1]);
   const { code, stdout, stderr } = await moldau(['redrive', 'dlq.poison', '--execute'], '', stage.bootstrap);

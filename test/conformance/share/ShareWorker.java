@@ -8,9 +8,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** A share consumer that follows the rules in share-consumers.ts. Arguments: bootstrap, group, topic. */
+/** A share consumer that follows the rules in share-workers.ts. Arguments: bootstrap, group, topic. */
 public class ShareWorker {
-    public static void main(String[] args) {
+    public static void main(String[] args) throws InterruptedException {
         Map<String, Object> settings =
             Map.of("bootstrap.servers", args[0], "group.id", args[1], "share.acknowledgement.mode", "explicit");
         Set<Integer> renewed = new HashSet<>();
@@ -26,6 +26,7 @@ public class ShareWorker {
                         continue;
                     }
                     System.out.println(number + " " + count);
+                    if (number < 0) Thread.sleep(Long.MAX_VALUE);
                     consumer.acknowledge(record, typeOf(number, count));
                 }
             }

@@ -1,30 +1,15 @@
-// Each worker prints the number and the delivery count of every record. By the last two digits of the number, it
-// releases 03 once, rejects 07, renews 11 if it can, and accepts the others.
 import { type ChildProcess, spawn } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { isDeepStrictEqual } from 'node:util';
-import { cachedFolder, install } from '../../kit/installation.ts';
 import { ShareGroupClient } from '../../kit/share-group-client.ts';
 import { until } from '../../kit/until.ts';
-import { goProgram } from '../clients/franz-go.ts';
-import { javaOptions } from '../clients/java.ts';
-import { confluentKafka } from '../clients/python.ts';
 import type { ConformanceTest, TestContext } from '../conformance-test.ts';
 import type { ReferenceClient } from '../reference-client.ts';
+import { shareWorkers } from './share-workers.ts';
 
 const TOPIC = 'share-consumers';
 const PARTITIONS = 3;
 const RECORDS = 600;
-
-/** Installs each client, and resolves to the command of its worker. */
-const programs: Readonly<Record<string, () => Promise<readonly string[]>>> = {
-  java: async () => ['java', ...(await javaOptions()), join(import.meta.dirname, 'ShareWorker.java')],
-  'confluent-kafka': async () => [await confluentKafka.interpreter(), join(import.meta.dirname, 'share-worker.py')],
-  'franz-go': async () => [await buildGoWorker()],
-};
 
 /** One client's worker, in a share group of its own. */
 class Worker {
@@ -51,7 +36,7 @@ class Worker {
       'errors.deadletterqueue.topic.name': this.letters,
       'errors.deadletterqueue.copy.record.enable': 'true',
     });
-    const [program, ...words] = await programs[this.name]!();
+    const [program, ...words] = await shareWorkers[this.name]!();
     const child = spawn(program!, [...words, cluster.bootstrap, this.group.groupId, TOPIC]);
     this.#process = child;
     process.once('exit', () => this.stop());
@@ -79,7 +64,7 @@ class Worker {
 export const shareConsumers: ConformanceTest = {
   name: 'share-consumers',
   async install() {
-    await Promise.all(Object.values(programs).map((program) => program()));
+    await Promise.all(Object.values(shareWorkers).map((program) => program()));
     return '';
   },
   async begin(context) {
@@ -87,7 +72,7 @@ export const shareConsumers: ConformanceTest = {
     await reference.createTopic(TOPIC, { partitions: PARTITIONS });
     await reference.abort(TOPIC);
     await reference.spread(TOPIC, RECORDS, PARTITIONS);
-    const workers = Object.keys(programs).map((name) => new Worker(name, cluster.bootstrap));
+    const workers = Object.keys(shareWorkers).map((name) => new Worker(name, cluster.bootstrap));
     await Promise.all(workers.map((worker) => worker.start(context)));
     const forEach = (what: string, check: (worker: Worker) => Promise<undefined>) =>
       workers.map((worker) => ({
@@ -134,14 +119,4 @@ async function checkAfterKill(worker: Worker): Promise<undefined> {
   await worker.drain(3 * RECORDS);
   checkFirstRecords(worker);
   return undefined;
-}
-
-async function buildGoWorker(): Promise<string> {
-  const source = join(import.meta.dirname, '../clients/franz-go');
-  const state = createHash('sha256');
-  for (const file of ['go.mod', 'share/main.go']) state.update(readFileSync(join(source, file)));
-  const folder = await cachedFolder(`franz-go-share-${state.digest('hex').slice(0, 12)}`, async (fresh) => {
-    await install(await goProgram(), ['build', '-C', source, '-o', join(fresh, 'share'), './share']);
-  });
-  return join(folder, 'share');
 }

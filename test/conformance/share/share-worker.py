@@ -1,5 +1,6 @@
-"""A share consumer of librdkafka that follows the rules in share-consumers.ts. Arguments: bootstrap, group, topic."""
+"""A share consumer of librdkafka that follows the rules in share-workers.ts. Arguments: bootstrap, group, topic."""
 
+import signal
 import sys
 
 from confluent_kafka import AcknowledgeType, ShareConsumer
@@ -19,4 +20,6 @@ with ShareConsumer(settings) as consumer:
         for message in consumer.poll(0.2):
             number, count = int(message.value()), message.delivery_count()
             print(number, count, flush=True)
+            if number < 0:
+                signal.pause()
             consumer.acknowledge(message, type_of(number, count))

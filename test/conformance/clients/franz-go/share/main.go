@@ -1,4 +1,4 @@
-// A share consumer that follows the rules in share-consumers.ts. Arguments: bootstrap, group, topic.
+// A share consumer that follows the rules in share-workers.ts. Arguments: bootstrap, group, topic.
 package main
 
 import (
@@ -33,6 +33,9 @@ func main() {
 				client.FlushAcks(context.Background())
 			}
 			fmt.Println(number, record.DeliveryCount())
+			if number < 0 {
+				select {}
+			}
 			record.Ack(statusOf(number, record.DeliveryCount()))
 		})
 	}
