@@ -1,8 +1,8 @@
 // Runs tiered storage on MinIO under load and through failures. A lost or different record ends it with an error.
 import { s3Programs, startS3Server } from '../tiering/kit/s3-servers.ts';
 import { table } from './report.ts';
-import { leaderFailures, outages, restore } from './tiering/fault-scenarios.ts';
-import { ingest, manyReaders, moveReplica, transactions } from './tiering/load-scenarios.ts';
+import { flippedByte, leaderFailures, outages, restore, retriedBatch } from './tiering/fault-scenarios.ts';
+import { ingest, manyReaders, moveReplica, readHistory, transactions } from './tiering/load-scenarios.ts';
 import { type Row, TieredBench } from './tiering/tiered-bench.ts';
 
 export async function measureTiering(scale: number): Promise<string> {
@@ -10,9 +10,25 @@ export async function measureTiering(scale: number): Promise<string> {
   await using bench = new TieredBench(server, scale);
   await bench.startEmpty();
   const rows: Row[][] = [];
-  for (const scenario of [ingest, transactions, manyReaders, moveReplica, outages, leaderFailures, restore]) {
-    process.stderr.write(`${scenario.name}\n`);
+  for (const scenario of [
+    ingest,
+    readHistory,
+    transactions,
+    manyReaders,
+    moveReplica,
+    retriedBatch,
+    flippedByte,
+    outages,
+    leaderFailures,
+    restore,
+  ]) {
     rows.push(await scenario(bench));
+    process.stderr.write(
+      `${scenario.name}: ${rows
+        .at(-1)!
+        .map(([, measured]) => measured)
+        .join('; ')}\n`,
+    );
   }
   return table([`tiered storage at scale ${scale}`, 'measured', 'target at scale 1'], rows.flat(), 3);
 }

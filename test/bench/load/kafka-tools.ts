@@ -50,12 +50,31 @@ export async function shareConsumerPerfTest(
   records: number,
   threads: number,
 ): Promise<number> {
-  const options = { 'bootstrap-server': bootstrap, topic, group, 'num-records': records, threads, timeout: 60_000 };
+  // The tool interrupts its threads when the whole run takes longer than `timeout`.
+  const options = { 'bootstrap-server': bootstrap, topic, group, 'num-records': records, threads, timeout: TIMEOUT_MS };
   const output = await runTool('ShareConsumerPerformance', options);
   const column = columnsOf(output);
   if (!(column('data.consumed.in.nMsg') >= records))
     throw new Error(`kafka-share-consumer-perf-test did not receive ${records} records: ${output}`);
   return column('nMsg.sec');
+}
+
+/** Reads `records` committed records from the start of partition 0. Returns a line with the offset and the key of each. */
+export async function consoleConsumer({ bootstrap, topic }: Target, records: number): Promise<string[]> {
+  const printed = ['offset=true', 'key=true', 'value=false'].flatMap((part) => [
+    '--formatter-property',
+    `print.${part}`,
+  ]);
+  const from = { partition: 0, offset: 'earliest', 'isolation-level': 'read_committed' };
+  const options = { 'bootstrap-server': bootstrap, topic, ...from, 'max-messages': records };
+  const output = await runTool('consumer.ConsoleConsumer', options, printed);
+  return [...output.matchAll(/^Offset:(\d+)\t(.*)$/gm)].map(([, offset, key]) => `${offset} ${key}`);
+}
+
+/** The first offset of partition 0 at or after this time. */
+export async function offsetAtTime({ bootstrap, topic }: Target, time: number): Promise<number> {
+  const output = await runTool('GetOffsetShell', { 'bootstrap-server': bootstrap, topic, partitions: 0, time });
+  return Number(/:0:(\d+)$/m.exec(output)?.[1]);
 }
 
 /** Reads the last two lines with commas, which hold the names and the values. */
@@ -68,9 +87,13 @@ function columnsOf(output: string): (name: string) => number {
   return (name) => Number(values[names.indexOf(name)]);
 }
 
-async function runTool(name: string, options: Readonly<Record<string, string | number>>): Promise<string> {
+async function runTool(
+  name: string,
+  options: Readonly<Record<string, string | number>>,
+  more: readonly string[] = [],
+): Promise<string> {
   const words = Object.entries(options).flatMap(([option, value]) => [`--${option}`, String(value)]);
-  const command = ['-Duser.language=en', ...(await javaOptions()), `org.apache.kafka.tools.${name}`, ...words];
+  const command = ['-Duser.language=en', ...(await javaOptions()), `org.apache.kafka.tools.${name}`, ...words, ...more];
   return String(await runProgram('java', command, { timeoutMs: TIMEOUT_MS }));
 }
 

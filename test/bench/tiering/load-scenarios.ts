@@ -4,9 +4,19 @@ import { readTopic } from '../../../packages/testing/src/read-topic.ts';
 import { debianPackage } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
+import { consoleConsumer, consumerPerfTest, offsetAtTime } from '../load/kafka-tools.ts';
 import { percentile } from '../statistics.ts';
 import { nodeUsage } from '../systems/node-usage.ts';
-import { expectRecord, MiB, RECORD_BYTES, type Row, secondsOf, type TieredBench, WAIT_MS } from './tiered-bench.ts';
+import {
+  expectRecord,
+  MiB,
+  RECORD_BYTES,
+  type Row,
+  secondsOf,
+  sum,
+  type TieredBench,
+  WAIT_MS,
+} from './tiered-bench.ts';
 
 const SIX = [0, 1, 2, 3, 4, 5].map((first) => [0, 1, 2].map((step) => 1 + ((first + step) % 3)));
 const READERS = 50;
@@ -32,8 +42,30 @@ export async function ingest(bench: TieredBench): Promise<Row[]> {
     ['Largest upload lag at 20 MB/s', `${(lagMs / 1000).toFixed(1)} s`, 'below 30 s'],
     ["Largest leader's log at rest", mebibytes(largest), 'at most 64 MiB'],
     ['Produce p99, tiered and local', `${p99(tiered)}, ${p99(local)}`, 'at most twice'],
-    ['Read from offset 0', `${((await bench.verify('history')) / 1e6).toFixed(0)} MB/s`, '30 MB/s'],
   ];
+}
+
+/** Three clients read `history` from offset 0. Only the SDK compares the contents; the others count the records. */
+export async function readHistory(bench: TieredBench): Promise<Row[]> {
+  const target = { bootstrap: bench.nodes[0]!.client, topic: 'history' };
+  const records = sum((await bench.describe('history')).map(({ highWatermark }) => highWatermark));
+  await debianPackage('kcat', 'kcat', '-V');
+  const kcat = async () => {
+    const startedAt = performance.now();
+    const words = ['-C', '-e', '-q', '-b', target.bootstrap, '-t', target.topic, '-f', '.'];
+    assert.equal((await runProgram('kcat', words, { timeoutMs: WAIT_MS })).length, records);
+    return (1000 * records * RECORD_BYTES) / (performance.now() - startedAt);
+  };
+  const rates = {
+    'The SDK': await bench.verify('history'),
+    kcat: await kcat(),
+    Java: (await consumerPerfTest(target, records)) * RECORD_BYTES,
+  };
+  return Object.entries(rates).map(([name, rate]) => [
+    `${name} reads from offset 0`,
+    `${(rate / 1e6).toFixed(0)} MB/s`,
+    '30 MB/s',
+  ]);
 }
 
 /** Writes the same transactions, every third of them aborted, to a tiered topic and a local one. */
@@ -67,12 +99,18 @@ export async function transactions(bench: TieredBench): Promise<Row[]> {
     for (const time of times) found.push((await bench.client.admin.listOffsets([time]))[0]!.offset);
     const sdk = (await readTopic(bench.client, topic)).map(({ offset, key }) => `${offset} ${key} ${RECORD_BYTES}\n`);
     assert.equal(String(await runProgram('kcat', words, { timeoutMs: WAIT_MS })), sdk.join(''));
+    const target = { bootstrap: bench.nodes[0]!.client, topic };
+    assert.deepEqual(
+      (await consoleConsumer(target, sdk.length)).map((line) => `${line} ${RECORD_BYTES}\n`),
+      sdk,
+    );
+    assert.equal(await offsetAtTime(target, times[1]!.at.timestamp), found[1]);
     return { sdk, found };
   };
   const tiered = await viewOf('bills');
   assert.deepEqual(tiered, await viewOf('bills-local'));
   assert.equal(tiered.sdk.length, 8 * lines);
-  return [['kcat and the SDK read aborted transactions, and search by time', 'as in a local topic', 'the same']];
+  return [['Java, kcat and the SDK read aborted transactions, and search by time', 'as in a local topic', 'the same']];
 }
 
 export async function manyReaders(bench: TieredBench): Promise<Row[]> {
