@@ -15,29 +15,27 @@ const LOADS = [
   { topic: 'large', records: 500_000, bytes: 1024 },
 ];
 const THREADS = 4;
-const WARM_UPS = 1;
-const RUNS = 3;
 
 /** Yields a line for each load and cluster size. `only` selects `1 node`, `3 nodes` or `state records`. */
-export async function* compareQueues(only: string): AsyncGenerator<string> {
+export async function* compareQueues(only: string, runs: number): AsyncGenerator<string> {
   for (const [name, nodes] of [
     ['1 node', 1],
     ['3 nodes', 3],
   ] as const) {
     if (!name.includes(only)) continue;
     const moldau = await withSystem(startMoldau(nodes, 'fsync'), async (system) => {
-      await produceAll(system);
-      return medianRates(system, 'a');
+      await prepare(system);
+      return medianRates(system, 'a', runs);
     });
     const state = {
       'share.coordinator.state.topic.replication.factor': nodes,
       'share.coordinator.state.topic.min.isr': Math.max(1, nodes - 1),
     };
     const [kafka, flushing] = await withSystem(startKafka(nodes, state), async (system) => {
-      await produceAll(system);
-      const byDefault = await medianRates(system, 'a');
+      await prepare(system);
+      const byDefault = await medianRates(system, 'a', runs);
       await alterConfig(system, 'topics', '__share_group_state', 'flush.messages=1');
-      return [byDefault, await medianRates(system, 'b')];
+      return [byDefault, await medianRates(system, 'b', runs)];
     });
     for (const [index, { bytes }] of LOADS.entries()) {
       const [ours, theirs, flushed] = [moldau, kafka!, flushing!].map((rates) => rates[index]!) as [
@@ -70,7 +68,7 @@ function runTool(name: string, words: readonly string[]): Promise<unknown> {
 
 function alterConfig({ bootstrap }: System, type: string, name: string, config: string): Promise<unknown> {
   const entity = ['--entity-type', type, '--entity-name', name];
-  return runTool('kafka.admin.ConfigCommand', [
+  return runTool('org.apache.kafka.tools.ConfigCommand', [
     '--bootstrap-server',
     bootstrap,
     '--alter',
@@ -80,25 +78,31 @@ function alterConfig({ bootstrap }: System, type: string, name: string, config: 
   ]);
 }
 
-/** The topics are created automatically, with six partitions. */
-async function produceAll({ bootstrap }: System): Promise<void> {
+/** Fills the topics, which are created automatically with six partitions, and warms the brokers up with one run. */
+async function prepare(system: System): Promise<void> {
+  const { bootstrap } = system;
   for (const { topic, records, bytes } of LOADS) {
     const load = ['--topic', topic, '--num-records', `${records}`, '--record-size', `${bytes}`, '--throughput', '-1'];
     await runTool('org.apache.kafka.tools.ProducerPerformance', ['--bootstrap-server', bootstrap, ...load]);
   }
+  await rateOf(system, LOADS[0]!, 'warm-up');
 }
 
 /** Each run has a new group. Kafka assigns partitions at the second heartbeat, which the tool's time includes. */
-async function medianRates(system: System, series: string): Promise<number[]> {
+async function rateOf(system: System, { topic, records }: (typeof LOADS)[number], run: string): Promise<number> {
+  const group = `${topic}-${run}`;
+  await alterConfig(system, 'groups', group, 'share.auto.offset.reset=earliest');
+  const rate = await shareConsumerPerfTest({ bootstrap: system.bootstrap, topic }, group, records, THREADS);
+  process.stderr.write(`${group}: ${Math.round(rate)} records/s\n`);
+  return rate;
+}
+
+async function medianRates(system: System, series: string, runs: number): Promise<number[]> {
   const medians: number[] = [];
-  for (const { topic, records } of LOADS) {
+  for (const load of LOADS) {
     const rates: number[] = [];
-    for (let run = 0; run < WARM_UPS + RUNS; run++) {
-      const group = `${topic}-${series}${run}`;
-      await alterConfig(system, 'groups', group, 'share.auto.offset.reset=earliest');
-      rates.push(await shareConsumerPerfTest({ bootstrap: system.bootstrap, topic }, group, records, THREADS));
-    }
-    medians.push(percentile(rates.slice(WARM_UPS), 0.5));
+    for (let run = 0; run < runs; run++) rates.push(await rateOf(system, load, `${series}${run}`));
+    medians.push(percentile(rates, 0.5));
   }
   return medians;
 }

@@ -30,6 +30,7 @@ const options = {
   topics: { type: 'number', default: 10_000, describe: 'page, console-requests: topics to create' },
   connections: { type: 'number', default: 5000, describe: 'half-open connections to keep' },
   only: { type: 'string', default: '', describe: 'queues, queues-kafka: only the rows whose name contains this' },
+  runs: { type: 'number', default: 3, describe: 'queues-kafka: runs of each load, of which the median counts' },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
   scale: { type: 'number', default: 1, describe: 'tiering: the factor for sizes and outages; 1 writes 2 GiB' },
 } as const;
@@ -44,6 +45,7 @@ const {
   connections,
   latency,
   only,
+  runs,
   scale,
 } = commandLine('bench', options, [
   'start-cluster',
@@ -75,7 +77,7 @@ if (words[0] === 'groups') {
   process.stdout.write(`${machine()}\n${await measureMirroring(2048)}`);
 } else if (words[0] === 'queues' || words[0] === 'queues-kafka') {
   process.stdout.write(`${machine()}\n`);
-  for await (const line of (words[0] === 'queues' ? measureQueues : compareQueues)(only))
+  for await (const line of words[0] === 'queues' ? measureQueues(only) : compareQueues(only, runs))
     process.stdout.write(`${line}\n`);
 } else if (words[0] === 'tiering') {
   const { measureTiering } = await import('./measure-tiering.ts'); // its import removes the AWS variables
