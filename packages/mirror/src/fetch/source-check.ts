@@ -25,6 +25,7 @@ import type { FetchedPartition, SourceBroker } from './source-broker.ts';
 const ONE_BATCH = { maxWaitMs: 0, maxBytes: 1, partitionMaxBytes: 1 };
 const READ_BYTES = 1024 * 1024;
 const BEHIND = { retry: "the source's high watermark is below the end of the copy" };
+const NOT_DOWNLOADED = { retry: 'the source has not sent the last batch of the copy yet; it may be in tiered storage' };
 
 /** The source's epoch of the last batch, if the broker can be queried for it. */
 export function epochToCheck(source: SourceBroker, copy: PartitionCopy): LeaderEpoch {
@@ -80,8 +81,10 @@ async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Prom
   }
   const theirs = result.records as Buffer | null;
   if (theirs !== null && theirs.length > 0) return compare(ours, theirs, copy);
-  if (result.highWatermark >= next)
-    return isThrottled ? { retry: 'the source throttles the mirror' } : compactedAway(ours, copy);
+  if (result.highWatermark >= next) {
+    if (isThrottled) return { retry: 'the source throttles the mirror' };
+    return copy.isCompacted ? compactedAway(ours, copy) : NOT_DOWNLOADED;
+  }
   // An empty response proves nothing, for the source's log may reach beyond its high watermark.
   if ((await fetchOne(source, copy, next)).result.errorCode === Errors.NONE) return BEHIND;
   const cause = await causeOfOutOfRange(source, copy, next);

@@ -22,6 +22,9 @@ export interface Bounds {
   readonly sourceEnd: number;
 }
 
+const DOWNLOAD_WAIT_MS = 25;
+const DOWNLOAD_WAITS_MAX = 400;
+
 /** A partition that this broker leads in one leader epoch, and its counterpart on the source. */
 export class PartitionPair {
   readonly topic: LocalTopic;
@@ -78,10 +81,11 @@ export class PartitionPair {
     const { image, nodeId, configuration } = this.#host;
     const policy = topicConfiguration(image, nodeId, configuration, this.topic.name)['cleanup.policy'];
     const { cleaned, startOffset } = this.replica.log;
+    const isCompacted = policy.includes('compact') || cleaned.gapsBelow > startOffset;
     return {
       local: (from) => this.#readLocal(from, readBytes),
-      source: (from) => this.#readSource(from, readBytes),
-      isCompacted: policy.includes('compact') || cleaned.gapsBelow > startOffset,
+      source: (from) => this.#readSource(from, readBytes, isCompacted),
+      isCompacted,
     };
   }
 
@@ -95,8 +99,8 @@ export class PartitionPair {
     return chunk.bytes;
   }
 
-  async #readSource(from: number, bytes: number): Promise<Buffer> {
-    for (;;) {
+  async #readSource(from: number, bytes: number, isCompacted: boolean): Promise<Buffer> {
+    for (let waits = 0; ; ) {
       const { records, isThrottled } = await fetchOnce(this.#client, this.#source, from, bytes);
       if (records.length > 0) return records;
       if (isThrottled) continue;
@@ -105,7 +109,14 @@ export class PartitionPair {
       if (sourceEnd! <= from)
         throw new MirrorError(Errors.OFFSET_OUT_OF_RANGE, `the source ends before offset ${from}`);
       const again = await fetchOnce(this.#client, this.#source, from, bytes);
-      if (again.records.length > 0 || !again.isThrottled) return again.records;
+      if (again.records.length > 0 || (isCompacted && !again.isThrottled)) return again.records;
+      // A source with tiered storage responds without records until it has downloaded them.
+      if (++waits > DOWNLOAD_WAITS_MAX)
+        throw new MirrorError(
+          Errors.KAFKA_STORAGE_ERROR,
+          `the source does not send its records from offset ${from}; check its tiered storage`,
+        );
+      await this.#client.sleep(DOWNLOAD_WAIT_MS);
     }
   }
 
