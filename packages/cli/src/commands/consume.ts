@@ -96,7 +96,12 @@ export async function run(args: Consume): Promise<number> {
       ? { topics: [topic.name], from }
       : { assignments: [{ topic: topic.name, partition: args.partition }], from },
   );
-  await printRecords(consumer, { ...print, isMember: false, signal: new AbortController().signal });
+  await printRecords(consumer, {
+    ...print,
+    admin: cluster.admin,
+    isMember: false,
+    signal: new AbortController().signal,
+  });
   return 0; // closing the cluster closes the consumer
 }
 
@@ -104,7 +109,7 @@ export async function run(args: Consume): Promise<number> {
 async function printAsMember(
   cluster: Cluster,
   options: ConsumerOptions,
-  print: Omit<PrintOptions, 'isMember' | 'signal'>,
+  print: Omit<PrintOptions, 'admin' | 'isMember' | 'signal'>,
 ): Promise<number> {
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort());
@@ -112,7 +117,13 @@ async function printAsMember(
   const leave = () => consumer.close({ timeoutMs: LEAVE_MS });
   leaveOnBrokenPipe(leave);
   const checkCoordinator = () => cluster.admin.describeGroups([options.group!], { timeoutMs: COORDINATOR_MS });
-  const last = await printRecords(consumer, { ...print, isMember: true, checkCoordinator, signal: stop.signal });
+  const last = await printRecords(consumer, {
+    ...print,
+    admin: cluster.admin,
+    isMember: true,
+    checkCoordinator,
+    signal: stop.signal,
+  });
   if (options.enableAutoCommit !== false) for (const record of last) consumer.commitLater(record);
   await leave();
   // If stdout's reader has stalled, exit without flushing. The unwritten records were not committed.

@@ -1,9 +1,10 @@
 import { fstatSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Consumer, ConsumerRecord } from '@moldau/client';
+import type { Admin, Consumer, ConsumerRecord } from '@moldau/client';
 import { CommandFailure } from '../command-failure.ts';
 
 export interface PrintOptions {
+  readonly admin: Pick<Admin, 'describeReplicas'>;
   readonly format: (records: readonly ConsumerRecord[]) => Buffer;
   readonly maxMessages: number | undefined;
   /** Stop if no record arrives for this long. */
@@ -16,10 +17,11 @@ export interface PrintOptions {
   readonly signal: AbortSignal;
 }
 
-/** How long a partition may have no reachable leader, including at the start. */
+/** How long a partition may have no reachable leader, including at the start, or wait for the object store. */
 const LEADER_TIMEOUT_MS = 15_000;
 /** The time that a program such as `head` needs to exit after it has read its lines. */
 const READER_MS = 200;
+const DESCRIBE = { timeoutMs: 5000 };
 
 /**
  * Prints records until `maxMessages`, the timeout or the signal. Returns the records printed from the last poll, which
@@ -33,10 +35,12 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     const records = await consumer.poll({ signal, ...(timeoutMs !== undefined && { timeoutMs }) });
     if (records.length === 0) {
       if (signal.aborted) return [];
-      if (!isServed(consumer)) {
+      const downloading = await awaitingStore(consumer, options.admin);
+      if (downloading.length > 0 || !isServed(consumer)) {
         unservedSince ??= performance.now();
         const isWithinTimeout = performance.now() - unservedSince <= LEADER_TIMEOUT_MS;
         if (isWithinTimeout) continue;
+        if (downloading.length > 0) throw notDownloaded(downloading);
         if (!isMember || consumer.unserved.length > 0) throw unserved(consumer);
         await options.checkCoordinator?.();
       }
@@ -73,6 +77,25 @@ function isPipe(): boolean {
  */
 function isServed({ assignment, unserved }: Consumer): boolean {
   return assignment.length > 0 && unserved.length === 0;
+}
+
+/** The partitions whose next records are only in the object store. Their leaders respond without records meanwhile. */
+async function awaitingStore(consumer: Consumer, admin: PrintOptions['admin']): Promise<string[]> {
+  const behind = consumer.assignment.filter((partition) => (consumer.lag(partition) ?? 0) > 0);
+  const described = behind.length === 0 ? [] : await admin.describeReplicas(behind, DESCRIBE).catch(() => []);
+  return described
+    .filter(
+      ({ topic, partition, remote }) =>
+        (consumer.position({ topic, partition }) ?? 0) < (remote?.localStartOffset ?? 0),
+    )
+    .map(({ topic, partition }) => `${topic}-${partition}`);
+}
+
+function notDownloaded(names: readonly string[]): CommandFailure {
+  return new CommandFailure(
+    'failed',
+    `the next records of ${names.join(', ')} do not arrive from the object store, so the output is incomplete; run moldau storage status and moldau storage check`,
+  );
 }
 
 function unserved(consumer: Consumer): CommandFailure {

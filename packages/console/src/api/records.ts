@@ -190,7 +190,7 @@ async function oneRecord(context: RequestContext, given: Given, extent: ScanTask
     429,
     'THROTTLED',
     'the leader returned no records',
-    'a quota may be throttling the fetch',
+    'a quota may be throttling the fetch, or the object store of a tiered topic may be failing',
     'try again',
   );
 }
