@@ -216,10 +216,10 @@ export class Broker implements ApiBroker {
   }
 
   #tieredStorage({ logs, tieringLimits: limits }: BrokerOptions, ports: BrokerPorts): TieredStorage {
-    const { nodeId, configuration, image, controller, replicas, lifecycle } = this;
+    const { nodeId, clusterId, configuration, image, controller, replicas, lifecycle } = this;
     return new TieredStorage({
       ...ports,
-      ...{ nodeId, configuration, image, controller, replicas, lifecycle, logs, limits },
+      ...{ nodeId, clusterId, configuration, image, controller, replicas, lifecycle, logs, limits },
       diskSpace: () => new Promise((resolve) => measureDisks(this, resolve)),
     });
   }

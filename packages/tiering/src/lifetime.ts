@@ -45,10 +45,14 @@ export class Lifetime {
     return this.wait((done) => timers.at((clock.now() + ms) as Instant, done));
   }
 
-  /** The pause after this many failures in a row. Its jitter keeps the partitions from retrying together. */
   backOff(failures: number): Promise<void> {
+    return this.sleep(this.backoffMs(failures));
+  }
+
+  /** The pause after this many failures in a row. Its jitter keeps the partitions from retrying together. */
+  backoffMs(failures: number): number {
     const longestMs = Math.min(BACKOFF_FIRST_MS * 2 ** (failures - 1), BACKOFF_MAX_MS);
-    return this.sleep(longestMs * (1 - this.#ports.random.next() / 4));
+    return longestMs * (1 - this.#ports.random.next() / 4);
   }
 
   end(): void {

@@ -1,4 +1,4 @@
-import type { BrokerEpoch, Configuration, DiskSpace, Instant, NodeId, Ports, TopicId } from '@moldau/core';
+import type { BrokerEpoch, Configuration, DiskSpace, Instant, NodeId, Ports, TopicId, Uuid } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Partition, ReplicaLogs } from '@moldau/replication';
 import type { Method, messages, Sendable } from '@moldau/rpc';
@@ -28,6 +28,7 @@ export const DEFAULT_LIMITS: TieringLimits = {
 export interface TieringHost
   extends Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'objectStore' | 'logger' | 'metrics'> {
   readonly nodeId: NodeId;
+  readonly clusterId: Uuid;
   readonly configuration: Configuration;
   readonly image: ClusterImage;
   readonly limits: TieringLimits | undefined;

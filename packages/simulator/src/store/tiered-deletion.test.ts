@@ -74,7 +74,7 @@ test.each(['late', 'unconfirmed', 'rejected'] as const)(
         operation === 'put' && key.endsWith('.log') ? mishap : undefined,
       );
       await s.write(1);
-      await s.sleep(3000);
+      await s.sleep(15_000);
       stop();
       await s.offloaded();
       await s.sleep(3000);

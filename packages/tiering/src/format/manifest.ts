@@ -1,4 +1,4 @@
-import { type LeaderEpoch, maxOf, NO_EPOCH, type Offset, type Timestamp, type Uuid } from '@moldau/core';
+import { type LeaderEpoch, NO_EPOCH, type Offset, type Timestamp, type Uuid } from '@moldau/core';
 import { readInt64, writeInt64 } from '@moldau/records';
 import { type EpochStart, LeaderEpochCache } from '@moldau/storage';
 import { isRemoteId, type SegmentName } from './object-keys.ts';
@@ -21,6 +21,8 @@ export interface RemoteSegment extends SegmentName {
 /** What a restore needs to create the topic again. */
 export interface TopicDescription {
   readonly name: string;
+  /** Distinguishes the clusters that share a store. A manifest is valid without it. */
+  readonly clusterId?: string;
   readonly partitions: number;
   readonly replicationFactor: number;
   readonly configs: Readonly<Record<string, string>>;
@@ -44,6 +46,11 @@ interface Header extends Omit<ManifestContents, 'segments'> {
 
 const ENTRY_BYTES = 64;
 const END_OFFSET = 8;
+const MAX_TIMESTAMP = 16;
+const SIZE = 32;
+const LEADER_EPOCH = 48;
+const REMOTE_ID = 62;
+const NO_ENTRIES = Buffer.alloc(0);
 
 /** The immutable list of a partition's remote segments. It stays encoded, and is searched in place. */
 export class Manifest {
@@ -68,18 +75,26 @@ export class Manifest {
     this.#entries = entries;
   }
 
-  static of({ segments: all, ...contents }: ManifestContents): Manifest {
+  /** With `earlier`, the segments follow those of that manifest, whose entries are copied without being decoded. */
+  static of({ segments: all, ...contents }: ManifestContents, earlier?: Manifest): Manifest {
     const { startOffset } = contents;
     const segments = all.filter(({ endOffset }) => endOffset > startOffset);
+    const kept = earlier === undefined ? NO_ENTRIES : earlier.#entries.subarray(earlier.#firstAfter(startOffset));
+    const entries = Buffer.concat([kept], kept.length + segments.length * ENTRY_BYTES);
+    const positions = new Map<Uuid, number>();
+    for (let at = 0; at < entries.length; at += ENTRY_BYTES) {
+      const added = at < kept.length ? undefined : segments[(at - kept.length) / ENTRY_BYTES];
+      if (added !== undefined) writeEntry(entries, at, added);
+      const remoteId = added?.remoteId ?? earlier!.remoteIds[entries.readUInt16BE(at + REMOTE_ID)]!;
+      if (!positions.has(remoteId)) positions.set(remoteId, positions.size);
+      entries.writeUInt16BE(positions.get(remoteId)!, at + REMOTE_ID);
+    }
     const epochs = new LeaderEpochCache(contents.epochs);
     epochs.truncateFromStart(startOffset);
-    epochs.truncateFromEnd(segments.at(-1)?.endOffset ?? startOffset);
-    const remoteIds = [...new Set(segments.map(({ remoteId }) => remoteId))];
-    const entries = Buffer.alloc(segments.length * ENTRY_BYTES);
-    for (const [index, segment] of segments.entries())
-      writeEntry(entries, index * ENTRY_BYTES, segment, remoteIds.indexOf(segment.remoteId));
+    epochs.truncateFromEnd(entries.length === 0 ? startOffset : endOffsetAt(entries, entries.length - ENTRY_BYTES));
+    const header = { ...contents, epochs: epochs.entries, remoteIds: [...positions.keys()] };
     // Decoding checks the segments for gaps, so that a bug cannot commit a manifest that nothing can read (TS2).
-    return Manifest.decode('a new manifest', seal({ ...contents, epochs: epochs.entries, remoteIds }, entries));
+    return Manifest.decode('a new manifest', seal(header, entries));
   }
 
   /** Throws a RemoteError unless the bytes are a valid manifest. */
@@ -87,19 +102,15 @@ export class Manifest {
     const { header, body } = unseal(key, bytes, crc);
     demand(isHeader(header) && body.length % ENTRY_BYTES === 0, key, 'its header is malformed');
     const manifest = new Manifest(bytes, header as unknown as Header, body);
-    let next: Offset | undefined;
-    for (const { baseOffset, endOffset, remoteId, bytes: size, leaderEpoch } of manifest.segments()) {
-      const follows = next === undefined ? baseOffset <= manifest.startOffset : baseOffset === next;
-      demand(
-        follows && endOffset > Math.max(baseOffset, manifest.startOffset),
-        key,
-        'its segments have a gap or an overlap',
-      );
-      demand(
-        remoteId !== undefined && [baseOffset, endOffset, size, leaderEpoch].every(isCount),
-        key,
-        'a segment is malformed',
-      );
+    const { startOffset, remoteIds } = manifest;
+    for (let at = 0, next = startOffset; at < body.length; at += ENTRY_BYTES) {
+      const baseOffset = readInt64(body, at);
+      const endOffset = endOffsetAt(body, at);
+      const follows = at === 0 ? baseOffset <= next : baseOffset === next;
+      demand(follows && endOffset > next, key, 'its segments have a gap or an overlap');
+      const hasCounts = isCount(baseOffset) && isCount(endOffset) && isCount(readInt64(body, at + SIZE));
+      const hasName = body.readInt32BE(at + LEADER_EPOCH) >= 0 && body.readUInt16BE(at + REMOTE_ID) < remoteIds.length;
+      demand(hasCounts && hasName, key, 'a segment is malformed');
       next = endOffset;
     }
     return manifest;
@@ -133,20 +144,23 @@ export class Manifest {
 
   /** The size and the largest timestamp of the segments that end after `from`. */
   summary(from: Offset = this.startOffset): { readonly bytes: number; readonly maxTimestamp: Timestamp } {
-    const segments = [...this.segments(from)];
-    const times = segments.map(({ maxTimestamp }) => maxTimestamp);
-    return { bytes: segments.reduce((sum, { bytes }) => sum + bytes, 0), maxTimestamp: maxOf(times, -1) as Timestamp };
+    const entries = this.#entries;
+    let [bytes, maxTimestamp] = [0, -1];
+    for (let at = this.#firstAfter(from); at < entries.length; at += ENTRY_BYTES) {
+      bytes += readInt64(entries, at + SIZE);
+      maxTimestamp = Math.max(maxTimestamp, readInt64(entries, at + MAX_TIMESTAMP));
+    }
+    return { bytes, maxTimestamp: maxTimestamp as Timestamp };
   }
 
   /** The segments that end after `from`, in order. */
   *segments(from = Number.NEGATIVE_INFINITY): Generator<RemoteSegment, undefined> {
-    let low = 0;
-    for (let high = from < 0 ? 0 : this.count; low < high; ) {
-      const middle = (low + high) >>> 1;
-      if (readInt64(this.#entries, middle * ENTRY_BYTES + END_OFFSET) <= from) low = middle + 1;
-      else high = middle;
-    }
-    for (let index = low; index < this.count; index++) yield this.#segment(index);
+    for (let index = this.#firstAfter(from) / ENTRY_BYTES; index < this.count; index++) yield this.#segment(index);
+  }
+
+  /** The segments that end at or below `offset`. */
+  segmentsBelow(offset: Offset): RemoteSegment[] {
+    return Array.from({ length: this.#firstAfter(offset) / ENTRY_BYTES }, (_, index) => this.#segment(index));
   }
 
   segmentAt(offset: Offset): RemoteSegment | undefined {
@@ -161,37 +175,52 @@ export class Manifest {
     return Manifest.of({ ...contents, segments, startOffset: Math.min(this.startOffset, endOffset) as Offset });
   }
 
+  /** The position in bytes of the first entry that ends after `offset`. */
+  #firstAfter(offset: number): number {
+    let low = 0;
+    for (let high = this.count; low < high; ) {
+      const middle = (low + high) >>> 1;
+      if (endOffsetAt(this.#entries, middle * ENTRY_BYTES) <= offset) low = middle + 1;
+      else high = middle;
+    }
+    return low * ENTRY_BYTES;
+  }
+
   #segment(index: number): RemoteSegment {
     const entry = this.#entries.subarray(index * ENTRY_BYTES, (index + 1) * ENTRY_BYTES);
     return {
       baseOffset: readInt64(entry, 0) as Offset,
       endOffset: readInt64(entry, END_OFFSET) as Offset,
-      maxTimestamp: readInt64(entry, 16) as Timestamp,
+      maxTimestamp: readInt64(entry, MAX_TIMESTAMP) as Timestamp,
       uploadedAt: readInt64(entry, 24) as Timestamp,
-      bytes: readInt64(entry, 32),
+      bytes: readInt64(entry, SIZE),
       nonce: entry.toString('hex', 40, 48),
-      leaderEpoch: entry.readInt32BE(48) as LeaderEpoch,
+      leaderEpoch: entry.readInt32BE(LEADER_EPOCH) as LeaderEpoch,
       indexCrc: entry.readUInt32BE(52),
       stateCrc: entry.readUInt32BE(56),
       parts: entry.readUInt16BE(60),
-      remoteId: this.remoteIds[entry.readUInt16BE(62)]!,
+      remoteId: this.remoteIds[entry.readUInt16BE(REMOTE_ID)]!,
       partition: this.#partition,
     };
   }
 }
 
-function writeEntry(entries: Buffer, at: number, segment: RemoteSegment, remoteIdIndex: number): void {
+function endOffsetAt(entries: Buffer, at: number): Offset {
+  return readInt64(entries, at + END_OFFSET) as Offset;
+}
+
+/** Leaves out the remote id. */
+function writeEntry(entries: Buffer, at: number, segment: RemoteSegment): void {
   writeInt64(entries, segment.baseOffset, at);
   writeInt64(entries, segment.endOffset, at + END_OFFSET);
-  writeInt64(entries, segment.maxTimestamp, at + 16);
+  writeInt64(entries, segment.maxTimestamp, at + MAX_TIMESTAMP);
   writeInt64(entries, segment.uploadedAt, at + 24);
-  writeInt64(entries, segment.bytes, at + 32);
+  writeInt64(entries, segment.bytes, at + SIZE);
   entries.write(segment.nonce, at + 40, 'hex');
-  entries.writeInt32BE(segment.leaderEpoch, at + 48);
+  entries.writeInt32BE(segment.leaderEpoch, at + LEADER_EPOCH);
   entries.writeUInt32BE(segment.indexCrc, at + 52);
   entries.writeUInt32BE(segment.stateCrc, at + 56);
   entries.writeUInt16BE(segment.parts, at + 60);
-  entries.writeUInt16BE(remoteIdIndex, at + 62);
 }
 
 function isHeader({
@@ -206,6 +235,7 @@ function isHeader({
   return (
     [topic.partitions, topic.replicationFactor, partition, startOffset].every(isCount) &&
     Object.values(topic.configs).every((value) => typeof value === 'string') &&
+    typeof (topic.clusterId ?? '') === 'string' &&
     typeof writtenAt === 'number' &&
     isListWithCounts(epochs, 'epoch', 'startOffset') &&
     Array.isArray(remoteIds) &&

@@ -1,4 +1,5 @@
 import { Errors, type LeaderEpoch, type Offset } from '@moldau/core';
+import { hasRemoteRecords } from '@moldau/metadata';
 import { encodeMarker } from '@moldau/replication';
 import { FAILOVER_COORDINATOR_EPOCH, type ProducerSeed } from '@moldau/storage';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
@@ -28,11 +29,13 @@ export class LeaderTask {
   /** The last upload of this leader, whose state the next one continues. */
   #uploaded: { readonly segment: RemoteSegment; readonly state: Buffer } | undefined;
   #isRunning = false;
+  #isRetaining = false;
   #failure: string | undefined;
 
   constructor(tier: Tier, replica: TieredPartition, role: LeaderTask['role']) {
     this.role = role;
-    this.#context = { tier, replica, leaderEpoch: role.leaderEpoch, lifetime: new Lifetime(tier.host) };
+    const putFailed = () => this.#sweeper.sweepSoon();
+    this.#context = { tier, replica, leaderEpoch: role.leaderEpoch, lifetime: new Lifetime(tier.host), putFailed };
     this.#pointers = new PointerWriter(this.#context);
     this.#sweeper = new Sweeper(this.#context);
     this.#manifests = new ManifestWriter(this.#context, this.#pointers, this.#sweeper);
@@ -45,7 +48,7 @@ export class LeaderTask {
 
   /** Why the task makes no progress, if it does not. */
   get problem(): string | undefined {
-    return this.#failure ?? this.#schedule.obstacle(this.#pointers.pointer.endOffset);
+    return this.#failure ?? this.#schedule.obstacle(this.#pointers.pointer.endOffset) ?? this.#sweeper.problem;
   }
 
   /** Called before the leader serves its first request. */
@@ -73,7 +76,8 @@ export class LeaderTask {
   tick(): void {
     this.#writeMissingMarkers();
     this.#schedule.observe(this.#pointers.pointer.endOffset);
-    if (this.#isRunning || this.#context.lifetime.isOver) return;
+    if (this.#context.lifetime.isOver) return;
+    if (this.#isRunning) return this.#retainDuringOutage();
     this.#isRunning = true;
     void this.#runUntilIdle()
       .catch(expected)
@@ -89,6 +93,22 @@ export class LeaderTask {
         ? { startOffset, endOffset: Math.max(current.endOffset, startOffset) as Offset }
         : undefined,
     );
+  }
+
+  /** An upload may wait for minutes while the store hangs, and the disk must not fill with expired records meanwhile. */
+  #retainDuringOutage(): void {
+    const { tier, replica } = this.#context;
+    const { pointer } = this.#pointers;
+    const { held } = replica.reader;
+    const lacksManifest = hasRemoteRecords(pointer) && held?.key !== pointer.manifestKey;
+    if (this.#isRetaining || !tier.store.isFailing || lacksManifest) return;
+    this.#isRetaining = true;
+    void retainedFrom(this.#context, pointer, () => Promise.resolve(held?.manifest))
+      .then((startOffset) => this.raiseStartOffset(startOffset))
+      .catch(expected)
+      .then(() => {
+        this.#isRetaining = false;
+      });
   }
 
   async #runUntilIdle(): Promise<void> {
@@ -144,10 +164,10 @@ export class LeaderTask {
     this.#schedule.observe(from);
     const upTo = this.#schedule.nextEnd(from);
     if (upTo === undefined) return false;
-    const { startOffset, epochs, segments } = this.#manifests.retained(manifest);
-    const state = await this.#stateAt(from, segments.at(-1));
+    const { startOffset, epochs, earlier } = this.#manifests.retained(manifest);
+    const state = await this.#stateAt(from, earlier?.last);
     const uploaded = await new SegmentUpload(this.#context, { from, upTo, state, epochs }).run();
-    await this.#manifests.commit({ startOffset, epochs: uploaded.epochs, segments: [...segments, uploaded.segment] });
+    await this.#manifests.commit({ startOffset, epochs: uploaded.epochs, segments: [uploaded.segment], earlier });
     this.#uploaded = uploaded;
     return true;
   }
@@ -169,12 +189,17 @@ export class LeaderTask {
     const localStart = log.startOffset;
     if (localStart <= (pointer?.endOffset ?? 0)) return;
     const [previousId] = topic.borrowedIds;
-    const hasOwnManifest =
-      pointer !== undefined && pointer.manifestKey !== '' && !hasForeignManifest(pointer, topic.remoteId);
-    if (previousId !== undefined && !hasOwnManifest) {
+    if (previousId !== undefined) {
       await tier.marker.ensure();
       const newer = this.#agreedPart(await newestManifest(tier.store, previousId, replica.partition.partition));
       if (newer !== undefined) return await this.#writing(() => this.#manifests.commit(newer.contents));
+    }
+    if (hasRemoteRecords(pointer)) {
+      const fields = { topic: replica.partition.topicName, partition: pointer.partition, remoteEnd: pointer.endOffset };
+      tier.host.logger.warn('the log starts after the remote end, so the records in the store are given up', {
+        ...fields,
+        localStart,
+      });
     }
     await this.#pointers.update(({ version, endOffset }) =>
       version === 0 || endOffset < localStart ? { startOffset: localStart, endOffset: localStart } : undefined,

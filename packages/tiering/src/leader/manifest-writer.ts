@@ -4,11 +4,14 @@ import { hasRemoteRecords, ResourceType } from '@moldau/metadata';
 import { Manifest, type ManifestContents, type TopicDescription } from '../format/manifest.ts';
 import { drawNonce, manifestKey } from '../format/object-keys.ts';
 import { hasForeignManifest, readManifest } from '../store/stored-objects.ts';
-import { type LeaderContext, putAsLeader } from './leader-context.ts';
+import { type LeaderContext, putAsLeader, retrying } from './leader-context.ts';
 import type { PointerWriter } from './pointer-writer.ts';
 import type { Sweeper } from './sweeper.ts';
 
-type Records = Pick<ManifestContents, 'startOffset' | 'epochs' | 'segments'>;
+interface Records extends Pick<ManifestContents, 'startOffset' | 'epochs' | 'segments'> {
+  /** The manifest whose segments come before `segments`. */
+  readonly earlier?: Manifest | undefined;
+}
 
 /** Keeps the manifest of a partition in step with its records, its log start offset and its topic. */
 export class ManifestWriter {
@@ -42,7 +45,8 @@ export class ManifestWriter {
   retained(manifest: Manifest | undefined): Records {
     const { startOffset, endOffset } = this.#pointers.pointer;
     if (manifest === undefined || startOffset === endOffset) return { startOffset, epochs: [], segments: [] };
-    return { ...manifest.contents, startOffset: Math.max(startOffset, manifest.startOffset) as Offset };
+    const from = Math.max(startOffset, manifest.startOffset) as Offset;
+    return { startOffset: from, epochs: manifest.epochs.entries, segments: [], earlier: manifest };
   }
 
   /** Commits a new manifest if the present one is outdated or not the topic's own. */
@@ -58,18 +62,19 @@ export class ManifestWriter {
   }
 
   /** All objects of these segments must be in the store by now (TS2). What the manifest drops is deleted later. */
-  async commit({ startOffset, epochs, segments }: Records): Promise<void> {
-    const { tier, replica, leaderEpoch } = this.#context;
+  async commit({ startOffset, epochs, segments, earlier }: Records): Promise<void> {
+    const { tier, replica, leaderEpoch, lifetime } = this.#context;
     const { clock, random } = tier.host;
     const { partition } = replica.partition;
     const writtenAt = Math.floor(clock.wall()) as Timestamp;
-    const manifest = Manifest.of({ topic: this.#describeTopic(), partition, writtenAt, startOffset, epochs, segments });
+    const topic = this.#describeTopic();
+    const manifest = Manifest.of({ topic, partition, writtenAt, startOffset, epochs, segments }, earlier);
     const name = { remoteId: replica.topic.remoteId, partition, leaderEpoch, nonce: drawNonce(random) };
     const { version, manifestKey: replacedKey } = this.#pointers.pointer;
     const key = manifestKey(name, version + 1);
     await putAsLeader(this.#context, key, manifest.encoded);
     // A mount may have gone since the last check, and the objects would then be on this broker's own disk.
-    await tier.marker.verify();
+    await retrying(lifetime, () => tier.marker.verify());
     await this.#pointers.update((current) => ({
       ...manifest.summary(),
       // DeleteRecords may have raised the start meanwhile, even beyond the manifest's end.
@@ -86,7 +91,7 @@ export class ManifestWriter {
   }
 
   #describeTopic(): TopicDescription {
-    const { image } = this.#context.tier.host;
+    const { image, clusterId } = this.#context.tier.host;
     const { topicId, topicName: name, partition } = this.#context.replica.partition;
     const partitions = image.topics.get(topicId)?.partitions ?? [];
     const { replicas = [], adding = [] } = partitions[partition] ?? {};
@@ -95,6 +100,6 @@ export class ManifestWriter {
       ([setting]) => !setting.endsWith('.throttled.replicas'),
     );
     const replicationFactor = replicas.length - adding.length;
-    return { name, partitions: partitions.length, replicationFactor, configs: Object.fromEntries(configs) };
+    return { name, clusterId, partitions: partitions.length, replicationFactor, configs: Object.fromEntries(configs) };
   }
 }

@@ -2,6 +2,7 @@ import type { Instant, LeaderEpoch } from '@moldau/core';
 import { ownedIds } from '@moldau/metadata';
 import type { Manifest } from '../format/manifest.ts';
 import { parseKey, partitionPrefix, segmentFolder } from '../format/object-keys.ts';
+import { expected } from '../remote-error.ts';
 import type { StoredManifest } from '../store/stored-objects.ts';
 import type { LeaderContext } from './leader-context.ts';
 
@@ -14,11 +15,15 @@ interface Garbage {
 
 /** Deletes the objects of one partition that the committed manifest does not name (TS4). */
 export class Sweeper {
+  /** Why the last run failed. */
+  problem: string | undefined;
   readonly #context: LeaderContext;
   readonly #garbage: Garbage[] = [];
   #sweepAt: number;
   /** When the PUTs that this leader or an earlier one has given up will have landed, if they ever do. */
   #settledAt = 0;
+  #failures = 0;
+  #retryAt = 0;
 
   constructor(context: LeaderContext) {
     this.#context = context;
@@ -37,14 +42,31 @@ export class Sweeper {
 
   /** Called when the commit of `successor` has made a manifest, and perhaps its first segments, garbage. */
   replaced({ key, manifest }: StoredManifest, successor: Manifest): void {
-    const dropped = manifest.segments().filter(({ endOffset }) => endOffset <= successor.startOffset);
+    const dropped = manifest.segmentsBelow(successor.startOffset);
     const owned = ownedIds(this.#context.replica.topic);
-    const folders = [...dropped.filter(({ remoteId }) => owned.includes(remoteId))].map(segmentFolder);
+    const folders = dropped.filter(({ remoteId }) => owned.includes(remoteId)).map(segmentFolder);
     this.#add(owned.includes(parseKey(key)!.remoteId) ? [key] : [], folders);
   }
 
-  /** Runs what is due. No upload may run meanwhile, and `committed` must be the pointer's manifest, if it has one. */
+  /**
+   * Runs what is due. No upload may run meanwhile, and `committed` must be the pointer's manifest, if it has one. It
+   * backs off by itself, so that a store that rejects deletions does not slow the uploads down.
+   */
   async run(committed: StoredManifest | undefined): Promise<void> {
+    const { tier, lifetime } = this.#context;
+    const { clock } = tier.host;
+    if (clock.now() < this.#retryAt) return;
+    try {
+      await this.#runDue(committed);
+      this.#failures = 0;
+      this.problem = undefined;
+    } catch (error) {
+      this.problem = expected(error).message;
+      this.#retryAt = clock.now() + lifetime.backoffMs(++this.#failures);
+    }
+  }
+
+  async #runDue(committed: StoredManifest | undefined): Promise<void> {
     const { tier, replica, lifetime } = this.#context;
     const { store, host } = tier;
     if (host.clock.now() >= this.#sweepAt) await this.#sweep(committed);

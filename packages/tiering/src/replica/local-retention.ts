@@ -14,10 +14,13 @@ export async function applyLocalRetention(tier: Tier, replica: TieredPartition):
   const remoteEnd = pointer?.endOffset ?? 0;
   // An idle partition would otherwise keep its active segment until that is uploaded by time.
   const isAllDue = expiredBelow === tiering.segments.at(-1)?.nextOffset;
-  if (isAllDue && remoteEnd < expiredBelow && !settings['remote.log.copy.disable']) tiering.roll();
+  const awaitsUpload = remoteEnd < expiredBelow && !settings['remote.log.copy.disable'];
+  // Closing a segment also flushes it.
+  if (isAllDue && (awaitsUpload || log.flushedOffset < expiredBelow)) tiering.roll();
   // A log that differs from the store must keep its epochs, by which the leader finds where it diverges.
   if (!continuesRemote(log, pointer)) return;
-  const limit = Math.min(expiredBelow, remoteEnd, log.highWatermark);
+  // A power cut would leave a log that starts beyond its flushed records without their producers (TS5).
+  const limit = Math.min(expiredBelow, remoteEnd, log.highWatermark, log.flushedOffset);
   const last = tiering.segments.findLast(({ nextOffset, bytes }) => nextOffset <= limit && bytes > 0);
   if (last !== undefined) log.raiseStartOffset(last.nextOffset);
 }

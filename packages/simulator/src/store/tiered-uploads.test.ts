@@ -1,0 +1,83 @@
+import { Errors } from '@moldau/core';
+import { baseOffset } from '@moldau/records';
+import { expect, test } from 'vitest';
+import { runScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+
+test('a PUT that fails is repeated alone, so a segment of many parts passes a store that rejects some', () =>
+  runScenario({}, async (s) => {
+    await s.create({ 'local.retention.bytes': '-2' });
+    await s.write(60);
+    let puts = 0;
+    s.store.inject(({ operation }) => (operation === 'put' && ++puts % 5 === 0 ? 'rejected' : undefined));
+    await s.set({ 'local.retention.bytes': '0' });
+    await s.offloaded();
+    expect(s.keys('.log').length).toBeGreaterThan(5);
+    expect(s.checks.leftover).toBeUndefined();
+  }));
+
+test('uploads keep their pace while the store rejects deletions', () =>
+  runScenario({}, async (s) => {
+    await s.create();
+    s.store.inject(({ operation }) => (operation === 'delete' ? 'rejected' : undefined));
+    await s.writeAndOffload(1);
+    await s.writeAndOffload(1);
+    await s.sleep(70_000);
+    const began = s.world.scheduler.now;
+    for (let round = 0; round < 3; round++) await s.writeAndOffload(1);
+    expect(s.world.scheduler.now - began).toBeLessThan(5000);
+    expect((await s.admin.storage.status()).brokers[0]!.stalled).toMatchObject([{ topic: TOPIC }]);
+  }));
+
+test('retention.bytes does not wait for an upload to a store that hangs', () =>
+  runScenario({ settings: { 'remote.log.storage.request.timeout.ms': 20_000 } }, async (s) => {
+    await s.create();
+    await s.writeAndOffload(2);
+    s.store.inject(() => 'silent');
+    await s.write(2);
+    await s.sleep(23_000);
+    await s.set({ 'retention.bytes': '0' });
+    await s.sleep(2000);
+    expect(s.leader.log.startOffset).toBe(4);
+  }));
+
+test.each([1, 2, 3, 4])('a power cut after local retention loses no producer of an unflushed log, seed %i', (seed) =>
+  runScenario({ seed, isUnchecked: true, settings: { 'log.durability': 'page-cache' } }, async (s) => {
+    await s.create({ 'local.retention.bytes': '-2', 'remote.copy.interval.ms': '100' });
+    await s.writeAs(7, 0);
+    await s.until('the record is uploaded', () => s.pointer?.endOffset === 1);
+    await s.set({ 'local.retention.bytes': '0' });
+    await s.offloaded();
+    await s.sleep(500);
+    s.crash(1);
+    s.start(1);
+    await s.atRest();
+    expect(await s.writeAs(7, 0)).toMatchObject({ errorCode: Errors.NONE, baseOffset: 0 });
+  }),
+);
+
+test('a topic with the gaps of an earlier compaction is uploaded, moved and read', () =>
+  runScenario({ nodes: 3, isUnchecked: true, settings: { 'log.cleaner.backoff.ms': 200 } }, async (s) => {
+    const compacted = { 'cleanup.policy': 'compact', 'max.compaction.lag.ms': '500', 'delete.retention.ms': '100' };
+    await s.create({ ...compacted, 'remote.storage.enable': 'false', 'min.insync.replicas': '1' });
+    const producer = s.cluster.producer();
+    for (const [key, value] of [
+      ['a', '1'],
+      ['b', '1'],
+      ['a', '2'],
+      ['c', '1'],
+      ['b', null],
+      ['c', null],
+    ] as const) {
+      await producer.send({ ...WEB, key, value });
+      await s.sleep(1500);
+    }
+    await s.until('the tombstones are gone', () => s.leader.log.cleaned.goneTo >= 5);
+    await s.set({ 'cleanup.policy': 'delete', 'remote.storage.enable': 'true' });
+    await s.sleep(3000);
+    await s.moveTo(2);
+    await s.writeAndOffload(1);
+    const read = await s.client.read(WEB, 0, 7);
+    expect(read.map((batch) => baseOffset(batch))).toEqual(expect.arrayContaining([2, 6]));
+    await s.swept();
+    expect(await s.admin.storage.check({ full: true })).toMatchObject([{ problems: [] }]);
+  }));
