@@ -58,6 +58,13 @@ export class RemoteImage {
     return this.#deletions;
   }
 
+  /** The deletions that may run. The others wait for a restored topic that borrows the prefix (TS4). */
+  get dueDeletions(): Uuid[] {
+    if (this.#deletions.size === 0) return [];
+    const borrowed = new Set(this.#topics.values().flatMap(({ borrowedIds }) => borrowedIds));
+    return [...this.#deletions].filter((remoteId) => !borrowed.has(remoteId));
+  }
+
   get isUsed(): boolean {
     return this.#topics.size + this.#deletions.size > 0;
   }

@@ -23,7 +23,7 @@ export class PrefixDeletions {
     const { image, nodeId } = this.#tier.host;
     for (const remoteId of this.#emptiedAt.keys())
       if (!image.remote.deletions.has(remoteId)) this.#emptiedAt.delete(remoteId);
-    if (this.#isRunning || image.remote.deletions.size === 0) return;
+    if (this.#isRunning || image.remote.dueDeletions.length === 0) return;
     const able = [...image.brokers.values()].filter(({ fenced, hasObjectStore }) => !fenced && hasObjectStore);
     if (minOf(able.map(({ id }) => id)) !== nodeId) return;
     this.#isRunning = true;
@@ -36,7 +36,7 @@ export class PrefixDeletions {
 
   async #run(): Promise<void> {
     const { host, store, marker, lifetime, limits } = this.#tier;
-    for (const remoteId of [...host.image.remote.deletions]) {
+    for (const remoteId of host.image.remote.dueDeletions) {
       const emptiedAt = this.#emptiedAt.get(remoteId);
       if (emptiedAt !== undefined && host.clock.now() - emptiedAt < limits.deleteAgainMs) continue;
       // In another store the prefix would look empty.

@@ -107,7 +107,7 @@ export class TieredStorage {
       ),
       metrics.gauge('remote_bytes', () => sum(ofLeaders(({ pointer }) => pointer?.bytes ?? 0))),
       metrics.gauge('remote_cache_bytes', () => downloads.cache.bytes),
-      metrics.gauge('remote_deletions_pending', () => image.remote.deletions.size),
+      metrics.gauge('remote_deletions_pending', () => image.remote.dueDeletions.length),
       metrics.gauge('remote_store_failing', () => Number(store.isFailing)),
     ];
     this.#tickAfter(0);

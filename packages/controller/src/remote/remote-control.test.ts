@@ -174,6 +174,17 @@ test('after a recovery of the quorum, a topic has a new prefix and only borrows 
   expect([...cluster.image.remote.pointers()]).toMatchObject([{ endOffset: 9 }]);
 });
 
+test('the deletion of a borrowed prefix waits, and a recovered cluster gives it up', () => {
+  const cluster = new Tiering();
+  cluster.restore({});
+  cluster.restore({ name: 'copy', remoteId: id(2), borrowedIds: [id(1)] });
+  cluster.set(OFF);
+  expect([[...cluster.image.remote.deletions], cluster.image.remote.dueDeletions]).toEqual([[id(1)], []]);
+  cluster.recovery = { quorumId: 'recovered', time: 0, chosen: 1, lost: [2, 3], survivors: [] };
+  cluster.failOver();
+  expect(cluster.image.remote.deletions.size).toBe(0);
+});
+
 test('a snapshot restores the store id, the topics, their pointers and the pending deletions', () => {
   const cluster = tiered();
   cluster.set(OFF);

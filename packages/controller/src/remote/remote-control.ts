@@ -96,7 +96,9 @@ export function restoreRemoteTopic(
  * real one. So each topic gets a new prefix, and no longer deletes in its old ones (TS4).
  */
 export function borrowOldPrefixes(image: ClusterImage, random: Pick<Random, 'uuid'>): Records {
-  return Array.from(image.remote.topics.values(), (topic) =>
+  const { topics, deletions, dueDeletions } = image.remote;
+  const stillBorrowed = [...deletions.difference(new Set(dueDeletions))];
+  const renewed = Array.from(topics.values(), (topic) =>
     remoteTopicRecord({
       ...topic,
       remoteId: drawRemoteId(random),
@@ -104,6 +106,7 @@ export function borrowOldPrefixes(image: ClusterImage, random: Pick<Random, 'uui
       inheritedIds: [],
     }),
   );
+  return [...renewed, ...stillBorrowed.map((remoteId) => remoteDeletionRecord(remoteId, true))];
 }
 
 /** With `everywhere`, the response waits until all brokers have applied the records. */
@@ -118,7 +121,8 @@ function prefixConflict(
   borrowed: readonly Uuid[],
   inherited: readonly Uuid[],
 ): string | undefined {
-  const deleted = [...borrowed, ...inherited].find((id) => image.remote.deletions.has(id));
+  const { dueDeletions } = image.remote;
+  const deleted = [...borrowed, ...inherited].find((id) => dueDeletions.includes(id));
   if (deleted !== undefined) return `prefix ${deleted} belongs to a deleted topic, and is being emptied`;
   for (const id of inherited) {
     const user = image.remote.topics.values().find((topic) => [...ownedIds(topic), ...topic.borrowedIds].includes(id));

@@ -26,7 +26,7 @@ export async function describeStorage(
   return {
     brokers: await Promise.all(described),
     topics: tieredTopics(image),
-    pendingDeletions: [...image.remote.deletions],
+    pendingDeletions: image.remote.dueDeletions,
     inactiveTopics: inactiveTopics(image),
   };
 }
