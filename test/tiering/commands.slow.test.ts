@@ -94,3 +94,32 @@ test('a new cluster restores a topic for a drill, and purges its prefix afterwar
   await tiered.ok(`storage purge ${remoteId} --yes`);
   await until('the store is empty', async () => (await tiered.ok('storage list')) === 'the store has no topics\n');
 });
+
+test('a restore does not guess which of the clusters in a store is the lost one', async () => {
+  await using directory = await newDirectory();
+  const start = () => TieredCluster.start(settingsOf(directory.path));
+  const listed = (tiered: TieredCluster) => tiered.client.admin.storage.list();
+  let lostId: string;
+  {
+    await using production = await start();
+    await production.create();
+    await production.write(['a']);
+    await production.offloaded(1);
+    lostId = (await listed(production))[0]!.clusterId;
+    await using drill = await start();
+    await drill.ok('storage restore --all');
+    await until(
+      'the drill has its own prefix',
+      async () => (await listed(drill)).filter(({ name }) => name).length === 2,
+    );
+    await production.write(['b']);
+    await production.offloaded(2);
+  }
+  await using tiered = await start();
+  expect(await tiered.rejected('storage restore web')).toContain("2 topics named 'web'");
+  expect(await tiered.rejected('storage restore --all --take-over')).toContain('choose one with --from-cluster');
+  expect(await tiered.rejected('storage restore --all --from-cluster typo')).toContain('no topic of cluster typo');
+  await tiered.ok(`storage restore --all --take-over --from-cluster=${lostId}`);
+  expect(await tiered.values()).toEqual(['a', 'b']);
+  expect(await tiered.ok('storage restore --all')).toContain('no topic that this cluster does not use');
+});

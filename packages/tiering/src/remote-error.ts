@@ -13,10 +13,12 @@ export class RemoteError extends Error {
 /** The store works, but lacks an object. To a client this is never a missing offset (TS3). */
 export class MissingObject extends RemoteError {
   readonly key: string;
+  readonly detail: string;
 
-  constructor(key: string) {
-    super(`the object ${key} is missing`);
+  constructor(key: string, detail = '') {
+    super(`the object ${key} is missing${detail && `: ${detail}`}`);
     this.key = key;
+    this.detail = detail;
   }
 }
 

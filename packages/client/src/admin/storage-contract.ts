@@ -79,6 +79,10 @@ export interface StoredTopic {
   readonly usedBy: string;
   /** The remote ids of earlier prefixes that hold some of its records, because it was restored from them. */
   readonly continues: string[];
+  /** The id of the cluster that wrote the prefix, or an empty string if it has no readable manifest. */
+  readonly clusterId: string;
+  /** The remote id under which that cluster continued the topic with all these records, or an empty string. */
+  readonly supersededBy: string;
 }
 
 /** The options of {@link StorageAdmin.check}. `timeoutMs` applies to each of its requests. */
@@ -111,7 +115,7 @@ export interface ObjectProblem {
   readonly kind: 'missing' | 'corrupt' | 'orphan';
   /** The object's key, relative to the store's URL. */
   readonly key: string;
-  /** What is wrong with a corrupt object. */
+  /** What is wrong with a corrupt object, or why one may be missing. */
   readonly detail: string;
 }
 
@@ -123,7 +127,7 @@ export interface RestoreOptions extends ChangeOptions {
   readonly replicationFactor?: number | undefined;
   /** States that the cluster which wrote the prefix is gone, so that retention and topic deletion may delete in it. */
   readonly takeOver?: boolean | undefined;
-  /** Lets a partition with missing objects start behind the last of them. Otherwise the restore fails. */
+  /** Lets a partition with missing objects keep what is left of it. Otherwise the restore fails. */
   readonly skipDamaged?: boolean | undefined;
 }
 
@@ -147,8 +151,10 @@ export interface RestoredPartition {
   readonly endOffset: number;
   /** The size of its records. */
   readonly bytes: number;
-  /** The offsets that `skipDamaged` has left out. */
+  /** The offsets that `skipDamaged` has left out before `startOffset`. */
   readonly skippedOffsets: number;
+  /** What `skipDamaged` has passed over, or an empty string. */
+  readonly damage: string;
 }
 
 /** The options of {@link StorageAdmin.purge}. `timeoutMs` applies to each of its requests. */

@@ -2890,6 +2890,10 @@ export interface StoredTopic {
   usedBy: string;
   /** the remote ids from which it was restored */
   continues: string[];
+  /** of the cluster that wrote it */
+  clusterId: string;
+  /** the remote id of a later prefix of that cluster and topic that has all its records */
+  supersededBy: string;
 }
 export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [1, 'remoteId', 'string'],
@@ -2900,6 +2904,8 @@ export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [6, 'use', 'string'],
   [7, 'usedBy', 'string'],
   [8, 'continues', 'string', 'repeated'],
+  [9, 'clusterId', 'string'],
+  [10, 'supersededBy', 'string'],
 ]);
 
 export interface ListStoredTopicsResponse {
@@ -2967,7 +2973,7 @@ export interface RestoreTopicRequest {
   replicationFactor: number;
   /** the cluster that wrote the prefix is gone, so this one may delete in it */
   takeOver: boolean;
-  /** a partition with missing objects starts behind the last of them */
+  /** a partition with missing objects keeps what is left of it */
   skipDamaged: boolean;
   validateOnly: boolean;
 }
@@ -2985,7 +2991,10 @@ export interface RestoredPartition {
   startOffset: number;
   endOffset: number;
   bytes: number;
+  /** before start_offset */
   skippedOffsets: number;
+  /** what skip_damaged has passed over, or empty */
+  damage: string;
 }
 export const RestoredPartition = message<RestoredPartition>('RestoredPartition', [
   [1, 'partition', 'int32'],
@@ -2993,6 +3002,7 @@ export const RestoredPartition = message<RestoredPartition>('RestoredPartition',
   [3, 'endOffset', 'int64'],
   [4, 'bytes', 'int64'],
   [5, 'skippedOffsets', 'int64'],
+  [6, 'damage', 'string'],
 ]);
 
 export interface RestoreTopicResponse {

@@ -131,7 +131,5 @@ function damageOf(error: unknown): Damage {
 }
 
 function problemOf(damage: Damage): messages.client.ObjectProblem {
-  return damage instanceof CorruptObject
-    ? { kind: 'corrupt', key: damage.key, detail: damage.detail }
-    : { kind: 'missing', key: damage.key, detail: '' };
+  return { kind: damage instanceof CorruptObject ? 'corrupt' : 'missing', key: damage.key, detail: damage.detail };
 }

@@ -1,7 +1,7 @@
 import { maxOf, type Uuid } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
-import type { Manifest, TopicDescription } from '../format/manifest.ts';
+import type { Manifest, RemoteSegment, TopicDescription } from '../format/manifest.ts';
 import { isRemoteId, TOPICS_PREFIX, topicPrefix } from '../format/object-keys.ts';
 import { mapConcurrently } from '../slots.ts';
 import type { RemoteStore } from '../store/remote-store.ts';
@@ -13,6 +13,9 @@ export const REQUESTS_AT_ONCE = 8;
 /** Describes every prefix in the store by its newest manifests. The cost grows with the partitions, not the records. */
 export async function listStoredTopics({ store, host }: Tier): Promise<messages.client.StoredTopic[]> {
   const topics: messages.client.StoredTopic[] = [];
+  const lastSegments = new Map<string, RemoteSegment[]>();
+  /** The manifests by partition, of the few prefixes that continue another. */
+  const successors = new Map<messages.client.StoredTopic, Map<number, Manifest | undefined>>();
   for (const remoteId of (await store.folders(TOPICS_PREFIX)).filter(isRemoteId)) {
     const partitions = await storedPartitions(store, remoteId);
     const found = await mapConcurrently(partitions, REQUESTS_AT_ONCE, (partition) =>
@@ -24,7 +27,7 @@ export async function listStoredTopics({ store, host }: Tier): Promise<messages.
     if (manifests.length + leftovers.length === 0) continue;
     const summaries = manifests.map((manifest) => manifest.summary());
     const topic = newestDescription(manifests);
-    topics.push({
+    const stored = {
       remoteId,
       name: topic?.name ?? '',
       partitions: topic?.partitions ?? 0,
@@ -35,9 +38,31 @@ export async function listStoredTopics({ store, host }: Tier): Promise<messages.
       ),
       ...useOf(host.image, remoteId),
       continues: [...new Set(manifests.flatMap(({ remoteIds }) => remoteIds))].filter((id) => id !== remoteId),
-    });
+      clusterId: topic?.clusterId ?? '',
+      supersededBy: '',
+    };
+    topics.push(stored);
+    lastSegments.set(
+      remoteId,
+      manifests.flatMap(({ last }) => last ?? []),
+    );
+    if (stored.continues.length > 0)
+      successors.set(stored, new Map(partitions.map((partition, index) => [partition, found[index]])));
   }
+  const byId = new Map(topics.map((topic) => [topic.remoteId, topic]));
+  for (const [{ remoteId, name, clusterId, continues }, manifests] of successors)
+    for (const earlier of continues.flatMap((id) => byId.get(id) ?? [])) {
+      // Another cluster may have been a drill. And after a recovery from backups, the old prefix has later records.
+      const hasAll = lastSegments.get(earlier.remoteId)!.every((last) => reaches(manifests.get(last.partition), last));
+      if (earlier.name === name && earlier.clusterId === clusterId && hasAll) earlier.supersededBy = remoteId;
+    }
   return topics.sort((a, b) => (a.name === b.name ? b.newestTimestamp - a.newestTimestamp : a.name < b.name ? -1 : 1));
+}
+
+/** Whether the manifest has this segment, or has dropped it as expired. */
+function reaches(manifest: Manifest | undefined, { baseOffset, endOffset, nonce }: RemoteSegment): boolean {
+  if (manifest === undefined) return false;
+  return manifest.startOffset >= endOffset || manifest.segmentAt(baseOffset)?.nonce === nonce;
 }
 
 /** The partitions that have a folder below the prefix, in order. */
@@ -56,10 +81,9 @@ export function newestDescription(manifests: readonly Manifest[]): TopicDescript
 }
 
 function useOf({ remote, topics }: ClusterImage, remoteId: Uuid): { use: string; usedBy: string } {
-  if (remote.deletions.has(remoteId)) return { use: 'deleting', usedBy: '' };
   const owner = remote.ownerOf(remoteId);
   const user = owner ?? remote.topics.values().find(({ borrowedIds }) => borrowedIds.includes(remoteId));
-  if (user === undefined) return { use: '', usedBy: '' };
+  if (user === undefined) return { use: remote.deletions.has(remoteId) ? 'deleting' : '', usedBy: '' };
   const use = owner === undefined ? 'borrowed' : owner.remoteId === remoteId ? 'tiered' : 'inherited';
   return { use, usedBy: topics.get(user.topicId)!.name };
 }

@@ -14,6 +14,9 @@ export interface StoredManifest {
   readonly manifest: Manifest;
 }
 
+const OUTDATED =
+  'the store has later records than the metadata; if the nodes were started from a backup, mark them as restored and run moldau quorum recover';
+
 /** Whether the pointer still names a manifest from before a restore or a recovery. */
 export function hasForeignManifest({ manifestKey }: RemotePointer, remoteId: Uuid): boolean {
   return manifestKey !== '' && parseKey(manifestKey)?.remoteId !== remoteId;
@@ -26,8 +29,11 @@ export async function readManifest(store: RemoteStore, pointer: RemotePointer, r
     return Manifest.decode(manifestKey, await store.get(manifestKey), manifestCrc);
   } catch (error) {
     const owner = parseKey(manifestKey)?.remoteId;
-    if (!(error instanceof MissingObject) || owner === undefined || owner === remoteId) throw error;
-    const successor = (await newestManifest(store, owner, partition))?.upTo(endOffset);
+    if (!(error instanceof MissingObject) || owner === undefined) throw error;
+    const newest = await newestManifest(store, owner, partition);
+    if (owner === remoteId)
+      throw (newest?.endOffset ?? 0) > endOffset ? new MissingObject(manifestKey, OUTDATED) : error;
+    const successor = newest?.upTo(endOffset);
     if (successor?.endOffset !== endOffset) throw error;
     return successor;
   }

@@ -12,6 +12,10 @@ import { ProgressBar } from '../../terminal/progress-bar.ts';
 export const options = {
   ...connectOptions,
   all: { type: 'boolean', default: false, describe: 'Restore every topic that this cluster does not use' },
+  'from-cluster': {
+    type: 'string',
+    describe: 'With --all: the id of the lost cluster, if several have used the store',
+  },
   id: { type: 'string', describe: 'The id from moldau storage list, if several topics have that name' },
   as: { type: 'string', describe: 'The name of the new topic' },
   'replication-factor': {
@@ -27,7 +31,7 @@ export const options = {
   'skip-damaged': {
     type: 'boolean',
     default: false,
-    describe: 'Start a partition behind its last missing object, instead of failing',
+    describe: 'Restore what is left of a partition with missing objects, instead of failing',
   },
   'dry-run': { type: 'boolean', default: false, describe: 'Show what would be restored' },
   json: { type: 'boolean', default: false, describe: 'Print JSON: { topics }' },
@@ -51,7 +55,7 @@ export async function run(args: Given): Promise<void> {
   await using cluster = await connectCluster(args);
   const { storage } = cluster.admin;
   const stored = await storage.list(STORE_CALL);
-  const prefixes = args.all ? allPrefixes(stored) : [prefixOf(stored, args.topic!, args.id)];
+  const prefixes = args.all ? allPrefixes(stored, args.fromCluster) : [prefixOf(stored, args.topic!, args.id)];
   const { as: name, replicationFactor, takeOver, skipDamaged } = args;
   const request: RestoreOptions = { ...STORE_CALL, name, replicationFactor, takeOver, skipDamaged };
   // With several topics, a name that is taken or a damaged partition stops the command before it has changed anything.
@@ -75,10 +79,12 @@ export async function run(args: Given): Promise<void> {
   if (topics.length > 0) printNotice(NOT_RESTORED);
 }
 
-function checkArguments({ all, topic, id, as, replicationFactor }: Given): void {
+function checkArguments({ all, fromCluster, topic, id, as, replicationFactor }: Given): void {
   if (all === (topic !== undefined)) throw new CommandFailure('usage', 'name one topic, or give --all');
   if (all && (id ?? as) !== undefined)
     throw new CommandFailure('usage', '--id and --as apply to one topic, not to --all');
+  if (!all && fromCluster !== undefined)
+    throw new CommandFailure('usage', '--from-cluster applies to --all; choose a single topic with --id');
   if (as === '') throw new CommandFailure('usage', '--as needs the name of the new topic');
   if (replicationFactor !== undefined && !(Number.isInteger(replicationFactor) && replicationFactor >= 1))
     throw new CommandFailure('usage', '--replication-factor must be a whole number from 1');
@@ -90,11 +96,11 @@ function printRestored({ name, partitions, replacedConfigs }: RestoredTopic, isD
   printLine(
     `${isDryRun ? 'would restore' : 'restored'} ${name}: ${counted(partitions.length, 'partition')}, ${counted(offsets, 'offset')}, ${bytes}`,
   );
-  for (const { partition, startOffset, skippedOffsets } of partitions)
-    if (skippedOffsets > 0)
-      printLine(
-        `${name}-${partition} starts at offset ${startOffset}, behind ${counted(skippedOffsets, 'skipped offset')}`,
-      );
+  for (const { partition, startOffset, endOffset, damage } of partitions)
+    if (damage !== '') {
+      const kept = startOffset === endOffset ? 'no records' : `the offsets ${startOffset} to ${endOffset - 1}`;
+      printLine(`${name}-${partition} keeps ${kept}, because ${damage}`);
+    }
   const replaced = Object.entries(replacedConfigs).map(([setting, value]) => `${setting}=${value}`);
   printLine(`${name} has unlimited retention${replaced.length === 0 ? '' : `; it had ${replaced.join(' ')}`}`);
 }
