@@ -3,6 +3,7 @@ import { formatDuration } from '../text/duration.ts';
 
 /** Uploads count as lagging beyond this time, like in the alert. */
 const LAG_MS_MAX = 15 * 60_000;
+const DISK_FULL_WARNED_MS = 30 * 86_400_000;
 const NAMES_SHOWN_MAX = 5;
 
 /** Returns one line, with its remedy, for each kind of trouble with tiered storage. */
@@ -24,7 +25,7 @@ export function storageFindings(status: StorageStatus): { problems: string[]; wa
       warnings.push(
         `the uploads of broker ${id} are ${formatDuration(lagMs)} behind: check its network and remote.log.manager.copy.max.bytes.per.second`,
       );
-    if (diskFullInMs >= 0 && (state === 'failing' || lagMs > LAG_MS_MAX))
+    if (diskFullInMs >= 0 && diskFullInMs < DISK_FULL_WARNED_MS && (state === 'failing' || lagMs > LAG_MS_MAX))
       warnings.push(
         `records that are not uploaded will fill the disk of broker ${id} in about ${formatDuration(diskFullInMs)}`,
       );
