@@ -4,6 +4,7 @@ const READS_TEST = 'simulator/src/store/tiered-reads.test.ts';
 const REPLICAS_TEST = 'simulator/src/store/tiered-replicas.test.ts';
 const DELETION_TEST = 'simulator/src/store/tiered-deletion.test.ts';
 const RESTORE_TEST = 'simulator/src/store/tiered-restore.test.ts';
+const UPLOADS_TEST = 'simulator/src/store/tiered-uploads.test.ts';
 const CONTROLLER_TEST = 'controller/src/remote/remote-control.test.ts';
 const CACHE_TEST = 'tiering/src/read/remote-cache.test.ts';
 
@@ -90,7 +91,10 @@ export const tieringMutants: readonly Mutant[] = [
   {
     id: 407,
     name: 'no sweep follows a failed upload',
-    edits: [{ file: 'tiering/src/leader/leader-task.ts', from: '      this.#sweeper.sweepSoon();\n', to: '' }],
+    edits: [
+      { file: 'tiering/src/leader/leader-task.ts', from: '      this.#sweeper.sweepSoon();\n', to: '' },
+      { file: 'tiering/src/leader/leader-context.ts', from: 'context.putFailed();', to: '' },
+    ],
     test: DELETION_TEST,
   },
   {
@@ -184,7 +188,9 @@ export const tieringMutants: readonly Mutant[] = [
   {
     id: 417,
     name: 'a commit does not check the marker again',
-    edits: [{ file: 'tiering/src/leader/manifest-writer.ts', from: 'await tier.marker.verify();', to: '' }],
+    edits: [
+      { file: 'tiering/src/leader/manifest-writer.ts', from: '() => tier.marker.verify()', to: 'async () => {}' },
+    ],
     test: REPLICAS_TEST,
   },
   {
@@ -217,7 +223,7 @@ export const tieringMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'tiering/src/leader/leader-task.ts',
-        from: 'await this.#stateAt(from, segments.at(-1))',
+        from: 'await this.#stateAt(from, earlier?.last)',
         to: 'emptyState()',
       },
     ],
@@ -303,8 +309,8 @@ export const tieringMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'tiering/src/replica/local-retention.ts',
-        from: 'Math.min(expiredBelow, remoteEnd, log.highWatermark)',
-        to: 'Math.min(expiredBelow, log.highWatermark)',
+        from: 'Math.min(expiredBelow, remoteEnd, ',
+        to: 'Math.min(expiredBelow, ',
       },
     ],
     test: REPLICAS_TEST,
@@ -354,5 +360,79 @@ export const tieringMutants: readonly Mutant[] = [
       { file: 'tiering/src/leader/sweeper.ts', from: '({ remoteId }) => owned.includes(remoteId)', to: '() => true' },
     ],
     test: RESTORE_TEST,
+  },
+  {
+    id: 436,
+    name: 'the deletion of a topic empties a prefix that a restored topic borrows',
+    edits: [{ file: 'metadata/src/remote-image.ts', from: '!borrowed.has(remoteId)', to: 'true' }],
+    test: RESTORE_TEST,
+  },
+  {
+    id: 437,
+    name: 'a recovered cluster goes on to delete a prefix that is still borrowed',
+    edits: [
+      {
+        file: 'controller/src/remote/remote-control.ts',
+        from: 'remoteDeletionRecord(remoteId, true))]',
+        to: 'remoteDeletionRecord(remoteId, false))]',
+      },
+    ],
+    test: CONTROLLER_TEST,
+  },
+  {
+    id: 438,
+    name: 'a restore takes an older manifest without a word',
+    edits: [{ file: 'tiering/src/admin/find-partition.ts', from: 'if (key === newestKey) damage =', to: 'damage =' }],
+    test: RESTORE_TEST,
+  },
+  {
+    id: 439,
+    name: 'a prefix supersedes one that has later records',
+    edits: [{ file: 'tiering/src/admin/list-stored-topics.ts', from: ' && hasAll)', to: ')' }],
+    test: RESTORE_TEST,
+  },
+  {
+    id: 440,
+    name: 'a recovered leader gives up the history instead of adopting the newer manifest',
+    edits: [{ file: 'tiering/src/leader/leader-task.ts', from: 'if (previousId !== undefined) {', to: 'if (false) {' }],
+    test: RESTORE_TEST,
+  },
+  {
+    id: 441,
+    name: 'only the first leader after a recovery adopts the newer manifest',
+    edits: [
+      {
+        file: 'tiering/src/leader/leader-task.ts',
+        from: 'if (previousId !== undefined) {',
+        to: 'if (previousId !== undefined && hasForeignManifest(pointer, topic.remoteId)) {',
+      },
+    ],
+    test: RESTORE_TEST,
+  },
+  {
+    id: 442,
+    name: 'local retention deletes records that are not flushed',
+    edits: [
+      {
+        file: 'tiering/src/replica/local-retention.ts',
+        from: 'log.highWatermark, log.flushedOffset)',
+        to: 'log.highWatermark)',
+      },
+    ],
+    test: UPLOADS_TEST,
+  },
+  {
+    id: 443,
+    name: 'one failed PUT ends the upload of a segment',
+    edits: [
+      { file: 'tiering/src/leader/leader-context.ts', from: 'const ATTEMPTS_MAX = 4;', to: 'const ATTEMPTS_MAX = 1;' },
+    ],
+    test: UPLOADS_TEST,
+  },
+  {
+    id: 444,
+    name: 'retention waits for an upload that hangs',
+    edits: [{ file: 'tiering/src/leader/leader-task.ts', from: 'return this.#retainDuringOutage();', to: 'return;' }],
+    test: UPLOADS_TEST,
   },
 ];
