@@ -76,3 +76,11 @@ test('its dead-letter topic has room for a record that only fits its own topic c
   expect(await moldau(['redrive', 'dlq.large', '--execute'], '', cluster.bootstrap)).toMatchObject({ code: 0 });
   expect(await lagOf({ client }, 'large')).toBe(1);
 });
+
+test('it rejects a dead-letter topic that the queue has read before', async () => {
+  await newQueue({ client }, 'first', 1);
+  await client.admin.createQueue({ group: 'second', topics: ['dlq.first'] });
+  const looped = client.admin.createQueue({ group: 'second', topics: ['first'], deadLetterTopic: 'dlq.first' });
+  await expect(looped).rejects.toThrow(/its own dead-letter topic dlq.first.*delete/);
+  expect(await client.admin.describeQueue('second')).toMatchObject({ deadLetterTopic: 'dlq.second' });
+});

@@ -78,19 +78,18 @@ export class QueueAdmin {
     const own = configs!.entries.filter(({ source }) => source === 'group');
     const set = queueConfigs(queue, new Map(own.map(({ name, value }) => [name, value])));
     const { [DEAD_LETTER_TOPIC]: deadLetterTopic = '', ...others } = set;
-    if (topics.includes(deadLetterTopic))
-      throw new MoldauError(
-        'INVALID_CONFIG',
-        `queue ${group} would read its own dead-letter topic ${deadLetterTopic}`,
-        {
-          hint: 'name another deadLetterTopic',
-          isLocal: true,
-        },
-      );
+    const stored = existing === undefined ? [] : (await this.#progress(group, options)).partitions;
+    const readsOwnLetters = (hint: string) =>
+      new MoldauError('INVALID_CONFIG', `queue ${group} would read its own dead-letter topic ${deadLetterTopic}`, {
+        hint,
+        isLocal: true,
+      });
+    if (topics.includes(deadLetterTopic)) throw readsOwnLetters('name another deadLetterTopic');
+    if (stored.some(({ topic }) => topic === deadLetterTopic))
+      throw readsOwnLetters("name another deadLetterTopic, or first delete the queue's offsets in that topic");
     await cluster.alterConfigs(resource, { set: others }, { ...options, validateOnly: true });
     if (deadLetterTopic !== '') await this.#createDeadLetterTopic(resource, deadLetterTopic, options);
     await cluster.alterConfigs(resource, { set }, options);
-    const stored = existing === undefined ? [] : (await this.#progress(group, options)).partitions;
     await this.#storeStart(group, set[OFFSET_RESET]!, without(partitions, stored), options);
   }
 
