@@ -14,6 +14,7 @@ import { QueueClient } from './queue-client.ts';
 import { contentsOf, lettersOf } from './queue-contents.ts';
 import { QueueResets } from './queue-resets.ts';
 import { QueueWorker } from './queue-worker.ts';
+import { SdkQueueWorker } from './sdk-queue-worker.ts';
 
 export interface QueueOptions {
   readonly workers: number;
@@ -48,7 +49,7 @@ export class QueueWorkload {
   readonly #history: QueueHistory;
   /** The highest log start offset of any leader, by topic and partition. */
   readonly #deletedTo = new Map<string, number>();
-  #workers: readonly QueueWorker[] = [];
+  #workers: (QueueWorker | SdkQueueWorker)[] = [];
   #resets: QueueResets | undefined;
   #finished: readonly Pick<QueueContents, 'topic' | 'partition' | 'finishedTo'>[] = [];
   #isStopped = false;
@@ -99,6 +100,7 @@ export class QueueWorkload {
       const options = { memberId: `worker-${index + 1}`, topics: TOPICS, lockMs, history: this.#history, world };
       return new QueueWorker(clientOf(GROUP), options);
     });
+    this.#workers.push(new SdkQueueWorker(ports, GROUP, { topics: TOPICS, lockMs, history: this.#history, world }));
     this.#resets = new QueueResets(clientOf('reset'), JOBS, () => world.monitor.committedTo(jobs.id, 0));
     await Promise.all([producing, this.#operate(client, jobs)]);
     this.#resets.isStopped = true;
