@@ -1,17 +1,27 @@
+import type { Timestamp } from '@moldau/core';
+import { encodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { type QueueContents, QueueHistory } from './queue-history.ts';
+import { valueText } from './committed-records.ts';
+import { QueueHistory } from './queue-history.ts';
 
-const delivery = { topic: 'jobs', partition: 0, offset: 3, value: 'a', broker: 'one', requestedAt: 0 };
-const KEY = 'jobs-0@3';
-const contents: QueueContents = {
-  ...{ topic: 'jobs', partition: 0, finishedTo: 4 },
-  ...{ committed: new Map([[3, 'a']]), lasting: [3], isComplete: true },
-};
+const [AVAILABLE, ACQUIRED, FINISHED, ARCHIVING] = [0, 1, 2, 3];
+const value = Buffer.from('a');
+const record = { topic: 'jobs', partition: 0, offset: 0 };
+const delivery = { ...record, value: valueText(value), broker: 'one', requestedAt: 0 };
+const letter = { ...record, deliveryCount: 2, value: valueText(value) };
 
+/** A group with a delivery limit of 3, which has acquired the only record of its topic. */
 function withDelivery(isStillHeld = false): QueueHistory {
   const history = new QueueHistory(3);
+  history.recordsOf(record).add(encodeBatch({ records: [{ timestamp: 0 as Timestamp, key: null, value }] }));
   history.delivered(delivery, () => isStillHeld);
+  store(history, ACQUIRED);
   return history;
+}
+
+function store(history: QueueHistory, state: number): void {
+  const range = { firstOffset: 0, lastOffset: 0, state, deliveryCount: 1, lostDeliveries: 0, dueTime: 0, delayMs: 0 };
+  history.stored(record, { sequence: 1, endOffset: 1, endEpoch: 0, ranges: [range] }, false);
 }
 
 test.each([
@@ -20,7 +30,9 @@ test.each([
   ['two', 2101, true],
 ])('after a confirmation by one at 100, a delivery by %s at %i is a violation: %s', (broker, requestedAt, fails) => {
   const history = withDelivery();
-  history.confirmed(KEY, 'one', 100);
+  history.sent(record, 'accept');
+  store(history, FINISHED);
+  history.confirmed(record, 'accept', 'one', 100);
   const deliver = () => history.delivered({ ...delivery, broker, requestedAt }, () => false);
   if (fails) expect(deliver).toThrow('Q2');
   else deliver();
@@ -30,12 +42,35 @@ test('a record that is still held must not be delivered', () => {
   expect(() => withDelivery(true).delivered(delivery, () => false)).toThrow('Q4');
 });
 
-test('a finished record needs an accept, or a dead letter with a cause', () => {
+test.each([{ value: 'other' }, { value: undefined }, { offset: 1 }])(
+  'a delivery with %o is not committed',
+  (change) => {
+    expect(() => withDelivery().delivered({ ...delivery, ...change }, () => false)).toThrow('no such committed record');
+  },
+);
+
+test('an acknowledgement must be committed before it is confirmed', () => {
+  expect(() => withDelivery().confirmed(record, 'accept', 'one', 100)).toThrow('committed state is acquired');
+});
+
+test('a record is finished without an accept only if it is deleted by then, and stays finished', () => {
+  expect(() => store(withDelivery(), FINISHED)).toThrow('was not accepted');
   const history = withDelivery();
-  const letter = { key: KEY, deliveryCount: 2, value: 'a' };
-  expect(() => history.checkAtRest([contents], [])).toThrow('has no dead letter');
-  expect(() => history.checkAtRest([contents], [letter])).toThrow('without a rejection');
-  history.sent(KEY, 'reject');
-  history.checkAtRest([contents], [letter]);
-  expect(() => history.checkAtRest([{ ...contents, committed: new Map() }], [letter])).toThrow('no such committed');
+  history.recordsOf(record).deletedTo = 1;
+  store(history, FINISHED);
+  expect(() => store(history, AVAILABLE)).toThrow('goes back from finished');
+});
+
+test('a dead letter has a cause, follows the Archiving state, and precedes the end of its record', () => {
+  const history = withDelivery();
+  expect(() => history.lettered(letter)).toThrow('never Archiving');
+  store(history, ARCHIVING);
+  expect(() => history.lettered(letter)).toThrow('without a rejection');
+  history.sent(record, 'reject');
+  history.lettered(letter);
+  store(history, FINISHED);
+
+  const letterless = withDelivery();
+  store(letterless, ARCHIVING);
+  expect(() => store(letterless, FINISHED)).toThrow('before its dead letter');
 });

@@ -1,10 +1,18 @@
+import { isCompacted } from '../checks/compacted-topics.ts';
 import { ViolationError } from '../checks/violation.ts';
+import { CommittedRecords } from './committed-records.ts';
+import { StoredProgress, type Transition } from './stored-progress.ts';
 
-/** One record that a worker has received. Times are those of the simulation. */
-export interface QueueDelivery {
+export interface RecordAddress {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
+}
+
+type PartitionAddress = Omit<RecordAddress, 'offset'>;
+
+/** One record that a worker has received. Times are those of the simulation. */
+export interface QueueDelivery extends RecordAddress {
   /** Undefined for an offset that compaction has removed from its batch. */
   readonly value: string | undefined;
   readonly broker: string;
@@ -12,57 +20,59 @@ export interface QueueDelivery {
   readonly requestedAt: number;
 }
 
-export interface QueueLetter {
-  readonly key: string;
+export interface QueueLetter extends RecordAddress {
   readonly deliveryCount: number;
   /** Undefined if the letter says that the record is not included. */
   readonly value: string | undefined;
 }
 
-/** A partition at the end of a run. */
-export interface QueueContents {
-  readonly topic: string;
-  readonly partition: number;
-  /** The first offset that the group has not finished. */
-  readonly finishedTo: number;
-  /** The value of each committed record, by offset. */
-  readonly committed: ReadonlyMap<number, string>;
-  /** The offsets that neither retention nor compaction can have removed from any replica. */
-  readonly lasting: readonly number[];
-  /** Whether `committed` has every record that was ever committed. */
-  readonly isComplete: boolean;
-}
-
 /** A deposed leader may deliver for this long (Q3). */
 const LEASE_MS = 2000;
 
-export const recordKey = ({ topic, partition, offset }: Pick<QueueDelivery, 'topic' | 'partition' | 'offset'>) =>
-  `${topic}-${partition}@${offset}`;
+export const recordKey = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`;
 
-/** What the workers of one share group have received and acknowledged, and the checks on it. */
+/**
+ * Compares what the workers of one share group receive and acknowledge with what the cluster commits: the records, the
+ * group's state and the dead letters. The group must never be reset.
+ */
 export class QueueHistory {
+  readonly onlyCommitted = { name: 'Q1 a delivered record is committed and not aborted', compared: 0 };
+  readonly finishedForCause = { name: 'Q1 Q5 a finished record is accepted, a dead letter or gone', compared: 0 };
+  readonly confirmedIsStored = { name: 'Q2 a confirmed acknowledgement is committed', compared: 0 };
   readonly neverAgain = { name: 'Q2 Q3 a confirmed record is not delivered again', compared: 0 };
   readonly oneHolder = { name: 'Q4 a record has one holder', compared: 0 };
-  readonly allFinished = { name: 'Q1 Q5 Q7 every record is accepted or a dead letter', compared: 0 };
+  readonly letterForCause = { name: 'Q5 a dead letter is that of a failed record', compared: 0 };
   readonly #deliveryLimit: number;
-  readonly #values = new Map<string, string>();
+  readonly #partitions = new Map<string, { readonly records: CommittedRecords; readonly progress: StoredProgress }>();
   /** The acknowledgements that workers have sent, whatever became of them. */
   readonly #sent = new Map<string, Set<'accept' | 'reject'>>();
   readonly #confirmed = new Map<string, { readonly broker: string; readonly at: number }>();
   readonly #holders = new Map<string, (broker: string) => boolean>();
+  readonly #lettered = new Set<string>();
+  /** The records whose committed state is Archiving, or once was. */
+  readonly #archived = new Set<string>();
 
   constructor(deliveryLimit: number) {
     this.#deliveryLimit = deliveryLimit;
   }
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
-    return [this.neverAgain, this.oneHolder, this.allFinished];
+    const { onlyCommitted, finishedForCause, confirmedIsStored, neverAgain, oneHolder, letterForCause } = this;
+    return [onlyCommitted, finishedForCause, confirmedIsStored, neverAgain, oneHolder, letterForCause];
+  }
+
+  recordsOf(target: PartitionAddress): CommittedRecords {
+    return this.#partitionOf(target).records;
   }
 
   /** `isStillHeld` returns whether the lock of this delivery is certainly valid at the given broker. */
   delivered(delivery: QueueDelivery, isStillHeld: (broker: string) => boolean): void {
-    const { broker, requestedAt, value } = delivery;
+    const { offset, broker, requestedAt, value } = delivery;
+    const records = this.recordsOf(delivery);
     const key = recordKey(delivery);
+    this.onlyCommitted.compared++;
+    if (value === undefined ? !records.mayBeSkipped(offset) : value !== records.valueAt(offset))
+      fail(this.onlyCommitted, `${broker} delivers ${key}, but the log has no such committed record`);
     const confirmed = this.#confirmed.get(key);
     this.neverAgain.compared++;
     if (confirmed !== undefined && requestedAt > confirmed.at + (broker === confirmed.broker ? 0 : LEASE_MS))
@@ -70,42 +80,70 @@ export class QueueHistory {
     this.oneHolder.compared++;
     if (this.#holders.get(key)?.(broker)) fail(this.oneHolder, `${broker} delivers ${key} while a worker holds it`);
     this.#holders.set(key, isStillHeld);
-    if (value === undefined) return;
-    if ((this.#values.get(key) ?? value) !== value) fail(this.allFinished, `${key} is delivered with two values`);
-    this.#values.set(key, value);
   }
 
-  sent(key: string, type: 'accept' | 'reject'): void {
+  sent(address: RecordAddress, type: 'accept' | 'reject'): void {
+    const key = recordKey(address);
     this.#sent.set(key, (this.#sent.get(key) ?? new Set()).add(type));
   }
 
   /** A broker has confirmed an accept or a reject. */
-  confirmed(key: string, broker: string, at: number): void {
+  confirmed(address: RecordAddress, type: 'accept' | 'reject', broker: string, at: number): void {
+    const key = recordKey(address);
+    const state = this.#partitionOf(address).progress.stateOf(address.offset);
+    this.confirmedIsStored.compared++;
+    if (state !== 'finished' && !(state === 'archiving' && type === 'reject'))
+      fail(this.confirmedIsStored, `${broker} confirms the ${type} of ${key}, whose committed state is ${state}`);
     if (!this.#confirmed.has(key)) this.#confirmed.set(key, { broker, at });
   }
 
-  checkAtRest(partitions: readonly QueueContents[], letters: readonly QueueLetter[]): void {
-    const lettered = new Set(letters.map(({ key }) => key));
-    for (const { topic, partition, finishedTo, committed, lasting, isComplete } of partitions) {
-      for (const offset of lasting.filter((each) => each < finishedTo)) {
-        const key = recordKey({ topic, partition, offset });
-        this.allFinished.compared++;
-        if (!this.#sent.get(key)?.has('accept') && !lettered.has(key))
-          fail(this.allFinished, `${key} is finished, but was not accepted and has no dead letter`);
-      }
-      for (const [key, value] of this.#values) {
-        if (!key.startsWith(`${topic}-${partition}@`)) continue;
-        const logged = committed.get(Number(key.split('@')[1]));
-        if (logged !== value && (logged !== undefined || isComplete))
-          fail(this.allFinished, `${key} was delivered, but the log has no such committed record`);
-      }
+  /** The coordinator has committed a snapshot or an update. */
+  stored(target: PartitionAddress, ...change: Parameters<StoredProgress['apply']>): void {
+    for (const transition of this.#partitionOf(target).progress.apply(...change))
+      this.#checkTransition({ ...target, offset: transition.offset }, transition);
+  }
+
+  /** A dead letter is committed. */
+  lettered(letter: QueueLetter): void {
+    const { deliveryCount, value } = letter;
+    const key = recordKey(letter);
+    this.letterForCause.compared++;
+    if (!this.#archived.has(key)) fail(this.letterForCause, `${key} has a dead letter, but was never Archiving`);
+    if (deliveryCount < this.#deliveryLimit && !this.#sent.get(key)?.has('reject'))
+      fail(this.letterForCause, `${key} is a dead letter after ${deliveryCount} deliveries, without a rejection`);
+    if (value !== undefined && value !== this.recordsOf(letter).valueAt(letter.offset))
+      fail(this.letterForCause, `the dead letter of ${key} has the value of another record`);
+    this.#lettered.add(key);
+  }
+
+  /** The first offset that the committed state has not finished. */
+  firstUnfinished(target: PartitionAddress): number {
+    return this.#partitionOf(target).progress.startOffset;
+  }
+
+  #checkTransition(address: RecordAddress, { from, to }: Transition): void {
+    const key = recordKey(address);
+    if (from === 'finished' || to === 'new' || (from === 'archiving' && to !== 'finished'))
+      fail(this.neverAgain, `the committed state of ${key} goes back from ${from} to ${to}`);
+    if (to === 'archiving') this.#archived.add(key);
+    if (to !== 'finished') return;
+    this.finishedForCause.compared++;
+    if (from === 'archiving') {
+      if (!this.#lettered.has(key)) fail(this.finishedForCause, `${key} is finished before its dead letter`);
+      return;
     }
-    for (const { key, deliveryCount, value } of letters) {
-      if (deliveryCount < this.#deliveryLimit && !this.#sent.get(key)?.has('reject'))
-        fail(this.allFinished, `${key} is a dead letter after ${deliveryCount} deliveries, without a rejection`);
-      if (value !== undefined && value !== (this.#values.get(key) ?? value))
-        fail(this.allFinished, `the dead letter of ${key} has the value of another record`);
-    }
+    if (!this.recordsOf(address).mayBeSkipped(address.offset) && !this.#sent.get(key)?.has('accept'))
+      fail(this.finishedForCause, `${key} is finished, but was not accepted and has no dead letter`);
+  }
+
+  #partitionOf({ topic, partition }: PartitionAddress) {
+    const label = `${topic}-${partition}`;
+    if (!this.#partitions.has(label))
+      this.#partitions.set(label, {
+        records: new CommittedRecords(isCompacted(topic)),
+        progress: new StoredProgress(),
+      });
+    return this.#partitions.get(label)!;
   }
 }
 

@@ -215,7 +215,6 @@ class Run {
     const { members, monitor } = world;
     const unequal = unequalAtRest(members, monitor.image, workload.topic!.id) ?? unequalByKey(members, monitor.image);
     if (unequal !== undefined) throw new ViolationError(unequal);
-    queue?.checkAtRest();
     const readers = [workload, keyed, transactions, pipeline];
     for (const users of readers) users.readAll();
     const allRead = () => readers.every((users) => users.allRead);

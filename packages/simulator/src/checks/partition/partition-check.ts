@@ -38,6 +38,8 @@ export interface PartitionCheck {
   readonly compared: number;
   /** The invariant holds only for topics that flush records before committing them. */
   readonly needsFlush?: true;
+  /** The check calls `log.batchAt`, so the monitor must keep the partition's batches. */
+  readonly needsBatches?: true;
   /** Called when the replica has changed. `replica.log` is up to date, but `replica.highWatermark` is the old value. */
   changed?(replica: Replica): string | undefined;
   /** Called after every event of the leader's process, so it must be cheap. */

@@ -34,7 +34,8 @@ export class PartitionMonitor {
   /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
   constructor(topic: string, agreed: () => PartitionRegistration | undefined, added: readonly PartitionCheck[] = []) {
     const isCopy = isSourceTopic(topic);
-    this.#digests = new Digests({ keepsBatches: isCopy || isCompacted(topic), isChained: !isCopy });
+    const keepsBatches = isCopy || isCompacted(topic) || added.some(({ needsBatches }) => needsBatches);
+    this.#digests = new Digests({ keepsBatches, isChained: !isCopy });
     const ofGroups = topic === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances)] : [];
     this.checks = [...partitionChecks(agreed), ...ofGroups, ...added];
     this.#whileLeading = this.checks.filter(({ leading }) => leading !== undefined);

@@ -2,6 +2,7 @@ import { Errors } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { baseOffset, batchBytes, decodeBatch, isControl, lastOffset, recordCountOf } from '@moldau/records';
 import { ViolationError } from '../../checks/violation.ts';
+import { valueText } from '../../history/committed-records.ts';
 import { KafkaConnection } from '../kafka-connection.ts';
 import type { QueueClient, QueuePartition } from './queue-client.ts';
 
@@ -26,8 +27,6 @@ export interface Exchange {
 }
 
 type FetchedPartition = ResponseOf<'shareFetch'>['responses'][number]['partitions'][number];
-
-export const valueText = (value: Buffer | null): string => value?.toString('base64') ?? 'tombstone';
 
 /** One share session on one connection, as a Kafka client keeps it. */
 export class QueueSession {

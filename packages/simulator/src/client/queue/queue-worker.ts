@@ -136,14 +136,14 @@ export class QueueWorker {
     // The broker applies an acknowledgement to whichever delivery of the record this member holds.
     for (const record of this.#held) if (keys.has(recordKey(record))) this.#held.delete(record);
     for (const { record, type } of acks)
-      if (type === 'accept' || type === 'reject') this.#options.history.sent(recordKey(record), type);
+      if (type === 'accept' || type === 'reject') this.#options.history.sent(record, type);
   }
 
   /** Returns the acknowledgements to repeat, because their outcome is unknown. */
   #settle(acks: readonly Acknowledged[], errors: readonly number[], broker: string): Acknowledged[] {
     return acks.filter(({ record, type }, index) => {
       if (type !== 'accept' && type !== 'reject') return false;
-      if (errors[index] === Errors.NONE) this.#options.history.confirmed(recordKey(record), broker, this.#now);
+      if (errors[index] === Errors.NONE) this.#options.history.confirmed(record, type, broker, this.#now);
       return errors[index] === Errors.COORDINATOR_NOT_AVAILABLE;
     });
   }

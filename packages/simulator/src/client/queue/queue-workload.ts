@@ -1,9 +1,8 @@
 import { Cluster } from '@moldau/client';
 import { Errors, type Ports } from '@moldau/core';
 import { ACCEPTS_DEAD_LETTERS, ResourceType } from '@moldau/metadata';
-import type { PartitionCheck } from '../../checks/partition/partition-check.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
-import { type QueueContents, QueueHistory } from '../../history/queue-history.ts';
+import { QueueHistory, recordKey } from '../../history/queue-history.ts';
 import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';
 import { COMPACTED_TOPIC } from '../compacted-topic.ts';
 import { createTopic } from '../create-topic.ts';
@@ -11,7 +10,7 @@ import { encodeValue } from '../record-value.ts';
 import { sleep } from '../sleep.ts';
 import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
 import { QueueClient } from './queue-client.ts';
-import { contentsOf, lettersOf } from './queue-contents.ts';
+import { observeQueue } from './queue-observer.ts';
 import { QueueResets } from './queue-resets.ts';
 import { QueueWorker } from './queue-worker.ts';
 import { SdkQueueWorker } from './sdk-queue-worker.ts';
@@ -33,7 +32,7 @@ const JOBS = 'jobs';
 const LETTERS = 'dlq.workers';
 const TOPICS = [JOBS, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC];
 const PARTITIONS = 2;
-const PRODUCER_PAUSE_MS = 600;
+const PRODUCER_PAUSE_MS = 250;
 const OPERATOR_PAUSE_MS = 8000;
 const POLL_MS = 500;
 
@@ -47,29 +46,24 @@ export class QueueWorkload {
   readonly #world: ClusterWorld;
   readonly #options: QueueOptions;
   readonly #history: QueueHistory;
-  /** The highest log start offset of any leader, by topic and partition. */
-  readonly #deletedTo = new Map<string, number>();
   #workers: (QueueWorker | SdkQueueWorker)[] = [];
   #resets: QueueResets | undefined;
-  #finished: readonly Pick<QueueContents, 'topic' | 'partition' | 'finishedTo'>[] = [];
   #isStopped = false;
 
   constructor(world: ClusterWorld, options: QueueOptions) {
     this.#world = world;
     this.#options = options;
     this.#history = new QueueHistory(options.deliveryLimit);
-    world.monitor.addChecks(undefined, ({ topicName, partition }) =>
-      TOPICS.includes(topicName) ? [this.#logStartWatcher(`${topicName}-${partition}`)] : [],
-    );
+    observeQueue(world.monitor, { group: GROUP, topics: TOPICS, deadLetterTopic: LETTERS }, this.#history);
   }
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
     return [...this.#history.checks, ...(this.#resets ? [this.#resets] : [])];
   }
 
-  /** Whether each check has had something to compare, other than the one at the end. */
+  /** Whether each check has had something to compare. */
   get provesEnough(): boolean {
-    return this.#history.neverAgain.compared > 0 && Boolean(this.#resets?.compared);
+    return this.#resets !== undefined && this.checks.every(({ compared }) => compared > 0);
   }
 
   start(): void {
@@ -78,14 +72,6 @@ export class QueueWorkload {
 
   stop(): void {
     this.#isStopped = true;
-  }
-
-  /** Compares the history with the logs, which must be at rest. */
-  checkAtRest(): void {
-    const partitions = this.#finished.map((each) =>
-      contentsOf(this.#world, each, this.#deletedTo.get(`${each.topic}-${each.partition}`) ?? 0),
-    );
-    this.#history.checkAtRest(partitions, lettersOf(this.#world, LETTERS));
   }
 
   async #run(ports: Ports): Promise<void> {
@@ -167,40 +153,28 @@ export class QueueWorkload {
     await setConsent(true);
   }
 
-  /** Describes a partition that the group has not finished, or notes where each of them ends. */
+  /** Describes a partition that the group has not finished, by its committed state or by the lag that it reports. */
   async #lagging(client: QueueClient): Promise<string | undefined> {
+    const { monitor } = this.#world;
     const request = { groups: [{ groupId: GROUP, topics: null }] };
     const response = await client.toCoordinator(
       'describeShareGroupOffsets',
       request,
       ({ groups }) => groups[0]!.errorCode,
     );
-    const topics = response?.groups[0]?.topics ?? [];
-    if (topics.length < TOPICS.length) return 'the offsets of the share group cannot be described';
-    const all = topics.flatMap(({ topicName: topic, partitions }) =>
-      partitions.map(({ partitionIndex: partition, startOffset, lag }) => ({
-        topic,
-        partition,
-        finishedTo: startOffset,
-        lag,
-      })),
-    );
-    this.#finished = all;
-    const behind = all.find(({ lag }) => lag !== 0);
-    return behind && `the share group has a lag of ${behind.lag} on ${behind.topic}-${behind.partition}`;
-  }
-
-  #logStartWatcher(label: string): PartitionCheck {
-    const watcher = {
-      name: 'Q1 the log start excuses the records below it',
-      compared: 0,
-      leading: ({ memory }: Parameters<NonNullable<PartitionCheck['leading']>>[0]) => {
-        watcher.compared++;
-        if (memory.startOffset > (this.#deletedTo.get(label) ?? 0)) this.#deletedTo.set(label, memory.startOffset);
-        return undefined;
-      },
-    };
-    return watcher;
+    for (const topic of TOPICS) {
+      const registered = monitor.image.topicNamed(topic);
+      if (registered === undefined) return `topic ${topic} does not exist`;
+      const described = response?.groups[0]?.topics.find(({ topicName }) => topicName === topic);
+      for (const { partition } of registered.partitions) {
+        const offset = this.#history.firstUnfinished({ topic, partition });
+        if (offset < monitor.committedTo(registered.id, partition))
+          return `the share group has not finished ${recordKey({ topic, partition, offset })}`;
+        const lag = described?.partitions.find(({ partitionIndex }) => partitionIndex === partition)?.lag;
+        if (lag !== 0) return `the share group reports a lag of ${lag} on ${topic}-${partition}`;
+      }
+    }
+    return undefined;
   }
 }
 

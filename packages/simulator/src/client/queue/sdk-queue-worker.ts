@@ -1,8 +1,7 @@
 import { Cluster, type ConsumerRecord, type Job, NonRetriableError, type Queue } from '@moldau/client';
 import { MoldauError, type Ports } from '@moldau/core';
-import { recordKey } from '../../history/queue-history.ts';
+import { valueText } from '../../history/committed-records.ts';
 import { sleep } from '../sleep.ts';
-import { valueText } from './queue-session.ts';
 import type { QueueWorkerOptions } from './queue-worker.ts';
 
 /** The longest time for which one `Queue` is used. */
@@ -57,7 +56,7 @@ export class SdkQueueWorker {
     const handle = async (record: ConsumerRecord) => {
       const outcome = await this.#process(record);
       if (outcome === 'release') throw new Error('the job has failed');
-      history.sent(recordKey(record), outcome);
+      history.sent(record, outcome);
       if (outcome === 'reject') throw new NonRetriableError('the job cannot succeed');
     };
     return queue.run({ concurrency: JOBS_MAX, backoff: { initialMs: 100, maxMs: 1000 }, discardFailed: true, handle });
@@ -74,11 +73,10 @@ export class SdkQueueWorker {
 
   async #settle(job: Job): Promise<void> {
     const { history, world } = this.#options;
-    const key = recordKey(job.record);
     const outcome = await this.#process(job.record);
     if (outcome === 'release') return void job.release({ delayMs: this.#ports.random.integer(500) });
-    history.sent(key, outcome);
-    const confirmed = () => history.confirmed(key, 'a leader', world.scheduler.now);
+    history.sent(job.record, outcome);
+    const confirmed = () => history.confirmed(job.record, outcome, 'a leader', world.scheduler.now);
     (outcome === 'accept' ? job.ack() : job.reject()).then(confirmed, () => {});
   }
 

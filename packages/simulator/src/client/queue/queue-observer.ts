@@ -1,0 +1,62 @@
+import type { TopicId } from '@moldau/core';
+import { groupRecords } from '@moldau/kafka-protocol';
+import { type DecodedRecord, decodeBatch, isControl } from '@moldau/records';
+import type { ClusterMonitor } from '../../checks/cluster-monitor.ts';
+import { CommittedBatches } from '../../checks/partition/committed-batches.ts';
+import type { PartitionCheck } from '../../checks/partition/partition-check.ts';
+import { type CommittedRecords, valueText } from '../../history/committed-records.ts';
+import type { QueueHistory, QueueLetter } from '../../history/queue-history.ts';
+
+export interface ObservedQueue {
+  readonly group: string;
+  readonly topics: readonly string[];
+  readonly deadLetterTopic: string;
+}
+
+/** Reports to the history what the cluster commits to the group's topics, to its state and to its dead letters. */
+export function observeQueue(monitor: ClusterMonitor, queue: ObservedQueue, history: QueueHistory): void {
+  const stateCommitted = (batch: Buffer) => {
+    for (const { key, value } of isControl(batch) ? [] : decodeBatch(batch)) {
+      const record = groupRecords.decode(key, value);
+      if (record?.type !== 'ShareSnapshot' && record?.type !== 'ShareUpdate') continue;
+      const { groupId, topicId, partition } = record.key;
+      if (groupId !== queue.group) continue;
+      const topic = monitor.image.topics.get(topicId as TopicId)!.name;
+      history.stored({ topic, partition }, record.value!, record.type === 'ShareSnapshot');
+    }
+  };
+  const lettersCommitted = (batch: Buffer) => {
+    for (const record of decodeBatch(batch)) history.lettered(letterOf(record));
+  };
+  monitor.addChecks(undefined, ({ topicName: topic, partition }) => {
+    if (topic === '__consumer_offsets') return [new CommittedBatches(stateCommitted)];
+    if (topic === queue.deadLetterTopic) return [new CommittedBatches(lettersCommitted)];
+    if (!queue.topics.includes(topic)) return [];
+    const records = history.recordsOf({ topic, partition });
+    return [new CommittedBatches((batch) => records.add(batch)), logStartWatcher(records)];
+  });
+}
+
+function letterOf({ headers, value }: DecodedRecord): QueueLetter {
+  const header = (name: string) => String(headers.find(([each]) => each === `__dlq.errors.${name}`)![1]);
+  return {
+    topic: header('topic'),
+    partition: Number(header('partition')),
+    offset: Number(header('offset')),
+    deliveryCount: Number(header('delivery.count')),
+    value: header('message').includes('not included') ? undefined : valueText(value),
+  };
+}
+
+function logStartWatcher(records: CommittedRecords): PartitionCheck {
+  const watcher = {
+    name: 'Q1 the log start excuses the records below it',
+    compared: 0,
+    leading: ({ memory }: Parameters<NonNullable<PartitionCheck['leading']>>[0]) => {
+      watcher.compared++;
+      records.deletedTo = Math.max(records.deletedTo, memory.startOffset);
+      return undefined;
+    },
+  };
+  return watcher;
+}
