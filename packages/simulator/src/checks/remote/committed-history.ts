@@ -2,6 +2,8 @@ import {
   baseOffset,
   baseSequenceOf,
   batchBytes,
+  type DecodedRecord,
+  decodeBatch,
   decodeControlRecord,
   isControl,
   isTransactional,
@@ -67,6 +69,15 @@ export class CommittedHistory implements PartitionCheck {
   epochAt(offset: number): number {
     const batch = this.batches.find((each) => nextOffset(each) > offset);
     return batch === undefined || offset < 0 ? -1 : leaderEpochOf(batch);
+  }
+
+  /** The first record, or marker, with at least this timestamp. */
+  firstRecordSince(time: number): DecodedRecord | undefined {
+    for (const batch of this.batches) {
+      const found = decodeBatch(batch).find(({ timestamp }) => timestamp >= time);
+      if (found !== undefined) return found;
+    }
+    return undefined;
   }
 
   /** The transactions that have a batch or their marker in the range. */

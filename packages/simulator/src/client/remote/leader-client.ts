@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, type Ports } from '@moldau/core';
+import { type ErrorCode, Errors, type Ports, type TopicId } from '@moldau/core';
 import { KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { sleep } from '../sleep.ts';
@@ -9,6 +9,8 @@ export interface Place {
 }
 
 export interface FetchOptions {
+  /** With it, no other topic of the same name serves the fetch. */
+  readonly topicId?: TopicId;
   readonly isCommitted?: boolean;
   readonly lastFetchedEpoch?: number;
   readonly maxBytes?: number;
@@ -37,17 +39,17 @@ export class LeaderClient {
   }
 
   async fetch(place: Place, fetchOffset: number, options: FetchOptions = {}): Promise<Fetched> {
-    const { isCommitted = false, lastFetchedEpoch = -1, maxBytes = 1 << 20, maxWaitMs = 500 } = options;
+    const { topicId, isCommitted = false, lastFetchedEpoch = -1, maxBytes = 1 << 20, maxWaitMs = 500 } = options;
     const partitions = [{ partition: place.partition, fetchOffset, lastFetchedEpoch, partitionMaxBytes: maxBytes }];
     const request = {
       maxWaitMs,
       minBytes: 1,
       maxBytes,
       isolationLevel: Number(isCommitted),
-      topics: [{ topic: place.topic, partitions }],
+      topics: [{ topic: place.topic, ...(topicId && { topicId }), partitions }],
     };
     const found = await this.#send(place, async (connection) => {
-      const { responses } = await connection.request('fetch', request, { maxVersion: 12 });
+      const { responses } = await connection.request('fetch', request, { maxVersion: topicId ? 13 : 12 });
       return responses[0]!.partitions[0]!;
     });
     const records = Buffer.from((found.records as Buffer | null) ?? []);

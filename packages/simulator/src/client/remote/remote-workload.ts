@@ -43,11 +43,11 @@ export class RemoteWorkload {
   }
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
-    return [this.#checks, this.#reader, this.#restore];
+    return [this.#checks, this.#reader.fetches, this.#reader.searches, this.#restore];
   }
 
   get hasReadRemotely(): boolean {
-    return this.#reader.compared > 0;
+    return this.#reader.fetches.compared > 0 && this.#reader.searches.compared > 0;
   }
 
   start(): void {
@@ -59,9 +59,10 @@ export class RemoteWorkload {
       this.#operator = operator;
       void operator.operate(pauseMs);
       void operator.write();
+      void this.#reader.run(ports, newClient(), ARCHIVE_TOPIC, false);
       for (const topic of LASTING_TOPICS) {
         void sleep(ports, enableAtMs).then(() => operator.enable(topic));
-        void this.#reader.run(ports, newClient(), topic);
+        void this.#reader.run(ports, newClient(), topic, true);
       }
     });
   }
@@ -105,8 +106,9 @@ export class RemoteWorkload {
   }
 
   #localStartOf({ topic, partition }: Place): number {
-    const { id, partitions } = this.#world.image.topicNamed(topic)!;
-    const leader = this.#world.members[partitions[partition]!.leader - 1];
-    return leader?.running?.node.logs.get(id, partition)?.startOffset ?? 0;
+    const found = this.#world.image.topicNamed(topic);
+    if (found === undefined) return 0;
+    const leader = this.#world.members[found.partitions[partition]!.leader - 1];
+    return leader?.running?.node.logs.get(found.id, partition)?.startOffset ?? 0;
   }
 }
