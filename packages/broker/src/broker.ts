@@ -270,6 +270,7 @@ export class Broker implements ApiBroker {
       random,
       logger,
       heartbeatMs: configuration['broker.heartbeat.interval.ms'],
+      sessionTimeoutMs: configuration['broker.session.timeout.ms'],
       replicas,
       directories: directories && new DirectoryReport({ directories, replicas, clock, logger, timeoutMs }),
       appliedMetadata: options.appliedMetadata,
@@ -297,6 +298,7 @@ export class Broker implements ApiBroker {
     this.shares.imageChanged(delta);
     this.traffic.imageChanged(delta);
     this.deletedTopics.imageChanged(delta);
+    this.lifecycle.metadataBarrier.release();
     if (this.lifecycle.state === 'fenced') this.lifecycle.sendHeartbeat(); // The controller unfences a broker once it has caught up.
   }
 

@@ -12,7 +12,10 @@ import { StateWriter } from './state/state-writer.ts';
 
 /** What the groups on one broker have in common. */
 export interface LedGroupOwner {
-  readonly host: Pick<ShareHost, 'image' | 'configuration' | 'scheduler' | 'clock' | 'logger'> & {
+  readonly host: Pick<
+    ShareHost,
+    'image' | 'configuration' | 'scheduler' | 'clock' | 'logger' | 'whenMetadataIsCurrent'
+  > & {
     readonly replicas: Pick<ShareHost['replicas'], 'partition' | 'confirmEnd'>;
   };
   readonly deadLetters: DeadLetterSink;
@@ -37,6 +40,7 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
   readonly commitTimeoutMs: number;
   settings: ShareGroupSettings;
   readonly #owner: LedGroupOwner;
+  #metadata: 'unchecked' | 'awaited' | 'current' = 'unchecked';
 
   constructor(groupId: string, owner: LedGroupOwner) {
     const { image, configuration, scheduler, clock, logger } = owner.host;
@@ -57,6 +61,10 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
 
   get isEmpty(): boolean {
     return this.sessions.size + this.partitions.size === 0;
+  }
+
+  get hasCurrentSettings(): boolean {
+    return this.#metadata === 'current';
   }
 
   nextNumber(floor?: number): number {
@@ -114,12 +122,25 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
     }
   }
 
+  /** The group may have been configured a moment ago. By the defaults, this broker would skip records and discard others. */
+  #awaitMetadata(): void {
+    if (this.#metadata !== 'unchecked') return;
+    this.#metadata = 'awaited';
+    this.#owner.host.whenMetadataIsCurrent(() => {
+      this.#metadata = 'current';
+      this.reconfigure();
+    });
+  }
+
   #open({ topicId, partition: index }: TopicIdPartition): SharePartition | ShareError {
     const { image, replicas } = this.#owner.host;
     const disabled = sharesDisabledReason(image);
     if (disabled !== undefined) return shareError(Errors.UNSUPPORTED_VERSION, disabled);
     const partition = replicas.partition(topicId, index);
-    if (partition?.role.kind === 'leader') return new SharePartition(partition, this);
+    if (partition?.role.kind === 'leader') {
+      this.#awaitMetadata();
+      return new SharePartition(partition, this);
+    }
     if (image.partition(topicId, index) !== undefined) return shareError(Errors.NOT_LEADER_OR_FOLLOWER);
     return shareError(image.topics.has(topicId) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID);
   }

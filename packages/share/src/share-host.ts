@@ -25,6 +25,8 @@ export interface ShareHost {
   readonly timers: Timers;
   readonly transport: Transport;
   readonly logger: Logger;
+  /** Calls `done` when `image` has all that is committed now, or when no controller can say what that is. */
+  whenMetadataIsCurrent(done: () => void): void;
   /** Creates a topic that accepts dead letters. `done` receives why it failed, if it did. */
   createDeadLetterTopic(name: string, done: (failure?: string) => void): void;
 }

@@ -18,6 +18,7 @@ import type { GroupCoordinator } from '../coordination/groups/group-coordinator.
 import type { ProducerIds } from '../coordination/transactions/producer-ids.ts';
 import type { Transactions } from '../coordination/transactions/transactions.ts';
 import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
+import type { MetadataBarrier } from '../lifecycle/metadata-barrier.ts';
 import type { QuorumView } from '../quorum-view.ts';
 import type { ClientQuotas } from '../requests/client-quotas.ts';
 import type { RequestScheduler } from '../requests/request-scheduler.ts';
@@ -40,7 +41,7 @@ export interface ApiBroker {
   readonly shares: ShareManager;
   readonly transactions: Transactions;
   readonly producerIds: ProducerIds;
-  readonly lifecycle: { readonly brokerEpoch: BrokerEpoch };
+  readonly lifecycle: { readonly brokerEpoch: BrokerEpoch; readonly metadataBarrier: Pick<MetadataBarrier, 'wait'> };
   readonly traffic: ClientTraffic;
   /** Collects the offsets of topics from their leaders. */
   readonly stats: { offsets(topics: readonly string[], done: (offsets: ClusterOffsets) => void): void };

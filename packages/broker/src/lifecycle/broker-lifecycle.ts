@@ -22,6 +22,7 @@ import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import type { ActiveController } from './controller-call.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 import type { DirectoryReport } from './directory-report.ts';
+import { MetadataBarrier } from './metadata-barrier.ts';
 
 type HeartbeatRequest = messages.peer.HeartbeatRequest;
 type HeartbeatResponse = messages.peer.HeartbeatResponse;
@@ -70,6 +71,7 @@ export interface LifecycleOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly heartbeatMs: number;
+  readonly sessionTimeoutMs: number;
   readonly replicas: LifecycleReplicas;
   /** Undefined if the broker has only one log directory. */
   readonly directories?: DirectoryReport | undefined;
@@ -90,6 +92,7 @@ const KAFKA_READY_MESSAGE = 'Transitioning from RECOVERY to RUNNING';
 
 /** Registers the broker, sends heartbeats to the active controller, and performs the controlled shutdown (KIP-631). */
 export class BrokerLifecycle {
+  readonly metadataBarrier: MetadataBarrier;
   readonly #options: LifecycleOptions;
   #state: LifecycleState = 'registering';
   #wasActive = false;
@@ -113,6 +116,12 @@ export class BrokerLifecycle {
     this.#options = options;
     this.#cleanShutdownEpoch = options.identity.cleanShutdownEpoch;
     this.#lost = options.identity.lost;
+    this.metadataBarrier = new MetadataBarrier({
+      ...options,
+      sendHeartbeat: () => this.sendHeartbeat(),
+      // By then a controller has moved this broker's leaderships, even if it had to be elected first.
+      giveUpAt: () => (this.#confirmedAt + 2 * options.sessionTimeoutMs) as Instant,
+    });
   }
 
   get state(): LifecycleState {
@@ -170,6 +179,7 @@ export class BrokerLifecycle {
   /** Stops the heartbeats and cancels pending calls. */
   close(): void {
     this.#closed = true;
+    this.metadataBarrier.close();
     this.#timer?.cancel();
     this.#registration?.cancel();
     this.#stream?.stream.cancel();
@@ -302,6 +312,7 @@ export class BrokerLifecycle {
     const sentAt = this.#stream?.sentAt.shift();
     if (response.error !== Errors.NONE) return;
     if (!response.fenced && sentAt !== undefined) this.#confirmedAt = sentAt;
+    if (sentAt !== undefined) this.metadataBarrier.reported(sentAt, response.metadataOffset);
     if (this.#state === 'leaving') {
       if (response.shouldShutDown) this.#finishLeaving();
       return;

@@ -142,7 +142,8 @@ export class BrokerCluster {
     }
     if (registered.fenced && metadataOffset > brokerEpoch)
       this.controller.publish(metadataRecord('BrokerRegistrationChangeRecord', { ...change, fenced: -1 }));
-    return { ...result, fenced: this.controller.image.brokers.get(registered.id)!.fenced };
+    const { brokers, endOffset } = this.controller.image;
+    return { ...result, fenced: brokers.get(registered.id)!.fenced, metadataOffset: endOffset };
   };
 
   allocate = (): messages.peer.AllocateProducerIdsResponse => {

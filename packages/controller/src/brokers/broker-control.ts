@@ -67,6 +67,7 @@ export class BrokerControl {
     return respond(
       Response.create({
         caughtUp,
+        metadataOffset: this.#image.endOffset,
         fenced: shouldShutDown || after.fenced,
         shouldShutDown,
         positionsWanted: byTopic(wanted),

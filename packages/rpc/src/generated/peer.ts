@@ -380,6 +380,8 @@ export interface HeartbeatResponse {
   sizesWanted: boolean;
   /** the response to want_log_dirs: why the level cannot be raised yet */
   logDirsWait: string;
+  /** the end offset of the metadata that is committed; 0 from an older controller */
+  metadataOffset: number;
 }
 export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse', [
   [1, 'error', 'int32'],
@@ -390,6 +392,7 @@ export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse',
   [6, 'positionsWanted', TopicPartitions, 'repeated'],
   [7, 'sizesWanted', 'bool'],
   [8, 'logDirsWait', 'string'],
+  [9, 'metadataOffset', 'int64'],
 ]);
 
 export interface IsrMember {

@@ -34,6 +34,8 @@ import { SharedLog } from './shared-log.ts';
 export interface SharePartitionOwner {
   readonly groupId: string;
   readonly settings: ShareGroupSettings;
+  /** False until the broker knows the configs that the group had when it was first served here. */
+  readonly hasCurrentSettings: boolean;
   readonly commitTimeoutMs: number;
   readonly writer: Pick<StateWriter, 'schedule'>;
   readonly deadLetters: DeadLetterSink;
@@ -199,7 +201,8 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
 
   /** Called when the group's settings may have changed. */
   reconfigured(): void {
-    if (this.#phase === 'open') this.#changed();
+    if (this.#phase === 'new') this.#open();
+    else if (this.#phase === 'open') this.#changed();
   }
 
   /** Undefined until the state is open. */
@@ -305,6 +308,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
 
   /** Waits until the high watermark is at least the previous leader's. A lower one would look like a truncation. */
   #open(): void {
+    if (!this.#owner.hasCurrentSettings) return;
     const { offsetReset, isReadCommitted } = this.#owner.settings;
     const latest = this.partition.latestOffset(isReadCommitted);
     if (latest.error !== Errors.NONE) return;

@@ -12,6 +12,26 @@ function cutFromCoordinator(cluster: ShareCluster, leader = 1): void {
   cluster.world.cut(cluster.broker(leader).node, cluster.broker(cluster.leaderOf(OFFSETS)).node);
 }
 
+describe('a leader that has not served the group yet', () => {
+  test('waits for the group configs that its metadata lacks, instead of skipping records by the defaults', () => {
+    const cluster = new ShareCluster({ 'share.auto.offset.reset': 'latest' });
+    cluster.produce(3);
+    cluster.broker(1).metadataLags = true;
+    cluster.configure({ 'share.auto.offset.reset': 'earliest' });
+    const a = cluster.consumer('a');
+    expect(a.fetch({ maxWaitMs: 10_000 })).toEqual([]);
+    cluster.broker(1).loadMetadata();
+    expect(a.fetch()).toEqual(['0-2#1']);
+  });
+
+  test('serves it although no controller responds', () => {
+    const cluster = new ShareCluster();
+    cluster.produce(3);
+    cluster.hasController = false;
+    expect(cluster.consumer('a').fetch({ maxWaitMs: 10_000 })).toEqual(['0-2#1']);
+  });
+});
+
 describe('a new leader', () => {
   test('keeps acknowledgements, delivery counts and delays, but no locks', () => {
     const cluster = new ShareCluster({ 'share.retry.backoff.ms': '10000' });

@@ -18,6 +18,7 @@ export function shareHost(broker: ApiBroker, transport: Transport): ShareHost {
         image.topicNamed(OFFSETS_TOPIC)?.partitions[groups.shards.partitionOf(groupId)!]?.leader ?? NO_LEADER,
       storeState: (groupId, operations, done) => groups.submit('shareState', { groupId, operations }, CALLER, done),
     },
+    whenMetadataIsCurrent: (done) => broker.lifecycle.metadataBarrier.wait(done),
     createDeadLetterTopic: (name, done) => createDeadLetterTopic(broker, name, done),
   };
 }

@@ -181,6 +181,7 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
       scheduler: { now, atIterationEnd, at: (_, target) => ({ target }) as WheelEntry, cancel() {} },
       clock: { wall: () => 0 as Timestamp },
       nextNumber: (floor) => (floor === undefined ? this.#start.writerEpoch : floor + 1),
+      hasCurrentSettings: true,
       count() {},
       confirmEnd: (_, done) => done(true),
       partitionClosed: () => {
