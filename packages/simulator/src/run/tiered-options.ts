@@ -21,7 +21,7 @@ export function withTieredStorage(common: RunOptions, random: SeededRandom): Run
         'remote.log.storage.url': 's3://simulated',
         'remote.log.storage.request.timeout.ms': 2500,
         'remote.log.manager.task.interval.ms': random.pick([300, 1000]),
-        'remote.log.cache.bytes': random.pick([3 * chunkBytes, 3 * chunkBytes, 1 << 20]),
+        'remote.log.cache.bytes': random.pick([3 * chunkBytes, 20 * chunkBytes, 1 << 20]),
       },
     },
     remote: {

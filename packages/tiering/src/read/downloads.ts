@@ -18,6 +18,8 @@ export class Miss {
   readonly waiting = new Set<Wake>();
   readonly since: Instant;
   triedAt: Instant;
+  /** When a reader last wanted it. Undefined if it is only read ahead. */
+  polledAt: Instant | undefined;
 
   constructor(now: Instant) {
     this.since = now;
@@ -29,6 +31,10 @@ export class Miss {
 const WAIT_MS_MAX = 30_000;
 /** How long a failure that is remembered after its readers have gone. */
 const REMEMBERED_MS = 60_000;
+/** A download that no reader has polled for this long may have lost its readers. */
+const UNWANTED_MS = 10_000;
+/** How long a waiting reader has to poll again after it was woken. */
+const REPOLL_MS = 10;
 
 type Host = Pick<Ports, 'clock' | 'timers' | 'logger'>;
 
@@ -51,6 +57,7 @@ export class Downloads {
     if (cached !== undefined) return cached;
     const miss = this.#missOf(key);
     miss.waiting.add(wake);
+    miss.polledAt = this.#host.clock.now();
     if (miss.state === 'idle') {
       miss.state = 'running';
       begin();
@@ -68,6 +75,26 @@ export class Downloads {
     return this.poll<Value>(key, wake, () =>
       this.run([{ key, reservedBytes: 0 }], async () => [await read()], bytesOf),
     );
+  }
+
+  /**
+   * Calls `begin` when the cache has reserved room for a polled key. If its readers have gone by then, it drops the
+   * download, which would occupy the room unread while all later readers wait.
+   */
+  reserve(key: string, bytes: number, begin: () => void): void {
+    const miss = this.#missOf(key);
+    const isWanted = () => this.#host.clock.now() - miss.polledAt! < UNWANTED_MS;
+    const decide = () => {
+      if (isWanted()) return begin();
+      this.#misses.delete(key);
+      this.cache.release(bytes);
+    };
+    this.cache.reserve(bytes, () => {
+      if (isWanted()) return begin();
+      // The cache grants room in the middle of another reader's poll, which must end first.
+      void Promise.resolve().then(() => wakeAll(miss));
+      this.#lifetime.sleep(REPOLL_MS).then(decide, () => {});
+    });
   }
 
   /** Whether reading ahead may download this. */
@@ -93,7 +120,7 @@ export class Downloads {
             this.#failed(miss, result);
           } else {
             this.#misses.delete(key);
-            this.cache.add(key, result, bytesOf(result), reservedBytes);
+            this.cache.add(key, result, bytesOf(result), reservedBytes, miss.polledAt === undefined);
           }
           wakeAll(miss);
         }

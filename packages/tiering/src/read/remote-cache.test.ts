@@ -31,6 +31,16 @@ test('a chunk whose reader has gone makes way after 30 s', () => {
   expect(cached()).toBe('b');
 });
 
+test('a chunk that was only read ahead makes way for a reader at once', () => {
+  const { cache, download, cached } = smallCache();
+  expect(cache.tryReserve(50)).toBe(true);
+  cache.add('a', 'a', 50, 50, true);
+  download('b', 50);
+  expect(cached()).toBe('ab');
+  download('c', 10);
+  expect(cached()).toBe('bc');
+});
+
 test('a chunk that is larger than the cache gets it alone', () => {
   const { cache, download, cached } = smallCache();
   download('a', 10);

@@ -18,6 +18,8 @@ export class RemoteCache {
   readonly #capacity: number;
   /** In the order of their arrival. */
   readonly #unread = new Map<string, Entry>();
+  /** The unread entries that no reader has requested. */
+  readonly #ahead = new Map<string, Entry>();
   /** The entries that may be evicted, least recently used first. */
   readonly #read = new Map<string, Entry>();
   readonly #queue = new Set<{ readonly bytes: number; readonly granted: () => void }>();
@@ -68,8 +70,10 @@ export class RemoteCache {
   }
 
   /** Adds an entry that is not cached. An index or manifest needs no reservation, because its size is unknown before. */
-  add(key: string, value: unknown, bytes: number, reservedBytes: number): void {
-    this.#unread.set(key, { value, bytes, keptUntil: (this.#ports.clock.now() + KEPT_MS) as Instant });
+  add(key: string, value: unknown, bytes: number, reservedBytes: number, isReadAhead = false): void {
+    const entry = { value, bytes, keptUntil: (this.#ports.clock.now() + KEPT_MS) as Instant };
+    this.#unread.set(key, entry);
+    if (isReadAhead) this.#ahead.set(key, entry);
     this.#hold(bytes - reservedBytes);
     this.#grant();
   }
@@ -87,6 +91,7 @@ export class RemoteCache {
   }
 
   #markRead(key: string, entry: Entry): void {
+    this.#ahead.delete(key);
     if (this.#unread.delete(key)) {
       this.#heldBytes -= entry.bytes;
       this.#readBytes += entry.bytes;
@@ -104,6 +109,16 @@ export class RemoteCache {
     }
   }
 
+  /** Gives up chunks that were read ahead until there is room. A chunk that is larger than the cache gets it alone. */
+  #makeRoom(bytes: number): boolean {
+    const fits = () => this.#heldBytes === 0 || this.#heldBytes + bytes <= this.#capacity;
+    for (const [key, entry] of this.#ahead) {
+      if (fits()) break;
+      this.#markRead(key, entry);
+    }
+    return fits();
+  }
+
   #grant(): void {
     const { clock, timers } = this.#ports;
     for (const [key, entry] of this.#unread) {
@@ -111,8 +126,7 @@ export class RemoteCache {
       this.#markRead(key, entry);
     }
     for (const request of this.#queue) {
-      // A chunk that is larger than the cache gets it alone.
-      if (this.#heldBytes > 0 && this.#heldBytes + request.bytes > this.#capacity) break;
+      if (!this.#makeRoom(request.bytes)) break;
       this.#queue.delete(request);
       this.#hold(request.bytes);
       request.granted();

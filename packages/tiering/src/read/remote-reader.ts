@@ -78,8 +78,9 @@ export class RemoteReader {
 
   chunk(segment: RemoteSegment, chunk: Chunk, wake: Wake): Buffer | Miss {
     const { downloads } = this.#tier;
-    return downloads.poll<Buffer>(chunkKey(segment, chunk), wake, () =>
-      downloads.cache.reserve(chunk.length, () => this.#download(segment, [chunk])),
+    const key = chunkKey(segment, chunk);
+    return downloads.poll<Buffer>(key, wake, () =>
+      downloads.reserve(key, chunk.length, () => this.#download(segment, [chunk])),
     );
   }
 
