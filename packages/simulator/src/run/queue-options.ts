@@ -1,8 +1,12 @@
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { RunOptions } from './run-options.ts';
+import { withObjectStore } from './tiered-options.ts';
 
-/** Adds a share group to a run. Its locks and sessions are short, and in some runs its limits are low. */
-export function withQueue(common: RunOptions, random: SeededRandom): RunOptions {
+/** Adds a share group to a run. Its locks and sessions are short, and in some runs its limits are low or a topic is tiered. */
+export function withQueue(drawn: RunOptions, random: SeededRandom): RunOptions {
+  const tiering = random.fork('tiering');
+  const isTiered = tiering.chance(0.5);
+  const common = isTiered ? withObjectStore(drawn, tiering) : drawn;
   const settings = {
     ...common.cluster.settings,
     'group.share.min.record.lock.duration.ms': 1000,
@@ -22,6 +26,7 @@ export function withQueue(common: RunOptions, random: SeededRandom): RunOptions 
       backoffMs: random.pick([0, 300]),
       retentionMs: random.pick([5000, -1]),
       letterlessMs: random.pick([0, 15_000]),
+      isTiered,
     },
   };
 }

@@ -2,8 +2,8 @@ import { type FaultName, storeFaults } from '../faults/fault.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { RunOptions } from './run-options.ts';
 
-/** Adds an object store and its faults to a run. Segments, parts and the cache are tiny, and local retention is short. */
-export function withTieredStorage(common: RunOptions, random: SeededRandom): RunOptions {
+/** Adds an object store and its faults to a run. Parts and the cache are tiny. */
+export function withObjectStore(common: RunOptions, random: SeededRandom): RunOptions {
   const chunkBytes = random.pick([500, 2000]);
   const { faults } = common;
   return {
@@ -24,6 +24,14 @@ export function withTieredStorage(common: RunOptions, random: SeededRandom): Run
         'remote.log.cache.bytes': random.pick([3 * chunkBytes, 20 * chunkBytes, 1 << 20]),
       },
     },
+    faults: faults && { ...faults, kinds: [...faults.kinds, ...(Object.keys(storeFaults) as FaultName[])] },
+  };
+}
+
+/** Adds an object store and the workload on tiered topics. Their segments are tiny, and local retention is short. */
+export function withTieredStorage(common: RunOptions, random: SeededRandom): RunOptions {
+  return {
+    ...withObjectStore(common, random),
     remote: {
       configs: {
         'remote.storage.enable': 'true',
@@ -35,6 +43,5 @@ export function withTieredStorage(common: RunOptions, random: SeededRandom): Run
       enableAtMs: random.pick([0, 0, 8000]),
       pauseMs: random.pick([1500, 4000]),
     },
-    faults: faults && { ...faults, kinds: [...faults.kinds, ...(Object.keys(storeFaults) as FaultName[])] },
   };
 }

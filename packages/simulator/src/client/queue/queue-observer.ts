@@ -33,7 +33,7 @@ export function observeQueue(monitor: ClusterMonitor, queue: ObservedQueue, hist
     if (topic === queue.deadLetterTopic) return [new CommittedBatches(lettersCommitted)];
     if (!queue.topics.includes(topic)) return [];
     const records = history.recordsOf({ topic, partition });
-    return [new CommittedBatches((batch) => records.add(batch)), logStartWatcher(records)];
+    return [new CommittedBatches((batch) => records.add(batch)), logStartWatcher(monitor, records)];
   });
 }
 
@@ -48,13 +48,16 @@ function letterOf({ headers, value }: DecodedRecord): QueueLetter {
   };
 }
 
-function logStartWatcher(records: CommittedRecords): PartitionCheck {
+/** The log of a tiered topic starts where the committed metadata says, whatever its leader has on disk. */
+function logStartWatcher(monitor: ClusterMonitor, records: CommittedRecords): PartitionCheck {
   const watcher = {
     name: 'Q1 the log start excuses the records below it',
     compared: 0,
-    leading: ({ memory }: Parameters<NonNullable<PartitionCheck['leading']>>[0]) => {
+    leading: ({ memory, partition: { topicId, partition } }: Parameters<NonNullable<PartitionCheck['leading']>>[0]) => {
       watcher.compared++;
-      records.deletedTo = Math.max(records.deletedTo, memory.startOffset);
+      const { remote } = monitor.image;
+      const start = remote.topics.has(topicId) ? remote.pointer(topicId, partition)?.startOffset : memory.startOffset;
+      records.deletedTo = Math.max(records.deletedTo, start ?? 0);
       return undefined;
     },
   };

@@ -25,6 +25,8 @@ export interface QueueOptions {
   readonly retentionMs: number;
   /** How long the dead-letter topic is missing at the start. */
   readonly letterlessMs: number;
+  /** Whether `jobs` keeps its records in the object store, and on disk only until they are uploaded. */
+  readonly isTiered: boolean;
 }
 
 const GROUP = 'workers';
@@ -32,6 +34,7 @@ const JOBS = 'jobs';
 const LETTERS = 'dlq.workers';
 const TOPICS = [JOBS, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC];
 const PARTITIONS = 2;
+const TIERED = { 'remote.storage.enable': 'true', 'local.retention.ms': '0', 'file.delete.delay.ms': '2000' };
 const PRODUCER_PAUSE_MS = 250;
 const OPERATOR_PAUSE_MS = 8000;
 const POLL_MS = 500;
@@ -76,10 +79,11 @@ export class QueueWorkload {
 
   async #run(ports: Ports): Promise<void> {
     const world = this.#world;
-    const { workers, lockMs, retentionMs } = this.#options;
+    const { workers, lockMs, retentionMs, isTiered } = this.#options;
     const clientOf = (groupId: string) => new QueueClient(ports, world.addresses, groupId);
     const client = clientOf(GROUP);
-    const jobs = await this.#createTopic(ports, JOBS, { 'retention.ms': String(retentionMs), 'segment.ms': '1000' });
+    const configs = { 'retention.ms': String(retentionMs), 'segment.ms': '1000', ...(isTiered && TIERED) };
+    const jobs = await this.#createTopic(ports, JOBS, configs);
     const producing = this.#produce(ports);
     await configure(client, ResourceType.GROUP, GROUP, this.#groupConfigs());
     this.#workers = Array.from({ length: workers }, (_, index) => {
