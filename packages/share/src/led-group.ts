@@ -122,7 +122,7 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
     }
   }
 
-  /** The group may have been configured a moment ago. By the defaults, this broker would skip records and discard others. */
+  /** The group may have been configured a moment ago. By the defaults, this broker would skip or discard records (Q8). */
   #awaitMetadata(): void {
     if (this.#metadata !== 'unchecked') return;
     this.#metadata = 'awaited';

@@ -83,6 +83,8 @@ export const shareMutants: readonly Mutant[] = [
     'coordinator/src/group/share/share-partition-log.ts', 'this.#nextSlot = key.slot + 1;', 'this.#nextSlot = (key.slot + 1) % SLOTS;'),
   mutant(348, 'a waiting share fetch keeps a permission that was revoked', accessTest,
     'broker/src/api/share/share-fetch.ts', 'name !== undefined && authorizer.permissions.may(READ, AclResource.TOPIC, name)', 'name !== undefined'),
+  mutant(349, "a leader serves a share group before it has applied the group's configs", failoverTest,
+    partition, 'if (!this.#owner.hasCurrentSettings) return;', ''),
   mutant(376, 'a share group takes the records that are only in the object store for deleted', tieredTest,
     log, 'return this.#partition.logStartOffset;', 'return this.localStartOffset;'),
   mutant(377, 'a dead letter omits a record that is not downloaded yet', tieredTest,

@@ -11,6 +11,18 @@ const CACHE_TEST = 'tiering/src/read/remote-cache.test.ts';
 /** Bugs in tiered storage. */
 export const tieringMutants: readonly Mutant[] = [
   {
+    id: 350,
+    name: 'a download is made and kept although its readers have gone',
+    edits: [{ file: 'tiering/src/read/downloads.ts', from: 'miss.polledAt! < UNWANTED_MS', to: 'miss.polledAt! >= 0' }],
+    test: READS_TEST,
+  },
+  {
+    id: 351,
+    name: 'a chunk that was only read ahead keeps a reader waiting',
+    edits: [{ file: 'tiering/src/read/remote-cache.ts', from: 'if (isReadAhead) this', to: 'if (false) this' }],
+    test: CACHE_TEST,
+  },
+  {
     id: 400,
     name: 'records above the last stable offset are uploaded',
     edits: [
