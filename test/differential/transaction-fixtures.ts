@@ -24,6 +24,8 @@ export type TransactionKind = (typeof transactionKinds)[number];
 export const noProducer: NamedProducer = { transactionalId: '', producerId: -1, producerEpoch: -1 };
 
 const TIMEOUT_MS = 60_000;
+/** The longest that the brokers allow, so that neither aborts a transaction during a comparison. */
+const TRANSACTION_TIMEOUT_MS = 900_000;
 /** The newest versions before KIP-890, in which a producer adds its partitions explicitly. */
 const BEFORE_KIP_890 = { addPartitionsToTxn: 3, endTxn: 4 } as const;
 const INIT_VERSION = 5;
@@ -71,7 +73,7 @@ export async function createTransaction(
 /** Initializes a new producer with the transactional id, which aborts any open transaction of that id. */
 export function initProducer(peer: Peer, transactionalId: string): Promise<NamedProducer> {
   return until(`${peer.name} has a producer named ${transactionalId}`, async () => {
-    const request = { transactionalId, transactionTimeoutMs: TIMEOUT_MS };
+    const request = { transactionalId, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS };
     const { errorCode, producerId, producerEpoch } = await peer.request('initProducerId', request, INIT_VERSION);
     return errorCode === Errors.NONE && { transactionalId, producerId, producerEpoch };
   });

@@ -27,6 +27,7 @@ const settings = {
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'sasl.enabled.mechanisms': 'PLAIN',
   'num.partitions': 1,
+  'log.retention.ms': -1, // The records are old, and the two brokers would delete them at different times.
   'offsets.topic.num.partitions': 1,
   'transaction.state.log.num.partitions': 1,
   'transaction.state.log.replication.factor': 1,
@@ -40,6 +41,9 @@ const kafkaVersion = await java.install();
 const [forUsers, forBrokers, forVoters] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
 const theirs = await startKafka(1, {
   ...settings,
+  'share.coordinator.state.topic.num.partitions': 1,
+  'share.coordinator.state.topic.replication.factor': 1,
+  'share.coordinator.state.topic.min.isr': 1,
   'super.users': `User:${ROOT};User:ANONYMOUS`, // Kafka's broker connects to its controller as ANONYMOUS
   'controller.quorum.voters': `1@${forVoters}`,
   listeners: `PLAINTEXT://${forBrokers},SASL_PLAINTEXT://${forUsers},CONTROLLER://${forVoters}`,
