@@ -106,7 +106,7 @@ export class Outbox {
         acknowledgement.isSeparate ||= isShared;
         acknowledgement.isRepeated ||= isRetriable;
         if (isShared || isRetriable) this.#sendAgain(partition, acknowledgement);
-        else this.#decide(partition, acknowledgement, this.#outcome(partition, acknowledgement, error), sentAt);
+        else this.#decide(partition, acknowledgement, this.#outcome(partition, acknowledgement, error, sentAt), sentAt);
       }
     }
   }
@@ -162,7 +162,12 @@ export class Outbox {
     decided.done?.(error, sentAt);
   }
 
-  #outcome(partition: QueuePartition, acknowledgement: Acknowledgement, error: number): MoldauError | undefined {
+  #outcome(
+    partition: QueuePartition,
+    acknowledgement: Acknowledgement,
+    error: number,
+    sentAt: Instant,
+  ): MoldauError | undefined {
     if (error === Errors.NONE) return undefined;
     const what = describe(partition, acknowledgement);
     if (error !== Errors.INVALID_RECORD_STATE) {
@@ -170,8 +175,11 @@ export class Outbox {
       const needed = permissionHint(error, ['READ', 'topic', partition.topic], ['READ', 'group', group], client());
       return new MoldauError(errorInfo(error).name, what, needed);
     }
-    // The earlier request may have released the record. Either way it is no longer locked, as the worker wanted.
-    if (acknowledgement.isRepeated && acknowledgement.type === AckType.release) return undefined;
+    // The earlier request may have released the record. Either way it is no longer locked, as the worker wanted,
+    // unless the worker has asked for a delay that is not over yet.
+    const { isRepeated, type, giveUpAt, delayMs = -1 } = acknowledgement;
+    const dueAt = giveUpAt - this.#options.timeoutMs + delayMs;
+    if (isRepeated && type === AckType.release && dueAt <= sentAt) return undefined;
     const hint = 'the record may be delivered again';
     return new MoldauError('INVALID_RECORD_STATE', `${what} failed, because the worker has lost its lock`, {
       hint,

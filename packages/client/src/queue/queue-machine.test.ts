@@ -233,6 +233,25 @@ test('a new leader gets the renewals and the undecided acknowledgements at once,
   expect(outcomes).toEqual(['ok']);
 });
 
+test.each([
+  [60_000, 'INVALID_RECORD_STATE'],
+  [0, 'ok'],
+])(
+  'a repeated release with a delay of %i ms, whose lock the new leader does not know, ends with %s',
+  (delayMs, expected) => {
+    const worker = new Worker(1, 1);
+    worker.deliver(0, {});
+    const outcomes: string[] = [];
+    const confirm = (error: MoldauError | undefined) => void outcomes.push(error?.error ?? 'ok');
+    worker.handle({ type: 'settle', lock: worker.jobs[0]!, decision: { type: AckType.release, delayMs }, confirm });
+    worker.advance(0);
+    worker.lead([{ leader: 1, leaderEpoch: 1 }]);
+    worker.advance(0);
+    worker.decide(1, Errors.INVALID_RECORD_STATE);
+    expect(outcomes).toEqual([expected]);
+  },
+);
+
 test('locks are renewed on a new stream to the same leader', () => {
   const worker = new Worker(1, 1);
   worker.deliver(0, {});
