@@ -176,7 +176,7 @@ export class Outbox {
       return new MoldauError(errorInfo(error).name, what, needed);
     }
     // The earlier request may have released the record. Either way it is no longer locked, as the worker wanted,
-    // unless the worker has asked for a delay that is not over yet.
+    // unless the worker has requested a delay that is not over yet.
     const { isRepeated, type, giveUpAt, delayMs = -1 } = acknowledgement;
     const dueAt = giveUpAt - this.#options.timeoutMs + delayMs;
     if (isRepeated && type === AckType.release && dueAt <= sentAt) return undefined;
