@@ -138,7 +138,7 @@ test('protobufjs reads what we write and we read what it writes', () => {
     positionsWanted: [{ topicId: Buffer.alloc(16, 1), partitions: [0, 1, 300] }],
   };
   const bytes = HeartbeatResponse.encode(value);
-  expect(theirs.toObject(theirs.decode(bytes), { defaults: true })).toEqual(value);
+  expect(theirs.toObject(theirs.decode(bytes), { defaults: true, longs: Number })).toEqual(value);
   expect(HeartbeatResponse.decode(theirs.encode(value).finish())).toEqual(value);
 });
 
