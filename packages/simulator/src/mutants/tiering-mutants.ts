@@ -430,6 +430,7 @@ export const tieringMutants: readonly Mutant[] = [
         from: 'log.highWatermark, log.flushedOffset)',
         to: 'log.highWatermark)',
       },
+      { file: 'tiering/src/replica/local-retention.ts', from: ' || log.flushedOffset < expiredBelow', to: '' },
     ],
     test: UPLOADS_TEST,
   },
