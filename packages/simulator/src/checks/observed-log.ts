@@ -32,6 +32,8 @@ export class Digests {
   readonly #known = new Map<string, number>();
   /** The epochs in `#known`. After a recovery of the quorum, the numbers between them are too many to try. */
   readonly epochs = new Set<LeaderEpoch>();
+  /** The digests of the committed log, by end offset. */
+  readonly committed = new Map<Offset, number | undefined>();
   /** The batches as they were written, before any compaction. */
   readonly #batches: Map<string, Buffer> | undefined;
   /** False if a digest covers only its own batch, because the log may begin at an offset that no replica has reached. */
@@ -173,11 +175,11 @@ export class ObservedLog {
     const first = this.#firstEpoch();
     const within = this.#digests.find(first, startOffset);
     if (within !== undefined) return within;
-    // A batch of an earlier epoch that ended here may have been truncated since. With several candidates the digest is
-    // unknown.
+    // A batch of an earlier epoch that ended here may have been truncated since. With several candidates, the log
+    // continues the one that was committed.
     const earlier = [...this.#digests.epochs].filter((epoch) => epoch < first);
     const known = earlier.flatMap((epoch) => this.#digests.find(epoch, startOffset) ?? []);
-    return known.length === 1 ? known[0] : undefined;
+    return known.length === 1 ? known[0] : this.#digests.committed.get(startOffset);
   }
 
   /** The leader epoch of the oldest remaining batch. */

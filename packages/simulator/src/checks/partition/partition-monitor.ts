@@ -83,7 +83,11 @@ export class PartitionMonitor {
       this.#notify((check) => check.elected?.(replica, epoch, stored));
     }
     replica.highWatermark = partition.highWatermark;
-    if (partition.highWatermark > this.committedTo) this.committedTo = partition.highWatermark;
+    if (partition.highWatermark > this.committedTo) {
+      for (const { endOffset, digest } of replica.log.between(this.committedTo, partition.highWatermark))
+        this.#digests.committed.set(endOffset, digest);
+      this.committedTo = partition.highWatermark;
+    }
     replica.flushedOffset = partition.log.flushedOffset;
     for (const commit of commits.splice(0)) this.#notify((check) => check.committed?.(replica, commit, this.#replicas));
   }
