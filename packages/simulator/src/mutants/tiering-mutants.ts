@@ -14,7 +14,7 @@ export const tieringMutants: readonly Mutant[] = [
     id: 350,
     name: 'a download is made and kept although its readers have gone',
     edits: [{ file: 'tiering/src/read/downloads.ts', from: 'miss.polledAt! < UNWANTED_MS', to: 'miss.polledAt! >= 0' }],
-    test: READS_TEST,
+    test: 'tiering/src/read/downloads.test.ts',
   },
   {
     id: 351,

@@ -148,20 +148,6 @@ test('many readers take turns in a small cache, and none loses its chunk before 
     expect(mostBytes).toBeLessThanOrEqual(3000);
   }));
 
-test('readers that have gone delay the next one once, however many they were', () =>
-  runScenario({ settings: { 'remote.log.cache.bytes': 3000 } }, async (s) => {
-    await s.create({ 'local.retention.bytes': '-2' });
-    await s.write(100);
-    await s.set({ 'local.retention.bytes': '0' });
-    await s.offloaded();
-    await s.client.fetch(WEB, 0);
-    // Each of these fetches ends before its download does.
-    for (let offset = 2; offset < 90; offset += 2) await s.client.fetch(WEB, offset, { maxWaitMs: 0 });
-    const began = s.world.scheduler.now;
-    await s.client.read(WEB, 98, 100);
-    expect(s.world.scheduler.now - began).toBeLessThan(35_000);
-  }));
-
 test('wrong bytes are downloaded again, and a corrupt chunk fails alone', () =>
   runScenario({}, async (s) => {
     await s.create({ 'local.retention.bytes': '-2' });
