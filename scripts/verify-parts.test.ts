@@ -6,9 +6,9 @@ const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8
 const scripts = Object.keys((JSON.parse(manifest) as { scripts: object }).scripts);
 const commands = verifyParts('1000').map(({ command }) => command);
 
-/** Tools, benchmarks, and checks that another script includes. */
+/** Tools, benchmarks that only measure, and checks that another script includes. */
 const notVerified =
-  /^(?:start|test|types|lint|format|generate|verify|prepare|pack|console|console:picture|sim:accept|sim:coverage|bench.*)$/;
+  /^(?:start|test|types|lint|format|generate|verify|prepare|pack|console|console:picture|sim:accept|sim:coverage|bench:.*)$/;
 
 test('verify runs every script of package.json that checks something, and no unknown script', () => {
   const verified = new Set(commands.map(([script]) => script));

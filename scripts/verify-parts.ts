@@ -54,6 +54,7 @@ export function verifyParts(freshSeed: string): Part[] {
     part('conformance', 'conformance --client compaction --megabytes 500 --kills 100'),
     part('mirroring', 'mirroring'),
     part('queues', 'bench queues'),
+    part('tiering', 'bench tiering'),
     part('chaos', 'chaos'),
     part('chaos', `chaos ${everyRound} --rounds 40 --seconds 180`),
     part('chaos', 'chaos --only history --seconds 1200'),
