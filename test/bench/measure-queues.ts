@@ -141,13 +141,20 @@ async function idleLatency(stage: Stage): Promise<string> {
   return `${measured}, and a new worker had its first record after ${firstMs.toFixed(0)} ms; goals: 5 ms from the acknowledgement, and 1 s`;
 }
 
-/** One record stays locked while millions finish behind it. The group's state must not grow with them. */
+/**
+ * One record stays locked while millions finish behind it. The group's state must not grow with them. As many records
+ * go to an ordinary consumer first, so that the growth of the log's caches is not taken for the queue's.
+ */
 async function stuckRecord(stage: Stage): Promise<string> {
-  await newQueue(stage, 'stuck', 1);
+  const { admin } = stage.client;
+  const first = 10e6;
+  await admin.createTopic({ name: 'stuck', partitions: 1 });
+  await Promise.all([fill(stage, 'stuck', first), consume(stage, 'stuck', first)]);
+  const results = [`after 10 million to a consumer the nodes use ${megabytesOf(stage)}`];
+  await admin.createQueue({ group: 'stuck', topics: ['stuck'], from: 'end' });
   const release = Promise.withResolvers<void>();
   await using queue = stage.client.queue({ group: 'stuck', topics: ['stuck'], timeoutMs: LONG_MS });
-  void queue.run({ concurrency: 1024, handle: ({ offset }) => (offset === 0 ? release.promise : undefined) });
-  const results: string[] = [];
+  void queue.run({ concurrency: 1024, handle: ({ offset }) => (offset === first ? release.promise : undefined) });
   let total = 0;
   for (const millions of [1, 10]) {
     const before = await stateLog(stage);
@@ -155,18 +162,23 @@ async function stuckRecord(stage: Stage): Promise<string> {
     total = millions * 1e6;
     await until('only the stuck record is left', async () => (await lagOf(stage, 'stuck')) === 1, LONG_MS, 500);
     const after = await stateLog(stage);
-    const bytes = (after.bytes - before.bytes) / (after.records - before.records);
-    const megabytes = stage
-      .pids()
-      .map((pid) =>
-        Math.round(Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1000),
-      );
-    results.push(
-      `after ${millions} million the nodes use ${megabytes.join(', ')} MB, and a state record has ${bytes.toFixed(0)} bytes`,
-    );
+    const bytes = ((after.bytes - before.bytes) / (after.records - before.records)).toFixed(0);
+    results.push(`after ${millions} million to the queue ${megabytesOf(stage)}, and a state record has ${bytes} bytes`);
   }
   release.resolve();
   return results.join('; ');
+}
+
+async function consume({ client }: Stage, topic: string, records: number): Promise<void> {
+  await using consumer = client.consumer({ topics: [topic], from: 'beginning' });
+  for (let count = 0; count < records; ) count += (await consumer.poll({ timeoutMs: 500 })).length;
+}
+
+function megabytesOf({ pids }: Stage): string {
+  const kilobytes = (pid: number) => Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]);
+  return `${pids()
+    .map((pid) => Math.round(kilobytes(pid) / 1000))
+    .join(', ')} MB`;
 }
 
 /** The size of `__consumer_offsets`. */
