@@ -60,6 +60,12 @@ test('the first member needs no permission to raise the feature level, and learn
   expect(client.call('shareGroupHeartbeat', joining).errorCode).toBe(NONE);
 });
 
+test('a request cannot multiply its response by repeating a group', () => {
+  root.call('shareGroupHeartbeat', joining);
+  const request = { groupIds: [GROUP, 'other', GROUP], includeAuthorizedOperations: false };
+  expect(root.call('shareGroupDescribe', request).groups.map(({ groupId }) => groupId)).toEqual([GROUP, 'other']);
+});
+
 test('a session is authorized for partitions that it no longer names, also while it waits (W16)', () => {
   root.call('shareGroupHeartbeat', joining);
   const revokeGroup = cluster.allow(READ, AclResource.GROUP, GROUP);

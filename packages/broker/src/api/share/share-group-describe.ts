@@ -1,3 +1,4 @@
+import { IdMap } from '@moldau/coordinator';
 import { type ShareError, shareError } from '@moldau/share';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -8,7 +9,10 @@ import { sharesDisabled } from './submit-to-share-group.ts';
 
 /** Describes the state, members and assignments of share groups. */
 export function shareGroupDescribe(broker: ApiBroker): ApiHandler<'shareGroupDescribe'> {
-  return apiHandler('shareGroupDescribe', ({ groupIds, includeAuthorizedOperations }, context, reply) => {
+  return apiHandler('shareGroupDescribe', (request, context, reply) => {
+    const { includeAuthorizedOperations } = request;
+    // A repeated group would multiply the size of the response.
+    const groupIds = [...new IdMap(request.groupIds.map((groupId) => [groupId, groupId])).values()];
     const failed = (groupId: string, error: ShareError) => ({ groupId, ...error, ...NO_GROUP });
     const disabled = sharesDisabled(broker);
     if (disabled) return reply({ throttleTimeMs: 0, groups: groupIds.map((groupId) => failed(groupId, disabled)) });
