@@ -75,6 +75,7 @@ type Parts = Pick<
   MoldauNode,
   'identity' | 'liveIdentity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader' | 'metadataLog'
 >;
+type PrivateParts = Pick<RepairedNode, 'log' | 'snapshots'> & { readonly follower: MetadataFollower };
 type Started = Established & { readonly recovery: RecoveryStart };
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
@@ -107,13 +108,15 @@ export class MoldauNode {
   readonly peers: { readonly transport: Transport; readonly local: Services };
   readonly #options: Started;
   readonly #seedWatch: SeedWatch;
+  readonly #follower: MetadataFollower;
   readonly #repairForClients: RepairServices['forClients'];
   readonly #ports: Ports;
 
-  private constructor(parts: Parts & Roles & Pick<RepairedNode, 'log' | 'snapshots'>, ports: Ports, options: Started) {
+  private constructor(parts: Parts & Roles & PrivateParts, ports: Ports, options: Started) {
     this.configuration = options.configuration;
     this.#options = options;
     this.#seedWatch = new SeedWatch(options, parts.quorum, ports);
+    this.#follower = parts.follower;
     this.identity = parts.identity;
     this.liveIdentity = parts.liveIdentity;
     this.logs = parts.logs;
@@ -198,7 +201,8 @@ export class MoldauNode {
     follower.follow(quorum);
     const guarded = new HistoryGuard(identity.quorumId).ports(ports);
     const parts = { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, log, snapshots };
-    const node = new MoldauNode({ ...parts, ...openRoles(options, parts, announcement, guarded) }, guarded, options);
+    const roles = openRoles(options, parts, announcement, guarded);
+    const node = new MoldauNode({ ...parts, ...roles, follower }, guarded, options);
     metrics.gauge('metadata_lag_records', () => Math.max(0, quorum.status().highWatermark - loader.loadedOffset));
     metrics.gauge('quorum_recovery_timestamp_seconds', () => (loader.image.recovery?.time ?? 0) / 1000);
     metrics.gauge('log_journal_bytes', () => logs.journalBytes);
@@ -283,6 +287,7 @@ export class MoldauNode {
     this.broker?.close();
     this.controller?.close();
     this.quorum.close();
+    this.#follower.close();
   }
 }
 

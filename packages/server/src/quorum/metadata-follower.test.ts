@@ -105,3 +105,19 @@ test('a snapshot may come while old metadata is still read from the disk', async
   finish(snapshot);
   await vi.waitFor(() => expect(reads).toEqual([0, 100]));
 });
+
+test.each([
+  ['succeeds', null],
+  ['fails', { code: 'EBADF', message: 'the file is closed' }],
+])('a node that stops does not halt when a pending read of its metadata log %s', (_, error) => {
+  const log = { readCommitted: vi.fn(), load: vi.fn() };
+  const halt = vi.fn();
+  const quorum = { applied() {}, subscribe: vi.fn() };
+  const follower = new MetadataFollower({ loader: new MetadataLoader(), log, halt } as never);
+  follower.follow(quorum as never);
+  quorum.subscribe.mock.calls[0]![0].onCommitted(10);
+  follower.close();
+  log.load.mock.calls[0]![1](error);
+  expect(log.readCommitted).toHaveBeenCalledTimes(1);
+  expect(halt).not.toHaveBeenCalled();
+});

@@ -30,6 +30,7 @@ export class MetadataFollower {
   /** Set while the follower yields to the event loop. */
   #pausing = false;
   #writing = false;
+  #closed = false;
   /** The end offset of the last applied change that no checkpoint marks as committed yet. */
   #uncheckpointed: Offset | undefined;
 
@@ -59,9 +60,14 @@ export class MetadataFollower {
     });
   }
 
+  /** Call it before the log closes. A pending read may then fail, which says nothing about the disk. */
+  close(): void {
+    this.#closed = true;
+  }
+
   #advance(): void {
     const { log, loader } = this.#options;
-    if (this.#reading > 0 || this.#pausing) return;
+    if (this.#closed || this.#reading > 0 || this.#pausing) return;
     if (loader.isPublishing) loader.publishMore();
     else if (loader.loadedOffset < this.#highWatermark) {
       const batches = log.readCommitted(loader.loadedOffset, this.#highWatermark);
@@ -98,7 +104,7 @@ export class MetadataFollower {
   #readFromDisk(from: Offset): void {
     this.#reading++;
     this.#options.log.load(from, (error) => {
-      if (error) return this.#options.halt(`the metadata log cannot be read: ${error.message}`);
+      if (error) return this.#halt(`the metadata log cannot be read: ${error.message}`);
       this.#reading--;
       this.#advance();
     });
@@ -111,8 +117,12 @@ export class MetadataFollower {
         this.#reading--;
         this.#advance();
       },
-      (error: Error) => this.#options.halt(`the metadata snapshot cannot be read: ${error.message}`),
+      (error: Error) => this.#halt(`the metadata snapshot cannot be read: ${error.message}`),
     );
+  }
+
+  #halt(reason: string): void {
+    if (!this.#closed) this.#options.halt(reason);
   }
 
   async #loadSnapshot(id: SnapshotId): Promise<void> {
