@@ -1,4 +1,4 @@
-import { IdMap } from '@moldau/coordinator';
+import { distinctIds } from '@moldau/coordinator';
 import { type ShareError, shareError } from '@moldau/share';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -12,7 +12,7 @@ export function shareGroupDescribe(broker: ApiBroker): ApiHandler<'shareGroupDes
   return apiHandler('shareGroupDescribe', (request, context, reply) => {
     const { includeAuthorizedOperations } = request;
     // A repeated group would multiply the size of the response.
-    const groupIds = [...new IdMap(request.groupIds.map((groupId) => [groupId, groupId])).values()];
+    const groupIds = distinctIds(request.groupIds);
     const failed = (groupId: string, error: ShareError) => ({ groupId, ...error, ...NO_GROUP });
     const disabled = sharesDisabled(broker);
     if (disabled) return reply({ throttleTimeMs: 0, groups: groupIds.map((groupId) => failed(groupId, disabled)) });
