@@ -28,6 +28,20 @@ test('uploads keep their pace while the store rejects deletions', () =>
     expect((await s.admin.storage.status()).brokers[0]!.stalled).toMatchObject([{ topic: TOPIC }]);
   }));
 
+test('a store that serves reads but rejects uploads counts as failing, until an upload succeeds', () =>
+  runScenario({}, async (s) => {
+    await s.create();
+    await s.writeAndOffload(1);
+    const stop = s.store.inject(({ operation }) => (operation === 'put' ? 'rejected' : undefined));
+    await s.write(1);
+    await s.sleep(60_000);
+    const own = async () => (await s.admin.storage.status()).brokers[0]!;
+    expect(await own()).toMatchObject({ state: 'failing', problem: expect.stringContaining('s3://'), stalled: [] });
+    stop();
+    await s.offloaded();
+    expect(await own()).toMatchObject({ state: 'ok', problem: '' });
+  }));
+
 test('retention.bytes does not wait for an upload to a store that hangs', () =>
   runScenario({ settings: { 'remote.log.storage.request.timeout.ms': 20_000 } }, async (s) => {
     await s.create();

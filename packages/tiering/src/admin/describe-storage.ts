@@ -52,7 +52,7 @@ function inactiveTopics({ topics, configs, remote }: ClusterImage): string[] {
 async function describeOwn(storage: TieredStorage): Promise<BrokerStorage> {
   const { host, store } = storage.tier;
   const isConfigured = host.objectStore !== undefined;
-  const problem = isConfigured ? await probe(storage.tier) : undefined;
+  const problem = isConfigured ? ((await probe(storage.tier)) ?? rejectedUploads(storage)) : undefined;
   const space = await host.diskSpace();
   const replicas = [...storage.replicas()];
   const lags = replicas.map(({ lag }) => lag);
@@ -96,6 +96,12 @@ async function probe({ host, store, marker }: Tier): Promise<string | undefined>
   } finally {
     waiting.end();
   }
+}
+
+/** The probe only reads, so a key without write access or a full store shows only in the uploads. */
+function rejectedUploads(storage: TieredStorage): string | undefined {
+  const isWaiting = [...storage.replicas()].some(({ task }) => task?.isRetrying);
+  return isWaiting ? storage.tier.store.uploadProblem : undefined;
 }
 
 function describePeer({ host }: Tier, broker: BrokerRegistration): Promise<BrokerStorage> {

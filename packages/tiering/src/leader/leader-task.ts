@@ -46,6 +46,11 @@ export class LeaderTask {
     return this.#schedule.lag(this.#pointers.pointer.endOffset);
   }
 
+  /** Whether the last round has failed. */
+  get isRetrying(): boolean {
+    return this.#failure !== undefined;
+  }
+
   /** Why the task makes no progress, if it does not. */
   get problem(): string | undefined {
     return this.#failure ?? this.#schedule.obstacle(this.#pointers.pointer.endOffset) ?? this.#sweeper.problem;

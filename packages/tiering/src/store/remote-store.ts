@@ -23,6 +23,8 @@ export class RemoteStore {
   lastError: { readonly message: string; readonly at: Instant } | undefined;
   /** Whether the request that ended last has failed. */
   isFailing = false;
+  /** Why the PUT that ended last has failed, if it has. A store may reject uploads and still serve reads. */
+  uploadProblem: string | undefined;
   readonly #host: Host;
   readonly #lifetime: Lifetime;
   #warnedAt = Number.NEGATIVE_INFINITY;
@@ -131,6 +133,7 @@ export class RemoteStore {
       };
     });
     metrics.count('remote_requests_total', 1, { operation, result: 'problem' in outcome ? 'error' : 'ok' });
+    if (operation === 'put') this.uploadProblem = 'problem' in outcome ? `${this.url}: ${outcome.problem}` : undefined;
     if ('problem' in outcome) throw this.failed(`${this.url}: ${outcome.problem}`);
     this.#succeeded();
     return outcome.result;
@@ -138,6 +141,7 @@ export class RemoteStore {
 
   #succeeded(): void {
     this.isFailing = false;
+    if (this.uploadProblem !== undefined) return;
     if (this.#hasWarned) this.#host.logger.info('the object store responds again');
     this.#hasWarned = false;
   }
