@@ -12,8 +12,8 @@ x-node: &node
 
 services:
   s3:
-    image: &seaweedfs chrislusf/seaweedfs:4.18
-    command: server -s3 -dir=/data -volume.max=0 -master.volumeSizeLimitMB=256
+    image: &seaweedfs ${SEAWEEDFS_IMAGE:-chrislusf/seaweedfs:4.18}
+    command: server -s3 -dir=/data -volume.max=0 -master.volumeSizeLimitMB=256 -master.telemetry=false
     restart: unless-stopped
     environment: { AWS_ACCESS_KEY_ID: example, AWS_SECRET_ACCESS_KEY: example }
     volumes: ["s3:/data"]

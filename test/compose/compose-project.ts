@@ -8,13 +8,13 @@ export function docker(...args: string[]): string {
   return execFileSync('docker', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim();
 }
 
-/** The containers of one Compose file, under a unique project name. */
+/** The containers of one or more Compose files, under a unique project name. */
 export class ComposeProject {
   readonly #name = `moldau-${randomUUID()}`;
-  readonly #file: string;
+  readonly #files: readonly string[];
 
-  constructor(file: string) {
-    this.#file = file;
+  constructor(...files: string[]) {
+    this.#files = files;
   }
 
   get network(): string {
@@ -36,7 +36,7 @@ export class ComposeProject {
   }
 
   #compose(...args: string[]): string {
-    const all = ['--project-name', this.#name, '--file', this.#file, ...args];
+    const all = ['--project-name', this.#name, ...this.#files.flatMap((file) => ['--file', file]), ...args];
     const [program, ...first] = isPlugin ? ['docker', 'compose'] : ['docker-compose'];
     return execFileSync(program!, [...first, ...all], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
   }
