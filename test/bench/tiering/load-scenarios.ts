@@ -28,8 +28,10 @@ const mebibytes = (bytes: number) => `${(bytes / MiB).toFixed(0)} MiB`;
 export async function ingest(bench: TieredBench): Promise<Row[]> {
   const isFull = (bytes: number) => bytes >= 2048 * MiB * bench.scale;
   await bench.create('local', SIX, false);
+  await bench.write('local', 20e6, (bytes) => isFull(10 * bytes)); // The JIT warms up.
   const local = await bench.write('local', 20e6, isFull);
   await bench.client.admin.deleteTopics(['local']);
+  const throttled = await writeThrottled(bench, isFull);
   await bench.create('history', SIX);
   let lagMs = 0;
   const watch = setInterval(async () => {
@@ -42,7 +44,20 @@ export async function ingest(bench: TieredBench): Promise<Row[]> {
     ['Largest upload lag at 20 MB/s', `${(lagMs / 1000).toFixed(1)} s`, 'below 30 s'],
     ["Largest leader's log at rest", mebibytes(largest), 'at most 64 MiB'],
     ['Produce p99, tiered and local', `${p99(tiered)}, ${p99(local)}`, 'at most twice'],
+    ['Produce p99 with uploads limited to 10 MB/s per broker', p99(throttled), ''],
   ];
+}
+
+/** All partitions close their segments at the same moment. The limit spreads their uploads over the time between. */
+async function writeThrottled(bench: TieredBench, isFull: (bytes: number) => boolean): Promise<number[]> {
+  const { admin } = bench.client;
+  const [allBrokers, limit] = [{ type: 'broker', name: '' } as const, 'remote.log.manager.copy.max.bytes.per.second'];
+  await admin.alterConfigs(allBrokers, { set: { [limit]: '10000000' } });
+  await bench.create('throttled', SIX);
+  const latencies = await bench.write('throttled', 20e6, isFull);
+  await admin.alterConfigs(allBrokers, { remove: [limit] });
+  await admin.deleteTopics(['throttled']);
+  return latencies;
 }
 
 /** Three clients read `history` from offset 0. Only the SDK compares the contents; the others count the records. */

@@ -69,7 +69,8 @@ export class TieredBench implements AsyncDisposable {
 
   /** Writes at a rate until `isDone`, and returns the latency of each record. It rejects if a record fails. */
   async write(topic: string, bytesPerSecond: number, isDone: (bytes: number) => boolean): Promise<number[]> {
-    await using producer = this.client.producer({ deliveryTimeoutMs: WAIT_MS });
+    // A record above the batch size would be sent alone, and the producer's round trips would limit the rate.
+    await using producer = this.client.producer({ deliveryTimeoutMs: WAIT_MS, batchSize: 16 * RECORD_BYTES });
     const counts = this.#counts.get(topic)!;
     const latencies: number[] = [];
     const pending = new Set<Promise<unknown>>();
@@ -77,7 +78,7 @@ export class TieredBench implements AsyncDisposable {
     for (let sent = 0; !isDone(sent * RECORD_BYTES); sent++) {
       const aheadMs = startedAt + (1000 * sent * RECORD_BYTES) / bytesPerSecond - performance.now();
       if (aheadMs > 5) await sleep(aheadMs);
-      if (pending.size >= 1000) await Promise.race(pending);
+      if (pending.size >= 1000) await pending.values().next().value;
       const [partition, at] = [sent % counts.length, performance.now()];
       const sending = producer.send({ topic, partition, key: String(counts[partition]!++), value: VALUE }).then(() => {
         latencies.push(performance.now() - at);
