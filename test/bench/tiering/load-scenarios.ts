@@ -30,8 +30,7 @@ export async function ingest(bench: TieredBench): Promise<Row[]> {
   await bench.create('local', SIX, false);
   await bench.write('local', 20e6, (bytes) => isFull(10 * bytes)); // The JIT warms up.
   const local = await bench.write('local', 20e6, isFull);
-  await bench.client.admin.deleteTopics(['local']);
-  const throttled = await writeThrottled(bench, isFull);
+  // The local topic stays, because the removal of its files would stall the disk during the next measurement.
   await bench.create('history', SIX);
   let lagMs = 0;
   const watch = setInterval(async () => {
@@ -40,6 +39,7 @@ export async function ingest(bench: TieredBench): Promise<Row[]> {
   const tiered = await bench.write('history', 20e6, isFull).finally(() => clearInterval(watch));
   await bench.settled('history');
   const largest = Math.max(...(await bench.describe('history')).map(({ bytes }) => bytes));
+  const throttled = await writeThrottled(bench, isFull);
   return [
     ['Largest upload lag at 20 MB/s', `${(lagMs / 1000).toFixed(1)} s`, 'below 30 s'],
     ["Largest leader's log at rest", mebibytes(largest), 'at most 64 MiB'],
