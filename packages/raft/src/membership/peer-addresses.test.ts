@@ -22,6 +22,21 @@ test('a voter at a new address is recorded there, and then helps to replace the 
   commitRecord(quorum);
 });
 
+test('a voter with the longest log finds its former leader at a new address, and gets its vote', () => {
+  const quorum = recordedQuorum({ voters: 2, observers: 1 });
+  const { leader } = quorum;
+  const follower = quorum.nodes[1 - leader.id]!;
+  quorum.until(() => {
+    if (leader.log.flushedOffset === leader.log.endOffset) leader.append(1);
+    return follower.log.endOffset > leader.log.flushedOffset;
+  }, 5_000);
+  move(leader);
+  expect(leader.log.endOffset).toBeLessThan(follower.log.endOffset);
+  follower.seeds = [quorum.nodes[2]!.address];
+  leader.start();
+  commitRecord(quorum);
+});
+
 test('when all addresses change at once, one seed is enough to elect a leader that all nodes find', () => {
   const quorum = recordedQuorum({ voters: 3, observers: 1 });
   for (const node of quorum.nodes) {

@@ -51,6 +51,8 @@ export class PeerAddresses {
     if (!address || voter?.directoryId !== directoryId) return;
     if (address === voter.address) this.#moved.delete(id);
     else this.#moved.set(id, { directoryId, address });
+    // A leader that sends requests has stepped down or restarted, perhaps at another address than it led from.
+    this.heardOfLeader(this.#quorum.epoch, id, address);
   }
 
   /** Notes the address that a message names for a leader. An address that works is not replaced. */
