@@ -80,9 +80,11 @@ function isDispensable({ nodes, committedOffset }: QuorumHarness, lost: HarnessN
   const committed = nodes.find(({ isRunning, highWatermark }) => isRunning && highWatermark === committedOffset);
   if (committed === undefined) return false;
   const sets = [committed.log.voterHistory.at(committedOffset), ...nodes.map(({ recordedVoters }) => recordedVoters)];
-  // A leader may still count the lost key as fetching, and append a set that depends on it.
+  // A leader may still count the lost key as fetching, and append a set that depends on it. So may a candidate that
+  // wins before the node's last fetch arrives.
   const isVoter = sets.some((set) => set?.has(lost.id, lost.directoryId));
-  if (nodes.some(({ leads }) => leads !== undefined) && (isVoter || lost.isRunning)) return false;
+  const mayLead = ({ leads, replica }: HarnessNode) => leads !== undefined || replica?.status().role === 'candidate';
+  if (nodes.some(mayLead) && (isVoter || lost.isRunning)) return false;
   const intact = nodes.filter((node) => node !== lost);
   return sets.every(
     (set) =>
