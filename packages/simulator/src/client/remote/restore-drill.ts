@@ -17,6 +17,8 @@ export interface LostTopic {
 
 export const RESTORE_CHECK = 'a restore has all uploaded records';
 const DRILL_MS = 60_000;
+/** With a tiny cache, each batch is a download of its own. */
+const BATCH_MS = 50;
 
 /** Restores topics from a copy of the store into an empty cluster, and reads them. Returns the number of batches. */
 export async function drillRestore(
@@ -34,7 +36,8 @@ export async function drillRestore(
     while (world.waitsFor !== undefined) await sleep(ports, 100);
     batches = await restoreAndRead(ports, world.addresses, topics);
   });
-  await world.scheduler.runUntil(DRILL_MS, () => batches !== undefined);
+  const stored = topics.flatMap(({ partitions }) => partitions.flatMap(({ history }) => history.batches));
+  await world.scheduler.runUntil(DRILL_MS + BATCH_MS * stored.length, () => batches !== undefined);
   if (batches === undefined)
     throw new ViolationError({ check: RESTORE_CHECK, what: 'the restored topics cannot be read' });
   return batches;
