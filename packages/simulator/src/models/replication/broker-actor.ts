@@ -165,8 +165,10 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
       receive: (receiver) => {
         handler = receiver;
       },
-      send: (bytes) =>
-        this.#outputs.push({ type: 'fetched', result: methods.Replication.Fetch.response.decode(bytes) }) > 0,
+      send: (bytes) => {
+        const result = withoutCompaction(methods.Replication.Fetch.response.decode(bytes));
+        return this.#outputs.push({ type: 'fetched', result }) > 0;
+      },
     };
     this.#followerEpochs.set(
       request.replicaId,
@@ -242,4 +244,9 @@ function withKey<Message extends { readonly partitions: readonly { readonly key:
   key: number,
 ): Message {
   return { ...message, partitions: message.partitions.map((partition) => ({ ...partition, key })) };
+}
+
+/** Only compaction uses `allHave`. The model never compacts, so the view leaves that offset out. */
+function withoutCompaction(result: PartitionFetchResult): PartitionFetchResult {
+  return { ...result, partitions: result.partitions.map((partition) => ({ ...partition, allHave: 0 as Offset })) };
 }
