@@ -40,7 +40,7 @@ export function verifyParts(freshSeed: string): Part[] {
     part('sim', `sim --profile queue --seeds 50 --start ${freshSeed}`),
     part('sim', `sim --profile tiered --seeds 50 --start ${freshSeed}`),
     part('mutants', 'sim:mutants'),
-    part('mutants', 'models --mutants --states 100000'),
+    part('mutants', 'models --mutants'),
     part('mutants', 'costs:plants'),
     part('differential', 'differential'),
     part('differential', 'differential:rights'),

@@ -49,8 +49,8 @@ function searchAll({ names, statesMax, minutes, json }: Options): number {
 async function searchMutants({ names, statesMax }: Options): Promise<number> {
   const chosen = modelMutants.filter(({ model }) => names.includes(model));
   let caught = 0;
-  for (const { name, model } of chosen) {
-    const { problem } = await searchMutant(name, statesMax);
+  for (const { name, model, edits } of chosen) {
+    const { problem } = await searchMutant({ name, model, edits }, statesMax);
     if (problem !== undefined) caught++;
     print(
       `${problem === undefined ? 'missed' : 'caught'} ${model}: ${name}${problem === undefined ? '' : ` (${problem})`}`,

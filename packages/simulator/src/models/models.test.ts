@@ -16,7 +16,7 @@ const quick = [
 ];
 
 test.each(quick)('the search finds: %s', { timeout: 120_000 }, async (name) => {
-  const { problem, trace } = await searchMutant(name, 20_000);
+  const { problem, trace } = await searchMutant(modelMutants.find((mutant) => mutant.name === name)!, 20_000);
   expect(problem).toMatch(/^[RPX]\d+ /);
   expect(trace.length).toBeGreaterThan(1);
 });

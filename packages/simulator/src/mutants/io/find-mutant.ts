@@ -20,7 +20,7 @@ const STATES_MAX = 1_000_000;
 export async function findMutant({ name, edits, model, test, hangs }: Mutant, start: number): Promise<Detection> {
   if (test !== undefined) return detectionByTests(await runTest(test, edits), hangs === true);
   if (model !== undefined) {
-    const { problem } = await searchMutant(name, STATES_MAX);
+    const { problem } = await searchMutant({ name, model, edits }, STATES_MAX);
     return problem === undefined ? { by: undefined, problem: '' } : { by: 'model', problem };
   }
   const workerData: SeedSearch = { name, start, seeds: SEEDS_MAX, minutes: MINUTES_MAX };
