@@ -1,4 +1,3 @@
-import { distinctIds } from '@moldau/coordinator';
 import { errorInfo } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -7,10 +6,7 @@ import { submitToGroups } from './group-calls.ts';
 
 /** Describes the state, members and assignments of groups that use the consumer protocol (KIP-848). */
 export function consumerGroupDescribe(broker: ApiBroker): ApiHandler<'consumerGroupDescribe'> {
-  return apiHandler('consumerGroupDescribe', (request, context, reply) => {
-    const { includeAuthorizedOperations } = request;
-    // A repeated group would multiply the size of the response.
-    const groupIds = distinctIds(request.groupIds);
+  return apiHandler('consumerGroupDescribe', ({ groupIds, includeAuthorizedOperations }, context, reply) => {
     const requests = groupIds.map((groupId) => ({ groupId }));
     submitToGroups(broker, 'describeConsumerGroup', requests, context, (results) => {
       const groups = results.map((result, i) => {

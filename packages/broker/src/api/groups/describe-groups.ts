@@ -1,4 +1,3 @@
-import { distinctIds } from '@moldau/coordinator';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { groupOperations } from '../security/authorized-operations.ts';
@@ -6,10 +5,7 @@ import { submitToGroups } from './group-calls.ts';
 
 /** Describes the state and members of classic groups. */
 export function describeGroups(broker: ApiBroker): ApiHandler<'describeGroups'> {
-  return apiHandler('describeGroups', (request, context, reply) => {
-    const { includeAuthorizedOperations } = request;
-    // A repeated group would multiply the size of the response.
-    const groups = distinctIds(request.groups);
+  return apiHandler('describeGroups', ({ groups, includeAuthorizedOperations }, context, reply) => {
     const requests = groups.map((groupId) => ({ groupId }));
     submitToGroups(broker, 'describeGroup', requests, context, (results) => {
       const described = results.map((result, i) => {

@@ -11,7 +11,6 @@ import {
   split,
 } from '@moldau/metadata';
 import { AclResource, type Denial, Operation } from '@moldau/security';
-import { withoutRepeats } from './offset-fetch.ts';
 
 type Request = RequestOf<'offsetFetch'>;
 type FetchedGroup = ItemOf<ResponseInputOf<'offsetFetch'>['groups']>;
@@ -47,11 +46,9 @@ function authorizeSingleGroup(request: Request, auth: AuthorizationContext): Acc
 }
 
 function authorizeGroups(request: Request, auth: AuthorizationContext): AccessDecision<'offsetFetch'> {
-  // The response is matched by position, so the handler must find nothing more to remove.
-  const distinct = withoutRepeats(request.groups);
-  const denied = split(distinct, deniedGroup, auth);
+  const denied = split(request.groups, deniedGroup, auth);
   if (denied?.allowed.length === 0) return respondWith('offsetFetch', { groups: denied.merge([]) });
-  const requested = (denied?.allowed ?? distinct).map((group) => ({
+  const requested = (denied?.allowed ?? request.groups).map((group) => ({
     group,
     ...authorizeTopics(group.topics, auth),
   }));

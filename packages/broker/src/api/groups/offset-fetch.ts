@@ -1,4 +1,4 @@
-import { type GroupCalls, IdMap } from '@moldau/coordinator';
+import type { GroupCalls } from '@moldau/coordinator';
 import { type ErrorCode, Errors, NO_EPOCH, NO_OFFSET, ZERO_UUID } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
@@ -17,7 +17,7 @@ const GROUP_ERROR_SINCE = 2;
 export function offsetFetch(broker: ApiBroker): ApiHandler<'offsetFetch'> {
   return apiHandler('offsetFetch', (request, context, reply) => {
     const { apiVersion } = context;
-    const requested = apiVersion < BATCHED_SINCE ? [singleGroupRequest(request)] : withoutRepeats(request.groups);
+    const requested = apiVersion < BATCHED_SINCE ? [singleGroupRequest(request)] : request.groups;
     const requests = requested.map((group) => ({ ...group, requireStable: request.requireStable }));
     submitToGroups(broker, 'offsetFetch', requests, context, (results) => {
       const groups = results.map((result, i) =>
@@ -25,17 +25,6 @@ export function offsetFetch(broker: ApiBroker): ApiHandler<'offsetFetch'> {
       );
       reply(apiVersion < BATCHED_SINCE ? singleGroupResponse(groups[0]!, requests[0]!, apiVersion) : { groups });
     });
-  });
-}
-
-/** Keeps the first request for all offsets of a group, because each further one would add them to the response again. */
-export function withoutRepeats(groups: RequestOf<'offsetFetch'>['groups']): RequestOf<'offsetFetch'>['groups'] {
-  const requestedWhole = new IdMap<true>();
-  return groups.filter(({ groupId, topics }) => {
-    if (topics !== null) return true;
-    const isFirst = !requestedWhole.has(groupId);
-    requestedWhole.set(groupId, true);
-    return isFirst;
   });
 }
 

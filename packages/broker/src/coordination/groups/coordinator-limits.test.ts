@@ -164,18 +164,3 @@ test('a partition that one commit names many times is stored once, with its last
   expect([commit('billing', repeated), fetchOffset('billing')]).toEqual([Errors.NONE, 99]);
   expect(cluster.broker().log(offsets).endOffset).toBe(1);
 });
-
-test('a request cannot multiply its response by repeating a group', () => {
-  const { client, commit } = setUp();
-  commit('billing');
-  const ids = ['billing', 'other', 'billing'];
-  const whole = ids.map((groupId) => ({ groupId, topics: null }));
-  const responses = [
-    client.call('describeGroups', { groups: ids, includeAuthorizedOperations: false }),
-    client.call('consumerGroupDescribe', { groupIds: ids, includeAuthorizedOperations: false }),
-    client.call('offsetFetch', { groups: whole }),
-  ];
-  for (const { groups } of responses) expect(groups.map(({ groupId }) => groupId)).toEqual(['billing', 'other']);
-  const one = { groupId: 'billing', topics: [{ topicId: web, partitionIndexes: [0] }] };
-  expect(client.call('offsetFetch', { groups: [one, ...whole, one] }).groups).toHaveLength(4);
-});
