@@ -164,3 +164,27 @@ test('a partition that one commit names many times is stored once, with its last
   expect([commit('billing', repeated), fetchOffset('billing')]).toEqual([Errors.NONE, 99]);
   expect(cluster.broker().log(offsets).endOffset).toBe(1);
 });
+
+test('a request cannot multiply its response by repeating a group, and keeps its order', () => {
+  const { client, commit } = setUp();
+  commit('billing');
+  const ids = [...Array.from({ length: 12 }, () => 'billing'), 'other'];
+  const responses = [
+    client.call('describeGroups', { groups: ids, includeAuthorizedOperations: false }),
+    client.call('consumerGroupDescribe', { groupIds: ids, includeAuthorizedOperations: false }),
+    client.call('offsetFetch', { groups: ids.map((groupId) => ({ groupId, topics: null })) }),
+  ];
+  for (const { groups } of responses) {
+    expect(groups.map(({ groupId }) => groupId)).toEqual(ids);
+    const rejected = groups.flatMap(({ errorCode }, index) => (errorCode === Errors.INVALID_REQUEST ? index : []));
+    expect(rejected).toEqual([10, 11]);
+  }
+});
+
+test('an OffsetFetch may name a group once for each partition that it requests', () => {
+  const { client, commit } = setUp();
+  commit('billing');
+  const one = { groupId: 'billing', topics: [{ topicId: web, partitionIndexes: [0] }] };
+  const { groups } = client.call('offsetFetch', { groups: Array.from({ length: 12 }, () => one) });
+  expect(groups.map(({ topics }) => topics[0]?.partitions[0]?.committedOffset)).toEqual(groups.map(() => 7));
+});
