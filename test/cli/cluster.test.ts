@@ -130,7 +130,7 @@ test('a directory of another node or cluster is rejected and left unchanged', as
     ]);
   const before = filesIn(one.dir);
   const rejections = [await serve(2, clusterId), await serve(1, 'another-cluster-000000')];
-  for (const { code } of rejections) expect(code).toBe(2);
+  for (const { code, stdout } of rejections) expect([code, stdout]).toEqual([2, '']);
   expect(rejections[0]!.stderr).toMatch(/^.* holds the data of node 1, not of node 2; .*\n$/);
   expect(rejections[1]!.stderr).toMatch(
     /^.* holds the data of cluster .*, not of cluster another-cluster-000000; .*\n$/,

@@ -101,12 +101,7 @@ export async function nodeIdentity(
   const { nodeId, clusterId, voters } = configured;
   const stored = storedIdentity(state);
   if (stored !== undefined) {
-    const foreign =
-      (stored.nodeId !== nodeId && `node ${stored.nodeId}, not of node ${nodeId}`) ||
-      (stored.clusterId !== (clusterId ?? stored.clusterId) &&
-        `cluster ${stored.clusterId}, not of cluster ${clusterId}`);
-    const hint = 'give this node a directory of its own (log.dirs), or its previous id';
-    if (foreign) throw new StartRefused(`${directory} holds the data of ${foreign}`, hint);
+    checkOwner(stored, configured, directory);
     if (stored.voters !== undefined && hasStaticVoters(stored)) checkSameVoters(stored.voters, voters, directory);
     return stored;
   }
@@ -116,6 +111,19 @@ export async function nodeIdentity(
     directoryId: random.uuid(),
     voters,
   });
+}
+
+/** Throws if the directory belongs to another node or cluster. An id that is undefined matches any. */
+export function checkOwner(
+  stored: NodeIdentity,
+  { nodeId = stored.nodeId, clusterId = stored.clusterId }: { nodeId: NodeId | undefined; clusterId: Uuid | undefined },
+  directory: string,
+): void {
+  const foreign =
+    (stored.nodeId !== nodeId && `node ${stored.nodeId}, not of node ${nodeId}`) ||
+    (stored.clusterId !== clusterId && `cluster ${stored.clusterId}, not of cluster ${clusterId}`);
+  const hint = 'give this node a directory of its own (log.dirs), or its previous id';
+  if (foreign) throw new StartRefused(`${directory} holds the data of ${foreign}`, hint);
 }
 
 /** Whether the settings name the voters. Otherwise the node learns them from the metadata log or from the leader. */

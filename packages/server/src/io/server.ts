@@ -5,6 +5,7 @@ import {
   FramePool,
   type Halt,
   hasSasl,
+  isGiven,
   type Logger,
   type NodeId,
   type Services,
@@ -22,6 +23,7 @@ import {
   wildcards,
 } from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
+import { checkOwner, storedIdentity } from '../node-identity.ts';
 import { unsupportedNodeWarning } from '../node-versions.ts';
 import { initialUsers } from './authentication/initial-users.ts';
 import { NodeAuthentication } from './authentication/node-authentication.ts';
@@ -206,6 +208,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
 
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
+  rejectForeignDirectory(state, configuration, directory);
   await warnOfNetworkDisk(directory, logger);
   const files = await useNativeCalls(options, directory, security, [http, peers, ...clients]);
   const frames = new FramePool({ ...time, metrics });
@@ -267,6 +270,14 @@ async function checkedListeners(configuration: Configuration, logger: Logger) {
   const others = await otherNodes(bootstrap, configuration, listeners);
   checkVotersConfigured(configuration, others);
   return { listeners, ownSeeds: bootstrap.filter((seed) => !others.includes(seed)) };
+}
+
+/** Runs before the probes of native calls, which write a file into the directory. */
+function rejectForeignDirectory(state: LmdbStateStore, configuration: Configuration, directory: string): void {
+  const stored = storedIdentity(state);
+  if (stored === undefined) return;
+  const nodeId = isGiven(configuration, 'node.id') ? (configuration['node.id'] as NodeId) : undefined;
+  checkOwner(stored, { nodeId, clusterId: (configuration['cluster.id'] ?? undefined) as Uuid | undefined }, directory);
 }
 
 /** Gives the ports and the returned file system the native calls that pass their probes. */
