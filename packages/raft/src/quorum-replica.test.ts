@@ -150,6 +150,20 @@ describe('election', () => {
     expect(quorum.leader).not.toBe(former);
   });
 
+  test('a snapshot that completes after the replica has closed deletes nothing from the log', () => {
+    const quorum = running({ voters: 1 });
+    const { leader } = quorum;
+    leader.takeSnapshot();
+    quorum.until(() => leader.log.latestSnapshot !== undefined, 1_000);
+    const offset = leader.append(1)!;
+    quorum.until(() => leader.highWatermark > offset, 1_000);
+    leader.takeSnapshot();
+    leader.replica!.close();
+    leader.leads = undefined;
+    quorum.until(() => leader.log.latestSnapshot!.endOffset > offset, 1_000);
+    expect(leader.log.startOffset).toBe(0);
+  });
+
   test('a partitioned leader resigns within the fetch timeout, and the others elect a new one (R11)', () => {
     const quorum = running({ voters: 3 });
     const former = quorum.leader;

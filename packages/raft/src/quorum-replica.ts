@@ -180,7 +180,7 @@ export class QuorumReplica {
     );
     const previous = log.latestSnapshot;
     writeChunks(log, id, chunks, (error) => {
-      if (error === null && previous !== undefined && previous.endOffset < id.endOffset)
+      if (error === null && !this.#closed && previous !== undefined && previous.endOffset < id.endOffset)
         log.deleteBefore(previous.endOffset);
       done(error);
     });

@@ -223,6 +223,21 @@ describe('voters count by key (R20)', () => {
     expect([first.replica!.status().epoch, quorum.committedOffset]).toEqual([1, before]);
   });
 
+  test('a voter that has lost its vote with its disk does not elect a second leader', () => {
+    const quorum = recordedQuorum({ voters: 3 });
+    const [first, second, third] = quorum.nodes as Four;
+    quorum.isolate(first);
+    quorum.until(() => first.leads === undefined && (second.leads ?? third.leads) !== undefined, 5_000);
+    const [elected, voter] = second.leads === undefined ? [third, second] : [second, third];
+    quorum.heal();
+    quorum.isolate(elected);
+    voter.replaceDisk();
+    voter.seeds = [first.address];
+    voter.start();
+    quorum.run(20_000);
+    expect([first.leads, first.replica!.status().epoch]).toEqual([undefined, 1]);
+  });
+
   test('a wiped voter is replaced by its new key', () => {
     const quorum = recordedQuorum({ voters: 3 });
     const [first, , third] = quorum.nodes as Four;

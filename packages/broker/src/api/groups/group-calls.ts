@@ -1,14 +1,11 @@
-import { type GroupCallName, type GroupCalls, IdMap } from '@moldau/coordinator';
-import { type ErrorCode, Errors } from '@moldau/core';
+import type { GroupCallName, GroupCalls } from '@moldau/coordinator';
+import type { ErrorCode } from '@moldau/core';
 import { mayDescribe } from '@moldau/metadata';
 import type { GroupCaller } from '../../coordination/groups/group-coordinator.ts';
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
 type GroupResult<Name extends GroupCallName> = GroupCalls[Name]['response'] | ErrorCode;
-
-/** How often one request may name a whole group. Each time adds all of its members or offsets to the response. */
-const REPEATS_MAX = 10;
 
 /** Describes the client of a request for the group coordinator. */
 export function groupCaller({
@@ -55,25 +52,10 @@ export function submitToGroups<Name extends Exclude<GroupCallName, 'listGroups'>
   const results: GroupResult<Name>[] = [];
   let pending = requests.length;
   if (pending === 0) return done(results);
-  const counts = new IdMap<number>();
-  for (const [index, request] of requests.entries()) {
-    const finish = (result: GroupResult<Name>) => {
+  for (const [index, request] of requests.entries())
+    submitToGroup(broker, type, request, context, (result) => {
       results[index] = result;
       pending--;
       if (pending === 0) done(results);
-    };
-    if (exceedsRepeats(request, counts)) finish(Errors.INVALID_REQUEST);
-    else submitToGroup(broker, type, request, context, finish);
-  }
-}
-
-/** Counts a request for a whole group. One that lists its topics is not counted, because it grows with its response. */
-function exceedsRepeats(
-  { groupId, topics }: { readonly groupId: string; readonly topics?: unknown },
-  counts: IdMap<number>,
-): boolean {
-  if (Array.isArray(topics)) return false;
-  const count = (counts.get(groupId) ?? 0) + 1;
-  counts.set(groupId, count);
-  return count > REPEATS_MAX;
+    });
 }
