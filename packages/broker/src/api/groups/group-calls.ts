@@ -1,9 +1,10 @@
 import type { GroupCallName, GroupCalls } from '@moldau/coordinator';
-import type { ErrorCode } from '@moldau/core';
+import { type ErrorCode, Errors } from '@moldau/core';
 import { mayDescribe } from '@moldau/metadata';
 import type { GroupCaller } from '../../coordination/groups/group-coordinator.ts';
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
+import { RepeatLimit } from '../repeat-limit.ts';
 
 type GroupResult<Name extends GroupCallName> = GroupCalls[Name]['response'] | ErrorCode;
 
@@ -41,21 +42,29 @@ export function submitToGroup<Name extends Exclude<GroupCallName, 'listGroups'>>
   groups.submit(type, request, groupCaller(context), context.guard(done));
 }
 
-/** Submits requests for several groups concurrently. The results are in the order of the requests. */
+/**
+ * Submits requests for several groups concurrently. The results are in the order of the requests. A request that
+ * `isRepeated` finds to be beyond the limit gets INVALID_REQUEST.
+ */
 export function submitToGroups<Name extends Exclude<GroupCallName, 'listGroups'>>(
   broker: Pick<ApiBroker, 'groups'>,
   type: Name,
   requests: readonly GroupCalls[Name]['request'][],
   context: RequestContext,
   done: (results: readonly GroupResult<Name>[]) => void,
+  isRepeated = ({ groupId }: GroupCalls[Name]['request'], limit: RepeatLimit) => limit.isExceededBy(groupId),
 ): void {
+  const limit = new RepeatLimit();
   const results: GroupResult<Name>[] = [];
   let pending = requests.length;
   if (pending === 0) return done(results);
-  for (const [index, request] of requests.entries())
-    submitToGroup(broker, type, request, context, (result) => {
+  for (const [index, request] of requests.entries()) {
+    const finish = (result: GroupResult<Name>) => {
       results[index] = result;
       pending--;
       if (pending === 0) done(results);
-    });
+    };
+    if (isRepeated(request, limit)) finish(Errors.INVALID_REQUEST);
+    else submitToGroup(broker, type, request, context, finish);
+  }
 }

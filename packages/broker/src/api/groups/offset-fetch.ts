@@ -3,6 +3,7 @@ import { type ErrorCode, Errors, NO_EPOCH, NO_OFFSET, ZERO_UUID } from '@moldau/
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
+import type { RepeatLimit } from '../repeat-limit.ts';
 import { submitToGroups } from './group-calls.ts';
 
 type RequestedGroup = GroupCalls['offsetFetch']['request'];
@@ -19,12 +20,23 @@ export function offsetFetch(broker: ApiBroker): ApiHandler<'offsetFetch'> {
     const { apiVersion } = context;
     const requested = apiVersion < BATCHED_SINCE ? [singleGroupRequest(request)] : request.groups;
     const requests = requested.map((group) => ({ ...group, requireStable: request.requireStable }));
-    submitToGroups(broker, 'offsetFetch', requests, context, (results) => {
+    const respond = (results: readonly (FetchedGroup | ErrorCode)[]) => {
       const groups = results.map((result, i) =>
         typeof result === 'number' ? groupError(requests[i]!, result) : result,
       );
       reply(apiVersion < BATCHED_SINCE ? singleGroupResponse(groups[0]!, requests[0]!, apiVersion) : { groups });
-    });
+    };
+    submitToGroups(broker, 'offsetFetch', requests, context, respond, isRepeated);
+  });
+}
+
+/** A request may name a group once for each of its topics, so with topics the limit applies to each partition. */
+function isRepeated({ groupId, topics }: RequestedGroup, limit: RepeatLimit): boolean {
+  if (topics === null) return limit.isExceededBy(groupId);
+  const ofGroup = limit.within(groupId);
+  return topics.some(({ name, topicId, partitionIndexes }) => {
+    const ofTopic = ofGroup.within(topicId === ZERO_UUID ? name : topicId);
+    return partitionIndexes.some((index) => ofTopic.isExceededBy(index));
   });
 }
 

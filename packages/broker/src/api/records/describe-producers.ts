@@ -1,16 +1,21 @@
-import { Errors, errorInfo } from '@moldau/core';
+import { type ErrorCode, Errors, errorInfo } from '@moldau/core';
 import { topicNameError } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
+import { RepeatLimit } from '../repeat-limit.ts';
 import { missingPartitionError, namedTopic } from '../requested-topic.ts';
 
 /** Describes the producer state of the local replicas (KIP-664). */
 export function describeProducers(broker: ApiBroker): ApiHandler<'describeProducers'> {
   return apiHandler('describeProducers', ({ topics }, _context, reply) => {
-    const described = topics.map(({ name, partitionIndexes }) => ({
-      name,
-      partitions: partitionIndexes.map((index) => describe(broker, name, index)),
-    }));
+    const limit = new RepeatLimit();
+    const described = topics.map(({ name, partitionIndexes }) => {
+      const ofTopic = limit.within(name);
+      const partitions = partitionIndexes.map((index) =>
+        ofTopic.isExceededBy(index) ? partitionError(index, Errors.INVALID_REQUEST) : describe(broker, name, index),
+      );
+      return { name, partitions };
+    });
     reply({ throttleTimeMs: 0, topics: described });
   });
 }
@@ -23,7 +28,7 @@ function describe({ image, replicas }: ApiBroker, name: string, partitionIndex: 
       topicNameError(name) === undefined
         ? missingPartitionError(image, namedTopic(name), partitionIndex)
         : Errors.INVALID_TOPIC_EXCEPTION;
-    return { partitionIndex, errorCode, errorMessage: errorInfo(errorCode).meaning, activeProducers: [] };
+    return partitionError(partitionIndex, errorCode);
   }
   const activeProducers = Array.from(log.producers.lastBatches(log.endOffset), ([producerId, last]) => ({
     producerId,
@@ -34,4 +39,8 @@ function describe({ image, replicas }: ApiBroker, name: string, partitionIndex: 
     currentTxnStartOffset: last.transactionStart,
   }));
   return { partitionIndex, errorCode: Errors.NONE, activeProducers };
+}
+
+function partitionError(partitionIndex: number, errorCode: ErrorCode) {
+  return { partitionIndex, errorCode, errorMessage: errorInfo(errorCode).meaning, activeProducers: [] };
 }

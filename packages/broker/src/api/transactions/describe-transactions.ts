@@ -2,6 +2,7 @@ import { NamePattern, PatternSyntaxError, stateNames, type TransactionCalls } fr
 import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
+import { RepeatLimit } from '../repeat-limit.ts';
 import { submitToTransaction } from './transaction-calls.ts';
 
 type Described = TransactionCalls['describeTransaction']['response'];
@@ -11,12 +12,16 @@ export function describeTransactions(broker: ApiBroker): ApiHandler<'describeTra
     const described: Described[] = [];
     let pending = transactionalIds.length;
     if (pending === 0) return reply({ throttleTimeMs: 0, transactionStates: [] });
-    for (const [index, transactionalId] of transactionalIds.entries())
-      submitToTransaction(broker, 'describeTransaction', { transactionalId }, context, (result) => {
+    const limit = new RepeatLimit();
+    for (const [index, transactionalId] of transactionalIds.entries()) {
+      const finish = (result: Described | ErrorCode) => {
         described[index] = typeof result === 'number' ? transactionError(transactionalId, result) : result;
         pending--;
         if (pending === 0) reply({ throttleTimeMs: 0, transactionStates: described });
-      });
+      };
+      if (limit.isExceededBy(transactionalId)) finish(Errors.INVALID_REQUEST);
+      else submitToTransaction(broker, 'describeTransaction', { transactionalId }, context, finish);
+    }
   });
 }
 

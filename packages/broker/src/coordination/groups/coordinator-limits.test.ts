@@ -181,10 +181,31 @@ test('a request cannot multiply its response by repeating a group, and keeps its
   }
 });
 
-test('an OffsetFetch may name a group once for each partition that it requests', () => {
+test('an OffsetFetch may repeat a group for other partitions, but not one partition without limit', () => {
   const { client, commit } = setUp();
   commit('billing');
-  const one = { groupId: 'billing', topics: [{ topicId: web, partitionIndexes: [0] }] };
-  const { groups } = client.call('offsetFetch', { groups: Array.from({ length: 12 }, () => one) });
-  expect(groups.map(({ topics }) => topics[0]?.partitions[0]?.committedOffset)).toEqual(groups.map(() => 7));
+  const errors = (entries: readonly number[][]) =>
+    client
+      .call('offsetFetch', {
+        groups: entries.map((partitionIndexes) => ({
+          groupId: 'billing',
+          topics: [{ topicId: web, partitionIndexes }],
+        })),
+      })
+      .groups.map(({ errorCode }) => errorCode);
+  const distinct = Array.from({ length: 12 }, (_, index) => [index]);
+  expect(errors(distinct)).toEqual(distinct.map(() => Errors.NONE));
+  expect(errors([Array(10).fill(0), [0], [1]])).toEqual([Errors.NONE, Errors.INVALID_REQUEST, Errors.NONE]);
+  expect(errors([Array(11).fill(0)])).toEqual([Errors.INVALID_REQUEST]);
+});
+
+test('DescribeTransactions and DescribeProducers describe a resource at most ten times', () => {
+  const { client } = setUp();
+  new TransactionalClient(client, 'ledger', 'before').init();
+  const expected = [...Array(10).fill(Errors.NONE), Errors.INVALID_REQUEST];
+  const { transactionStates } = client.call('describeTransactions', { transactionalIds: Array(11).fill('ledger') });
+  expect(transactionStates.map(({ errorCode }) => errorCode)).toEqual(expected);
+  const topics = [6, 5].map((count) => ({ name: 'web', partitionIndexes: Array(count).fill(0) }));
+  const described = client.call('describeProducers', { topics }).topics.flatMap((topic) => topic.partitions);
+  expect(described.map(({ errorCode }) => errorCode)).toEqual(expected);
 });
