@@ -1,7 +1,8 @@
 import { NO_LEADER, type NodeId, type Ports } from '@moldau/core';
-import { type ClusterImage, effectiveMinInsyncReplicas } from '@moldau/metadata';
+import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterMonitor } from '../checks/cluster-monitor.ts';
+import { isWithoutCopy } from '../checks/image/clean-elections.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import { INPUT_TOPIC } from '../client/pipeline/pipeline-names.ts';
@@ -276,15 +277,21 @@ export class ClusterWorld implements FaultContext {
   /**
    * The partitions that need an unclean election: the ISR is empty, the ELR is smaller than `min.insync.replicas`, and
    * all ELR members are in doubt after an unclean shutdown (P14). A partition is listed only once those brokers are
-   * back.
+   * back. So is a partition that was created just before a majority was lost, if no survivor had opened its log. It
+   * must have no committed record, so that a recovery which overlooks a copy still fails the run.
    */
   get undecided(): readonly { topic: string; partition: number }[] {
     const { image } = this.monitor;
+    const isInDoubt = (name: string, each: PartitionRegistration) =>
+      each.elr.length > 0 &&
+      each.elr.length < effectiveMinInsyncReplicas(image, name, each) &&
+      each.elr.every((id) => each.inDoubt.includes(id) && !image.brokers.get(id)?.fenced);
+    const isUnused = (each: PartitionRegistration) =>
+      isWithoutCopy(image, each) && this.monitor.committedTo(each.topicId, each.partition) === 0;
     return [...image.topics.values()].flatMap(({ name, partitions }) =>
       partitions
-        .filter((each) => each.leader === NO_LEADER && each.isr.length === 0 && each.elr.length > 0)
-        .filter((each) => each.elr.length < effectiveMinInsyncReplicas(image, name, each))
-        .filter(({ elr, inDoubt }) => elr.every((id) => inDoubt.includes(id) && !image.brokers.get(id)?.fenced))
+        .filter((each) => each.leader === NO_LEADER && each.isr.length === 0)
+        .filter((each) => isInDoubt(name, each) || isUnused(each))
         .map(({ partition }) => ({ topic: name, partition })),
     );
   }

@@ -22,6 +22,7 @@ export class CleanElections implements ImageCheck {
       if (after.leader === before.leader) continue;
       if (after.leaderEpoch === before.leaderEpoch) return `a new leader in an old epoch, ${where}`;
       if (after.leader === NO_LEADER || allowsUnclean(image, after)) continue;
+      if (isWithoutCopy(image, before)) continue;
       if (completesReassignment(before, after) && after.isr.includes(after.leader)) continue;
       const members = [...before.isr, ...before.elr];
       if (!members.includes(after.leader)) return `elected from outside the ISR and ELR, ${where}`;
@@ -30,6 +31,11 @@ export class CleanElections implements ImageCheck {
     }
     return undefined;
   }
+}
+
+/** Whether a recovery of the quorum found no log of the partition. An operator must then start it empty. */
+export function isWithoutCopy(image: ClusterImage, { isr, elr, lastKnownElr }: PartitionRegistration): boolean {
+  return image.recovery !== undefined && isr.length + elr.length + lastKnownElr.length === 0;
 }
 
 /**
