@@ -17,10 +17,14 @@ export async function onThreads(count: number, work: (runSeed: RunSeed) => Promi
   return await Promise.all(
     Array.from({ length: count }, async () => {
       const worker = new Worker(new URL(import.meta.url));
+      let hasCrashed = false;
       const call = <Result>(task: Task | undefined) =>
         new Promise<Result>((resolve, reject) => {
           worker.removeAllListeners();
-          worker.once('message', resolve).once('error', reject);
+          worker.once('message', resolve).once('error', (cause) => {
+            hasCrashed = true;
+            reject(new Error(`seed ${task?.[0]} ended its thread`, { cause }));
+          });
           worker.postMessage(task);
         });
       let shares: TimeShares = {};
@@ -28,7 +32,7 @@ export async function onThreads(count: number, work: (runSeed: RunSeed) => Promi
         await work((...task) => call(task));
       } finally {
         // The worker exits by itself, which lets it write its profiling and coverage data.
-        shares = await call(undefined);
+        if (!hasCrashed) shares = await call(undefined);
       }
       return shares;
     }),

@@ -1,18 +1,23 @@
 import { promiseHooks } from 'node:v8';
 
+/** Far more than any event needs. */
+const PROMISE_STEPS_MAX = 10_000_000;
+
 /**
  * Tracks whether a promise callback may be waiting to run. V8 reports every promise that is created or settled, so the
  * scheduler can safely skip waiting for the real event loop after an event that touched no promise.
  */
 export class AsyncTasks {
-  #touched = false;
+  /** How often a promise was created or settled since the last call of `settled`. */
+  #steps = 0;
   readonly #stop: (() => void)[];
   /** Unhandled rejections, which would have ended a real node process. */
   readonly failures: unknown[] = [];
 
   constructor() {
     const touch = () => {
-      this.#touched = true;
+      // Nothing can interrupt such a chain, so this error is uncaught and ends the thread.
+      if (++this.#steps === PROMISE_STEPS_MAX) throw new Error('an endless chain of promises blocks the event loop');
     };
     const failed = (error: unknown) => void this.failures.push(error);
     process.on('unhandledRejection', failed);
@@ -24,7 +29,7 @@ export class AsyncTasks {
   }
 
   get runnable(): boolean {
-    return this.#touched;
+    return this.#steps > 0;
   }
 
   /** Waits for one iteration of the real event loop, in which every promise chain runs as far as it can. */
@@ -34,7 +39,7 @@ export class AsyncTasks {
 
   /** Resets `runnable`. Call it after awaiting `settle`, whose own promises would otherwise count as pending work. */
   settled(): void {
-    this.#touched = false;
+    this.#steps = 0;
   }
 
   close(): void {
