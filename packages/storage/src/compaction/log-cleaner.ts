@@ -120,7 +120,7 @@ export class LogCleaner {
     for (const log of this.#logs()) {
       if (!log.settings['cleanup.policy'].includes('compact') || log.segments.length === 0) continue;
       if (this.#busy.has(log) || (this.#retryAt.get(log) ?? 0) > this.#options.clock.now()) continue;
-      if (this.#options.isMoving?.(log)) continue;
+      if (log.failure !== undefined || this.#options.isMoving?.(log)) continue;
       const part = await this.#findCleanable(log, now);
       if (part === undefined || !(part.isOverdue || part.dirtyRatio > log.settings['min.cleanable.dirty.ratio']))
         continue;
@@ -171,9 +171,11 @@ export class LogCleaner {
         ms,
       });
     } catch (error) {
-      this.#failed(log, error as IoError);
+      // A pass can fail without any I/O. Starting the next one at once could then block the event loop forever.
+      return this.#failed(log, error as IoError);
+    } finally {
+      this.#busy.delete(log);
     }
-    this.#busy.delete(log);
     this.tick();
   }
 
