@@ -1,5 +1,6 @@
 import { Errors, type LeaderEpoch, type Offset } from '@moldau/core';
 import { baseOffset, batchBytes, checkBatch, leaderEpochOf, nextOffset } from '@moldau/records';
+import { isCompactionGap } from '../compaction/is-compaction-gap.ts';
 import type { Rejection } from './prepare-append.ts';
 
 export interface ReplicaEnd {
@@ -20,7 +21,7 @@ export function checkReplicatedBatches(batches: Buffer, end: ReplicaEnd): Reject
     if (fault !== undefined) return { error: fault.error, message: fault.reason };
     const base = baseOffset(batches, at);
     const overlaps = at === 0 && end.empty && base < next && nextOffset(batches, at) > next;
-    const isGap = base > next && base < end.gapsBelow;
+    const isGap = isCompactionGap(next, base, end.gapsBelow);
     if (base !== next && !overlaps && !isGap) {
       return {
         error: Errors.OFFSET_OUT_OF_RANGE,

@@ -1,5 +1,5 @@
 import type { LeaderEpoch, ProducerId, Timestamp } from '@moldau/core';
-import { decodeBatch, encodeBatch, encodeControlBatch, filterRecords } from '@moldau/records';
+import { baseOffset, decodeBatch, encodeBatch, encodeControlBatch, filterRecords } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
@@ -7,24 +7,35 @@ import { batchesOf, CompactionHistory, lastValues } from '../testing/compaction-
 import { FakeMachine, type Survival } from '../testing/fake-machine.ts';
 import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
 import { readCommitted } from '../testing/transaction-history.ts';
-import type { CleanerSettings } from './log-cleaner.ts';
+import type { CleanerSetting, CleanerSettings } from './log-cleaner.ts';
 
 const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.delete.delay.ms': 0 } as const;
 
 /** Far longer than these tests take on a busy machine. */
 const LONG_MS = 60_000;
 
+const usual: CleanerSettings = {
+  'log.cleaner.enable': true,
+  'log.cleaner.threads': 1,
+  'log.cleaner.dedupe.buffer.size': 1 << 20,
+  'log.cleaner.io.buffer.size': 1000,
+  'log.cleaner.io.max.bytes.per.second': Number.POSITIVE_INFINITY,
+  'log.cleaner.backoff.ms': 1000,
+};
+
 function openCleaning(machine: FakeMachine, settings: Partial<CleanerSettings> = {}): Promise<LogManager> {
-  const usual: CleanerSettings = {
-    'log.cleaner.enable': true,
-    'log.cleaner.threads': 1,
-    'log.cleaner.dedupe.buffer.size': 1 << 20,
-    'log.cleaner.io.buffer.size': 1000,
-    'log.cleaner.io.max.bytes.per.second': Number.POSITIVE_INFINITY,
-    'log.cleaner.backoff.ms': 1000,
+  return machine.open({ cleanerSetting: (name) => ({ ...usual, ...settings })[name] });
+}
+
+/** Opens a log manager whose cleaner is disabled once it has begun `passesMax` passes. */
+async function openForPasses(machine: FakeMachine, passesMax: number, settings: Partial<CleanerSettings> = {}) {
+  let passes = 0;
+  const cleanerSetting: CleanerSetting = (name) => {
+    // Each pass reads this setting once.
+    if (name === 'log.cleaner.io.buffer.size') passes++;
+    return { ...usual, ...settings, 'log.cleaner.enable': passes < passesMax }[name];
   };
-  const all = { ...usual, ...settings };
-  return machine.open({ cleanerSetting: (name) => all[name] });
+  return { manager: await machine.open({ cleanerSetting }), passes: () => passes };
 }
 
 function put(log: Log, machine: FakeMachine, key: string, value: string | null): void {
@@ -74,6 +85,66 @@ test('the last value of each key is retained at its offset, also after a restart
   await machine.run(manager.close());
   expect(await batchesOf(machine, reopened(await openCleaning(machine), machine))).toEqual(left);
   expect(machine.warnings).toEqual([]);
+});
+
+test.each([
+  ['is being quarantined', (log: Log) => log.closeAndRename(`${RIVER_PATH}-stray`), 0],
+  ['has a closed segment file', (log: Log) => log.segments[0]!.file.retire(), 5],
+])('the cleaner does not block the event loop on a log that %s', async (_, close, passesMax) => {
+  const machine = new FakeMachine(COMPACT);
+  const { manager, passes } = await openForPasses(machine, 100);
+  const log = createRiver(manager, machine);
+  for (let i = 0; i < 40; i++) put(log, machine, `k${i % 4}`, `v${i}`);
+  await commit(log, machine);
+  await machine.run(close(log));
+  await machine.advance(5000);
+  expect(passes()).toBeLessThanOrEqual(passesMax);
+});
+
+describe('a pass whose key map is full right after an aborted batch', () => {
+  async function cleanOnce() {
+    const machine = new FakeMachine(COMPACT);
+    const { manager } = await openForPasses(machine, 1, { 'log.cleaner.dedupe.buffer.size': 1 });
+    const log = createRiver(manager, machine);
+    const timestamp = machine.clock.wall();
+    const producerId = 1 as ProducerId;
+    const append = (batch: Buffer) => expect(log.appendAsLeader(batch, inEpoch(1), timestamp, 'node').error).toBe(0);
+    const records = [{ timestamp, key: Buffer.from('k'), value: Buffer.from('aborted') }];
+    const send = (baseSequence: number) =>
+      append(encodeBatch({ records, producerId, producerEpoch: 0, baseSequence, transactional: true }));
+    put(log, machine, 'fits', 'v');
+    send(0);
+    put(log, machine, 'does not fit', 'v');
+    // The cleaner retains the last five committed batches of a producer.
+    for (let sequence = 1; sequence <= 6; sequence++) send(sequence);
+    await commit(log, machine);
+    append(encodeControlBatch({ type: 'abort', coordinatorEpoch: 0, timestamp, producerId, producerEpoch: 1 }));
+    for (let i = 0; i < 10; i++) put(log, machine, 'other', `v${i}`);
+    await commit(log, machine);
+    await machine.advance(5000);
+    expect(log.gapsBelow).toBe(2);
+    return { machine, manager, log };
+  }
+  const firstOffsets = async (machine: FakeMachine, log: Log) =>
+    (await batchesOf(machine, log)).slice(0, 3).map((batch) => baseOffset(batch));
+
+  test('leaves a gap that a read accepts', async () => {
+    const { machine, log } = await cleanOnce();
+    expect(await firstOffsets(machine, log)).toEqual([0, 2, 3]);
+  });
+
+  test('leaves a gap that a follower accepts, also when it recovers unflushed batches', async () => {
+    const leader = await cleanOnce();
+    const batches = (await batchesOf(leader.machine, leader.log)).slice(0, 3);
+    const machine = new FakeMachine(COMPACT);
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    log.expectGaps(leader.log.gapsBelow, at(0));
+    expect(log.appendAsFollower(Buffer.concat(batches)).error).toBe(0);
+    await machine.run();
+    await machine.run(manager.abandon());
+    expect(await firstOffsets(machine, reopened(await machine.open(), machine))).toEqual([0, 2, 3]);
+  });
 });
 
 test('an aborted transaction replaces no value while its marker is committed but not written here', async () => {

@@ -1,5 +1,6 @@
 import type { LeaderEpoch, Offset } from '@moldau/core';
 import { baseOffset, batchBytes, leaderEpochOf, nextOffset } from '@moldau/records';
+import { isCompactionGap } from '../compaction/is-compaction-gap.ts';
 import { Chunk } from './batch-cache.ts';
 
 /** What a log knows about its batches without reading its files. */
@@ -21,7 +22,7 @@ export function consistentPrefix(chunk: Chunk, from: Offset, log: KnownLog): Chu
     const base = baseOffset(bytes, at);
     // The read, or the log itself, may start in the middle of the first batch.
     const isBegun = at === 0 && base < from && nextOffset(bytes, at) > from;
-    const follows = isBegun || base === next || (base > next && base < log.gapsBelow);
+    const follows = isBegun || base === next || isCompactionGap(next, base, log.gapsBelow);
     const epoch = log.epochAt(Math.max(base, log.startOffset) as Offset);
     // Slice by position, not by offset: a batch whose offset is too low would otherwise be included.
     if (!follows || leaderEpochOf(bytes, at) !== epoch)

@@ -1,6 +1,7 @@
 import { type FileHandle, NO_EPOCH, type Offset } from '@moldau/core';
 import { baseOffset, checkBatch, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
 import { rewriteRange } from '../append/rewrite-range.ts';
+import { isCompactionGap } from '../compaction/is-compaction-gap.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import { ReplicaFiles } from '../directory/replica-files.ts';
@@ -196,7 +197,7 @@ class Recovery {
 
   /** Whether a batch may come next. A gap before it is allowed only in the compacted part of the log. */
   #follows(base: Offset): boolean {
-    return base === this.#endOffset || (base > this.#endOffset && base < (this.#checkpoint.gapsBelow ?? 0));
+    return base === this.#endOffset || isCompactionGap(this.#endOffset, base, this.#checkpoint.gapsBelow ?? 0);
   }
 
   #replay(segment: LogSegment, batch: Buffer, at: number): boolean {
