@@ -1,6 +1,7 @@
 // A consumer in its own process. On request it kills itself at the worst moment of its first batch. Each
 // record that it handles becomes a line of its output.
 import { connect } from '@moldau/client';
+import { printLine } from './print-line.ts';
 
 const [bootstrap, promise, fate] = process.argv.slice(2);
 const client = await connect({ bootstrap: bootstrap! });
@@ -13,7 +14,7 @@ const consumer = client.consumer({
 });
 
 const handle = (records: Iterable<{ readonly value: Buffer | null }>) => {
-  for (const { value } of records) process.stdout.write(`${value}\n`); // Writes to a pipe are synchronous.
+  for (const { value } of records) printLine(String(value));
 };
 const worstMoment = () => {
   if (fate === 'dies') process.kill(process.pid, 'SIGKILL');

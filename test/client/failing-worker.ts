@@ -2,6 +2,7 @@
 // becomes a line: partition, offset, value.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
+import { printLine } from './print-line.ts';
 
 const client = await connect({ bootstrap: process.argv[2]! });
 const consumer = client.consumer({
@@ -21,6 +22,6 @@ await consumer.run({
     await sleep(Math.random() * 4);
     const isRedriven = headers.some(([name]) => name === 'moldau.redriven');
     if (Number(value) % 100 === 0 && !isRedriven) throw new Error(`no ${value}`);
-    process.stdout.write(`${partition} ${offset} ${value}\n`); // Writes to a pipe are synchronous.
+    printLine(`${partition} ${offset} ${value}`);
   },
 });

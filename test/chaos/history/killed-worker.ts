@@ -12,6 +12,7 @@ import {
   text,
   topic,
 } from '@moldau/client';
+import { printLine } from '../../client/print-line.ts';
 import type { HistoryEvent } from './events.ts';
 import { partitionName } from './history-log.ts';
 import { DEAD_LETTERS, isPoison, isUndecodable, RUN_GROUP, STREAM_GROUP } from './killed-worker-names.ts';
@@ -86,7 +87,6 @@ function printReceived(group: string, record: ConsumerRecord): void {
   print({ type: 'poll', client: name, group, partition, records: [[record.offset, String(record.value)]] });
 }
 
-/** Node writes to a pipe synchronously on Linux, so that SIGKILL loses no event. */
 function print(event: HistoryEvent): void {
-  process.stdout.write(`${JSON.stringify(event)}\n`);
+  printLine(JSON.stringify(event));
 }
