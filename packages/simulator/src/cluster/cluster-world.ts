@@ -1,7 +1,8 @@
-import { NO_LEADER, type NodeId, type Ports } from '@moldau/core';
+import { type LogFields, NO_LEADER, type NodeId, type Ports } from '@moldau/core';
 import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterMonitor } from '../checks/cluster-monitor.ts';
+import { falseCorruption } from '../checks/false-corruption.ts';
 import { isWithoutCopy } from '../checks/image/clean-elections.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
@@ -99,7 +100,15 @@ export class ClusterWorld implements FaultContext {
       if (/check the disk|EIO/.test(what)) return this.#startLater(machine);
       throw new ViolationError({ check: 'R a node never stops itself', what: `${incarnation.name}: ${what}` });
     };
-    const machine = new SimulatedMachine(name, { scheduler, network, random: this.#random, onHalted });
+    const onError = (message: string, fields?: LogFields) => {
+      const violation = falseCorruption(machine, message, fields);
+      if (violation === undefined) return;
+      // The code that logs the error might catch an exception.
+      scheduler.after(0, scheduler.world, 'report a violation', () => {
+        throw new ViolationError(violation);
+      });
+    };
+    const machine = new SimulatedMachine(name, { scheduler, network, random: this.#random, onHalted, onError });
     return machine;
   }
 

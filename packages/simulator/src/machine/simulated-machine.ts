@@ -26,7 +26,11 @@ export interface MachineOptions {
   readonly tasks?: OffloadTasks;
   /** Called when a process halts itself. */
   readonly onHalted: (incarnation: Incarnation, reason: string) => void;
+  /** Called when a process logs an error. */
+  readonly onError?: ErrorListener;
 }
+
+type ErrorListener = (message: string, fields?: LogFields) => void;
 
 const SCRAPE_MS = 5000;
 /**
@@ -108,7 +112,7 @@ export class SimulatedMachine {
       transport: network.transport(incarnation),
       dial: simulatedDial(network.transport(incarnation)),
       frames: new FramePool({ clock, timers: clock, metrics, frameBytesMin: FRAME_BYTES_MIN, poisons: true }),
-      logger: logger(scheduler, incarnation, {}),
+      logger: logger(scheduler, incarnation, {}, this.#options.onError),
       metrics,
       offload: offload(scheduler, incarnation, random.fork('offload'), tasks ?? new Map()),
       pause: () => new Promise((resolve) => void scheduler.after(0.01, incarnation, 'yield', resolve)),
@@ -147,15 +151,18 @@ function scrapedMetrics(scheduler: Scheduler, incarnation: Incarnation): Metrics
 }
 
 /** Sends log lines to the trace, so that a failing seed shows them among its events. */
-function logger(scheduler: Scheduler, incarnation: Incarnation, common: LogFields): Logger {
+function logger(scheduler: Scheduler, incarnation: Incarnation, common: LogFields, onError?: ErrorListener): Logger {
   const write = (message: string, fields?: LogFields) =>
     scheduler.trace.note(scheduler.now, incarnation, message, fields === undefined ? common : { ...common, ...fields });
   return {
     debug: write,
     info: write,
     warn: write,
-    error: write,
-    child: (fields) => logger(scheduler, incarnation, { ...common, ...fields }),
+    error(message, fields) {
+      write(message, fields);
+      onError?.(message, fields);
+    },
+    child: (fields) => logger(scheduler, incarnation, { ...common, ...fields }, onError),
   };
 }
 
