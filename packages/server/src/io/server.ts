@@ -208,8 +208,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
 
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
-  rejectForeignDirectory(state, configuration, directory);
-  await warnOfNetworkDisk(directory, logger);
+  await checkDirectory(options, state, directory);
   const files = await useNativeCalls(options, directory, security, [http, peers, ...clients]);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
@@ -272,12 +271,13 @@ async function checkedListeners(configuration: Configuration, logger: Logger) {
   return { listeners, ownSeeds: bootstrap.filter((seed) => !others.includes(seed)) };
 }
 
-/** Runs before the probes of native calls, which write a file into the directory. */
-function rejectForeignDirectory(state: LmdbStateStore, configuration: Configuration, directory: string): void {
+/** Rejects the directory of another node or cluster, before the probes of native calls write a file into it. */
+async function checkDirectory({ configuration, logger }: ServerOptions, state: LmdbStateStore, directory: string) {
   const stored = storedIdentity(state);
-  if (stored === undefined) return;
   const nodeId = isGiven(configuration, 'node.id') ? (configuration['node.id'] as NodeId) : undefined;
-  checkOwner(stored, { nodeId, clusterId: (configuration['cluster.id'] ?? undefined) as Uuid | undefined }, directory);
+  const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
+  if (stored !== undefined) checkOwner(stored, { nodeId, clusterId }, directory);
+  await warnOfNetworkDisk(directory, logger);
 }
 
 /** Gives the ports and the returned file system the native calls that pass their probes. */
