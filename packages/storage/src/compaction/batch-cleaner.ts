@@ -81,10 +81,14 @@ export class BatchCleaner {
     return filterRecords(batch, at, () => true, horizon);
   }
 
-  /** A batch that the producer state refers to is retained even if it has no records left. */
+  /**
+   * A batch that the producer state refers to is retained even if it has no records left. So is an empty batch from
+   * `upTo` on, because the log allows no gaps there.
+   */
   #cleanRecords(batch: Buffer, at: number): Buffer | undefined {
     const cleaned = this.#withoutOldRecords(batch, at);
-    if (recordCountOf(cleaned) === 0 && !this.#rules.producerBatches.has(lastOffset(batch, at))) return undefined;
+    const isRemovable = recordCountOf(cleaned) === 0 && baseOffset(batch, at) < this.#rules.upTo;
+    if (isRemovable && !this.#rules.producerBatches.has(lastOffset(batch, at))) return undefined;
     if (isTransactional(batch, at)) this.#withData.add(producerIdOf(batch, at));
     return cleaned;
   }

@@ -147,6 +147,20 @@ describe('a pass whose key map is full right after an aborted batch', () => {
   });
 });
 
+test('a pass whose key map is full retains the later empty batches, with which a mirror fills gaps', async () => {
+  const machine = new FakeMachine(COMPACT);
+  const { manager } = await openForPasses(machine, 1, { 'log.cleaner.dedupe.buffer.size': 1 });
+  const log = createRiver(manager, machine);
+  for (const key of ['fits', 'fits', 'does not fit']) put(log, machine, key, 'v');
+  const empty = encodeBatch({ records: [], baseOffset: at(3), leaderEpoch: inEpoch(1), lastOffsetDelta: 1 });
+  expect(log.appendAsFollower(empty).error).toBe(0);
+  for (let i = 0; i < 10; i++) put(log, machine, 'other', `v${i}`);
+  await commit(log, machine);
+  await machine.advance(5000);
+  expect(log.gapsBelow).toBe(2);
+  expect((await batchesOf(machine, log)).slice(1, 5).map((batch) => baseOffset(batch))).toEqual([1, 2, 3, 5]);
+});
+
 test('an aborted transaction replaces no value while its marker is committed but not written here', async () => {
   const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);
