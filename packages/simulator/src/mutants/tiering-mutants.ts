@@ -297,8 +297,8 @@ export const tieringMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'tiering/src/read/downloads.ts',
-        from: 'miss.error = Errors.KAFKA_STORAGE_ERROR',
-        to: 'miss.error = Errors.OFFSET_OUT_OF_RANGE',
+        from: 'miss.error = error;',
+        to: 'miss.error = error === Errors.KAFKA_STORAGE_ERROR ? Errors.OFFSET_OUT_OF_RANGE : error;',
       },
     ],
     test: READS_TEST,

@@ -62,6 +62,9 @@ export class Downloads {
       miss.state = 'running';
       begin();
     }
+    // The next attempt may be another 30 s away.
+    if (miss.state === 'pausing' && miss.error === Errors.OFFSET_NOT_AVAILABLE && this.#isOverdue(miss))
+      this.#report(miss, Errors.KAFKA_STORAGE_ERROR);
     return miss;
   }
 
@@ -151,17 +154,24 @@ export class Downloads {
     return miss;
   }
 
+  #isOverdue({ since }: Miss): boolean {
+    return this.#host.clock.now() - since >= WAIT_MS_MAX;
+  }
+
+  #report(miss: Miss, error: ErrorCode): void {
+    if (miss.error !== error && !(miss.cause instanceof Ended))
+      this.#host.logger.error('consumers cannot read from the object store', { cause: miss.cause?.message });
+    miss.error = error;
+  }
+
   #failed(miss: Miss, cause: RemoteError): void {
-    const { clock, logger } = this.#host;
-    const before = miss.error;
     // The bytes may have been damaged on their way, so one bad download proves nothing.
-    if (cause instanceof CorruptObject && miss.cause instanceof CorruptObject) miss.error = Errors.CORRUPT_MESSAGE;
-    else if (clock.now() - miss.since >= WAIT_MS_MAX) miss.error = Errors.KAFKA_STORAGE_ERROR;
-    if (miss.error !== before && !(cause instanceof Ended))
-      logger.error('consumers cannot read from the object store', { cause: cause.message });
+    const isCorrupt = cause instanceof CorruptObject && miss.cause instanceof CorruptObject;
     miss.cause = cause;
     miss.state = 'pausing';
-    miss.triedAt = clock.now();
+    miss.triedAt = this.#host.clock.now();
+    if (isCorrupt) this.#report(miss, Errors.CORRUPT_MESSAGE);
+    else if (this.#isOverdue(miss)) this.#report(miss, Errors.KAFKA_STORAGE_ERROR);
     this.#lifetime.backOff(++miss.failures).then(
       () => {
         miss.state = 'idle';
