@@ -48,6 +48,7 @@ export class DeadLetterWriter implements Expiring {
   readonly #finished: () => void;
   #isBusy = false;
   #isClosed = false;
+  #awaitsDownload = false;
   /** Halved while the topic rejects batches as too large. */
   #lettersMax = LETTERS_MAX;
   /** A record that cannot be copied, and why. */
@@ -81,8 +82,16 @@ export class DeadLetterWriter implements Expiring {
 
   expired(): void {
     this.#timer = undefined;
+    this.#awaitsDownload = false;
     this.#isBusy = false;
     this.run();
+  }
+
+  /** Continues at once if it waits for a download, because a full cache may evict the segment's index soon. */
+  downloaded(): void {
+    if (!this.#awaitsDownload) return;
+    this.#owner.scheduler.cancel(this.#timer!);
+    this.expired();
   }
 
   close(): void {
@@ -154,6 +163,7 @@ export class DeadLetterWriter implements Expiring {
   #awaitDownload(offset: number): void {
     const read = this.#log.read(offset, 1, false);
     const cause = read.kind === 'error' ? errorInfo(read.error).name : undefined;
+    this.#awaitsDownload = true;
     this.#retry(cause && `the record of offset ${offset} cannot be read from the object store: ${cause}`);
   }
 

@@ -241,6 +241,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     else if (this.#phase === 'new') this.#open();
     else if (this.#unchecked !== undefined) this.opened(this.#unchecked);
     else this.#wake();
+    if (change === 'download' && this.#phase === 'open') this.#deadLetters?.downloaded();
   }
 
   /** Serves the waiting fetches in order, until no records are left. */

@@ -12,6 +12,8 @@ import { divergence, type EpochEnd, type LogRead, type Partition, tieredDivergen
 /** The records of a partition as a share group reads them: from the local log, and below its start from the object store. */
 export class SharedLog {
   readonly #partition: Partition;
+  /** The remote offset whose download this reader has started and not yet read. */
+  #awaited: Offset | undefined;
 
   constructor(partition: Partition) {
     this.#partition = partition;
@@ -38,8 +40,8 @@ export class SharedLog {
 
   /** Reads at least one batch. Remote records give an empty result until a partition event reports their download. */
   read(from: number, maxBytes: number, isReadCommitted: boolean): LogRead {
-    const { log, remote } = this.#partition;
-    if (this.isRemote(from)) return remote!.read(from as Offset, maxBytes, true, isReadCommitted);
+    const { log } = this.#partition;
+    if (this.isRemote(from)) return this.#readRemote(from as Offset, maxBytes, isReadCommitted);
     if (isReadCommitted) return log.reader.readCommitted(from as Offset, maxBytes, true);
     return log.reader.read(from as Offset, log.highWatermark, maxBytes, true);
   }
@@ -86,4 +88,23 @@ export class SharedLog {
       done(error ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE, found),
     );
   }
+
+  /**
+   * A share group jumps between offsets, and the cache keeps a download until it has been read. So the reader takes its
+   * last download before it starts another one. In a full cache, the new one would otherwise wait behind the old one.
+   */
+  #readRemote(from: Offset, maxBytes: number, isReadCommitted: boolean): LogRead {
+    const remote = this.#partition.remote!;
+    const awaited = this.#awaited;
+    const awaitsOther = awaited !== undefined && awaited !== from && awaited >= this.startOffset;
+    if (awaitsOther && isDownloading(remote.read(awaited, 1, true, false), awaited))
+      return { kind: 'served', batches: [], bytes: 0, next: from };
+    const read = remote.read(from, maxBytes, true, isReadCommitted);
+    this.#awaited = isDownloading(read, from) ? from : undefined;
+    return read;
+  }
+}
+
+function isDownloading(read: LogRead, from: Offset): boolean {
+  return read.kind === 'served' && read.next <= from;
 }

@@ -54,3 +54,51 @@ test('a new leader takes over a queue and its running jobs in the remote records
     await running!.ack();
     expect(deliveries(await take(queue, 2))).toEqual(['2#1', '3#1']);
   }));
+
+/** Every download evicts whatever has been read, and an unread one makes all others wait. */
+const FULL_CACHE = { settings: { 'remote.log.cache.bytes': 1 } };
+
+/** Creates a queue with two records in separate remote segments, and returns their running jobs. */
+async function remoteJobs(s: TieredScenario): Promise<{ queue: Queue; jobs: Job[] }> {
+  await s.create();
+  await s.admin.createQueue(QUEUE);
+  const queue = s.cluster.queue(QUEUE);
+  const jobs: Job[] = [];
+  while (jobs.length < 2) {
+    await s.write(1);
+    jobs.push(...(await take(queue, 1)));
+    await s.offloaded();
+  }
+  return { queue, jobs };
+}
+
+/** Holds back the downloads of records until the returned function is called. */
+function holdDownloads(s: TieredScenario): () => void {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  s.store.inject(({ operation, key }) => (operation === 'get' && key.endsWith('.log') ? promise : undefined));
+  return resolve;
+}
+
+test('a retry does not wait behind the download for a later one', () =>
+  runScenario(FULL_CACHE, async (s) => {
+    const { queue, jobs } = await remoteJobs(s);
+    await using _ = queue;
+    const resume = holdDownloads(s);
+    const retries = take(queue, 2);
+    for (const job of jobs.toReversed()) await job.release({ delayMs: 0 }).then(() => s.sleep(500));
+    resume();
+    const resumedAt = s.world.scheduler.now;
+    expect(deliveries(await retries).sort()).toEqual(['0#2', '1#2']);
+    expect(s.world.scheduler.now - resumedAt).toBeLessThan(5000);
+  }));
+
+test('a dead letter is written as soon as its record is downloaded, also behind the download for a later one', () =>
+  runScenario(FULL_CACHE, async (s) => {
+    const { queue, jobs } = await remoteJobs(s);
+    await using _ = queue;
+    const resume = holdDownloads(s);
+    for (const job of jobs.toReversed()) await job.reject().then(() => s.sleep(800));
+    resume();
+    await s.sleep(500);
+    expect(await described(s)).toMatchObject({ deadLetters: 2, partitions: [{ lag: 0 }] });
+  }));
