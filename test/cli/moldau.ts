@@ -34,6 +34,8 @@ export async function runAsProcess(
 }
 
 export function start(words: readonly string[], bootstrap = ''): ChildProcess {
-  const env = { ...process.env, ...(bootstrap !== '' && { MOLDAU_BOOTSTRAP: bootstrap }) };
+  // A node warns that the variables of the test run are not settings.
+  const { MOLDAU_FRESH_SEED: _seed, MOLDAU_MESSAGES: _messages, ...inherited } = process.env;
+  const env = { ...inherited, ...(bootstrap !== '' && { MOLDAU_BOOTSTRAP: bootstrap }) };
   return spawn(launcher, words, { env, stdio: 'pipe' });
 }
