@@ -1,4 +1,5 @@
 export type { ControllerEffect, Decision } from './decision.ts';
+export { allInDoubt } from './partitions/leaderless-partitions.ts';
 export { type ControllerOptions, QuorumController } from './quorum-controller.ts';
 export type { RecoveryPlan } from './recovery/recovery-control.ts';
 export { type PartitionFate, type SurvivorCopies, survivingPartitions } from './recovery/surviving-copies.ts';

@@ -1,4 +1,4 @@
-import { type CallName, type ControllerCalls, QuorumController } from '@moldau/controller';
+import { allInDoubt, type CallName, type ControllerCalls, QuorumController } from '@moldau/controller';
 import {
   type BrokerEpoch,
   defaultConfiguration,
@@ -91,6 +91,8 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
       this.#ends.clear();
       this.#hasWaited = false;
     }
+    // The controller's timeout starts when the last ELR member comes into doubt.
+    if (before && after && allInDoubt(before) !== allInDoubt(after)) this.#hasWaited = false;
     return this.#outputs;
   }
 
@@ -118,6 +120,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
 
   #register(id: NodeId, lost: boolean): void {
     const { image } = this.#controller;
+    this.#ends.delete(id); // The controller ignores the log end of an earlier incarnation.
     const offset = Math.max(0, image.endOffset - 1) as Offset;
     const metadata: Metadata = { type: 'metadata', offset, records: [...snapshotRecords(image)] };
     const { brokerEpoch } = this.#call('registerBroker', {
