@@ -32,7 +32,7 @@ export const GROWTH_MAX = 4;
 const PORTS_PER_NODE = 3;
 const HANDLED_MIN = 0.3;
 /** The number of frames that are sent before measuring, because JIT compilation also uses memory. */
-const WARM_UP = 5000;
+const WARM_UP = 15_000;
 /** The number of batches whose records are corrupted before the checksum is computed. */
 const INVALID_BATCHES = 1000;
 /** The number of lanes that get one malformed frame each. */
