@@ -53,12 +53,14 @@ export class BatchCleaner {
 
   /**
    * Returns what is retained of the batch, if anything. The first batch of each leader epoch leaves at least a
-   * placeholder, because replicas compare their logs by it.
+   * placeholder, because replicas compare their logs by it. So does the batch that ends at `upTo`: a log may be
+   * truncated there, and must not end in a gap then.
    */
   clean(batch: Buffer, at: number): Buffer | undefined {
     const isFirstOfEpoch = leaderEpochOf(batch, at) > this.#epoch;
     this.#epoch = leaderEpochOf(batch, at);
     const cleaned = isControl(batch, at) ? this.#cleanMarker(batch, at) : this.#cleanRecords(batch, at);
+    if (nextOffset(batch, at) === this.#rules.upTo) return cleaned ?? placeholderOf(batch, at);
     return cleaned ?? (isFirstOfEpoch ? placeholderOf(batch, at) : undefined);
   }
 

@@ -128,19 +128,36 @@ describe('a pass whose key map is full right after an aborted batch', () => {
   const firstOffsets = async (machine: FakeMachine, log: Log) =>
     (await batchesOf(machine, log)).slice(0, 3).map((batch) => baseOffset(batch));
 
-  test('leaves a gap that a read accepts', async () => {
-    const { machine, log } = await cleanOnce();
-    expect(await firstOffsets(machine, log)).toEqual([0, 2, 3]);
+  test.each([
+    ['below', 1, [0, 1], [0]],
+    ['at', 2, [2, 3], [0, 1, 2]],
+  ])('leaves a log that can be truncated %s the end of the pass', async (_, offset, [end, next], offsets) => {
+    const { machine, manager, log } = await cleanOnce();
+    log.truncateTo(at(offset));
+    await machine.run();
+    expect(await firstOffsets(machine, log)).toEqual(offsets.slice(0, -1));
+    await machine.run(manager.close());
+    const restarted = await machine.open();
+    const follower = reopened(restarted, machine);
+    expect(follower.endOffset).toBe(end);
+    // This batch is so large that it begins a new segment.
+    const records = [{ timestamp: machine.clock.wall(), key: Buffer.from('k'), value: Buffer.alloc(400) }];
+    const batch = encodeBatch({ records, baseOffset: follower.endOffset, leaderEpoch: inEpoch(2) });
+    expect(follower.appendAsFollower(batch).error).toBe(0);
+    await machine.run(restarted.close());
+    const recovered = reopened(await machine.open(), machine);
+    expect([recovered.endOffset, await firstOffsets(machine, recovered)]).toEqual([next, offsets]);
+    expect(machine.warnings).toEqual([]);
   });
 
-  test('leaves a gap that a follower accepts, also when it recovers unflushed batches', async () => {
+  test('left a gap in earlier releases, which a follower, its recovery and a read accept', async () => {
     const leader = await cleanOnce();
-    const batches = (await batchesOf(leader.machine, leader.log)).slice(0, 3);
+    const batches = (await batchesOf(leader.machine, leader.log)).filter((batch) => baseOffset(batch) !== 1);
     const machine = new FakeMachine(COMPACT);
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     log.expectGaps(leader.log.gapsBelow, at(0));
-    expect(log.appendAsFollower(Buffer.concat(batches)).error).toBe(0);
+    expect(log.appendAsFollower(Buffer.concat(batches.slice(0, 3))).error).toBe(0);
     await machine.run();
     await machine.run(manager.abandon());
     expect(await firstOffsets(machine, reopened(await machine.open(), machine))).toEqual([0, 2, 3]);
