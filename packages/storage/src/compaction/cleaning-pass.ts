@@ -196,7 +196,8 @@ export class CleaningPass {
       if (outcome === 'done') break;
       await this.#options.wait();
     }
-    this.#generation = this.#log.generation;
+    // Count only the swap, so that a truncation during it ends the pass.
+    this.#generation++;
   }
 
   /** Visits the batches that a segment has now. With `whole`, it reads their records and verifies their checksums. */

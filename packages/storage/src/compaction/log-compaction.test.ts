@@ -234,6 +234,46 @@ test.each(moments)('a segment that is active again after a truncation is not tre
   ]);
 });
 
+describe('a tombstone deletes its key although it is written where the log had been compacted', () => {
+  const EAGER = { ...COMPACT, 'delete.retention.ms': 0, 'min.cleanable.dirty.ratio': 0 };
+
+  async function fill(log: Log, machine: FakeMachine, keyOf: (index: number) => string): Promise<void> {
+    for (let i = 0; i < 20; i++) put(log, machine, keyOf(i), 'v');
+    await commit(log, machine);
+    await machine.advance(5000);
+  }
+
+  async function expectDeletion(log: Log, machine: FakeMachine): Promise<void> {
+    put(log, machine, 'deleted', 'v');
+    put(log, machine, 'deleted', null);
+    for (const prefix of ['a', 'b', 'c']) await fill(log, machine, (i) => `${prefix}${i}`);
+    expect(lastValues(await batchesOf(machine, log)).get('deleted')).toBeUndefined();
+  }
+
+  test('after a truncation of records that a pass has left unchanged', async () => {
+    const machine = new FakeMachine(EAGER);
+    const log = createRiver(await openCleaning(machine), machine);
+    await fill(log, machine, (i) => `old${i}`);
+    expect(log.cleaned).toMatchObject({ gapsBelow: 0, cleanedTo: 15 });
+    log.truncateTo(at(2));
+    await expectDeletion(log, machine);
+  });
+
+  test('after a reset during a swap of segments', async () => {
+    const machine = new FakeMachine(EAGER);
+    const log = createRiver(await openCleaning(machine), machine);
+    for (let i = 0; i < 20; i++) put(log, machine, 'old', 'v');
+    await commit(log, machine);
+    machine.held.add('rename');
+    await machine.advance(5000);
+    expect(log.cleanup.swapping).toBeDefined();
+    log.resetTo(at(0));
+    machine.held.clear();
+    machine.release('rename');
+    await expectDeletion(log, machine);
+  });
+});
+
 test('the largest timestamp is found after compaction removed other records of its batch', async () => {
   const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);

@@ -6,7 +6,6 @@ import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { ProducerState } from '../producers/producer-state.ts';
 import { type ReadableLog, readBatches } from '../read/read-batches.ts';
 import { fileName } from '../segment/segment-files.ts';
-import type { LogCleanup } from './log-cleanup.ts';
 
 /** The controller's decision that a mirror partition discards its log from `offset` on, or restarts it there. */
 export interface Cut {
@@ -19,7 +18,6 @@ export interface Cut {
 export interface CutLog extends ReadableLog {
   readonly directory: LogDirectory;
   readonly files: ReplicaFiles;
-  readonly cleanup: LogCleanup;
   readonly producers: ProducerState;
   /** Undefined if the log has never had a transaction. The producer state forgets that when their producers expire. */
   readonly transactions: object | undefined;
@@ -49,8 +47,6 @@ async function truncate(log: CutLog, wanted: Offset): Promise<void> {
   log.truncateTo(offset);
   if (log.endOffset !== offset) return; // The compacted log has started over.
   if (producers !== undefined) log.producers.become(producers);
-  const { cleanup } = log;
-  if (cleanup.cleaned.cleanedTo > offset) cleanup.cleaned = { ...cleanup.cleaned, cleanedTo: offset };
 }
 
 /**

@@ -108,6 +108,11 @@ export class LogCleanup {
     this.#writer.run(() => this.#persistGaps());
   }
 
+  /** The records that replace truncated ones are dirty. Otherwise a tombstone among them would delete no older value. */
+  truncateTo(offset: Offset): void {
+    if (this.cleaned.cleanedTo > offset) this.cleaned = { ...this.cleaned, cleanedTo: offset };
+  }
+
   /** Rolls the active segment so that the cleaner can compact it. */
   rollSegment(): void {
     this.#writer.rollSegment();
@@ -165,7 +170,8 @@ export class LogCleanup {
         replaced: (range) => this.#log.replaced(range),
         end: () => {
           this.swapping = undefined;
-          this.markCleaned(part.cleanedTo);
+          // The swap itself counts as one change. Any other may be a truncation of the cleaned records.
+          this.markCleaned(this.#log.generation === generation + 1 ? part.cleanedTo : this.cleaned.cleanedTo);
         },
       },
     );

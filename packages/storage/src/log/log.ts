@@ -495,5 +495,6 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#epochs.truncateFromEnd(offset);
     this.producers.truncateTo(offset);
     this.#transactions?.truncateTo(offset);
+    this.#lazyCleanup?.truncateTo(offset);
   }
 }
