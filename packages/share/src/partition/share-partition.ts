@@ -137,6 +137,8 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     const { isReadCommitted } = this.#owner.settings;
     const from = this.#nextOffset();
     if (from === undefined) return 0;
+    // The acquisition may begin at another offset. In a full cache, the two reads would evict each other's downloads.
+    if (this.#log.isRemote(from)) return max;
     const read = this.#log.read(from, max, isReadCommitted);
     if (read.kind !== 'served') return max;
     releaseAll(read.holds);

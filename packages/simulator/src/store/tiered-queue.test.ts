@@ -1,6 +1,8 @@
 import type { Job, Queue } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { runScenario, type TieredScenario, TOPIC } from '../testing/tiered-scenario.ts';
+import { QueueClient } from '../client/queue/queue-client.ts';
+import { type AcquiredRecord, QueueSession } from '../client/queue/queue-session.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
 
 const QUEUE = { group: 'mail', topics: [TOPIC] };
 
@@ -101,4 +103,29 @@ test('a dead letter is written as soon as its record is downloaded, also behind 
     resume();
     await s.sleep(500);
     expect(await described(s)).toMatchObject({ deadLetters: 2, partitions: [{ lag: 0 }] });
+  }));
+
+test('a fetch with minBytes gets a retry and a later isolated record, which do not fit into the cache together', () =>
+  runScenario(FULL_CACHE, async (s) => {
+    await s.create();
+    await s.admin.createQueue({ ...QUEUE, maxAttempts: 2 });
+    await s.writeAndOffload(1);
+    await s.writeAndOffload(1);
+    const client = new QueueClient(s.ports, s.world.addresses, QUEUE.group);
+    const partitions = [{ ...WEB, topicId: s.registration.topicId }];
+    const fetchBoth = async (session: QueueSession, minBytes: number) => {
+      const records: AcquiredRecord[] = [];
+      for (let fetches = 0; fetches < 5 && records.length < 2; fetches++) {
+        const acks = minBytes > 1 ? records.map((record) => ({ record, type: 'accept' as const })) : [];
+        records.push(...(await session.fetch(partitions, acks, minBytes))!.records);
+      }
+      return records;
+    };
+    const crashing = new QueueSession(client, s.world.addresses[0]!, 'crashing');
+    const [released] = await fetchBoth(crashing, 1);
+    await crashing.acknowledge([{ record: released!, type: 'release' }]);
+    crashing.drop();
+    await s.sleep(40_000);
+    const records = await fetchBoth(new QueueSession(client, s.world.addresses[0]!, 'next'), 2);
+    expect(records.map(({ offset }) => offset).sort()).toEqual([0, 1]);
   }));

@@ -47,7 +47,11 @@ export class QueueSession {
   }
 
   /** Resolves to undefined if the session has ended. */
-  async fetch(partitions: readonly QueuePartition[], acks: readonly Acknowledged[]): Promise<Exchange | undefined> {
+  async fetch(
+    partitions: readonly QueuePartition[],
+    acks: readonly Acknowledged[],
+    minBytes = 1,
+  ): Promise<Exchange | undefined> {
     const { random } = this.#client.ports;
     const named = [...partitions, ...acks.map(({ record }) => record)];
     const forgotten = distinct([...this.#partitions, ...named]).filter((each) => !partitions.some(isSame(each)));
@@ -55,7 +59,7 @@ export class QueueSession {
     this.#partitions = partitions;
     const response = await this.#client.send(this.connection, 'shareFetch', {
       ...this.#request(added, acks),
-      ...{ maxWaitMs: 700, minBytes: 1, batchSize: 100, shareAcquireMode: random.integer(2) },
+      ...{ maxWaitMs: 700, minBytes, batchSize: 100, shareAcquireMode: random.integer(2) },
       maxRecords: [1, 5, 100][random.integer(3)]!,
       maxBytes: [500, 1 << 20][random.integer(2)]!,
       forgottenTopicsData: forgotten.map(({ topicId, partition }) => ({ topicId, partitions: [partition] })),
