@@ -274,6 +274,20 @@ describe('a tombstone deletes its key although it is written where the log had b
   });
 });
 
+test('a truncation just before a swap of segments cancels it', async () => {
+  const machine = new FakeMachine(COMPACT);
+  const log = createRiver(await openCleaning(machine), machine);
+  for (let i = 0; i < 20; i++) put(log, machine, 'same', `v${i}`);
+  await commit(log, machine);
+  machine.held.add('list');
+  await machine.advance(5000);
+  log.truncateTo(at(2));
+  machine.held.clear();
+  machine.release('list');
+  await machine.run();
+  expect([log.endOffset, log.gapsBelow, lastValues(await batchesOf(machine, log)).get('same')]).toEqual([2, 0, '1 v1']);
+});
+
 test('the largest timestamp is found after compaction removed other records of its batch', async () => {
   const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);

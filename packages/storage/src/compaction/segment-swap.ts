@@ -25,6 +25,7 @@ export class SegmentSwap {
   readonly #old: readonly LogSegment[];
   readonly #fresh: LogSegment;
   readonly #host: SwapHost;
+  #present: ReadonlySet<string> = new Set();
   #remainingSteps: (() => Promise<void>)[] | undefined;
 
   constructor(
@@ -44,20 +45,25 @@ export class SegmentSwap {
     return this.#remainingSteps !== undefined;
   }
 
+  /** Lists the files. This is separate from `run`, so that no I/O lies between the caller's checks and the first step. */
+  async prepare(): Promise<void> {
+    this.#present = new Set(await this.#directory.files.list(this.#files.path));
+  }
+
   async run(): Promise<void> {
-    this.#remainingSteps ??= await this.#steps();
+    this.#remainingSteps ??= this.#steps();
     for (let next = this.#remainingSteps[0]; next !== undefined; next = this.#remainingSteps[0]) {
       await next();
       this.#remainingSteps.shift();
     }
   }
 
-  async #steps(): Promise<(() => Promise<void>)[]> {
+  #steps(): (() => Promise<void>)[] {
     const { files, removals } = this.#directory;
     const { path } = this.#files;
     const base = this.#fresh.baseOffset;
     const range = { from: base, upTo: this.#old.at(-1)!.nextOffset };
-    const present = new Set(await files.list(path));
+    const present = this.#present;
     const fresh = BATCHES_LAST.map((kind) => fileName(base, kind)).filter((name) => present.has(name + CLEANED));
     const old = this.#old.flatMap(({ baseOffset }) => SEGMENT_KINDS.map((kind) => fileName(baseOffset, kind)));
     const oldPaths = old.filter((name) => present.has(name)).map((name) => `${path}/${name}`);

@@ -179,6 +179,7 @@ export class LogCleanup {
       this.#writer.run(async () => {
         if (!swap.hasBegun) {
           await this.#log.leaveJournal();
+          await swap.prepare();
           if (this.#log.pinned > 0) return resolve('pinned');
           const areAllPresent = old.every((segment) => this.#files.segments.includes(segment));
           if (!areAllPresent || generation !== this.#log.generation) return resolve('stale');
