@@ -84,9 +84,12 @@ consumer.on(consumer.events.REBALANCING, () => revoke());
 await consumer.connect();
 await consumer.subscribe({ topic, fromBeginning: true });
 await consumer.run({
-  eachBatch: async ({ batch: { partition, messages } }) => {
+  // If a rejoin fails, KafkaJS delivers batches of revoked partitions again. It must not commit those that are skipped.
+  eachBatchAutoResolve: false,
+  eachBatch: async ({ batch: { partition, messages }, resolveOffset }) => {
     if (!owned.includes(partition)) return;
     print('read', partition, messages[0]!.offset, messages.at(-1)!.offset);
+    resolveOffset(messages.at(-1)!.offset);
     lastRead = Date.now();
   },
 });
