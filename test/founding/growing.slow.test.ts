@@ -1,10 +1,12 @@
 import { startCluster } from '@moldau/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { AnyBroker } from '../../packages/client/src/cluster/any-broker.ts';
 import { until, within } from '../kit/until.ts';
 
 test('the records and offsets of a lone node outlast it once the cluster has grown', { timeout: 120_000 }, async () => {
   const settings = { 'balancer.min.replication.factor': 3 };
   await using cluster = await startCluster({ brokers: 1, settings });
+  using knownBrokers = vi.spyOn(AnyBroker.prototype, 'setLiveBrokers');
   const client = await cluster.client(); // it knows only the first node
   await client.admin.createTopic({ name: 'web', partitions: 1 });
   const producer = client.producer();
@@ -26,6 +28,8 @@ test('the records and offsets of a lone node outlast it once the cluster has gro
     const { topics } = await admin.metadata({ internal: true });
     return topics.every(({ partitions }) => partitions.every(({ isr }) => isr.length === 3));
   });
+  // The client learns of new brokers from a fetch response, and the cluster can grow while a single fetch waits.
+  await until('the first client knows all three', () => knownBrokers.mock.lastCall?.[0].length === 3);
   await cluster.kill(1);
   await within('the send after the kill', producer.send({ topic: 'web', value: 'after' }));
   expect(await within('the read after the kill', next())).toBe('after');
