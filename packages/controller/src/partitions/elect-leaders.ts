@@ -4,6 +4,11 @@ import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
 import { type Decision, joinAll, NO_OUTCOME, type Outcome, respond } from '../decision.ts';
 import type { PartitionControl } from './partition-control.ts';
 
+type NamedPartitions = NonNullable<RequestOf<'electLeaders'>['topicPartitions']>;
+type Results = ResponseInputOf<'electLeaders'>['replicaElectionResults'];
+type PartitionResult = Results[number]['partitionResult'][number];
+type Elect = (partition: PartitionRegistration) => ErrorCode;
+
 /** The values of `electionType` (KIP-460). */
 const PREFERRED = 0;
 const UNCLEAN = 1;
@@ -15,34 +20,57 @@ export function electLeaders(
   control: PartitionControl,
   now: Instant,
 ): Decision<ResponseInputOf<'electLeaders'>> {
+  const { electionType, topicPartitions } = request;
+  if (electionType !== PREFERRED && electionType !== UNCLEAN) {
+    const errorCode = Errors.INVALID_REQUEST;
+    const replicaElectionResults = resultsOf(topicPartitions ?? [], () => errorCode);
+    return respond({ throttleTimeMs: 0, errorCode, replicaElectionResults }, NO_OUTCOME, { everywhere: true });
+  }
   const outcomes: Outcome[] = [];
+  const elect = (partition: PartitionRegistration): ErrorCode => {
+    const [errorCode, outcome] = electOne(partition, electionType === UNCLEAN, control, now);
+    if (outcome !== NO_OUTCOME) outcomes.push(outcome);
+    return errorCode;
+  };
+  const replicaElectionResults =
+    topicPartitions === null ? electAll(image, elect) : electNamed(topicPartitions, image, elect);
+  const response = { throttleTimeMs: 0, errorCode: Errors.NONE, replicaElectionResults };
+  return respond(response, joinAll(outcomes), { everywhere: true });
+}
+
+function electAll(image: ClusterImage, elect: Elect): Results {
+  return Array.from(image.topics.values(), ({ name, partitions }) => {
+    const partitionResult: PartitionResult[] = [];
+    for (const partition of partitions) {
+      const errorCode = elect(partition);
+      if (errorCode === Errors.ELECTION_NOT_NEEDED) continue;
+      partitionResult.push({ partitionId: partition.partition, errorCode, errorMessage: null });
+    }
+    return { topic: name, partitionResult };
+  });
+}
+
+/** A partition that is named twice has only one election. */
+function electNamed(named: NamedPartitions, image: ClusterImage, elect: Elect): Results {
   const seen = new Set<PartitionRegistration>();
-  const isKnown = request.electionType === PREFERRED || request.electionType === UNCLEAN;
-  const elect = (partition: PartitionRegistration | undefined): ErrorCode => {
-    if (!isKnown) return Errors.INVALID_REQUEST;
+  return resultsOf(named, (topic, partitionId) => {
+    const partition = image.topicNamed(topic)?.partitions[partitionId];
     if (partition === undefined) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
     if (seen.has(partition)) return Errors.ELECTION_NOT_NEEDED;
     seen.add(partition);
-    const [error, outcome] = electOne(partition, request.electionType === UNCLEAN, control, now);
-    outcomes.push(outcome);
-    return error;
-  };
-  const everything = [...image.topics.values()].map(({ name, partitions }) => ({
-    topic: name,
-    partitions: partitions.map(({ partition }) => partition),
-  }));
-  const replicaElectionResults = (request.topicPartitions ?? everything).map(({ topic, partitions }) => ({
+    return elect(partition);
+  });
+}
+
+function resultsOf(named: NamedPartitions, errorOf: (topic: string, partitionId: number) => ErrorCode): Results {
+  return named.map(({ topic, partitions }) => ({
     topic,
-    partitionResult: partitions
-      .map((partitionId) => ({
-        partitionId,
-        errorCode: elect(image.topicNamed(topic)?.partitions[partitionId]),
-        errorMessage: null,
-      }))
-      .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== Errors.ELECTION_NOT_NEEDED),
+    partitionResult: partitions.map((partitionId) => ({
+      partitionId,
+      errorCode: errorOf(topic, partitionId),
+      errorMessage: null,
+    })),
   }));
-  const errorCode = isKnown ? Errors.NONE : Errors.INVALID_REQUEST;
-  return respond({ throttleTimeMs: 0, errorCode, replicaElectionResults }, joinAll(outcomes), { everywhere: true });
 }
 
 function electOne(

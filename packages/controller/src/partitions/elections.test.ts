@@ -180,6 +180,15 @@ describe('elections', () => {
     }
   });
 
+  test('an unknown election type fails the request, and only the partitions that it names', () => {
+    const cluster = threeBrokers();
+    const request = { electionType: 7, topicPartitions: null, timeoutMs: 1_000 };
+    const invalid = { errorCode: Errors.INVALID_REQUEST };
+    expect(cluster.call('electLeaders', request)).toMatchObject({ ...invalid, replicaElectionResults: [] });
+    const named = cluster.call('electLeaders', { ...request, topicPartitions: [{ topic: 'web', partitions: [0] }] });
+    expect(named).toMatchObject({ ...invalid, replicaElectionResults: [{ partitionResult: [invalid] }] });
+  });
+
   test('a broker with a stalled disk gives up its leaderships and stays in the ISR', () => {
     const cluster = threeBrokers();
     cluster.heartbeat(1, { wantRelieved: true });
