@@ -13,8 +13,9 @@ const none = { ms: 0, kernelMs: 0, began: 0, ended: 0 };
 let used = process.threadCpuUsage();
 let usedAt = performance.now();
 let longest = none;
-/** The GC pauses of the longest iteration. The observer reports them after that iteration. */
+/** The GC pauses of the longest iteration. The observer reports each either before or after the next sample. */
 let collecting = 0;
+let collectingSinceSample = 0;
 
 setInterval(sample, SAMPLE_MS).unref();
 
@@ -25,15 +26,17 @@ function sample(): void {
   const ms = (user - used.user) / 1000 + kernelMs;
   if (ms > longest.ms) {
     longest = { ms, kernelMs, began: usedAt, ended: now };
-    collecting = 0;
+    collecting = collectingSinceSample;
   }
+  collectingSinceSample = 0;
   used = { user, system };
   usedAt = now;
 }
 
 new PerformanceObserver((list) => {
   for (const { startTime, duration } of list.getEntries()) {
-    if (startTime >= longest.began && startTime < longest.ended) collecting += duration;
+    if (startTime >= usedAt) collectingSinceSample += duration;
+    else if (startTime >= longest.began && startTime < longest.ended) collecting += duration;
   }
 }).observe({ entryTypes: ['gc'] });
 

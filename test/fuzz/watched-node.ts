@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { v8Flags } from '../../packages/cli/src/cluster/v8-flags.ts';
 import { until } from '../kit/until.ts';
 
 /**
@@ -28,7 +29,7 @@ export interface Measurement {
     readonly ms: number;
     /** The part of `ms` that was spent in the kernel. */
     readonly kernelMs: number;
-    /** The GC pauses, in wall-clock time. */
+    /** The GC pauses, in wall-clock time. V8 does not report its steps of incremental marking, so they are missing. */
     readonly collectingMs: number;
   };
 }
@@ -69,7 +70,7 @@ export class WatchedNode {
       `log.dirs=${join(this.directory, 'data')}`,
       ...sets,
     ];
-    const flags = ['--max-semi-space-size=4', '--expose-gc']; // the first flag is also used in production
+    const flags = [...v8Flags(), '--expose-gc'];
     if (heapMegabytes !== undefined) flags.push(`--max-old-space-size=${heapMegabytes}`);
     const options = [...flags, '--import', watcher, entrance, ...settings.flatMap((set) => ['--set', set])];
     const shell = descriptors === undefined ? [] : ['sh', '-c', `ulimit -n ${descriptors} && exec "$@"`, 'sh'];
