@@ -1,7 +1,8 @@
-import type { Logger, Random } from '@moldau/core';
+import { Errors, type Logger, type Random } from '@moldau/core';
 import { VirtualTime } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { Lifetime } from '../lifetime.ts';
+import { RemoteError } from '../remote-error.ts';
 import { Downloads, Miss } from './downloads.ts';
 
 test('queued downloads whose readers have gone are dropped, and a reader that still waits keeps its place', async () => {
@@ -32,4 +33,24 @@ test('queued downloads whose readers have gone are dropped, and a reader that st
     await new Promise(setImmediate);
   }
   expect([downloaded, received]).toEqual([['gone 1', 'waiting'], 'waiting']);
+});
+
+test('a reader gets an error after 30 s of an outage, although the next attempt is not due yet', async () => {
+  const clock = new VirtualTime();
+  const logged: string[] = [];
+  const logger = { error: (message: string) => logged.push(message) } as unknown as Logger;
+  const ports = { clock, timers: clock, logger, random: { next: () => 0 } as Random };
+  const downloads = new Downloads(ports, new Lifetime(ports), 100);
+  const read = () => Promise.reject<string>(new RemoteError('the store is unreachable'));
+  const wake = () => {};
+  const poll = () => downloads.pollObject('index', wake, read, () => 1) as Miss;
+
+  let waitedMs = 0;
+  for (; poll().error === Errors.OFFSET_NOT_AVAILABLE && waitedMs < 90_000; waitedMs += 100) {
+    await new Promise(setImmediate);
+    clock.advance(100);
+    await new Promise(setImmediate);
+  }
+  expect([waitedMs, poll().error]).toEqual([30_000, Errors.KAFKA_STORAGE_ERROR]);
+  expect(logged).toEqual(['consumers cannot read from the object store']);
 });
