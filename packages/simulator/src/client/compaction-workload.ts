@@ -6,6 +6,7 @@ import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { ClusterClient, type SimulatedTopic } from './cluster-client.ts';
 import { COMPACTED_TOPIC } from './compacted-topic.ts';
 import { createTopic, type TopicSpec } from './create-topic.ts';
+import { OUTLAST_OUTAGES } from './outlast-outages.ts';
 import { PartitionReader } from './partition-reader.ts';
 import { decodeValue, encodeValue } from './record-value.ts';
 
@@ -63,7 +64,7 @@ export class CompactionWorkload {
         const cluster = new Cluster({ bootstrap }, ports);
         this.#producer = cluster.producer({ acks: 'all' });
         this.#producer.on('error', () => {});
-        this.#consumer = cluster.consumer({ topics: [topic.name], from: 'beginning' });
+        this.#consumer = cluster.consumer({ topics: [topic.name], from: 'beginning', ...OUTLAST_OUTAGES });
         void this.#follow(this.#consumer);
         this.#pause();
       });

@@ -1,6 +1,7 @@
 import { Cluster, type Consumer } from '@moldau/client';
 import type { Instant, Ports } from '@moldau/core';
 import type { ClientHistory } from '../history/client-history.ts';
+import { OUTLAST_OUTAGES } from './outlast-outages.ts';
 import { decodeValue } from './record-value.ts';
 
 export interface SlowConsumerOptions {
@@ -28,7 +29,7 @@ export class SlowConsumer {
     this.#ports = ports;
     this.#history = history;
     this.#options = options;
-    const cluster = new Cluster({ bootstrap: brokers }, ports);
+    const cluster = new Cluster({ bootstrap: brokers, ...OUTLAST_OUTAGES }, ports);
     this.#consumer = cluster.consumer({ topics: [topic], from: 'beginning', maxPollRecords, maxPartitionFetchBytes });
     void this.#read();
   }

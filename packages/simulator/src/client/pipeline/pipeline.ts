@@ -6,6 +6,7 @@ import { type Output, PipelineHistory } from '../../history/pipeline-history.ts'
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import { ClusterClient } from '../cluster-client.ts';
 import { createTopic } from '../create-topic.ts';
+import { OUTLAST_OUTAGES } from '../outlast-outages.ts';
 import { decodeValue, encodeValue } from '../record-value.ts';
 import { sleep } from '../sleep.ts';
 import { CopyTargets } from './copy-targets.ts';
@@ -144,7 +145,7 @@ export class Pipeline {
   }
 
   async #readOutput(ports: Ports): Promise<void> {
-    const cluster = new Cluster({ bootstrap: this.#world.addresses, fetchMaxWaitMs: 2000 }, ports);
+    const cluster = new Cluster({ bootstrap: this.#world.addresses, fetchMaxWaitMs: 2000, ...OUTLAST_OUTAGES }, ports);
     for await (const record of cluster.consumer({ topics: [OUTPUT_TOPIC], from: 'beginning' }))
       this.#history.readOutput(outputIn(record));
   }

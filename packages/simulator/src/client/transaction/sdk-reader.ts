@@ -1,5 +1,6 @@
 import { Cluster, type Consumer } from '@moldau/client';
 import { type Ports, pushAll } from '@moldau/core';
+import { OUTLAST_OUTAGES } from '../outlast-outages.ts';
 import { decodeValue } from '../record-value.ts';
 import type { Reading } from './transaction-checker.ts';
 import { TRANSACTIONAL_TOPIC } from './transactional-topic.ts';
@@ -12,7 +13,7 @@ export class SdkReader implements Reading {
 
   constructor(ports: Ports, brokers: readonly string[], partition: number) {
     this.#partition = { topic: TRANSACTIONAL_TOPIC, partition };
-    const cluster = new Cluster({ bootstrap: brokers }, ports);
+    const cluster = new Cluster({ bootstrap: brokers, ...OUTLAST_OUTAGES }, ports);
     this.#consumer = cluster.consumer({ assignments: [{ ...this.#partition, from: 'beginning' }] });
     void this.#read();
   }
