@@ -27,6 +27,11 @@ export const SHARE_STATE_VERSION = 'share.state.version';
 export const SHARE_VERSION = 'share.version';
 /** Level 1 allows tiered topics. An older node would take a replica's local part for its whole log. */
 export const REMOTE_STORAGE_VERSION = 'remote.storage.version';
+/**
+ * Level 1 allows the records of safeguards that an older node would not enforce. A node that announces this feature
+ * also takes part in leader handovers, which need no record and leave the level at 0.
+ */
+export const SAFEGUARDS_VERSION = 'safeguards.version';
 export const OPERATIONS_SETTING = 'operations.version.enable';
 export const UNSTABLE_FEATURES_SETTING = 'unstable.feature.versions.enable';
 
@@ -52,7 +57,8 @@ export type GatedFeature =
   | typeof REMOTE_STORAGE_VERSION
   | typeof LOG_DIRS_VERSION
   | typeof MIRROR_VERSION
-  | typeof SHARE_STATE_VERSION;
+  | typeof SHARE_STATE_VERSION
+  | typeof SAFEGUARDS_VERSION;
 
 /**
  * Moldau's own features, whose metadata records older versions cannot read. The controller raises the level when it
@@ -90,6 +96,11 @@ export const gatedFeatures: Readonly<Record<GatedFeature, Gate>> = {
     firstUse: 'the first share group is created or configured',
     needsRunningVoters: false,
   },
+  [SAFEGUARDS_VERSION]: {
+    records: 'safeguard records',
+    firstUse: `${SAFEGUARDS_VERSION} is raised`,
+    needsRunningVoters: false,
+  },
 };
 
 /**
@@ -107,6 +118,7 @@ const features: Readonly<Record<string, Feature>> = {
   [MIRROR_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [OPERATIONS_VERSION]: { min: 0, max: 1, first: 1, staysUp: true },
   [REMOTE_STORAGE_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
+  [SAFEGUARDS_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [SECURITY_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [SHARE_STATE_VERSION]: { min: 0, max: 1, first: 0, staysUp: true },
   [SHARE_VERSION]: { min: 0, max: 2, first: 2 },

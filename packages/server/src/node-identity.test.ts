@@ -4,6 +4,7 @@ import {
   MetadataLoader,
   MIRROR_VERSION,
   REMOTE_STORAGE_VERSION,
+  SAFEGUARDS_VERSION,
   SECURITY_VERSION,
 } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
@@ -12,6 +13,7 @@ import {
   markCompactedLogs,
   markJournal,
   markMirrors,
+  markSafeguards,
   markSecurityRecords,
   markTieredStorage,
   nodeIdentity,
@@ -99,6 +101,7 @@ test('a directory with users, ACLs or quotas keeps its identity, and blocks vers
 test.each([
   ['mirrors', markMirrors, MIRROR_VERSION],
   ['tiered topics', markTieredStorage, REMOTE_STORAGE_VERSION],
+  ['safeguard records', markSafeguards, SAFEGUARDS_VERSION],
 ])('a directory blocks earlier versions once it may have %s, whatever its other marks', async (what, mark, name) => {
   const state = emptyState();
   const first = await nodeIdentity(state, random, wanted(1), '/data');

@@ -5,6 +5,7 @@ import {
   MIRROR_VERSION,
   quorumClusterId,
   REMOTE_STORAGE_VERSION,
+  SAFEGUARDS_VERSION,
   SHARE_STATE_VERSION,
 } from '@moldau/metadata';
 
@@ -69,6 +70,8 @@ const SHARE_GROUPS = ' with share groups, which need a later version of Moldau';
 
 /** Blocks a downgrade to versions that would take the local part of a tiered log for all of it. It has no digits. */
 const TIERED = ' with tiered topics, which need a later version of Moldau';
+/** Blocks a downgrade to versions that would not enforce the safeguards in the metadata. It has no digits. */
+const SAFEGUARDS = ' with safeguard records, which need a later version of Moldau';
 
 /** The marks that wrap the identity, innermost first, by the property that holds what they wrap. */
 const wrappers = {
@@ -76,6 +79,7 @@ const wrappers = {
   withMirrors: MIRRORS,
   withShareGroups: SHARE_GROUPS,
   withTieredTopics: TIERED,
+  withSafeguards: SAFEGUARDS,
 } as const;
 type Wrapper = keyof typeof wrappers;
 const wrapperNames = Object.keys(wrappers) as Wrapper[];
@@ -225,6 +229,11 @@ export function markShareGroups(state: StateStore, loader: MetadataLoader): void
 /** Like `markMirrors`, for tiered topics. */
 export function markTieredStorage(state: StateStore, loader: MetadataLoader): void {
   markFeature(state, loader, REMOTE_STORAGE_VERSION, 'withTieredTopics');
+}
+
+/** Like `markMirrors`, for the records of `safeguards.version`. */
+export function markSafeguards(state: StateStore, loader: MetadataLoader): void {
+  markFeature(state, loader, SAFEGUARDS_VERSION, 'withSafeguards');
 }
 
 function markFeature(state: StateStore, loader: MetadataLoader, feature: string, wrapper: Wrapper): void {

@@ -31,6 +31,7 @@ import { checkLoneNodeSeeds, SeedWatch } from './founding/seed-watch.ts';
 import { LiveIdentity } from './live-identity.ts';
 import {
   markMirrors,
+  markSafeguards,
   markSecurityRecords,
   markShareGroups,
   markTieredStorage,
@@ -187,6 +188,7 @@ export class MoldauNode {
     markMirrors(state, loader);
     markShareGroups(state, loader);
     markTieredStorage(state, loader);
+    markSafeguards(state, loader);
     const liveIdentity = new LiveIdentity(loader, ports);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
