@@ -7,7 +7,7 @@ import { openAsNode } from '../../packages/cli/src/client/as-node.ts';
 import { readAll } from '../chaos/kit/read-all.ts';
 import { type ConfiguredNode, ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
 import { until } from '../kit/until.ts';
-import { hasFormerVersion, unpackFormerVersion } from '../released/former-version.ts';
+import { unpackFormerVersion } from '../released/former-version.ts';
 import { moldau } from './moldau.ts';
 
 const TIMEOUT = { timeout: 240_000 };
@@ -29,7 +29,7 @@ async function freezeOnly(node: ConfiguredNode, lost: number[]): Promise<void> {
   await expect(recovery.execute()).rejects.toThrow('interrupted');
 }
 
-test.skipIf(!hasFormerVersion)('a cluster with static voters is frozen, thawed and recovered', TIMEOUT, async () => {
+test('a cluster with static voters is frozen, thawed and recovered', TIMEOUT, async () => {
   await using nodes = new ConfiguredNodes();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 6);
   const [one, two, three] = await nodes.voters({ 'operations.version.enable': false });

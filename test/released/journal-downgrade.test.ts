@@ -12,15 +12,13 @@ import { NumberedLoad } from '../chaos/kit/numbered-load.ts';
 import { verify } from '../chaos/kit/verify.ts';
 import { journalBytes, journalFiles } from '../kit/journal-files.ts';
 import { until } from '../kit/until.ts';
-import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+import { unpackFormerVersion } from './former-version.ts';
 import { type NodeProcess, startNode } from './node-process.ts';
-
-if (!hasFormerVersion) console.warn('SKIPPED the downgrades with a journal: this copy has no history');
 
 const PARTITIONS = 12;
 const RECORDS = 240;
 /** Each test starts five or six nodes in turn. */
-const options = { skip: !hasFormerVersion, timeout: 240_000 };
+const options = { timeout: 240_000 };
 const today = fileURLToPath(serverProgram());
 
 test('the version before the journal opens a directory after a clean shutdown', options, async () => {

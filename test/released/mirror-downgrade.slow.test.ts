@@ -3,11 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ConfiguredNodes } from '../kit/configured-nodes.ts';
 import { until } from '../kit/until.ts';
-import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+import { unpackFormerVersion } from './former-version.ts';
 
-if (!hasFormerVersion) console.warn('SKIPPED the downgrade with mirrors: this copy has no history');
-
-const options = { skip: !hasFormerVersion, timeout: 120_000 };
+const options = { timeout: 120_000 };
 
 test('an earlier release, which would accept writes to mirror topics, rejects format 10', options, async () => {
   await using nodes = new ConfiguredNodes();

@@ -6,11 +6,9 @@ import { NumberedLoad } from '../chaos/kit/numbered-load.ts';
 import { verify } from '../chaos/kit/verify.ts';
 import { ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
 import { until } from '../kit/until.ts';
-import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+import { unpackFormerVersion } from './former-version.ts';
 
-if (!hasFormerVersion) console.warn('SKIPPED the second directory of an earlier node: this copy has no history');
-
-const options = { skip: !hasFormerVersion, timeout: 180_000 };
+const options = { timeout: 180_000 };
 
 test('a node of an earlier release gains a second directory without copying data', options, async () => {
   await using nodes = new ConfiguredNodes();

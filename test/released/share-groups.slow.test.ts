@@ -6,11 +6,9 @@ import { Peer } from '../differential/peer.ts';
 import { ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
 import { ShareGroupClient } from '../kit/share-group-client.ts';
 import { until } from '../kit/until.ts';
-import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+import { unpackFormerVersion } from './former-version.ts';
 
-if (!hasFormerVersion) console.warn('SKIPPED the upgrade to share groups: this copy has no history');
-
-const options = { skip: !hasFormerVersion, timeout: 300_000 };
+const options = { timeout: 300_000 };
 
 async function withArchive(nodes: ConfiguredNodes) {
   const archive = new URL('format-11.tar.gz', import.meta.url).pathname;

@@ -1,14 +1,14 @@
 import type { Cluster } from '@moldau/client';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
+import { FormerVersion } from '../../released/former-version.ts';
 import { Ledger } from '../kit/ledger.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
-import { OlderVersion } from '../kit/older-version.ts';
 import type { RealCluster } from '../kit/real-cluster.ts';
 import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 
 /** A version that has gRPC but no lanes. */
-const COMMIT = '18fb15d0ddaeda60b63014925804602fad503cea';
+const FORMAT = 1;
 const PARTITIONS = 3;
 const RECORDS = 10_000;
 const METHODS = ['Data/Produce', 'Data/Fetch', 'Replication/Fetch'];
@@ -21,7 +21,7 @@ export const mixedVersions: Scenario = {
   name: 'mixed-versions',
   quick: true,
   async run({ cluster: make }) {
-    using older = new OlderVersion(COMMIT);
+    using older = new FormerVersion(FORMAT);
     const cluster = make({ upBy: older.moldau });
     await cluster.up();
     for (const id of [1, 2]) {

@@ -3,15 +3,15 @@ import { Errors, type Uuid } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { KafkaConversation } from '../../kit/kafka-conversation.ts';
 import { until, within } from '../../kit/until.ts';
+import { FormerVersion } from '../../released/former-version.ts';
 import { AcceptanceLoad } from '../kit/acceptance-load.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
-import { OlderVersion } from '../kit/older-version.ts';
 import { moldau } from '../kit/real-cluster.ts';
 import type { ServerProcesses } from '../kit/server-processes.ts';
 import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 /** A version whose voters are static. */
-const COMMIT = 'b95e4931d3fc8c82d97e0258828b248f2db52023';
+const FORMAT = 6;
 const NODES = [1, 2, 3];
 const JOINER = 4;
 
@@ -25,7 +25,7 @@ export const quorumMigratedKraft1: Scenario = {
 };
 
 async function migrate(context: ScenarioContext, finalizesKraft: boolean): Promise<string> {
-  using older = new OlderVersion(COMMIT);
+  using older = new FormerVersion(FORMAT);
   const servers = context.servers();
   const voters = `controller.quorum.voters=${NODES.map((id) => `${id}@${servers.peer(id)}`)}`;
   const start = (id: number, program: string) => servers.start(id, [`node.id=${id}`, voters], [], program);
