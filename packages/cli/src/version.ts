@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { installation } from './installation.ts';
 
-/** Returns the version, and in a checkout also the commit, as in `0.1.0 (9f8fedd2c1a4)`. */
+/** Returns the version, and in a checkout also the commit, as in `0.2.0 (9f8fedd2c1a4)`. */
 export function version(): string {
   const { version } = JSON.parse(readFileSync(new URL('package.json', installation), 'utf8')) as { version: string };
   const commit = existsSync(new URL('.git', installation)) ? commitOf(fileURLToPath(installation)) : undefined;
