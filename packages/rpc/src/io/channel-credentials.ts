@@ -7,19 +7,28 @@ import { CallCredentials, ChannelCredentials, credentials, type experimental } f
  */
 export type Secure = (socket: Socket, address: string) => Promise<Socket>;
 
-/** Creates grpc-js credentials that leave the whole handshake, including certificate validation, to `secure`. */
-export function channelCredentials(address: string, secure: Secure | undefined): ChannelCredentials {
-  return secure === undefined ? credentials.createInsecure() : new SecuredChannelCredentials(address, secure);
+/**
+ * Creates grpc-js credentials that leave the whole handshake, including certificate validation, to `secure`. With
+ * `secure`, the channel dials no more once `isClosed` returns true.
+ */
+export function channelCredentials(
+  address: string,
+  secure: Secure | undefined,
+  isClosed: () => boolean = () => false,
+): ChannelCredentials {
+  return secure === undefined ? credentials.createInsecure() : new SecuredChannelCredentials(address, secure, isClosed);
 }
 
 class SecuredChannelCredentials extends ChannelCredentials {
   readonly #address: string;
   readonly #secure: Secure;
+  readonly #isClosed: () => boolean;
 
-  constructor(address: string, secure: Secure) {
+  constructor(address: string, secure: Secure, isClosed: () => boolean) {
     super();
     this.#address = address;
     this.#secure = secure;
+    this.#isClosed = isClosed;
   }
 
   override _isSecure(): boolean {
@@ -41,7 +50,9 @@ class SecuredChannelCredentials extends ChannelCredentials {
         const socket = await this.#secure(dialed, this.#address).finally(() => handshaking.delete(dialed));
         return { socket, secure: 'encrypted' in socket };
       },
-      waitForReady: () => Promise.resolve(),
+      // grpc-js calls this before it dials, also when the backoff of a closed channel ends. A rejection could make it
+      // try again, so that attempt never continues.
+      waitForReady: () => (isDestroyed || this.#isClosed() ? new Promise(() => {}) : Promise.resolve()),
       getCallCredentials: () => CallCredentials.createEmpty(),
       destroy() {
         isDestroyed = true;

@@ -4,11 +4,12 @@ import type { LookupAddress } from 'node:dns';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { StreamAcceptor, StreamEnd } from '@moldau/core';
 import { HostResolver } from '@moldau/core/host-resolver';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as methods from '../methods.ts';
-import type { SetupFailure } from './grpc-connection.ts';
+import { GrpcConnection, type SetupFailure } from './grpc-connection.ts';
 import { GrpcServer } from './grpc-server.ts';
 import { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
 
@@ -154,4 +155,23 @@ test('a socket that is secured only after its attempt was abandoned is closed', 
   await once(replacement, 'connect');
   secured.resolve(replacement);
   await expect.poll(() => replacement.destroyed, { timeout: 10_000 }).toBe(true);
+});
+
+test('a channel that is closed after a refused connection does not dial when its backoff ends', async () => {
+  const { port, listener } = await setUp({});
+  await once(listener.close(), 'close');
+  const dialed = vi.fn();
+  const settled = Promise.withResolvers<boolean>();
+  const connection = new GrpcConnection(`127.0.0.1:${port}`, {
+    channel: { 'grpc.use_local_subchannel_pool': 1, 'grpc.initial_reconnect_backoff_ms': 200 },
+    resolver: new HostResolver(),
+    secure: undefined,
+    settled: settled.resolve,
+  });
+  expect(await settled.promise).toBe(false);
+  connection.close();
+  subscribe('net.client.socket', dialed);
+  onTestFinished(() => void unsubscribe('net.client.socket', dialed));
+  await sleep(300); // Timers fire in order, so the backoff has ended by then.
+  expect(dialed).not.toHaveBeenCalled();
 });

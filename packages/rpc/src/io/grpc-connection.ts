@@ -31,6 +31,8 @@ export class GrpcConnection {
   #step: SetupStep = 'dns';
   #isEstablished = false;
   #isEncrypted = false;
+  /** The state of the channel does not tell: a pending callback of grpc-js can change it after `close`. */
+  #isClosed = false;
   /**
    * Tracked so that `close` can destroy them: grpc-js leaves a socket open until the server sends its HTTP/2 settings.
    */
@@ -50,14 +52,15 @@ export class GrpcConnection {
     };
     setMaxListeners(0, this.#dialing.signal); // each IP address of the host adds one
     const { target, options } = resolvedBy(address, resolve, this.#dialing.signal);
-    const credentials = channelCredentials(address, async (dialed) => {
+    const secureAndTrack = async (dialed: Socket) => {
       this.#step = 'security';
       const socket = (await secure?.(dialed, address)) ?? dialed;
       this.#step = 'http2';
       this.#isEncrypted = 'encrypted' in socket;
       this.#track(socket);
       return socket;
-    });
+    };
+    const credentials = channelCredentials(address, secureAndTrack, () => this.#isClosed);
     this.client = new Client(target, credentials, { ...channel, ...options });
     this.client.getChannel().getConnectivityState(true);
     this.#watch(settled);
@@ -80,12 +83,13 @@ export class GrpcConnection {
   }
 
   get isClosed(): boolean {
-    return this.#state === connectivityState.SHUTDOWN;
+    return this.#isClosed;
   }
 
   /** Closes the channel to new streams. Streams that have already reached the server continue. */
   close(): void {
     const isUnused = this.isConnecting;
+    this.#isClosed = true;
     this.client.close();
     if (isUnused) for (const socket of this.#sockets) socket.destroy();
     this.#endDialing();
@@ -118,8 +122,8 @@ export class GrpcConnection {
    * Aborts pending TCP handshakes once all established sockets have closed, because the abort would destroy those too.
    */
   #endDialing(): void {
-    // Deferred, because grpc-js may still dial in this event-loop iteration, and Node connects a socket whose signal is
-    // already aborted.
+    // Deferred, because a dial that began before `close` may still reach `net.connect` in this event-loop iteration, and
+    // Node connects a socket whose signal is already aborted.
     if (this.isClosed && this.#sockets.size === 0) setImmediate(() => this.#dialing.abort());
   }
 
