@@ -3,7 +3,7 @@
 import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { Errors } from '@moldau/core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { EARLIEST, type KafkaClient, LATEST } from '../../../packages/kafka-client/src/index.ts';
 import { baseOffset, decodeBatch, isControl, nextOffset } from '../../../packages/records/src/index.ts';
 import { compactSource } from '../../../packages/simulator/src/source/compact-source.ts';
@@ -11,7 +11,7 @@ import type { SourceProducer } from '../../../packages/simulator/src/source/sour
 import { until } from '../../kit/until.ts';
 import { type ApacheKafka, startKafka } from '../kit/apache-kafka.ts';
 import { firstSegment, forceRecovery, messageV1 } from '../kit/kafka-files.ts';
-import { createTopics, endOffsets, withClient } from '../kit/kafka-source.ts';
+import { createTopics, endOffsets, setConsumerQuota, withClient } from '../kit/kafka-source.ts';
 import { startScriptedBroker } from '../kit/scripted-broker.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -143,6 +143,28 @@ test('only the epochs show that a log was truncated and has grown again, and an 
   logOf('ancient').commit();
   logOf('ancient').batches[0]!.stored = old;
   expect((await same((client) => fetch(client, 'ancient', {}))).records).toEqual(old);
+});
+
+test('a response to a client that is over its quota has a throttle time and no partitions', async () => {
+  await create('limited');
+  await write('limited', [`key=${'v'.repeat(100_000)}`]);
+  await setConsumerQuota(kafka.bootstrap, 1000);
+  scripted.source.isThrottling = true;
+  onTestFinished(async () => {
+    scripted.source.isThrottling = false;
+    await setConsumerQuota(kafka.bootstrap, undefined);
+  });
+  const topics = [{ topic: 'limited', partitions: [{ partition: 0, ...FROM_START }] }];
+  const probe = async (client: KafkaClient) => {
+    const { throttleTimeMs, ...rest } = await client.request(
+      'fetch',
+      { maxWaitMs: 0, minBytes: 0, topics },
+      FETCH_BY_NAME,
+    );
+    return { isThrottled: throttleTimeMs > 0, ...rest };
+  };
+  await until('Kafka applies the quota', async () => (await onKafka(probe)).isThrottled);
+  expect(await same(probe)).toMatchObject({ isThrottled: true, errorCode: Errors.NONE, responses: [] });
 });
 
 const FROM_START = { fetchOffset: 0, partitionMaxBytes: 1 << 20, currentLeaderEpoch: -1 };

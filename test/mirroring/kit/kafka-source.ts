@@ -41,6 +41,14 @@ export async function createTopics(bootstrap: string, wanted: readonly NewTopic[
   for (const { name, partitions } of wanted) await endOffsets(bootstrap, name, partitions);
 }
 
+/** Sets the default `consumer_byte_rate` of all client ids, or removes it. */
+export async function setConsumerQuota(bootstrap: string, bytesPerSecond: number | undefined): Promise<void> {
+  const ops = [{ key: 'consumer_byte_rate', value: bytesPerSecond ?? 0, remove: bytesPerSecond === undefined }];
+  const request = { entries: [{ entity: [{ entityType: 'client-id', entityName: null }], ops }], validateOnly: false };
+  const [result] = (await withClient(bootstrap, (client) => client.request('alterClientQuotas', request))).entries;
+  if (result!.errorCode !== 0) throw new Error(`cannot set the quota: ${result!.errorMessage}`);
+}
+
 export function endOffsets(bootstrap: string, topic: string, partitions: number): Promise<number[]> {
   const all = Array.from({ length: partitions }, (_, partition) => ({ topic, partition }));
   return withClient(bootstrap, (client) => until(`${topic} has leaders`, () => listOffsets(client, all, LATEST)));

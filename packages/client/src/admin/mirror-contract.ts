@@ -139,6 +139,8 @@ export interface MirrorPartitionDescription {
   readonly lateRecords: number;
   /** The transactions of the source that are open here. A failover aborts them. */
   readonly openTransactions: number;
+  /** Whether a quota of the source has lately held the copying back. */
+  readonly isThrottled: boolean;
 }
 
 /** A topic of a mirror. */

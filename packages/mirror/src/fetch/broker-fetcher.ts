@@ -126,13 +126,14 @@ export class BrokerFetcher {
     const offsets = new Map(copies.map((copy) => [copy, copy.log.endOffset]));
     const maxBytes = Math.min(RESPONSE_BYTES, Math.ceil(bytesPerSecond / 2));
     const [requestedAt, sentAt] = [clock.wall(), clock.now()];
-    const { results, isThrottled, recycle } = await source
+    const { results, throttleMs, recycle } = await source
       .fetch(offsets, { maxWaitMs, maxBytes, partitionMaxBytes: PARTITION_BYTES })
       .catch((error: Error) => Promise.reject(isolateInvalidResponse(error, copies)));
+    if (throttleMs > 0) for (const copy of copies) copy.throttledFor(throttleMs);
     // A history that is lost never returns, so a check that passes now also holds for the time of the response.
-    const doubtful = copies.filter((copy) => this.#isDoubtful(source, copy));
+    const doubtful = [...results.keys()].filter((copy) => this.#isDoubtful(source, copy));
     if (doubtful.length > 0) await this.#check(source, doubtful);
-    const isUndisplaced = copies.length === 1 && !isThrottled;
+    const isUndisplaced = copies.length === 1 && throttleMs === 0;
     const attempts: Promise<boolean>[] = [];
     let bytes = 0;
     for (const [copy, result] of results) {

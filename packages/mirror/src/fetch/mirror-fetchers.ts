@@ -125,6 +125,7 @@ export class MirrorFetchers {
       lagRecords: sourceEndOffset === NO_OFFSET ? -1 : Math.max(sourceEndOffset - log.highWatermark, 0),
       lagMs: replica.isReadOnly ? Math.round(this.#options.clock.now() - progress.caughtUpAt) : 0,
       isChecked: copy.wasChecked && copy.fault === undefined,
+      isThrottled: copy.isThrottled,
       openTransactions: replica.log.openTransactions,
       fault: copy.fault,
       problem: problem?.message,

@@ -22,6 +22,8 @@ export interface MirrorStatus {
   readonly lagMs: number;
   /** Whether this leader has confirmed that its log is a prefix of the source's. */
   readonly isChecked: boolean;
+  /** Whether a quota of the source has lately held the copying back. */
+  readonly isThrottled: boolean;
   /** The transactions that are open at the log end. */
   readonly openTransactions: number;
   readonly fault: MirrorFault | undefined;

@@ -48,6 +48,8 @@ export type FetchOutcome = 'done' | { readonly retry: string; readonly dropsConn
 /** An invalid batch becomes a fault when the source has sent it this many times in a row. */
 const FAILURES_MAX = 3;
 const SYNCED_AT_INTERVAL_MIN_MS = 60_000;
+/** Kafka measures a quota over about this time, in which throttled and full responses alternate. */
+const QUOTA_WINDOW_MS = 11_000;
 
 /**
  * The copying of one partition in one leader epoch. It decides what a response of the source does to the log. Every
@@ -80,6 +82,7 @@ export class PartitionCopy {
   /** An update is on its way to the controller, or the leadership is about to end. */
   #isStoring = false;
   #failures = 0;
+  #throttledUntil = Number.NEGATIVE_INFINITY;
 
   constructor(local: Partition, mirrorTopic: MirrorTopic, host: PartitionCopyHost) {
     this.local = local;
@@ -153,6 +156,15 @@ export class PartitionCopy {
   get lastSourceEpoch(): LeaderEpoch {
     const { log } = this;
     return log.startOffset === log.endOffset ? NO_EPOCH : lastSourceEpoch(this.#sourceEpochs, log);
+  }
+
+  /** Whether a quota of the source has lately held the copying back. */
+  get isThrottled(): boolean {
+    return this.isActive && this.#host.clock.now() < this.#throttledUntil + QUOTA_WINDOW_MS;
+  }
+
+  throttledFor(ms: number): void {
+    this.#throttledUntil = this.#host.clock.now() + ms;
   }
 
   /** Appends what may follow the log, and follows the source's log start offset. */

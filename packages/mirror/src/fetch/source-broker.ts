@@ -20,7 +20,9 @@ export interface FetchLimits {
 }
 
 export interface FetchResults<Partition> {
-  readonly isThrottled: boolean;
+  /** How long a quota holds back the next request on this connection. */
+  readonly throttleMs: number;
+  /** It has every partition, unless the response is throttled: then Kafka sends none (KIP-219). */
   readonly results: Map<Partition, FetchedPartition>;
   /** Lets the pool reuse the memory of the records. */
   recycle(): void;
@@ -86,8 +88,9 @@ export class SourceBroker {
         const partition = requested.get(keyOf(topic, topicId, result.partitionIndex));
         if (partition !== undefined) results.set(partition, result);
       }
-    if (results.size < partitions.length) throw this.#omitted('Fetch');
-    return { isThrottled: response.throttleTimeMs > 0, results, recycle: () => this.connection.recycle(response) };
+    const throttleMs = Math.max(response.throttleTimeMs, 0);
+    if (results.size < partitions.length && throttleMs === 0) throw this.#omitted('Fetch');
+    return { throttleMs, results, recycle: () => this.connection.recycle(response) };
   }
 
   /** Returns where each of these epochs ends in the broker's log (KIP-320). */

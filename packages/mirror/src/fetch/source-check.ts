@@ -74,19 +74,16 @@ async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Prom
   if (copy.progress.syncedAt < 0) copy.progress.syncedAt = ours === undefined ? GAPS_ACCEPTED : maxTimestamp(ours);
   if (ours === undefined) return 'done';
   const next = nextOffset(ours);
-  const { result, isThrottled } = await fetchOne(source, copy, (next - 1) as Offset);
+  const result = await fetchOne(source, copy, (next - 1) as Offset);
   if (result.errorCode === Errors.OFFSET_OUT_OF_RANGE) {
     const cause = await causeOfOutOfRange(source, copy, (next - 1) as Offset);
     return typeof cause === 'number' ? belowLogStart(ours, copy, cause) : cause;
   }
   const theirs = result.records as Buffer | null;
   if (theirs !== null && theirs.length > 0) return compare(ours, theirs, copy);
-  if (result.highWatermark >= next) {
-    if (isThrottled) return { retry: 'the source throttles the mirror' };
-    return copy.isCompacted ? compactedAway(ours, copy) : NOT_DOWNLOADED;
-  }
+  if (result.highWatermark >= next) return copy.isCompacted ? compactedAway(ours, copy) : NOT_DOWNLOADED;
   // An empty response proves nothing, for the source's log may reach beyond its high watermark.
-  if ((await fetchOne(source, copy, next)).result.errorCode === Errors.NONE) return BEHIND;
+  if ((await fetchOne(source, copy, next)).errorCode === Errors.NONE) return BEHIND;
   const cause = await causeOfOutOfRange(source, copy, next);
   return typeof cause === 'number' ? belowLogStart(ours, copy, cause) : cause;
 }
@@ -100,17 +97,21 @@ function belowLogStart(ours: Buffer, copy: PartitionCopy, startOffset: Offset): 
   return diverged(baseOffset(ours), `its log starts at offset ${startOffset}, after the last batch here`);
 }
 
-/** The result has no error other than OFFSET_OUT_OF_RANGE. */
-async function fetchOne(
-  source: SourceBroker,
-  copy: PartitionCopy,
-  offset: Offset,
-): Promise<{ readonly result: FetchedPartition; readonly isThrottled: boolean }> {
-  const { results, isThrottled } = await source.fetch(new Map([[copy, offset]]), ONE_BATCH);
-  const result = results.get(copy)!;
-  if (result.errorCode === Errors.NONE || result.errorCode === Errors.OFFSET_OUT_OF_RANGE)
-    return { result, isThrottled };
-  throw partitionError(copy, result.errorCode);
+/**
+ * Repeats the request while a quota may have withheld the records; the connection waits for the throttle time. The
+ * result has no error other than OFFSET_OUT_OF_RANGE.
+ */
+async function fetchOne(source: SourceBroker, copy: PartitionCopy, offset: Offset): Promise<FetchedPartition> {
+  while (copy.isActive) {
+    const { results, throttleMs } = await source.fetch(new Map([[copy, offset]]), ONE_BATCH);
+    if (throttleMs > 0) copy.throttledFor(throttleMs);
+    const result = results.get(copy);
+    if (result === undefined) continue;
+    if (result.errorCode === Errors.OFFSET_OUT_OF_RANGE) return result;
+    if (result.errorCode !== Errors.NONE) throw partitionError(copy, result.errorCode);
+    if (throttleMs === 0 || result.highWatermark <= offset || (result.records as Buffer | null)?.length) return result;
+  }
+  throw partitionError(copy, Errors.NOT_LEADER_OR_FOLLOWER);
 }
 
 function compare(ours: Buffer, theirs: Buffer, copy: PartitionCopy): FetchOutcome {

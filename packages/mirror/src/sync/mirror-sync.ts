@@ -82,6 +82,7 @@ export class MirrorSync {
       sourceEndOffset: watchedEnd >= 0 ? watchedEnd : status.sourceEndOffset,
       promotedOffset: status.promotionOffset,
       message: status.problem ?? '',
+      isThrottled: status.isThrottled,
       fault: isCopying && status.problemType === 'SourceSecretError' ? 'secret' : '',
     };
   }

@@ -19,6 +19,7 @@ export function partitionStatus(
     lateRecords: beyond(promotedOffset),
     fault: mirror?.fault?.reason ?? report?.fault ?? '',
     message: isPromoted ? '' : (mirror?.fault?.message ?? failure),
+    isThrottled: report?.isThrottled ?? false,
     openTransactions: isPromoted ? 0 : (report?.openTransactions ?? -1),
   };
 }

@@ -1833,6 +1833,8 @@ export interface MirrorPartitionStatus {
   lateRecords: number;
   /** those of the source, which a failover aborts */
   openTransactions: number;
+  /** a quota of the source has lately held the copying back */
+  isThrottled: boolean;
 }
 export const MirrorPartitionStatus = message<MirrorPartitionStatus>('MirrorPartitionStatus', [
   [1, 'partition', 'int32'],
@@ -1847,6 +1849,7 @@ export const MirrorPartitionStatus = message<MirrorPartitionStatus>('MirrorParti
   [10, 'promotedOffset', 'int64'],
   [11, 'lateRecords', 'int64'],
   [12, 'openTransactions', 'int32'],
+  [13, 'isThrottled', 'bool'],
 ]);
 
 export interface MirrorTopicStatus {

@@ -1357,6 +1357,8 @@ export interface MirrorLeaderReport {
   openTransactions: number;
   /** one that only this broker has, and that is not in the metadata */
   fault: string;
+  /** by a quota of the source */
+  isThrottled: boolean;
 }
 export const MirrorLeaderReport = message<MirrorLeaderReport>('MirrorLeaderReport', [
   [1, 'topicId', 'string'],
@@ -1371,6 +1373,7 @@ export const MirrorLeaderReport = message<MirrorLeaderReport>('MirrorLeaderRepor
   [10, 'promotedOffset', 'int64'],
   [11, 'openTransactions', 'int32'],
   [12, 'fault', 'string'],
+  [13, 'isThrottled', 'bool'],
 ]);
 
 /** See moldau.client.v1.MirrorGroupStatus. */

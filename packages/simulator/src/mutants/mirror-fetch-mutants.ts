@@ -117,20 +117,20 @@ export const mirrorFetchMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'mirror/src/fetch/source-check.ts',
-        from: '.result.errorCode === Errors.NONE) return BEHIND;',
-        to: '.result.errorCode === -2) return BEHIND;',
+        from: '.errorCode === Errors.NONE) return BEHIND;',
+        to: '.errorCode === -2) return BEHIND;',
       },
     ],
     test: COPYING_TEST,
   },
   {
     id: 270,
-    name: 'a response that a quota has emptied counts as a gap',
+    name: 'a response that a quota has emptied counts as invalid',
     edits: [
       {
-        file: 'mirror/src/fetch/broker-fetcher.ts',
-        from: 'copies.length === 1 && !isThrottled',
-        to: 'copies.length === 1',
+        file: 'mirror/src/fetch/source-broker.ts',
+        from: 'partitions.length && throttleMs === 0',
+        to: 'partitions.length',
       },
     ],
     test: COPYING_TEST,

@@ -95,6 +95,26 @@ test('neither a lower high watermark nor a quota is taken for a divergence or a 
     expect(await s.read(COMPACTED)).toEqual(['0:a', '1:b', '2:c', '3:d']);
   }));
 
+test.each(['ids', 'neither'] as const)('a quota on a source with %s delays the copy and its check', (version) =>
+  runScenario(version, async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['a']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const status = async () => (await s.admin.describeMirrors())[0]!.topics[0]!.partitions[0]!;
+    s.source.isThrottling = true;
+    s.write(log, ['b']);
+    await s.sleep(5000);
+    expect(await status()).toMatchObject({ fault: '', message: '', isThrottled: true });
+    await s.whilePaused(() => {}); // The next leader epoch begins with the source check.
+    await s.sleep(5000);
+    expect(await status()).toMatchObject({ fault: '', message: '', isThrottled: true });
+    s.source.isThrottling = false;
+    await s.caughtUp(PLAIN);
+    await s.until('the throttling is over', async () => !(await status()).isThrottled);
+  }),
+);
+
 test('gaps are filled, consumers read across them, and only a promotion fills one at the end', () =>
   runScenario('ids', async (s) => {
     const log = s.createSource(COMPACTED);

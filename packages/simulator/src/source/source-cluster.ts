@@ -28,7 +28,7 @@ export class SourceCluster implements BatchRegistry {
   readonly groups = new Map<string, Map<string, number[]>>();
   /** The brokers that read requests but do not respond. */
   readonly silent = new Set<number>();
-  /** A quota empties all Fetch responses. */
+  /** The client is over its quota, so each Fetch response has a throttle time and no partitions (KIP-219). */
   isThrottling = false;
   /** The next Fetch response with records has an invalid checksum. */
   flipsBit = false;

@@ -15,6 +15,7 @@ export interface Responder {
 type Handlers = { readonly [Name in ApiName]?: (request: RequestOf<Name>, at: Responder) => ResponseInputOf<Name> };
 
 const CLUSTER_ID = 'scripted-source-000000';
+const THROTTLE_MS = 100;
 const ANY_SOURCE = { apiVersions: 3, describeConfigs: 2, findCoordinator: 2, offsetFetch: 5, listGroups: 4 };
 /** The newest version of each API that the source offers. */
 const offered: Readonly<Record<SourceVersion, { readonly [Name in ApiName]?: number }>> = {
@@ -143,7 +144,6 @@ export function readSource(
 ): { readonly isReady: boolean; readonly response: ResponseInputOf<'fetch'> } {
   const { source, version } = at;
   let [bytes, hasError] = [0, false];
-  const { isThrottling: isThrottled } = source;
   const responses = request.topics.map(({ topic: name, topicId, partitions }) => {
     const topic = version < 13 ? source.topics.get(name) : [...source.topics.values()].find(({ id }) => id === topicId);
     const read = ({ partition, currentLeaderEpoch, fetchOffset, partitionMaxBytes }: (typeof partitions)[number]) => {
@@ -159,11 +159,12 @@ export function readSource(
       if (bytes === 0 && records.length > 0 && source.flipsBit) flipBit(source, records);
       bytes += records.length;
       const offsets = { highWatermark: log.visibleEnd, logStartOffset: log.startOffset };
-      return { ...empty, errorCode: Errors.NONE, ...offsets, ...(!isThrottled && { records }) };
+      return { ...empty, errorCode: Errors.NONE, ...offsets, records };
     };
     return { topic: name, topicId, partitions: partitions.map(read) };
   });
-  return { isReady: hasError || bytes > 0, response: { throttleTimeMs: isThrottled ? 100 : 0, responses } };
+  const response = source.isThrottling ? { throttleTimeMs: THROTTLE_MS, responses: [] } : { responses };
+  return { isReady: hasError || bytes > 0, response };
 }
 
 function flipBit(source: SourceCluster, records: Buffer): void {

@@ -88,5 +88,8 @@ function notesOf(mirror: MirrorDescription): string[] {
     if (fault !== undefined) return [message, `  ${mirrorRemedy(fault, mirror.name, name)}`];
     return message || [];
   });
-  return [...notes, ...mirror.problems];
+  const throttled = mirror.topics
+    .filter(({ partitions }) => partitions.some(({ isThrottled }) => isThrottled))
+    .map(({ name }) => `${name}: throttled by the source, which has a quota for this client`);
+  return [...notes, ...throttled, ...mirror.problems];
 }
