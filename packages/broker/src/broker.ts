@@ -298,8 +298,7 @@ export class Broker implements ApiBroker {
     this.shares.imageChanged(delta);
     this.traffic.imageChanged(delta);
     this.deletedTopics.imageChanged(delta);
-    this.lifecycle.metadataBarrier.release();
-    if (this.lifecycle.state === 'fenced') this.lifecycle.sendHeartbeat(); // The controller unfences a broker once it has caught up.
+    this.lifecycle.metadataApplied();
   }
 
   /** The RPC methods that other nodes call on the peer port. */

@@ -5,6 +5,7 @@ import { BrokerCluster, LAST_EPOCH } from '../testing/broker-cluster.ts';
 import { produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+const OTHER = 'AAAAAAAAAAAAAAAAAAAACQ' as TopicId;
 type Heartbeat = messages.peer.HeartbeatRequest;
 
 /** Records every heartbeat without changing the responses. */
@@ -162,6 +163,37 @@ describe('BrokerLifecycle', () => {
     expect(reported.map((position) => ({ ...position, topicId: uuidFromBytes(position.topicId) }))).toEqual([
       { topicId: WEB, partition: 0, lastEpoch: 1, flushedOffset: 2 },
     ]);
+  });
+
+  test('reports flushed positions only once its metadata has what the controller had, and then at once', () => {
+    const cluster = new BrokerCluster({ configuration: { 'broker.heartbeat.interval.ms': 500 } });
+    cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
+    const metadataOffset = cluster.controller.image.endOffset + 1;
+    const beats = listenTo(cluster);
+    const respond = cluster.heartbeat;
+    const reports = () => beats.filter(({ positions }) => positions.length > 0);
+    cluster.heartbeat = (beat) => {
+      const response = { ...respond(beat), metadataOffset };
+      const isReported = reports().some((each) => each.metadataOffset >= metadataOffset) || beats.length > 50;
+      return { ...response, positionsWanted: isReported ? [] : [{ topicId: uuidToBytes(WEB), partitions: [0] }] };
+    };
+    cluster.run(2000);
+    expect([beats.length, reports().length]).toEqual([4, 0]);
+    cluster.createTopic({ id: OTHER, name: 'other', replicas: [1] });
+    cluster.run(10);
+    expect(reports()).toHaveLength(1);
+  });
+
+  test('keeps its heartbeat interval while the controller requests positions that it does not have', () => {
+    const cluster = new BrokerCluster({ configuration: { 'broker.heartbeat.interval.ms': 500 } });
+    const beats = listenTo(cluster);
+    const respond = cluster.heartbeat;
+    cluster.heartbeat = (beat) => ({
+      ...respond(beat),
+      positionsWanted: beats.length > 50 ? [] : [{ topicId: uuidToBytes(WEB), partitions: [0] }],
+    });
+    cluster.run(2000);
+    expect(beats).toHaveLength(4);
   });
 
   test('leaves when its leaderships have moved, and serves until then', () => {

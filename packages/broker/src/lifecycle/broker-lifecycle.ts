@@ -103,7 +103,8 @@ export class BrokerLifecycle {
   #confirmedAt = Number.NEGATIVE_INFINITY as Instant;
   #timer: Timer | undefined;
   #registration: { cancel(): void } | undefined;
-  #positionsWanted: { topicId: TopicId; partition: number }[] = [];
+  /** The log ends that the controller has requested. It accepts them only from a broker whose metadata reaches `asOf`. */
+  #positionsWanted: { readonly partitions: messages.peer.TopicPartitions[]; readonly asOf: number } | undefined;
   /** The report for the next heartbeat. */
   #sizes: messages.peer.SizeReport | undefined;
   #isMeasuring = false;
@@ -174,6 +175,12 @@ export class BrokerLifecycle {
     if (this.#state === 'registering') return this.#finishLeaving();
     this.#state = 'leaving';
     this.sendHeartbeat();
+  }
+
+  /** Called when the broker has applied metadata. The controller unfences a broker once it has caught up. */
+  metadataApplied(): void {
+    this.metadataBarrier.release();
+    if (this.#state === 'fenced' || this.#duePositions().length > 0) this.sendHeartbeat();
   }
 
   /** Stops the heartbeats and cancels pending calls. */
@@ -258,11 +265,8 @@ export class BrokerLifecycle {
 
   #heartbeat(): HeartbeatRequest {
     const { identity, replicas, appliedMetadata } = this.#options;
-    const positions = this.#positionsWanted.flatMap(({ topicId, partition }) => {
-      const position = replicas.flushedPosition(topicId, partition);
-      return position === undefined ? [] : [{ ...position, topicId: uuidToBytes(topicId) }];
-    });
-    this.#positionsWanted = [];
+    const positions = this.#duePositions();
+    if (positions.length > 0) this.#positionsWanted = undefined;
     const sizes = this.#sizes;
     this.#sizes = undefined;
     return messages.peer.HeartbeatRequest.create({
@@ -274,6 +278,17 @@ export class BrokerLifecycle {
       positions,
       ...(sizes && { sizes }),
       ...this.#options.directories?.heartbeat(this.#state !== 'active' && this.#state !== 'leaving'),
+    });
+  }
+
+  /** The requested log ends that this broker has, once the controller would accept them. */
+  #duePositions(): HeartbeatRequest['positions'] {
+    const { replicas, appliedMetadata } = this.#options;
+    if (this.#positionsWanted === undefined || appliedMetadata() < this.#positionsWanted.asOf) return [];
+    return this.#positionsWanted.partitions.flatMap(({ topicId, partitions }) => {
+      const id = uuidFromBytes(topicId) as TopicId;
+      const positions = partitions.flatMap((partition) => replicas.flushedPosition(id, partition) ?? []);
+      return positions.map((position) => ({ ...position, topicId }));
     });
   }
 
@@ -329,12 +344,11 @@ export class BrokerLifecycle {
     }
     this.#options.directories?.waitsFor(response.logDirsWait);
     if (response.sizesWanted) this.#measureSizes();
-    if (response.positionsWanted.length > 0) {
-      this.#positionsWanted = response.positionsWanted.flatMap((topic) =>
-        topic.partitions.map((partition) => ({ topicId: uuidFromBytes(topic.topicId), partition })),
-      );
-      this.sendHeartbeat();
-    }
+    // The earliest offset stays, or a broker that is always a little behind would never report.
+    const asOf = Math.min(this.#positionsWanted?.asOf ?? Number.POSITIVE_INFINITY, response.metadataOffset);
+    const partitions = response.positionsWanted;
+    this.#positionsWanted = partitions.length === 0 ? undefined : { partitions, asOf };
+    if (this.#duePositions().length > 0) this.sendHeartbeat();
   }
 
   #measureSizes(): void {
