@@ -55,6 +55,7 @@ import {
   remoteResponse,
   restoreRemoteTopic,
 } from './remote/remote-control.ts';
+import { raiseToRestoredEpochs } from './remote/restored-epochs.ts';
 import { TieredTopics } from './remote/tiered-topics.ts';
 import type { AdminName, CallName, ControllerCalls, ControllerInput, Requester } from './runtime/controller-calls.ts';
 import { operatorHandler } from './runtime/operator-handler.ts';
@@ -250,7 +251,10 @@ function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates:
     activate: () => {
       const recovery = recoveryOutcome(image, options.recovery);
       if (recovery === undefined)
-        return decided({ records: image.features.size === 0 ? firstRecords() : [], reports: [] });
+        return decided({
+          records: image.features.size === 0 ? firstRecords() : raiseToRestoredEpochs(image),
+          reports: [],
+        });
       return decided({ ...recovery, records: [...recovery.records, ...borrowOldPrefixes(image, random)] });
     },
     alterConfigs: (request) => configs.alterConfigs(request),

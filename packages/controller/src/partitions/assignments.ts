@@ -123,6 +123,7 @@ export function newPartition(
   replicas: readonly NodeId[],
   available: Available,
   pinned: boolean,
+  leaderEpoch = 0 as LeaderEpoch,
 ): MetadataRecord {
   // Intern the lists: one request may create 10,000 partitions, and all their records stay in memory until written.
   const isr = internedNodes(replicas.filter(available));
@@ -138,7 +139,7 @@ export function newPartition(
     offline: empty,
     leader: isr[0] ?? NO_LEADER,
     leaderRecoveryState: 'recovered',
-    leaderEpoch: 0 as LeaderEpoch,
+    leaderEpoch,
     partitionEpoch: 0 as PartitionEpoch,
     adding: empty,
     removing: empty,

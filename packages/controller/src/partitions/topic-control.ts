@@ -12,6 +12,7 @@ import {
 import { CompactionLags } from '../configuration/compaction-lags.ts';
 import { type DescribeSettings, settingsDescriber, validateTopicSetting } from '../configuration/topic-settings.ts';
 import { type Decision, respond } from '../decision.ts';
+import { firstLeaderEpoch } from '../remote/restored-epochs.ts';
 import type { TieredTopics } from '../remote/tiered-topics.ts';
 import {
   type ApiError,
@@ -273,7 +274,10 @@ export class TopicControl {
       : this.#place(added, replicationFactor, placement, existing);
     if ('error' in placed) return placed;
     const pinned = assignments !== undefined && hasOperations(this.#image);
-    return placed.map((replicas, i) => newPartition(topic.id, existing.length + i, replicas, this.#available, pinned));
+    const epoch = firstLeaderEpoch(this.#image, topic.id);
+    return placed.map((replicas, i) =>
+      newPartition(topic.id, existing.length + i, replicas, this.#available, pinned, epoch),
+    );
   }
 }
 

@@ -1,8 +1,9 @@
-import { Errors, type Timestamp, type Uuid } from '@moldau/core';
+import { Errors, type LeaderEpoch, type Timestamp, type Uuid } from '@moldau/core';
 import {
   decodeSnapshot,
   encodeSnapshot,
   imageContents,
+  partitionToRecord,
   REMOTE_STORAGE_VERSION,
   ResourceType,
   supportedFeatures,
@@ -162,6 +163,17 @@ test('a restore continues the leader epochs, and takes over no prefix that is in
   cluster.set(OFF);
   expect([...cluster.image.remote.deletions]).toEqual([id(1)]);
   expect(cluster.restore({ ...other, borrowedIds: [id(1)] }).message).toContain('is being emptied');
+});
+
+test('a new controller raises the epoch of a partition that an earlier release added to a restored topic', () => {
+  const cluster = new Tiering();
+  cluster.restore({});
+  const added = { ...cluster.partition('web', 1), partition: 2, leaderEpoch: 0 as LeaderEpoch };
+  cluster.controller.replay(partitionToRecord(added), { offset: cluster.image.endOffset, epoch: 1 as LeaderEpoch });
+  const restored = cluster.partition('web', 1);
+  cluster.failOver();
+  expect(cluster.partition('web', 2)).toEqual({ ...added, leaderEpoch: 8, partitionEpoch: added.partitionEpoch + 1 });
+  expect(cluster.partition('web', 1)).toEqual(restored);
 });
 
 test('after a recovery of the quorum, a topic has a new prefix and only borrows its old ones', () => {

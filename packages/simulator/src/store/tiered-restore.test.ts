@@ -1,5 +1,5 @@
-import { Errors } from '@moldau/core';
-import { decodeControlRecord } from '@moldau/records';
+import { Errors, type ProducerId } from '@moldau/core';
+import { decodeControlRecord, encodeBatch } from '@moldau/records';
 import { QuorumRecovery, recoveryPeers } from '@moldau/server';
 import { beforeAll, expect, test } from 'vitest';
 import { peerAddress } from '../cluster/node-options.ts';
@@ -58,6 +58,17 @@ test('a restored topic has the same offsets, ends the open transaction, and forg
     expect(await s.writeAs(1_000_000, 0)).toMatchObject({ errorCode: Errors.NONE, baseOffset: 9 });
     expect(s.leader.log.lastStableOffset).toBe(10);
     await expect(s.admin.storage.restore(lost.remoteId)).rejects.toThrow("topic 'web' exists already");
+  }));
+
+test('a partition that is added to a restored topic detects duplicates', () =>
+  runScenario({ objects: lost.objects }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId);
+    await s.admin.createPartitions(TOPIC, 2);
+    await s.atRest();
+    const producer = { producerId: 7 as ProducerId, producerEpoch: 0, baseSequence: 0 };
+    const records = [{ timestamp: s.ports.clock.wall(), key: null, value: null }];
+    const send = () => s.client.produce({ ...WEB, partition: 1 }, encodeBatch({ records, ...producer }));
+    expect([await send(), await send()]).toMatchObject([{ baseOffset: 0 }, { baseOffset: 0 }]);
   }));
 
 test('borrowed objects outlive retention and the topic, and can be purged only then', () =>
