@@ -1,5 +1,6 @@
-import { Errors } from '@moldau/core';
+import { Errors, type Offset } from '@moldau/core';
 import { baseOffset } from '@moldau/records';
+import type { Log } from '@moldau/storage';
 import { expect, test } from 'vitest';
 import { runScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
 
@@ -68,6 +69,24 @@ test.each([1, 2, 3, 4])('a power cut after local retention loses no producer of 
     expect(await s.writeAs(7, 0)).toMatchObject({ errorCode: Errors.NONE, baseOffset: 0 });
   }),
 );
+
+test('an upload starts again if a compaction replaces its batches, whose index would no longer match', () =>
+  runScenario({ isUnchecked: true }, async (s) => {
+    await s.create({ 'local.retention.bytes': '-2' });
+    await s.write(3);
+    const put = Promise.withResolvers<void>();
+    s.store.inject(({ key }) => (key.endsWith('.log') ? put.promise : undefined));
+    await s.set({ 'local.retention.bytes': '0' });
+    const firstPart = () => s.store.requests.find(({ key }) => key.endsWith('.log'))?.key;
+    await s.until('the upload has begun', () => firstPart() !== undefined);
+    // The end of a swap of segments that began before tiered storage was turned on.
+    (s.leader.log as unknown as Log).replaced({ from: 0 as Offset, upTo: 3 as Offset });
+    put.resolve();
+    await s.offloaded();
+    await s.swept();
+    expect(s.keys('.log')).toHaveLength(1);
+    expect(s.keys()).not.toContain(firstPart());
+  }));
 
 test('a topic with the gaps of an earlier compaction is uploaded, moved and read', () =>
   runScenario({ nodes: 3, isUnchecked: true, settings: { 'log.cleaner.backoff.ms': 200 } }, async (s) => {

@@ -16,6 +16,7 @@ import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts'
 import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
 import { BatchCleaner, placeholderOf } from './batch-cleaner.ts';
 import type { CleanableRange } from './cleanable-range.ts';
+import { isCompacted } from './compaction-state.ts';
 import { OffsetMap } from './offset-map.ts';
 import type { SegmentCopy } from './segment-copy.ts';
 import { TransactionOutcomes } from './transaction-outcomes.ts';
@@ -45,7 +46,7 @@ type Visitor = (batch: Buffer, at: number) => boolean;
 /** The pass yields after decompressing this much, however few bytes it has read. */
 const DECOMPRESSED_SLICE_BYTES = 1024 * 1024;
 const GROUP_BYTES_MAX = 4 * 1024 ** 3;
-/** The log was truncated or closed during the pass, or retention deleted its segments. */
+/** During the pass the log was truncated or closed, retention deleted its segments, or its policy changed. */
 const LOG_CHANGED: IoError = { code: 'ECANCELED', message: 'the log changed during compaction' };
 
 /** One compaction of one log. It finds the last offset of each key, then copies the retained records, oldest first. */
@@ -217,7 +218,7 @@ export class CleaningPass {
       this.#bytes = 0;
       this.#decompressed.bytes = 0;
       await this.#options.pace(bytes);
-      if (this.#generation !== this.#log.generation) throw LOG_CHANGED;
+      if (this.#generation !== this.#log.generation || !isCompacted(this.#log)) throw LOG_CHANGED;
     };
     const end = await segment.file.use((file) => scanBatches(file, { from: 0, to, whole }, checked, pause));
     if (end < to && !isDone)

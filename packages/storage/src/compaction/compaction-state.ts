@@ -25,9 +25,13 @@ interface CompactedLog {
   readonly cleaned: CompactionOffsets;
 }
 
+export function isCompacted(log: Pick<CompactedLog, 'settings'>): boolean {
+  return log.settings['cleanup.policy'].includes('compact');
+}
+
 /** The compaction status that operators see, or undefined if the topic is not compacted. */
 export function compactionState(log: CompactedLog, history = NOTHING_CLEANED): CompactionState | undefined {
-  if (!log.settings['cleanup.policy'].includes('compact')) return undefined;
+  if (!isCompacted(log)) return undefined;
   let [dirtyBytes, cleanBytes] = [0, 0];
   for (const { bytes, nextOffset } of log.segments.slice(0, -1)) {
     if (nextOffset > log.cleaned.cleanedTo) dirtyBytes += bytes;

@@ -15,6 +15,7 @@ import { isRetriable } from '../log/is-retriable.ts';
 import type { Log } from '../log/log.ts';
 import { type CleanableRange, cleanableRange, rollOverdueSegment } from './cleanable-range.ts';
 import { CleaningPass } from './cleaning-pass.ts';
+import { isCompacted } from './compaction-state.ts';
 import { HASH_SECRET_BYTES } from './key-hash.ts';
 
 /** The broker settings that the log cleaner reads. */
@@ -118,7 +119,7 @@ export class LogCleaner {
     const now = this.#options.trustedTime();
     let dirtiest: Candidate | undefined;
     for (const log of this.#logs()) {
-      if (!log.settings['cleanup.policy'].includes('compact') || log.segments.length === 0) continue;
+      if (!isCompacted(log) || log.segments.length === 0) continue;
       if (this.#busy.has(log) || (this.#retryAt.get(log) ?? 0) > this.#options.clock.now()) continue;
       if (log.failure !== undefined || this.#options.isMoving?.(log)) continue;
       const part = await this.#findCleanable(log, now);

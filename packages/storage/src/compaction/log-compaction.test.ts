@@ -288,6 +288,27 @@ test('a truncation just before a swap of segments cancels it', async () => {
   expect([log.endOffset, log.gapsBelow, lastValues(await batchesOf(machine, log)).get('same')]).toEqual([2, 0, '1 v1']);
 });
 
+test.each(['read', 'rename'] as const)(
+  'a pass that waits for a %s ends when the log is no longer compacted',
+  async (call) => {
+    const machine = new FakeMachine(COMPACT);
+    const log = createRiver(await openCleaning(machine), machine);
+    for (let i = 0; i < 200; i++) put(log, machine, `k${i % 150}`, 'v');
+    await commit(log, machine);
+    machine.held.add(call);
+    await machine.advance(5000);
+    // A swap that has begun is finished.
+    const keptFrom = log.cleanup.swapping?.upTo ?? 0;
+    log.configure({ ...log.settings, 'cleanup.policy': ['delete'] });
+    machine.held.clear();
+    machine.release(call);
+    await machine.advance(5000);
+    const offsets = (await batchesOf(machine, log)).map((batch) => baseOffset(batch));
+    expect(offsets.filter((offset) => offset >= keptFrom)).toHaveLength(200 - keptFrom);
+    expect(log.cleaned.cleanedTo).toBe(keptFrom);
+  },
+);
+
 test('the largest timestamp is found after compaction removed other records of its batch', async () => {
   const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);

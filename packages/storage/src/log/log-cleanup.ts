@@ -1,6 +1,6 @@
 import type { Offset, Timestamp, TopicConfiguration } from '@moldau/core';
 import type { LogWriter } from '../append/log-writer.ts';
-import { type CleaningHistory, NOTHING_CLEANED } from '../compaction/compaction-state.ts';
+import { type CleaningHistory, isCompacted, NOTHING_CLEANED } from '../compaction/compaction-state.ts';
 import { SegmentCopy } from '../compaction/segment-copy.ts';
 import { SegmentSwap } from '../compaction/segment-swap.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
@@ -35,7 +35,7 @@ export interface LogCleanupHost {
 
 /**
  * The result of `replaceSegments`. `pinned`: a reader needs the old records, so retry later. `stale`: the segments
- * changed during compaction, so the copy is useless.
+ * or the cleanup policy changed during compaction, so the copy is useless.
  */
 export type Replacement = 'done' | 'pinned' | 'stale';
 
@@ -181,6 +181,7 @@ export class LogCleanup {
           await this.#log.leaveJournal();
           await swap.prepare();
           if (this.#log.pinned > 0) return resolve('pinned');
+          if (!isCompacted(this.#log)) return resolve('stale');
           const areAllPresent = old.every((segment) => this.#files.segments.includes(segment));
           if (!areAllPresent || generation !== this.#log.generation) return resolve('stale');
         }

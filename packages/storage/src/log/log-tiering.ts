@@ -25,6 +25,11 @@ export class LogTiering {
     return this.#log.segments;
   }
 
+  /** Changes when batches that were read earlier may have been replaced, such as by compaction. */
+  get generation(): number {
+    return this.#log.generation;
+  }
+
   /** The bytes from `offset` on. Within a segment they are exact to an index interval, or estimated without its index. */
   bytesFrom(offset: Offset): number {
     let bytes = 0;

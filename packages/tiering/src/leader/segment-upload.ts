@@ -54,6 +54,7 @@ export class SegmentUpload {
   async run(): Promise<Uploaded> {
     const { tier, replica } = this.#context;
     const { from, upTo } = this.#plan;
+    const { generation } = replica.tiering;
     try {
       while (this.#next < upTo && this.#failure === undefined) await this.#startPart();
     } finally {
@@ -63,6 +64,8 @@ export class SegmentUpload {
     const endOffset = this.#next;
     const aborted = await replica.tiering.abortedWithin(from, endOffset);
     if (aborted === undefined) throw new RemoteError(REMOVED);
+    // A compaction removes aborted batches together with their index entries, so both must come from one generation.
+    if (replica.tiering.generation !== generation) throw new RemoteError('the log changed during its upload');
     const chunks = this.#chunks;
     const index = encodeIndex({ chunks, aborted });
     const state = encodeState(this.#finalState(aborted), endOffset);
