@@ -163,7 +163,9 @@ export function readSource(
     };
     return { topic: name, topicId, partitions: partitions.map(read) };
   });
-  const response = source.isThrottling ? { throttleTimeMs: THROTTLE_MS, responses: [] } : { responses };
+  const response = source.isThrottling
+    ? { throttleTimeMs: THROTTLE_MS, responses: [] }
+    : { throttleTimeMs: 0, responses };
   return { isReady: hasError || bytes > 0, response };
 }
 
