@@ -22,6 +22,7 @@ const longFiles: Readonly<Record<string, string>> = {
   'packages/client/src/admin.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/client/src/consumer.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/client/src/producer.ts': 'The reference documentation of the public methods makes up the excess.',
+  'packages/storage/src/log/log.ts': 'Its methods share the offsets of one log, which no other file may change.',
 };
 
 /** Packages that may do I/O anywhere, because they start processes and interact with users. */

@@ -49,6 +49,8 @@ export interface ReplicaLog {
     readonly gapsBelow: Offset;
     /** The offset after the last tombstone or transaction marker that was removed. */
     readonly goneTo: Offset;
+    /** An earlier release may have removed tombstones here without the values that they deleted. */
+    readonly mayHaveDeletedKeys?: true;
   };
   /**
    * Set by replication. Every replica has flushed the records below this offset, so tombstones there may be removed.

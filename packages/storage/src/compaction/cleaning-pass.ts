@@ -118,8 +118,11 @@ export class CleaningPass {
   async #findKeys(from: Offset, transactions: TransactionOutcomes): Promise<{ keys: OffsetMap; upTo: Offset }> {
     const keys = new OffsetMap(this.#part.upTo - from, this.#options.keyBytesMax, this.#options.hashSecret);
     let full: Offset | undefined;
+    const { formerCleanedTo = 0 } = this.#log.cleaned;
+    let isUnclean = false;
     const take = (offset: Offset, key: Buffer | null) => {
       if (key === null || offset < from || full !== undefined) return;
+      isUnclean ||= offset < formerCleanedTo && keys.get(key) >= 0;
       if (!keys.set(key, offset)) full = offset;
     };
     for (const segment of this.#part.segments) {
@@ -130,6 +133,7 @@ export class CleaningPass {
         return full === undefined;
       });
     }
+    if (isUnclean && this.#generation === this.#log.generation) this.#log.cleanup.markFormerlyUnclean();
     return { keys, upTo: full ?? this.#part.upTo };
   }
 

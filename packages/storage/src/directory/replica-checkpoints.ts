@@ -10,6 +10,10 @@ export interface CompactionOffsets {
   readonly cleanedTo: Offset;
   /** The offset after the last tombstone or transaction marker that compaction removed. */
   readonly goneTo: Offset;
+  /** The first dirty offset that version 0.1.0 had stored. If it was right, no key occurs twice below it. */
+  readonly formerCleanedTo?: Offset;
+  /** `formerCleanedTo` was too high, and tombstones that were removed meanwhile may not have deleted their keys. */
+  readonly mayHaveDeletedKeys?: true;
 }
 
 export const NEVER_CLEANED: CompactionOffsets = { gapsBelow: 0 as Offset, cleanedTo: 0 as Offset, goneTo: 0 as Offset };
@@ -33,6 +37,8 @@ export interface ReplicaCheckpoint extends Partial<CompactionOffsets> {
    * transaction, or if an older version wrote the entry.
    */
   readonly transactionsFrom?: Offset;
+  /** Set beside `cleanedTo` and `transactionsFrom`, unless version 0.1.0 wrote the entry. See `repairReplica`. */
+  readonly repaired?: true;
   /** A reset is in progress: recovery discards the files, and the log is empty at `logStartOffset`. */
   readonly resetting?: boolean;
   /** The replica's directory is being deleted. */
@@ -155,11 +161,14 @@ function keyOf(checkpoint: Pick<ReplicaCheckpoint, 'topicId' | 'partition'>): st
   return `${PREFIX}${checkpoint.topicId}/${checkpoint.partition}`;
 }
 
-export function compactionOffsetsOf({ gapsBelow, cleanedTo, goneTo }: ReplicaCheckpoint): CompactionOffsets {
+export function compactionOffsetsOf(checkpoint: ReplicaCheckpoint): CompactionOffsets {
+  const { gapsBelow, cleanedTo, goneTo, formerCleanedTo, mayHaveDeletedKeys } = checkpoint;
   return {
     ...NEVER_CLEANED,
     ...(gapsBelow && { gapsBelow }),
     ...(cleanedTo && { cleanedTo }),
     ...(goneTo && { goneTo }),
+    ...(formerCleanedTo && { formerCleanedTo }),
+    ...(mayHaveDeletedKeys && { mayHaveDeletedKeys }),
   };
 }

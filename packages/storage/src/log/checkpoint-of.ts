@@ -50,6 +50,7 @@ export function checkpointOf(
     ...(log.cutEpoch !== undefined && { cutEpoch: log.cutEpoch }),
     ...(log.producers.promotion !== undefined && { promotion: log.producers.promotion }),
     ...(log.cleaned !== NEVER_CLEANED && log.cleaned),
+    ...((log.cleaned !== NEVER_CLEANED || transactionsFrom !== undefined) && { repaired: true }),
     ...(pendingMarkers !== undefined && (resetting ? UNSEEDED : { pendingMarkers })),
   };
 }

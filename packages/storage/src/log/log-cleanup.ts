@@ -111,6 +111,12 @@ export class LogCleanup {
   /** The records that replace truncated ones are dirty. Otherwise a tombstone among them would delete no older value. */
   truncateTo(offset: Offset): void {
     if (this.cleaned.cleanedTo > offset) this.cleaned = { ...this.cleaned, cleanedTo: offset };
+    if ((this.cleaned.formerCleanedTo ?? 0) > offset) this.cleaned = { ...this.cleaned, formerCleanedTo: offset };
+  }
+
+  /** Called when a key occurs twice below `formerCleanedTo`. The next swap persists the mark. */
+  markFormerlyUnclean(): void {
+    if (this.cleaned.goneTo > 0) this.cleaned = { ...this.cleaned, mayHaveDeletedKeys: true };
   }
 
   /** Rolls the active segment so that the cleaner can compact it. */
@@ -158,9 +164,9 @@ export class LogCleanup {
       {
         deleteDelayMs: this.#log.settings['file.delete.delay.ms'],
         begin: (range) => {
-          const { gapsBelow, goneTo, cleanedTo } = this.cleaned;
+          const { gapsBelow, goneTo } = this.cleaned;
           this.cleaned = {
-            cleanedTo,
+            ...this.cleaned,
             gapsBelow: larger(part.gapsBelow, gapsBelow),
             goneTo: larger(part.goneTo, goneTo),
           };

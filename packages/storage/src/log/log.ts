@@ -105,7 +105,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.isMaterialized = checkpoint.materialised;
     if (state.unsavedBytes > 0) this.#writer.unsavedBytes = state.unsavedBytes;
     if (files?.transactionsFrom !== undefined) this.#transactions = new LogTransactions(directory, files, this);
-    if (checkpoint.gapsBelow || checkpoint.cleanedTo) this.cleanup.cleaned = compactionOffsetsOf(checkpoint);
+    if (checkpoint.gapsBelow || checkpoint.cleanedTo || checkpoint.formerCleanedTo)
+      this.cleanup.cleaned = compactionOffsetsOf(checkpoint);
     if (this.hasFiles) this.cleanup.deleteBelowStartOffset();
     if (state.createsFiles) this.#writer.begin();
   }

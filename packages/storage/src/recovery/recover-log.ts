@@ -13,6 +13,7 @@ import { TransactionIndex } from '../producers/transaction-index.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { type BatchVisitor, readAt, scanBatches } from '../segment/scan-batches.ts';
+import { repairReplica } from './repair-replica.ts';
 import { restoreRecentBatches } from './restore-recent-batches.ts';
 import { isTornWrite, validBatchFollows } from './torn-write.ts';
 
@@ -37,7 +38,8 @@ export async function recoverLog(
   const files = new ReplicaFiles(directory, checkpoint);
   if (checkpoint.materialised && !(await files.find(checkpoint.swap)))
     return { corruption: 'its directory is missing' };
-  return await new Recovery(directory, checkpoint, files, intervalBytes).run();
+  const repaired = await repairReplica(directory, checkpoint, files);
+  return await new Recovery(directory, repaired, files, intervalBytes).run();
 }
 
 class Recovery {

@@ -1,0 +1,68 @@
+// Repairs what version 0.1.0 can have left in a replica after a truncation. It runs before the replica's recovery.
+import type { Offset } from '@moldau/core';
+import { baseOffset, isTransactional } from '@moldau/records';
+import type { LogDirectory } from '../directory/log-directory.ts';
+import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
+import type { ReplicaFiles } from '../directory/replica-files.ts';
+import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
+import { fileName } from '../segment/segment-files.ts';
+
+/** Returns the checkpoint to recover from. A crash before it is stored only repeats the repair. */
+export async function repairReplica(
+  directory: LogDirectory,
+  checkpoint: ReplicaCheckpoint,
+  files: ReplicaFiles,
+): Promise<ReplicaCheckpoint> {
+  const { cleanedTo = 0, transactionsFrom, recoveryPoint } = checkpoint;
+  if (checkpoint.repaired || checkpoint.resetting || (cleanedTo === 0 && transactionsFrom === undefined))
+    return checkpoint;
+  const repaired: ReplicaCheckpoint = {
+    ...checkpoint,
+    repaired: true,
+    // The records that replaced truncated ones can count as clean. Nothing shows which, so all are compacted again.
+    ...(cleanedTo > 0 && { cleanedTo: 0 as Offset, formerCleanedTo: Math.min(cleanedTo, recoveryPoint) as Offset }),
+    ...(await dropIncompleteIndexes(directory, checkpoint, files)),
+  };
+  directory.checkpoints.write([repaired]);
+  return repaired;
+}
+
+/**
+ * Invalidates the transaction indexes that can lack aborted transactions, so that the first `read_committed` fetch
+ * rebuilds them. Those are the indexes below a `transactionsFrom` that is too high, and all indexes of a log that was
+ * cut, because a cut could forget an open transaction.
+ */
+async function dropIncompleteIndexes(
+  directory: LogDirectory,
+  { transactionsFrom, cutEpoch }: ReplicaCheckpoint,
+  files: ReplicaFiles,
+): Promise<Pick<ReplicaCheckpoint, 'transactionsFrom'>> {
+  const [first] = files.segments;
+  if (transactionsFrom === undefined || first === undefined) return {};
+  if (cutEpoch === undefined && !(await hasTransactionBelow(directory, files, transactionsFrom))) return {};
+  directory.logger.warn(
+    'an earlier release may have left aborted transactions visible; their indexes will be rebuilt',
+    {
+      path: files.path,
+    },
+  );
+  for (const segment of files.segments)
+    if (cutEpoch !== undefined || segment.baseOffset < transactionsFrom)
+      await directory.files.remove(`${files.path}/${fileName(segment.baseOffset, 'txncheck')}`);
+  await directory.files.syncDirectory(files.path);
+  return { transactionsFrom: Math.min(first.baseOffset, transactionsFrom) as Offset };
+}
+
+async function hasTransactionBelow({ pause }: LogDirectory, files: ReplicaFiles, end: Offset): Promise<boolean> {
+  let isFound = false;
+  const visit: BatchVisitor = (batch, at) => {
+    if (baseOffset(batch, at) >= end) return false;
+    isFound = isTransactional(batch, at);
+    return !isFound;
+  };
+  for (const segment of files.segments) {
+    if (isFound || segment.baseOffset >= end) break;
+    await segment.file.use((file) => scanBatches(file, { from: 0, to: segment.bytes, whole: false }, visit, pause));
+  }
+  return isFound;
+}
