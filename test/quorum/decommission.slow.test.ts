@@ -43,6 +43,8 @@ test('accepted data loss keeps the longest remaining copy, and spares the node t
   await reaches(client, 3, 'down');
 
   await expect(client.admin.decommissionNodes([3, 4])).rejects.toThrow(/last complete copy of web-0/);
+  const unshown = client.admin.decommissionNodes([3, 4], { acceptDataLoss: true, lastCopies: [] });
+  await expect(unshown).rejects.toThrow(/would also give up records of web-0/);
   const plan = await client.admin.decommissionNodes([3, 4], { acceptDataLoss: true });
   expect(plan.nodes.map(({ lastCopies }) => lastCopies)).toEqual([['web-0'], []]);
   expect(plan.warnings).toEqual([expect.stringMatching(/node 4 is running/)]);

@@ -31,6 +31,7 @@ const nodeGoalsFields = {
   drained: bool(),
   voterGoal: int8(),
   formerDirectoryIds: array(uuid(), { tag: 0 }),
+  acceptedLosses: array({ topicId: uuid(), partitions: array(int32()) }, { tag: 1 }),
 };
 
 const recoveryFields = {

@@ -1,4 +1,4 @@
-import { type NodeId, type Offset, type Timestamp, type Uuid, ZERO_UUID } from '@moldau/core';
+import { type NodeId, type Offset, type Timestamp, type TopicId, type Uuid, ZERO_UUID } from '@moldau/core';
 import { type MetadataRecordOf, metadataRecord } from '@moldau/kafka-protocol';
 
 type GoalsEntry = MetadataRecordOf<'NoOpRecord'>['nodeGoals'][number];
@@ -28,6 +28,8 @@ export interface NodeGoals {
    * and the image withdraws it when that node registers or is unfenced (O2).
    */
   readonly dataLossAccepted: boolean;
+  /** The partitions that the operator was shown, by topic. The consent covers no others (O2). */
+  readonly acceptedLosses: ReadonlyMap<TopicId, readonly number[]>;
   /** The directories with which this id was decommissioned. They can neither register nor vote (O3). */
   readonly bannedDirectoryIds: readonly Uuid[];
   /** The directories that lost their registration during the decommission. Its end bans them too (O3). */
@@ -44,6 +46,7 @@ export function noGoals(id: NodeId): NodeGoals {
     id,
     decommissioning: false,
     dataLossAccepted: false,
+    acceptedLosses: new Map(),
     bannedDirectoryIds: [],
     formerDirectoryIds: [],
     maintenance: undefined,
@@ -64,6 +67,7 @@ export function goalsToRecord(goals: NodeGoals): MetadataRecordOf<'NoOpRecord'> 
   const entry = {
     nodeId: id,
     ...others,
+    acceptedLosses: Array.from(goals.acceptedLosses, ([topicId, partitions]) => ({ topicId, partitions })),
     maintenance: maintenance === undefined ? [] : [{ ...maintenance, restartOf: maintenance.restartOf ?? ZERO_UUID }],
     voterGoal: voterGoals.indexOf(voterGoal),
   };
@@ -76,6 +80,7 @@ export function goalsFromRecord(entry: GoalsEntry): NodeGoals {
     id: entry.nodeId as NodeId,
     decommissioning: entry.decommissioning,
     dataLossAccepted: entry.dataLossAccepted,
+    acceptedLosses: new Map(entry.acceptedLosses.map(({ topicId, partitions }) => [topicId as TopicId, partitions])),
     bannedDirectoryIds: entry.bannedDirectoryIds,
     formerDirectoryIds: entry.formerDirectoryIds,
     maintenance: maintenance && {

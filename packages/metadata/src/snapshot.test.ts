@@ -118,6 +118,7 @@ const goals: NodeGoals = {
   id: 7 as NodeId,
   decommissioning: true,
   dataLossAccepted: true,
+  acceptedLosses: new Map([[uuid('t') as TopicId, [0, 2]]]),
   bannedDirectoryIds: [uuid('b')],
   formerDirectoryIds: [uuid('f')],
   maintenance: {

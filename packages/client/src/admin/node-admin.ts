@@ -42,19 +42,23 @@ export class NodeAdmin {
   }
 
   async decommissionNodes(nodeIds: readonly number[], options: DecommissionOptions): Promise<DecommissionPlan> {
-    checkOptions(options, { ...callOptions, validateOnly: true, allExcept: true, acceptDataLoss: true });
-    const { validateOnly = false, allExcept = false, acceptDataLoss = false } = options;
-    const send = async (validateOnly: boolean, acceptDataLossOf: readonly number[]) => {
-      const request = { nodeIds, allExcept, validateOnly, acceptDataLoss, acceptDataLossOf };
+    const known = { validateOnly: true, allExcept: true, acceptDataLoss: true, lastCopies: true } as const;
+    checkOptions(options, { ...callOptions, ...known });
+    const { validateOnly = false, allExcept = false, acceptDataLoss = false, lastCopies } = options;
+    const send = async (validateOnly: boolean, acceptDataLossOf: readonly number[], partitions = lastCopies) => {
+      const shown = partitions && { partitions };
+      const request = { nodeIds, allExcept, validateOnly, acceptDataLoss, acceptDataLossOf, shown };
       const { nodes, warnings } = await callOperation(this.#parts, DecommissionNodes, request, options);
       return { nodes, warnings };
     };
     if (validateOnly || !acceptDataLoss) return send(validateOnly, []);
-    // The consent names the nodes that are down now, so that a retry cannot extend it to one that fails later.
+    // The consent names the nodes and partitions of the preview, so that a retry cannot extend it to a later failure.
     const preview = await send(true, []);
     const down = preview.nodes.filter(({ isDown }) => isDown).map(({ id }) => id);
-    const { nodes, warnings } = await send(false, down);
-    return { nodes, warnings: [...new Set([...preview.warnings, ...warnings])] };
+    const shown = preview.nodes.flatMap((node) => node.lastCopies);
+    const { warnings } = await send(false, down, shown);
+    // The response to a retry would lack what the first attempt has given up.
+    return { nodes: preview.nodes, warnings: [...new Set([...preview.warnings, ...warnings])] };
   }
 
   async recommissionNodes(nodeIds: readonly number[], options: CallOptions): Promise<number[]> {

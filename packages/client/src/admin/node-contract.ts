@@ -30,6 +30,10 @@ export interface NodeDescription {
   readonly quorumRole: string;
   /** `active`, `catching-up`, `shutting-down`, `down` or `decommissioned`. */
   readonly state: string;
+  /** Whether the node is a broker that has been down for `balancer.node.lost.ms`, outside maintenance. */
+  readonly isLost: boolean;
+  /** Whether the node runs without the broker role that it had. Its broker is unregistered once it has no replicas. */
+  readonly hasDroppedBrokerRole: boolean;
   /** Changes whenever the node starts. It is an empty string for a controller that is not registered. */
   readonly incarnationId: string;
   /** The number of replicas that are assigned to the node. */
@@ -92,6 +96,8 @@ export interface DecommissionOptions extends ChangeOptions {
   readonly allExcept?: boolean;
   /** Gives up the records that only these nodes have. It applies only to those that are down now, until they return. */
   readonly acceptDataLoss?: boolean;
+  /** With `acceptDataLoss`: the `lastCopies` of a preview. The call throws if it would give up any other partition. */
+  readonly lastCopies?: readonly string[];
 }
 
 /** The nodes that a decommission removes. */
@@ -112,7 +118,7 @@ export interface LeavingNode {
   readonly isVoter: boolean;
   /** The number of replicas that move to other brokers. */
   readonly replicas: number;
-  /** The partitions, such as `orders-3`, that lose acknowledged records unless the node returns. */
+  /** The partitions, such as `orders-3`, that may lose acknowledged records. A consent covers only these. */
   readonly lastCopies: readonly string[];
 }
 

@@ -1,13 +1,15 @@
 import { type Configuration, type Instant, isChosen, MINUTE, type NodeId } from '@moldau/core';
 import {
   type ClusterImage,
-  isDataLossAccepted,
   isDecommissioning,
   isDrained,
   isInMaintenance,
   mayReceiveReplicas,
+  type NodeGoals,
   nodeSetting,
+  type PartitionRegistration,
 } from '@moldau/metadata';
+import { acceptsLoss, type BrokerStates } from '../nodes/last-copies.ts';
 import type { BrokerHistory } from './broker-history.ts';
 
 /** A move gives up a target that has been fenced for this long (O8). */
@@ -31,7 +33,6 @@ export interface BrokerCondition {
   readonly isLost: boolean;
   readonly isInMaintenance: boolean;
   readonly isDecommissioning: boolean;
-  readonly isDataLossAccepted: boolean;
   /** Whether a new move may copy to it. */
   readonly isEligible: boolean;
   /** Whether a move that copies to it needs another target. */
@@ -39,7 +40,7 @@ export interface BrokerCondition {
 }
 
 /** Everything besides the partitions and their sizes that a round of the balancer depends on, at one moment. */
-export class Conditions {
+export class Conditions implements BrokerStates {
   readonly settings: ReturnType<typeof balancerSettings>;
   readonly brokers: ReadonlyMap<NodeId, BrokerCondition>;
   /** The fenced brokers whose absence no operator has announced. */
@@ -55,12 +56,15 @@ export class Conditions {
   /** How long each fenced broker has been absent. */
   readonly #absentMs = new Map<number, number>();
   readonly #staying: number;
+  /** The goals of the nodes for which an operator has accepted data loss. */
+  readonly #consents: ReadonlyMap<NodeId, NodeGoals>;
 
   constructor(image: ClusterImage, configuration: Configuration, history: BrokerHistory, now: Instant) {
     this.#configuration = configuration;
     for (const { id, fenced } of image.brokers.values()) if (fenced) this.#absentMs.set(id, now - history.since(id));
     const unregistered = [...image.nodeGoals.keys()].filter((id) => !image.brokers.has(id));
-    this.#unregistered = new Map(unregistered.map((id) => [id, decommissionOf(image, id)]));
+    this.#unregistered = new Map(unregistered.map((id) => [id, { isDecommissioning: isDecommissioning(image, id) }]));
+    this.#consents = new Map([...image.nodeGoals].filter(([, goals]) => goals.dataLossAccepted));
     this.settings = balancerSettings(image, configuration);
     const brokers = Array.from(image.brokers.keys(), (id) => this.#conditionOf(image, id));
     this.brokers = new Map(brokers.map((broker) => [broker.id, broker]));
@@ -76,7 +80,16 @@ export class Conditions {
 
   /** Whether a plan for these conditions is also one for the others. */
   equals(other: Conditions): boolean {
-    return this.#signature() === other.#signature();
+    const keepsConsents = [...this.#consents].every(([id, goals]) => other.#consents.get(id) === goals);
+    return keepsConsents && this.#signature() === other.#signature();
+  }
+
+  acceptsLoss(id: NodeId, state: PartitionRegistration): boolean {
+    return acceptsLoss(this.#consents.get(id), state);
+  }
+
+  isRegistered(id: NodeId): boolean {
+    return this.brokers.has(id);
   }
 
   isUp(id: number): boolean {
@@ -118,7 +131,7 @@ export class Conditions {
       isFenced: fenced,
       isLost,
       isInMaintenance: inMaintenance,
-      ...decommissionOf(image, id),
+      isDecommissioning: isDecommissioning(image, id),
       isEligible: !fenced && !shuttingDown && !inMaintenance && isOpen,
       isUnfitTarget: !isOpen || isLost || absentMs >= TARGET_ABSENT_MS,
     };
@@ -138,10 +151,6 @@ export function balancerSettings({ configs }: ClusterImage, configuration: Confi
     minReplicas: nodeSetting(configs, configuration, 'balancer.min.replication.factor'),
     returnsLeaders: configuration['auto.leader.rebalance.enable'],
   };
-}
-
-function decommissionOf(image: ClusterImage, id: NodeId) {
-  return { isDecommissioning: isDecommissioning(image, id), isDataLossAccepted: isDataLossAccepted(image, id) };
 }
 
 function sortedIds(brokers: readonly BrokerCondition[]): NodeId[] {

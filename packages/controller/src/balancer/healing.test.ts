@@ -263,7 +263,7 @@ describe('a decommission', () => {
 
   test('elects the longest remaining log once the loss is accepted', () => {
     const harness = lastCopyOnOne(1, 2, 3);
-    harness.setGoals(1, { dataLossAccepted: true });
+    harness.acceptLoss(1);
     harness.reportLogEnd(2, 0, 5);
     harness.run(2_000);
     expect(harness.partition().leader).toBe(NO_LEADER);
@@ -279,7 +279,7 @@ describe('a decommission', () => {
     harness.assign('logs', [1, 2]);
     harness.kill(1);
     harness.call('unregisterBroker', { brokerId: 1 });
-    harness.setGoals(1, { decommissioning: true, dataLossAccepted: true });
+    harness.acceptLoss(1);
     harness.run(5_000, () => {
       for (const id of harness.running) harness.reportLogEnd(id, -1, 0);
     });
@@ -289,7 +289,7 @@ describe('a decommission', () => {
   test('does not give up the records of another broker that is down', () => {
     const harness = lastCopyOnOne(1, 2);
     harness.kill(2);
-    harness.setGoals(1, { dataLossAccepted: true });
+    harness.acceptLoss(1);
     harness.run(30_000);
     expect(harness.partition()).toMatchObject({ replicas: [1, 2], leader: NO_LEADER });
     expect(harness.status.waits).toMatchObject([{ cause: 'no-leader', awaited: [2], isBlocked: true }]);
@@ -297,7 +297,7 @@ describe('a decommission', () => {
 
   test('gives a partition without another replica an empty one once the loss is accepted', () => {
     const harness = lastCopyOnOne(1);
-    harness.setGoals(1, { dataLossAccepted: true });
+    harness.acceptLoss(1);
     harness.run(1_000);
     harness.reportLogEnd(2, -1, 0);
     harness.run(3_000);

@@ -1,6 +1,7 @@
 import { maxOf, NO_LEADER, type NodeId } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import { type Steps, separateRacks } from '@moldau/placement';
+import { isRunning, losesRecords } from '../nodes/last-copies.ts';
 import type { Conditions } from './conditions.ts';
 import type { Plan, PlannedPartition } from './plan.ts';
 import type { Wait } from './wait-list.ts';
@@ -93,17 +94,12 @@ function awaitAbsent(
  * and may hold some. An unfinished copy does not count, and neither does an unregistered broker.
  */
 function isGivenUp(state: PartitionRegistration, conditions: Conditions): boolean {
-  const isAccepted = (id: NodeId) => conditions.is(id, 'isDataLossAccepted');
-  if (state.leader !== NO_LEADER || !(state.elr.length > 0 ? state.elr : state.replicas).some(isAccepted)) return false;
+  const isAccepted = (id: NodeId) => conditions.acceptsLoss(id, state);
+  if (!losesRecords(state, isAccepted, conditions)) return false;
   return state.replicas.every((id) => {
     const isUnfinished = state.adding.includes(id) && !state.elr.includes(id);
-    return isRunning(state, id, conditions) || isAccepted(id) || isUnfinished || !conditions.brokers.has(id);
+    return isRunning(state, id, conditions) || isAccepted(id) || isUnfinished || !conditions.isRegistered(id);
   });
-}
-
-/** An offline replica counts as down, although its broker runs. */
-function isRunning({ offline }: PartitionRegistration, id: NodeId, conditions: Conditions): boolean {
-  return conditions.isUp(id) && !offline.includes(id);
 }
 
 function hasRunningReplica(state: PartitionRegistration, conditions: Conditions): boolean {
@@ -113,7 +109,7 @@ function hasRunningReplica(state: PartitionRegistration, conditions: Conditions)
 /** The brokers whose return would give the partition a leader, or else that may hold records. */
 export function possibleLeaders(state: PartitionRegistration, conditions: Conditions): NodeId[] {
   const { elr, replicas } = state;
-  const isAwaited = (id: NodeId) => !isRunning(state, id, conditions) && !conditions.is(id, 'isDataLossAccepted');
+  const isAwaited = (id: NodeId) => !isRunning(state, id, conditions) && !conditions.acceptsLoss(id, state);
   return elr.some(isAwaited) ? elr.filter(isAwaited) : replicas.filter(isAwaited);
 }
 

@@ -9,6 +9,7 @@ import {
   type PartitionRegistration,
 } from '@moldau/metadata';
 import type { ClusterNodes } from './cluster-nodes.ts';
+import { type BrokerStates, isRunning, losesRecords } from './last-copies.ts';
 import { counted, nodeList, partitionList } from './node-sentences.ts';
 
 /** The nodes that are being decommissioned, and those of `ids`. */
@@ -70,12 +71,16 @@ export function voterShortage(
   return `only ${nodeList(remaining)} would remain for the metadata quorum, but controller.quorum.size is ${size}; first start another controller with moldau server --join, or set controller.quorum.size to 1`;
 }
 
-/** The leaderless partitions whose committed records only this node, and other leaving nodes, are known to have (O2). */
-export function lastCopiesOn(image: ClusterImage, id: NodeId, leaving: ReadonlySet<NodeId>): PartitionRegistration[] {
-  return [...image.partitionsOn(id)].filter(({ leader, elr, lastKnownElr }) => {
-    const holders = elr.length > 0 ? elr : lastKnownElr;
-    return leader === NO_LEADER && holders.includes(id) && holders.every((holder) => leaving.has(holder));
-  });
+/** The partitions that may lose records if this node, and the other leaving nodes that are down, never return (O2). */
+export function lastCopiesOn(nodes: ClusterNodes, id: NodeId, leaving: ReadonlySet<NodeId>): PartitionRegistration[] {
+  const { image } = nodes;
+  const brokers: BrokerStates = {
+    isUp: (other) => nodes.isActiveBroker(other),
+    isRegistered: (other) => image.brokers.has(other),
+  };
+  return [...image.partitionsOn(id)].filter(
+    (state) => !isRunning(state, id, brokers) && losesRecords(state, (other) => leaving.has(other), brokers),
+  );
 }
 
 /** Why replicas of the node cannot move although it may not have their last copy, or undefined. */
@@ -91,5 +96,5 @@ export function leaderlessProblem(nodes: ClusterNodes, id: NodeId): string | und
 }
 
 export function lastCopyProblem(image: ClusterImage, id: NodeId, partitions: readonly PartitionRegistration[]): string {
-  return `node ${id} is down and has the last complete copy of ${partitionList(image, partitions)}; start it again, or give up those records with --accept-data-loss`;
+  return `node ${id} is down and may have the last complete copy of ${partitionList(image, partitions)}; start it again, or give up those records with --accept-data-loss`;
 }

@@ -8,6 +8,7 @@ import {
   isDataLossAccepted,
   isDecommissioning,
   noGoals,
+  type PartitionRegistration,
 } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import type { FeatureGate } from '../configuration/feature-gate.ts';
@@ -21,9 +22,11 @@ import {
   leavingNodes,
   voterShortage,
 } from './decommission-checks.ts';
-import { counted, nodeList, partitionName } from './node-sentences.ts';
+import { acceptedLossesOf, acceptsLoss } from './last-copies.ts';
+import { counted, nodeList, partitionList, partitionName } from './node-sentences.ts';
 
 type Request = messages.client.DecommissionNodesRequest;
+type LastCopies = ReadonlyMap<NodeId, readonly PartitionRegistration[]>;
 const { DecommissionNodesResponse, RecommissionNodesResponse } = messages.client;
 
 export interface DecommissionOptions {
@@ -71,21 +74,25 @@ export class DecommissionControl {
     const problem = this.#problemWith(nodes, starting, leaving, consenting);
     if (problem !== undefined)
       return reject(Errors.POLICY_VIOLATION, `cannot decommission ${nodeList(starting)}: ${problem}`);
-    const changed = ids.filter(
-      (id) => starting.includes(id) || (consenting.includes(id) && !isDataLossAccepted(image, id)),
-    );
+    const lastCopies: LastCopies = new Map(ids.map((id) => [id, lastCopiesOn(nodes, id, leaving)]));
+    const consents: LastCopies = new Map([...lastCopies].filter(([id]) => consenting.includes(id)));
+    const unshown = request.shown && unshownProblem(image, consents, request.shown.partitions);
+    if (unshown !== undefined) return reject(Errors.POLICY_VIOLATION, unshown);
+    const isNewConsent = (id: NodeId) =>
+      !isDataLossAccepted(image, id) || consents.get(id)!.some((state) => !acceptsLoss(goalsOf(image, id), state));
+    const changed = ids.filter((id) => starting.includes(id) || (consents.has(id) && isNewConsent(id)));
     const unsupported = changed.length === 0 ? undefined : this.#options.gate.unsupportedReason();
     if (unsupported !== undefined) return reject(Errors.UNSUPPORTED_VERSION, unsupported);
 
     const running = ids.filter((id) => offered.includes(id) && !consenting.includes(id));
     const response = DecommissionNodesResponse.create({
-      nodes: ids.map((id) => previewOf(nodes, id, leaving)),
+      nodes: ids.map((id) => previewOf(nodes, id, lastCopies.get(id)!)),
       warnings: [
         ...unknown.map((id) => `node ${id} is to stay, but it is not in the cluster`),
         ...running.map((id) => `node ${id} is running, so --accept-data-loss does not apply to it`),
       ],
     });
-    return respond(response, request.validateOnly ? NO_OUTCOME : this.#start(changed, consenting));
+    return respond(response, request.validateOnly ? NO_OUTCOME : this.#start(changed, consents));
   }
 
   recommission(
@@ -145,8 +152,7 @@ export class DecommissionControl {
     const image = this.#image;
     const leaving = leavingNodes(image);
     const dataLossAccepted = isDataLossAccepted(image, id);
-    const obstacle =
-      this.#problemWith(nodes, [id], leaving, dataLossAccepted ? [id] : []) ?? leaderlessProblem(nodes, id);
+    const obstacle = this.#problemWith(nodes, [id], leaving, []) ?? leaderlessProblem(nodes, id);
     const { replicas } = image.loadOf(id);
     const steps = [
       ...(replicas > 0 ? [`${counted(replicas, 'replica')} must still move`] : []),
@@ -167,31 +173,47 @@ export class DecommissionControl {
     const shortage = voterShortage(nodes, ids, leaving, quorumSize()) ?? brokerShortage(nodes, ids, leaving);
     if (shortage !== undefined) return shortage;
     for (const id of ids.filter((id) => !consenting.includes(id) && !nodes.isActiveBroker(id))) {
-      const lastCopies = lastCopiesOn(this.#image, id, leaving);
+      const goals = goalsOf(this.#image, id);
+      const lastCopies = lastCopiesOn(nodes, id, leaving).filter((state) => !acceptsLoss(goals, state));
       if (lastCopies.length > 0) return lastCopyProblem(this.#image, id, lastCopies);
     }
     return diskShortage(leaving);
   }
 
-  #start(ids: readonly NodeId[], consenting: readonly NodeId[]): Outcome {
-    const goalOf = (id: NodeId) => ({ decommissioning: true, dataLossAccepted: consenting.includes(id) });
+  #start(ids: readonly NodeId[], consents: LastCopies): Outcome {
+    const goalOf = (id: NodeId) => ({
+      decommissioning: true,
+      dataLossAccepted: consents.has(id),
+      acceptedLosses: acceptedLossesOf(consents.get(id) ?? []),
+    });
     const { records } = this.#options.gate.outcome(ids.map((id) => changeGoals(this.#image, id, goalOf(id))));
     const reportOf = (id: NodeId): Report =>
-      consenting.includes(id)
+      consents.has(id)
         ? { ...report('decommission started: records that only this node has will be lost', id), level: 'warn' }
         : report('decommission started', id);
     return { records, reports: ids.map(reportOf) };
   }
 }
 
-function previewOf(nodes: ClusterNodes, id: NodeId, leaving: ReadonlySet<NodeId>): messages.client.DecommissionedNode {
+function unshownProblem(image: ClusterImage, consents: LastCopies, names: readonly string[]): string | undefined {
+  const shown = new Set(names);
+  const others = [...new Set([...consents.values()].flat())].filter((one) => !shown.has(partitionName(image, one)));
+  if (others.length === 0) return undefined;
+  return `the decommission would also give up records of ${partitionList(image, others)}, which the consent does not name; run the preview again`;
+}
+
+function previewOf(
+  nodes: ClusterNodes,
+  id: NodeId,
+  lastCopies: readonly PartitionRegistration[],
+): messages.client.DecommissionedNode {
   const { image } = nodes;
   return {
     id,
     isDown: nodes.isDown(id),
     isVoter: nodes.isVoter(id),
     replicas: image.loadOf(id).replicas,
-    lastCopies: lastCopiesOn(image, id, leaving).map((partition) => partitionName(image, partition)),
+    lastCopies: lastCopies.map((partition) => partitionName(image, partition)),
   };
 }
 

@@ -120,7 +120,7 @@ describe('the balancer', () => {
     harness.kill(2);
     harness.fail(1, 0);
     harness.start(3);
-    harness.setGoals(2, { decommissioning: true, dataLossAccepted: true });
+    harness.acceptLoss(2);
     harness.run(30_000, () => harness.reportLogEnd(3, 0, 0));
     expect(harness.partition()).toMatchObject({ leader: NO_LEADER, elr: [1, 2] });
   });

@@ -2,6 +2,7 @@ import { type Configuration, NO_LEADER, type NodeId, type Offset, type Timestamp
 import { changeGoals, type NodeGoals, type PartitionRegistration, ResourceType } from '@moldau/metadata';
 import type { BalanceStatus } from '@moldau/placement';
 import type { messages } from '@moldau/rpc';
+import { acceptedLossesOf } from '../nodes/last-copies.ts';
 import { ControllerHarness, type Start } from './controller-harness.ts';
 
 const STEP_MS = 500;
@@ -77,6 +78,12 @@ export class BalancerHarness extends ControllerHarness {
     this.call('heartbeatStreamBroke', { stream: -1 }); // It advances the time of the controller.
     const { endOffset: offset, lastEpoch: epoch } = this.image;
     this.controller.replay(changeGoals(this.image, id as NodeId, goals), { offset, epoch });
+  }
+
+  /** Decommissions the node with a consent for all partitions. */
+  acceptLoss(id: number): void {
+    const acceptedLosses = acceptedLossesOf(this.partitions);
+    this.setGoals(id, { decommissioning: true, dataLossAccepted: true, acceptedLosses });
   }
 
   setMaintenance(id: number, isGranted: boolean): void {

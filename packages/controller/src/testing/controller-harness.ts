@@ -20,7 +20,7 @@ import {
   type PartitionRegistration,
   supportedFeatures,
 } from '@moldau/metadata';
-import { messages } from '@moldau/rpc';
+import { messages, methods } from '@moldau/rpc';
 import { AuditLog } from '@moldau/security';
 import { silentLogger } from '@moldau/test-kit';
 import type { Report } from '../decision.ts';
@@ -28,6 +28,7 @@ import type { QuorumProgress } from '../nodes/cluster-nodes.ts';
 import { QuorumController } from '../quorum-controller.ts';
 import type { RecoveryPlan } from '../recovery/recovery-control.ts';
 import type { CallName, ControllerCalls, Requester } from '../runtime/controller-calls.ts';
+import type { OperationName, OperationRequest, OperationResponse } from '../runtime/operator-handler.ts';
 
 export const clusterId = 'Y2x1c3Rlci1pZC0xMjM0NQ' as Uuid;
 const epoch = 1 as LeaderEpoch;
@@ -93,6 +94,19 @@ export class ControllerHarness {
     for (const effect of whenCommitted) if (effect.type === 'report') this.reports.push(effect);
     const reply = whenCommitted.find((effect) => effect.type === 'reply');
     return reply?.response as ControllerCalls[Name]['response'];
+  }
+
+  operate<Name extends OperationName>(
+    name: Name,
+    fields: Partial<OperationRequest<Name>> = {},
+    requester?: Requester,
+  ): OperationResponse<Name> {
+    const request = { ...methods.Operations[name].request.decode(Buffer.alloc(0)), ...fields };
+    return this.call('operate', { name, request }, requester) as OperationResponse<Name>;
+  }
+
+  node(id: number): messages.client.NodeState | undefined {
+    return this.operate('DescribeNodes').nodes.find((node) => node.id === id);
   }
 
   /** Activates a new controller, which keeps the log and loses the soft state. */

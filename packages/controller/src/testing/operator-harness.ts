@@ -1,8 +1,6 @@
 import type { Configuration, NodeId } from '@moldau/core';
 import { goalsOf, type NodeGoals, supportedFeatures } from '@moldau/metadata';
-import { type messages, methods } from '@moldau/rpc';
-import type { Requester } from '../runtime/controller-calls.ts';
-import type { OperationName, OperationRequest, OperationResponse } from '../runtime/operator-handler.ts';
+import type { messages } from '@moldau/rpc';
 import { ControllerHarness, type Start } from './controller-harness.ts';
 
 const ENABLED = { 'operations.version.enable': true } as const;
@@ -44,15 +42,6 @@ export class OperatorHarness extends ControllerHarness {
     this.create(name, { numPartitions: -1, replicationFactor: -1, assignments: [{ partitionIndex: 0, brokerIds }] });
   }
 
-  operate<Name extends OperationName>(
-    name: Name,
-    fields: Partial<OperationRequest<Name>> = {},
-    requester?: Requester,
-  ): OperationResponse<Name> {
-    const request = { ...methods.Operations[name].request.decode(Buffer.alloc(0)), ...fields };
-    return this.call('operate', { name, request }, requester) as OperationResponse<Name>;
-  }
-
   /** Sends the request of a node that received SIGTERM. */
   requestRestart(nodeId: number, fields: Partial<messages.peer.RestartRequest> = {}): messages.peer.RestartResponse {
     const brokerEpoch = this.image.brokers.get(nodeId as NodeId)?.epoch ?? -1;
@@ -61,9 +50,5 @@ export class OperatorHarness extends ControllerHarness {
 
   goals(id: number): NodeGoals {
     return goalsOf(this.image, id as NodeId);
-  }
-
-  node(id: number): messages.client.NodeState | undefined {
-    return this.operate('DescribeNodes').nodes.find((node) => node.id === id);
   }
 }

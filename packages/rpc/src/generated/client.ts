@@ -2184,6 +2184,10 @@ export interface NodeState {
   diskTotalBytes: number;
   /** with_details; -1: unknown */
   diskUsableBytes: number;
+  /** a broker that has been down for balancer.node.lost.ms, outside maintenance */
+  isLost: boolean;
+  /** it runs as a controller only, and its former broker is still registered */
+  hasDroppedBrokerRole: boolean;
 }
 export const NodeState = message<NodeState>('NodeState', [
   [1, 'id', 'int32'],
@@ -2204,6 +2208,8 @@ export const NodeState = message<NodeState>('NodeState', [
   [16, 'uptimeMs', 'int64'],
   [17, 'diskTotalBytes', 'int64'],
   [18, 'diskUsableBytes', 'int64'],
+  [19, 'isLost', 'bool'],
+  [20, 'hasDroppedBrokerRole', 'bool'],
 ]);
 
 export interface DescribeNodesResponse {
@@ -2223,6 +2229,14 @@ export const DescribeNodesResponse = message<DescribeNodesResponse>('DescribeNod
   [5, 'voterChangeWaitsFor', 'string'],
 ]);
 
+export interface ShownLosses {
+  /** the last_copies of a preview */
+  partitions: string[];
+}
+export const ShownLosses = message<ShownLosses>('ShownLosses', [
+  [1, 'partitions', 'string', 'repeated'],
+]);
+
 export interface DecommissionNodesRequest {
   nodeIds: number[];
   /** node_ids are the nodes that stay */
@@ -2232,6 +2246,8 @@ export interface DecommissionNodesRequest {
   acceptDataLossOf: number[];
   /** with validate_only: assumes the consent for all the nodes that are down */
   acceptDataLoss: boolean;
+  /** if set, the request is rejected if it would give up any other partition */
+  shown?: ShownLosses | undefined;
 }
 export const DecommissionNodesRequest = message<DecommissionNodesRequest>('DecommissionNodesRequest', [
   [1, 'nodeIds', 'int32', 'repeated'],
@@ -2239,6 +2255,7 @@ export const DecommissionNodesRequest = message<DecommissionNodesRequest>('Decom
   [3, 'validateOnly', 'bool'],
   [4, 'acceptDataLossOf', 'int32', 'repeated'],
   [5, 'acceptDataLoss', 'bool'],
+  [6, 'shown', ShownLosses],
 ]);
 
 export interface DecommissionedNode {

@@ -12,7 +12,7 @@ export const balancerMutants: readonly Mutant[] = [
     edits: [
       {
         file: `${BALANCER}/healing.ts`,
-        from: "const isAccepted = (id: NodeId) => conditions.is(id, 'isDataLossAccepted');",
+        from: 'const isAccepted = (id: NodeId) => conditions.acceptsLoss(id, state);',
         to: "const isAccepted = (id: NodeId) => conditions.is(id, 'isDecommissioning');",
       },
     ],

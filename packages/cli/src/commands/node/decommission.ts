@@ -14,6 +14,10 @@ export const options = {
     default: false,
     describe: 'Give up the records that only these nodes have; it applies only to those that are down now',
   },
+  partitions: {
+    type: 'string',
+    describe: 'With --accept-data-loss, fail if any partition besides these would lose records, such as web-0,web-3',
+  },
   execute: {
     type: 'boolean',
     default: false,
@@ -37,19 +41,25 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
   if (words.length > 0 === (allExcept !== undefined))
     throw new CommandFailure('usage', 'name either the nodes to decommission, or those that stay with --all-except');
   if (wait && !execute) throw new CommandFailure('usage', '--wait requires --execute');
+  if (args.partitions !== undefined && !acceptDataLoss)
+    throw new CommandFailure('usage', '--partitions requires --accept-data-loss');
   if (args.timeout !== undefined && !wait) throw new CommandFailure('usage', '--timeout requires --wait');
   const [ids, timeoutMs] = [parseNodeIds(allExcept === undefined ? words : [allExcept]), parseTimeout(args.timeout)];
   const say = (line: string) => void (json || printLine(line));
 
   await using cluster = await connectOperator(args);
-  const request = { allExcept: allExcept !== undefined, acceptDataLoss, validateOnly: !execute };
+  const shown = args.partitions === undefined ? {} : { lastCopies: args.partitions.split(/[\s,]+/) };
+  const request = { allExcept: allExcept !== undefined, acceptDataLoss, validateOnly: !execute, ...shown };
   const { nodes, warnings } = await cluster.admin.decommissionNodes(ids, request);
   for (const warning of warnings) printNotice(`warning: ${warning}`);
   for (const line of nodes.flatMap(planLines)) say(line);
   const leaving = nodes.map(({ id }) => id);
   if (wait) await awaitDecommission(cluster, leaving, timeoutMs);
   const state = stateAfter(leaving, args);
-  say(closingLines[state]);
+  const losses = [...new Set(nodes.flatMap(({ lastCopies }) => lastCopies))].join();
+  if (state === 'planned' && acceptDataLoss && losses !== '')
+    say(`nothing has changed; to give up these records and no others, add --execute --partitions=${losses}`);
+  else say(closingLines[state]);
   if (json) printJson({ state, nodes, warnings });
 }
 
@@ -69,7 +79,9 @@ function stateAfter(leaving: readonly number[], { execute, wait }: { execute: bo
 function planLines({ id, isDown, isVoter, replicas, lastCopies }: LeavingNode): string[] {
   const moves = replicas === 1 ? '1 replica moves' : `${replicas} replicas move`;
   const plan = `node ${id}${isDown ? ' (down)' : ''}: ${moves}${isVoter ? ', and its vote is removed' : ''}`;
-  return lastCopies.length === 0 ? [plan] : [plan, `node ${id} has the last complete copy of ${lastCopies.join(', ')}`];
+  return lastCopies.length === 0
+    ? [plan]
+    : [plan, `node ${id} may have the last complete copy of ${lastCopies.join(', ')}`];
 }
 
 function awaitDecommission(cluster: Cluster, ids: readonly number[], timeoutMs: number): Promise<void> {
