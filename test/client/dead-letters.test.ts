@@ -45,6 +45,8 @@ test('a record just below the size limit becomes a dead letter without its value
   const letter = await failFor('nearly-full', { key: Buffer.from('k'), value: randomBytes(LIMIT - 150) });
   expect([String(letter.key), letter.value!.length]).toEqual(['k', 0]);
   expect(letter.headers).toMatchObject({ trace: '7', 'x-original-offset': '0', 'x-omitted': 'value' });
+  const preview = await moldau(['redrive', 'nearly-full.failed', '--bootstrap', cluster.bootstrap]);
+  expect(preview.stderr).toMatch(/offset 0 will be skipped: the record was too large/);
   const { code, stderr } = await redrive('nearly-full');
   expect([code, stderr]).toEqual([1, expect.stringContaining('the original is offset 0 of nearly-full-0')]);
   expect(await cluster.records('nearly-full')).toHaveLength(2);

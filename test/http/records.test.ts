@@ -288,6 +288,15 @@ test('dead letters go back to the topics that they name, or none does', async ()
   expect(sent).toEqual(['a moldau.redriven,2', 'b moldau.redriven,1']);
 });
 
+test('a redrive lists the dead letters that their destination has rejected', async () => {
+  await api.json('POST topics', { name: 'narrow', partitions: 1, configs: { 'max.message.bytes': '300' } });
+  await fill('sizes', 1, [{ value: 'small' }, { value: 'large'.repeat(100) }]);
+  expect(await api.json('POST redrive', { topic: 'sizes', to: 'narrow' })).toMatchObject({
+    failed: 1,
+    unsent: [{ partition: 0, offset: 1 }],
+  });
+});
+
 test('records are deleted up to an offset, on whichever broker leads', async () => {
   const { partitions } = await api.json('DELETE topics/web/records', {
     partitions: [

@@ -1,6 +1,12 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Cluster, Job, NewAcl } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { findTopic } from '../../packages/cli/src/client/find-topic.ts';
+import { sendBack } from '../../packages/cli/src/redrive/send-back.ts';
+import { moldau } from '../cli/moldau.ts';
 import { until } from '../kit/until.ts';
 import { fill, lagOf, newQueue } from './scenarios.ts';
 
@@ -101,4 +107,43 @@ test('createQueue needs the permissions that the manual lists, and leaves a runn
   await (await queue[Symbol.asyncIterator]().next()).value!.ack();
   await worker.admin.createQueue(own);
   expect(await lagOf({ client: root }, 'own')).toBe(1);
+});
+
+/** Creates a topic, and a dead-letter topic with three letters for it, which the worker may read. */
+async function withLetters(name: string): Promise<void> {
+  await root.admin.createTopics([name, `dlq.${name}`].map((topic) => ({ name: topic, partitions: 1 })));
+  await using producer = root.producer();
+  const letter = { topic: `dlq.${name}`, value: 'job', headers: { 'x-original-topic': name } };
+  await producer.sendMany([letter, letter, letter]);
+  await root.admin.addAcls([acl('read', 'topic', `dlq.${name}`), acl('read', 'topic', name)]);
+}
+
+test('the preview of a redrive names the missing permissions, and a denied redrive leaves its letters', async () => {
+  await withLetters('denied');
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const config = join(directory, 'worker.properties');
+  const login = `org.apache.kafka.common.security.plain.PlainLoginModule required username="worker" password="${PASSWORD}";`;
+  writeFileSync(config, `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${login}\n`);
+  const redrive = (...flags: string[]) =>
+    moldau(['redrive', 'dlq.denied', '--config', config, ...flags], '', cluster.bootstrap);
+  await root.admin.addAcls([acl('describe', 'group', 'redrive.dlq.denied')]);
+  const both = /Read on group 'redrive.dlq.denied'.*\n.*Write on topic 'denied'/;
+  expect(await redrive()).toMatchObject({ code: 2, stderr: expect.stringMatching(both) });
+  await root.admin.addAcls([acl('read', 'group', 'redrive.dlq.denied')]);
+  expect(await redrive('--execute')).toMatchObject({ code: 2, stderr: expect.stringContaining('Write on topic') });
+  await root.admin.addAcls([acl('write', 'topic', 'denied')]);
+  expect(await redrive('--execute')).toMatchObject({ code: 0, stdout: expect.stringContaining('3 records sent') });
+});
+
+test('a redrive stops at an error that is not the fault of one record', async () => {
+  await withLetters('revoked');
+  const group = 'redrive.dlq.revoked';
+  await root.admin.addAcls([acl('read', 'group', group), acl('write', 'topic', 'another')]);
+  const destination = await findTopic(worker, 'revoked');
+  const job = { topic: 'dlq.revoked', group, to: [3], signal: new AbortController().signal };
+  const redrive = () => sendBack(worker, { ...job, destinationOf: () => destination });
+  await expect(redrive()).rejects.toThrow(/stopped at dlq.revoked-0 offset 0.*TOPIC_AUTHORIZATION_FAILED/);
+  await root.admin.addAcls([acl('write', 'topic', 'revoked')]);
+  expect(await redrive()).toEqual({ sent: 3, rejected: 0 });
 });

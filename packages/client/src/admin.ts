@@ -89,6 +89,7 @@ import type {
   AccessExplanation,
   AccessRequest,
   CredentialOptions,
+  OwnAccessRequest,
   QuotaChange,
   QuotaUse,
   Role,
@@ -462,6 +463,11 @@ export class Admin {
   /** Returns whether a broker would authorize the operation now, and why. Without a `host`, only ACLs for all hosts apply. */
   explainAccess(request: AccessRequest, options: CallOptions = {}): Promise<AccessExplanation> {
     return this.#security.explainAccess(request, options);
+  }
+
+  /** Returns whether a broker would authorize an operation of this client now. The call needs no permission. */
+  isAllowed(request: OwnAccessRequest, options: CallOptions = {}): Promise<boolean> {
+    return this.#security.isAllowed(request, options);
   }
 
   /** Sets and removes quotas of one entity atomically. A name of `null` selects the default entity. */

@@ -194,6 +194,19 @@ export function errorInfo(code: number): ErrorInfo {
   return { name: 'UNKNOWN_SERVER_ERROR', code: -1, retriable: false, meaning: `unknown error code ${code}` };
 }
 
+const RECORD_ERRORS: readonly ErrorName[] = [
+  'MESSAGE_TOO_LARGE',
+  'RECORD_LIST_TOO_LARGE',
+  'INVALID_RECORD',
+  'INVALID_TIMESTAMP',
+  'INVALID_REQUEST',
+];
+
+/** Whether a send has failed because of its own record, so that other records can still be written. */
+export function isRecordError({ error }: Pick<MoldauError, 'error'>): boolean {
+  return RECORD_ERRORS.includes(error);
+}
+
 /**
  * An error with a Kafka error code. Its message names the failed operation, the cause and, if there is one, the remedy.
  */

@@ -4,8 +4,8 @@ import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
-import { findPending } from '../redrive/dead-letters.ts';
-import { type Destination, findDestinations } from '../redrive/destinations.ts';
+import { findPending, positionOf } from '../redrive/dead-letters.ts';
+import { type Destination, findDestinations, findMissingPermissions } from '../redrive/destinations.ts';
 import { type Outcome, sendBack } from '../redrive/send-back.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
 
@@ -45,11 +45,16 @@ export async function run(args: Redrive): Promise<number> {
   const group = `redrive.${source.name}`;
   await checkAlone(cluster, group);
   const waiting = await findPending(cluster, source, group);
-  const destinations = await findDestinations(cluster, source.name, waiting, args.to);
+  const destinations = await findDestinations(cluster, source.name, waiting, args.to, (record, why) => {
+    if (!args.execute) printNotice(`moldau: ${positionOf(record)} will be skipped: ${why}`);
+  });
+  const missing = await findMissingPermissions(cluster, group, [...destinations.keys()]);
   for (const { name, queues } of destinations.values())
     if (queues.size > 0)
       printNotice(`every group that reads ${name} receives these records again, not only ${[...queues].join(', ')}`);
-  if (!args.execute) return show(args, destinations, { sent: 0, rejected: 0 });
+  if (!args.execute) show(args, destinations, { sent: 0, rejected: 0 });
+  if (missing.length > 0) throw new CommandFailure('rejected', missing);
+  if (!args.execute) return 0;
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
   const outcome = await sendBack(cluster, {
@@ -68,7 +73,7 @@ function show(
   { topic, execute, json }: Redrive,
   found: ReadonlyMap<string, Destination>,
   { sent, rejected }: Outcome,
-): number {
+): void {
   const destinations = Array.from(found.values(), ({ name, records, again }) => ({ topic: name, records, again }));
   if (json) printJson({ topic, destinations, sent, refused: rejected });
   else if (destinations.length === 0) printLine(`${topic} has no records left to send back`);
@@ -78,7 +83,6 @@ function show(
     const done = rejected === 0 ? `${sent} records sent back` : `${sent} records sent back, ${rejected} rejected`;
     printLine(`${execute ? done : 'nothing was sent; add --execute to send them'}`);
   }
-  return 0;
 }
 
 async function checkAlone(cluster: Cluster, group: string): Promise<void> {

@@ -43,6 +43,10 @@ export async function findPending(
   return { from: starts.map((start, partition) => Math.max(start, done.get(partition) ?? 0)), to };
 }
 
+export function positionOf({ topic, partition, offset }: ConsumerRecord): string {
+  return `${topic}-${partition} offset ${offset}`;
+}
+
 export interface ReadOptions {
   /** By partition, the offset at which to stop. */
   readonly to: readonly number[];

@@ -1,8 +1,9 @@
 import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
-import { originOf, queueOf, timesRedriven } from '@moldau/operations';
+import type { MoldauError } from '@moldau/core';
+import { describeOmission, originOf, queueOf, timesRedriven } from '@moldau/operations';
 import { findTopic } from '../client/find-topic.ts';
 import { CommandFailure } from '../command-failure.ts';
-import { type PendingRange, readUpTo } from './dead-letters.ts';
+import { type PendingRange, positionOf, readUpTo } from './dead-letters.ts';
 
 /** A topic that dead letters go back to. */
 export interface Destination extends TopicDescription {
@@ -15,6 +16,7 @@ export interface Destination extends TopicDescription {
 
 /**
  * Reads all pending dead letters and counts them by destination topic. `overrideTopic` replaces their origin headers.
+ * `omitted` receives the dead letters that cannot be sent, because they lack their record.
  * Throws a CommandFailure if a record has no origin, or if a destination does not exist.
  */
 export async function findDestinations(
@@ -22,6 +24,7 @@ export async function findDestinations(
   topic: string,
   { from, to }: PendingRange,
   overrideTopic: string | undefined,
+  omitted?: (record: ConsumerRecord, why: string) => void,
 ): Promise<Map<string, Destination>> {
   const counts = new Map<string | undefined, { records: number; again: number; queues: Set<string> }>();
   let stray: ConsumerRecord | undefined;
@@ -37,18 +40,40 @@ export async function findDestinations(
       const count = counts.get(destination) ?? { records: 0, again: 0, queues: new Set() };
       count.records++;
       if (timesRedriven(record) > 0) count.again++;
+      const omission = describeOmission(record);
+      if (omission !== undefined) omitted?.(record, omission);
       const queue = queueOf(record);
       if (queue !== undefined) count.queues.add(queue);
       counts.set(destination, count);
     }
   await consumer.close();
   if (stray !== undefined) {
-    const position = `${topic}-${stray.partition} offset ${stray.offset}`;
-    const what = `the record at ${position} has no x-original-topic header that names another topic`;
+    const what = `the record at ${positionOf(stray)} has no x-original-topic header that names another topic`;
     throw new CommandFailure('rejected', `${what}; use --to TOPIC to send all records to one topic`);
   }
   const found = Array.from(counts, async ([name, count]) => {
     return [name!, { ...(await findTopic(cluster, name!)), ...count }] as const;
   });
   return new Map((await Promise.all(found)).sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+/** Returns a line for each permission that sending would need, and that the user lacks. */
+export async function findMissingPermissions(
+  { admin }: Cluster,
+  group: string,
+  destinations: readonly string[],
+): Promise<string[]> {
+  if (destinations.length === 0) return [];
+  const needed = [
+    ['Read', 'read', 'group', group] as const,
+    ...destinations.map((topic) => ['Write', 'write', 'topic', topic] as const),
+  ];
+  const lines = needed.map(async ([word, operation, resourceType, resourceName]) => {
+    const isAllowed = await admin.isAllowed({ operation, resourceType, resourceName }).catch((error: MoldauError) => {
+      if (error.error !== 'UNSUPPORTED_VERSION') throw error;
+      return true; // An older broker cannot tell. The redrive then stops at its first denied record.
+    });
+    return isAllowed ? [] : [`the redrive needs ${word} on ${resourceType} '${resourceName}'; nothing was sent`];
+  });
+  return (await Promise.all(lines)).flat();
 }

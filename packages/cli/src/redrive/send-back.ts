@@ -1,9 +1,9 @@
 import type { Cluster, ConsumerRecord, ProducerRecord, TopicDescription } from '@moldau/client';
-import type { MoldauError } from '@moldau/core';
+import { isRecordError, type MoldauError } from '@moldau/core';
 import { describeOmission, redrivenRecord } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
-import { readUpTo } from './dead-letters.ts';
+import { positionOf, readUpTo } from './dead-letters.ts';
 
 export interface RedriveJob {
   /** The dead-letter topic. */
@@ -38,7 +38,7 @@ export interface Outcome {
   readonly rejected: number;
 }
 
-/** Throws a CommandFailure if a record fails with a retriable error. The next run resumes at that record. */
+/** Throws a CommandFailure if a send fails for a reason other than its record. The next run resumes at that record. */
 export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outcome> {
   const { topic, group, to, destinationOf, signal } = job;
   // Group membership assigns each partition to one consumer, so concurrent redrives share the work.
@@ -66,9 +66,9 @@ export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outco
       });
       await Promise.all(deliveries);
       outcome.sent += whole.length - failures.size;
-      for (const [record, { retriable, message }] of failures) {
-        if (retriable) continue;
-        printNotice(`moldau: ${positionOf(record)} was skipped: ${message}`);
+      for (const [record, error] of failures) {
+        if (!isRecordError(error)) continue;
+        printNotice(`moldau: ${positionOf(record)} was skipped: ${error.message}`);
         outcome.rejected++;
         failures.delete(record);
       }
@@ -105,10 +105,6 @@ function sender(cluster: Cluster): (record: ProducerRecord) => Promise<unknown> 
 }
 
 type Failures = ReadonlyMap<ConsumerRecord, MoldauError>;
-
-function positionOf({ topic, partition, offset }: ConsumerRecord): string {
-  return `${topic}-${partition} offset ${offset}`;
-}
 
 /**
  * Returns the offset to commit in each partition: that of the first failed record, or the one after the last record.

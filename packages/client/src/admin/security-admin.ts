@@ -31,6 +31,7 @@ import type {
   AccessExplanation,
   AccessRequest,
   CredentialOptions,
+  OwnAccessRequest,
   QuotaChange,
   QuotaUse,
   Role,
@@ -109,6 +110,15 @@ export class SecurityAdmin {
     throwFirstError([response], 'explaining access');
     const { allowed, rule, entry = null, covering, principals } = response;
     return { allowed, rule: rule as AccessExplanation['rule'], entry, covering: sortedAcls(covering), principals };
+  }
+
+  async isAllowed(access: OwnAccessRequest, options: CallOptions): Promise<boolean> {
+    checkOptions(options, callOptions);
+    checkOptions(access, { operation: true, resourceType: true, resourceName: true });
+    const question = aclInWords(aclFromWords({ ...access, principal: '' }));
+    const { response } = await this.#send(methods.Admin.CheckOwnAccess, { question }, options, asOnlyResult);
+    throwFirstError([response], 'checking access');
+    return response.allowed;
   }
 
   async listUsers(options: CallOptions): Promise<User[]> {

@@ -40,6 +40,9 @@ export interface RoleChange {
 /** An operation of a principal on a resource, for {@link Admin.explainAccess}. */
 export type AccessRequest = Omit<NewAcl, 'permission' | 'pattern'>;
 
+/** An operation of the client itself on a resource, for {@link Admin.isAllowed}. */
+export type OwnAccessRequest = Omit<AccessRequest, 'principal' | 'host'>;
+
 /** An authorization decision and its reason. */
 export interface AccessExplanation {
   /** Whether the operation is allowed. */

@@ -1,4 +1,4 @@
-import { type ErrorName, MoldauError } from '@moldau/core';
+import { type ErrorName, isRecordError, MoldauError } from '@moldau/core';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { Output } from './collected-output.ts';
@@ -21,14 +21,6 @@ export interface Result {
 export type WriteOutcome =
   | { readonly is: 'committed' }
   | { readonly is: 'rejected' | 'failed'; readonly error: MoldauError };
-
-const recordErrors: readonly ErrorName[] = [
-  'MESSAGE_TOO_LARGE',
-  'RECORD_LIST_TOO_LARGE',
-  'INVALID_RECORD',
-  'INVALID_TIMESTAMP',
-  'INVALID_REQUEST',
-];
 
 /** These follow a rebalance, a transaction timeout or an outage, although Kafka does not class them as retriable. */
 const transientErrors: readonly ErrorName[] = [
@@ -86,7 +78,7 @@ export class ResultWriter {
       return { is: 'committed' };
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
-      if (sendErrors.has(error) && recordErrors.includes(error.error)) return { is: 'rejected', error };
+      if (sendErrors.has(error) && isRecordError(error)) return { is: 'rejected', error };
       if (sendErrors.has(error) && error.error === 'UNKNOWN_TOPIC_OR_PARTITION')
         throw missingDestination(error, sendErrors.get(error)!);
       if (!(error.retriable || transientErrors.includes(error.error))) throw error;

@@ -24,7 +24,7 @@ import { flag, optional, readBody, text, utf8 } from './read-json.ts';
 import { existing, LIMIT_MAX, partitionsOf, sieveFields, sieveOf } from './records.ts';
 import type { RequestContext, Route } from './route.ts';
 
-type DeadLetter = Pick<ConsumerRecord, 'key' | 'value' | 'headers'>;
+type DeadLetter = Pick<ConsumerRecord, 'key' | 'value' | 'headers'> & Pick<RecordLine, 'partition' | 'offset'>;
 
 /** The producer's request size limit. It is high, so that the topic's own limit is the one that applies. */
 const REQUEST_BYTES_MAX = 128 * 1024 * 1024;
@@ -146,13 +146,19 @@ async function redrive(context: RequestContext): Promise<Redriven> {
   const found = { topics, failed: 0, ...(search.ended !== 'end' && { next: search.next }) };
   if (dryRun || topics.some(({ error }) => error !== undefined)) return found;
   const copies: ProducerRecord[] = [];
+  const originals: DeadLetter[] = [];
   for (const [name, its] of byTopic)
     if (name !== null)
-      await slicerOf(node).each(its, (letter) =>
-        copies.push(redrivenRecord(letter, name, topicNamed(node, name).partitions.length)),
-      );
-  const errors = (await send(context, copies)).flatMap((result) => ('error' in result ? result.error : []));
-  return { ...found, failed: errors.length, ...(errors[0] && { failure: errors[0] }) };
+      await slicerOf(node).each(its, (letter) => {
+        originals.push(letter);
+        copies.push(redrivenRecord(letter, name, topicNamed(node, name).partitions.length));
+      });
+  const results = await send(context, copies);
+  const failure = results.find((result) => 'error' in result)?.error;
+  const unsent = originals.flatMap(({ partition, offset }, at) =>
+    'error' in results[at]! ? { partition, offset } : [],
+  );
+  return { ...found, failed: unsent.length, ...(failure && { failure, unsent }) };
 }
 
 function checkIsWhole(letter: DeadLetter, topic: string): DeadLetter {
@@ -174,7 +180,8 @@ function letterOf(line: string): DeadLetter {
     throw new HttpError(413, 'TOO_LARGE', what, 'nothing was sent', `moldau redrive ${topic} sends it`);
   }
   const bytesOf = (json: JsonBytes) => (json === null ? null : Buffer.from(fromJson('record', json)!));
-  return { key: bytesOf(key), value: bytesOf(value), headers: headers.map(([name, its]) => [name, bytesOf(its)]) };
+  const content = { key: bytesOf(key), value: bytesOf(value) };
+  return { partition, offset, ...content, headers: headers.map(([name, its]) => [name, bytesOf(its)]) };
 }
 
 function destinationError({ node, user }: RequestContext, topic: string | null): ReturnType<typeof rowError> {

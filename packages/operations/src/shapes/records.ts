@@ -145,6 +145,8 @@ export interface Redriven {
   /** The number of records that the destination rejected. `failure` is the first error. */
   readonly failed: number;
   readonly failure?: Failure;
+  /** The positions of those records in the dead-letter topic, if there are any. */
+  readonly unsent?: readonly { readonly partition: number; readonly offset: number }[];
   /** Set if more records remain. Pass it as `from` to continue. */
   readonly next?: string;
 }

@@ -895,6 +895,25 @@ export const AlterQuotasRequest = message<AlterQuotasRequest>('AlterQuotasReques
   [4, 'validateOnly', 'bool'],
 ]);
 
+export interface CheckOwnAccessRequest {
+  /** operation and resource */
+  question?: AccessEntry | undefined;
+}
+export const CheckOwnAccessRequest = message<CheckOwnAccessRequest>('CheckOwnAccessRequest', [
+  [1, 'question', AccessEntry],
+]);
+
+export interface CheckOwnAccessResponse {
+  error: number;
+  message: string;
+  allowed: boolean;
+}
+export const CheckOwnAccessResponse = message<CheckOwnAccessResponse>('CheckOwnAccessResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'allowed', 'bool'],
+]);
+
 export interface ExplainAccessRequest {
   /** principal, operation, resource and host; without a host, only ACLs for all hosts apply */
   question?: AccessEntry | undefined;
@@ -3321,6 +3340,8 @@ export const Admin = {
   DeleteAcls: method('/moldau.client.v1.Admin/DeleteAcls', 'unary', DeleteAclsRequest, DeleteAclsResponse),
   /** Returns whether a principal may perform an operation, and why. */
   ExplainAccess: method('/moldau.client.v1.Admin/ExplainAccess', 'unary', ExplainAccessRequest, ExplainAccessResponse),
+  /** Returns whether the caller itself may perform an operation. It needs no permission, and reveals no ACL. */
+  CheckOwnAccess: method('/moldau.client.v1.Admin/CheckOwnAccess', 'unary', CheckOwnAccessRequest, CheckOwnAccessResponse),
   /** Lists the users that have a SCRAM credential. It never returns a salt or a key. */
   DescribeUsers: method('/moldau.client.v1.Admin/DescribeUsers', 'unary', DescribeUsersRequest, DescribeUsersResponse),
   /** Atomically sets or removes the credentials of one user. */

@@ -3,6 +3,7 @@ import { ResourceType } from '@moldau/metadata';
 import { messages, methods } from '@moldau/rpc';
 import {
   type Access,
+  type AclEntry,
   type AclFilterWords,
   ANY_ACL,
   aclFromWords,
@@ -33,6 +34,7 @@ export function securityMethods(broker: ApiBroker, clients: ClientMethods): Serv
   return [
     ...aclMethods(clients),
     explainAccess(broker, clients),
+    checkOwnAccess(broker, clients),
     ...userMethods(clients),
     ...quotaMethods(clients),
     describeQuotaUse(broker, clients),
@@ -86,15 +88,34 @@ function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMet
   });
 }
 
-/** Evaluates the queried access against the ACLs. Throws INVALID_REQUEST for an invalid query. */
-function explanationOf(access: Access, query: messages.client.AccessEntry | undefined) {
-  const acl = aclFromWords(nonEmptyFields(query) as NewAcl);
-  const { principal, host, operation, resourceType, resourceName } = acl;
+/** A client could learn the same by trying the operation, so this needs no permission. */
+function checkOwnAccess({ access }: ApiBroker, clients: ClientMethods): ServedMethod {
+  return clients.unary(methods.Admin.CheckOwnAccess, ({ question }, { requester }, reply) => {
+    const result = parseOrError(() => {
+      const { operation, resourceType, resourceName } = parseQuery({
+        ...nonEmptyFields(question),
+        principal: 'User:*',
+      });
+      return { allowed: access.permissionsOf(requester).may(operation, resourceType, resourceName) };
+    });
+    reply(messages.client.CheckOwnAccessResponse.create(result));
+  });
+}
+
+/** Throws INVALID_REQUEST for an invalid query. */
+function parseQuery(words: object): AclEntry {
+  const acl = aclFromWords(words as NewAcl);
   const problem =
-    operation === Operation.ALL
+    acl.operation === Operation.ALL
       ? 'cannot check access for the operation ALL; check one operation at a time'
       : entryFault(acl);
   if (problem !== undefined) throw new MoldauError('INVALID_REQUEST', problem);
+  return acl;
+}
+
+/** Evaluates the queried access against the ACLs. Throws INVALID_REQUEST for an invalid query. */
+function explanationOf(access: Access, query: messages.client.AccessEntry | undefined) {
+  const { principal, host, operation, resourceType, resourceName } = parseQuery(nonEmptyFields(query));
   const permissions = access.permissionsOf({ identity: { principal, roles: [] }, remoteAddress: host });
   const { allowed, rule, entry, covering, principals } = permissions.explain(operation, resourceType, resourceName);
   return {

@@ -11,6 +11,8 @@ import { useDryRun } from '../../use-query.ts';
 
 type Target = Redriven['topics'][number];
 
+const POSITIONS_MAX = 5;
+
 const columns: Column<Target>[] = [
   { name: 'records', cell: ({ records }) => count(records), is: 'number' },
   {
@@ -27,23 +29,21 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
   const [from, setFrom] = useState(['newest', 'end'].includes(given) ? 'beginning' : given);
   const [to, setTo] = useState('');
   const [sent, setSent] = useState(0);
+  const [skipped, setSkipped] = useState(0);
   const redrive: Redrive = { ...filter, topic, from, ...(to !== '' && { to }) };
   const plan = useDryRun<Redriven>('POST', 'redrive', { ...redrive, dryRun: true });
-  const going = (targets: readonly Target[] = []) =>
-    targets.reduce((sum, each) => sum + (each.topic === null ? 0 : each.records), 0);
   const send = async () => {
-    const { topics, failed, failure, next } = await callApi<Redriven>('POST', 'redrive', redrive);
+    const { topics, failed, failure, unsent = [], next } = await callApi<Redriven>('POST', 'redrive', redrive);
     const rejection = topics.find(({ error }) => error)?.error;
     if (rejection) throw new HttpError(400, rejection);
     const done = sent + going(topics) - failed;
-    if (failure)
-      throw new HttpError(400, {
-        ...failure,
-        what: `${count(done)} were redriven and ${count(failed)} were rejected: ${failure.what}`,
-      });
-    if (next === undefined) return `Redrove ${counted(done, 'record')}. The originals stay in ${topic}.`;
+    if (failure) throw new HttpError(400, { ...failure, what: `${outcomeOf(topic, done, unsent)}: ${failure.what}` });
+    const left = skipped + (topics.find((each) => each.topic === null)?.records ?? 0);
+    const note = left === 0 ? '' : `, and skipped ${count(left)} without a destination`;
+    if (next === undefined) return `Redrove ${counted(done, 'record')}${note}. The originals stay in ${topic}.`;
     setFrom(next);
     setSent(done);
+    setSkipped(left);
     return undefined;
   };
   const isFiltered = filter.key !== undefined || filter.where !== undefined || filter.partition !== undefined;
@@ -80,4 +80,13 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
       <Field label="send all to this topic instead" value={to} onChange={setTo} placeholder="from their headers" />
     </ChangeDialog>
   );
+}
+
+function going(targets: readonly Target[] = []): number {
+  return targets.reduce((sum, each) => sum + (each.topic === null ? 0 : each.records), 0);
+}
+
+function outcomeOf(topic: string, sent: number, unsent: NonNullable<Redriven['unsent']>): string {
+  const first = unsent.slice(0, POSITIONS_MAX).map(({ partition, offset }) => `${topic}-${partition} offset ${offset}`);
+  return `${count(sent)} were redriven and ${count(unsent.length)} were rejected, beginning with ${first.join(', ')}`;
 }
