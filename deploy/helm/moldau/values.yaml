@@ -12,7 +12,8 @@ imagePullSecrets: []
 
 # Node settings by their names in docs/reference/configuration.md. A change restarts the pods one at a time.
 # The chart sets default.replication.factor=3 (or `replicas`, if that is lower) and min.insync.replicas=2.
-# The cluster records min.insync.replicas at its first start. Change it later with `moldau configs alter broker`.
+# The cluster records min.insync.replicas at its first start. Change it later with `moldau configs alter broker`;
+# `moldau doctor` warns while the two values differ.
 config: {}
 #  log.retention.hours: 72
 

@@ -16,6 +16,7 @@ import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type Log, type LogManager, LogTiering } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
+import { logIgnoredSettings } from './diagnostics/ignored-settings.ts';
 import { clientPortDiscovery, describeMember, discoveryService } from './founding/discovery-service.ts';
 import { type Established, establishIdentity, foundOrJoin } from './founding/establish-identity.ts';
 import {
@@ -209,6 +210,7 @@ export class MoldauNode {
     metrics.gauge('quorum_recovery_timestamp_seconds', () => (loader.image.recovery?.time ?? 0) / 1000);
     metrics.gauge('log_journal_bytes', () => logs.journalBytes);
     if (recovery.stoppedReason !== undefined) return node;
+    logIgnoredSettings(node, configuration, ports.logger);
     quorum.start();
     node.broker?.start();
     return node;

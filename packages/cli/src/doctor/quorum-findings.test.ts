@@ -106,3 +106,9 @@ test('a leader is stalled only if its high watermark stays behind its log', { ti
   const stalled = await stalledLeader(at(14), async () => at(14));
   expect(quorumFindings(at(14), stalled, NOW)).toEqual(only('problems', 'the quorum does not commit: node 1 leads'));
 });
+
+test('a replica that may have deleted keys is named with its broker and the remedy', () => {
+  expect(find(node(1), node(2, {}, { withDeletedKeys: ['prices-3'] }), node(3))).toEqual(
+    only('problems', 'the replica of prices-3 on broker 2 may have keys that were deleted'),
+  );
+});

@@ -39,8 +39,15 @@ export function quorumFindings(survey: Survey, stalled: number | undefined, now:
             `the quorum does not commit: node ${stalled} leads, but no majority of the voters stores its records; check the logs and disks of the other voters`,
           ]),
       ...staleAddresses(own),
+      ...deletedKeys(own),
     ],
-    warnings: [...spareVoters(own, older), ...loneFounders(own, older), ...openPeerPorts(own), ...recoveries(own, now)],
+    warnings: [
+      ...spareVoters(own, older),
+      ...loneFounders(own, older),
+      ...openPeerPorts(own),
+      ...recoveries(own, now),
+      ...ignoredSettings(own),
+    ],
   };
 }
 
@@ -66,6 +73,25 @@ function histories(members: readonly Member[]): string[] {
   return [
     `the cluster id has ${groups.length} histories, which reject each other: ${described.join(' and ')}. Decide which one to keep, then stop the other nodes and empty their directories; if the one to keep has no majority, run moldau quorum recover on it`,
   ];
+}
+
+function ignoredSettings(members: readonly Member[]): string[] {
+  const all = members.flatMap(({ nodeId, report }) =>
+    (report?.ignoredSettings ?? []).map((text) => ({ nodeId, text })),
+  );
+  return Array.from(
+    Map.groupBy(all, ({ text }) => text),
+    ([text, its]) => `on ${nodes(its.map(({ nodeId }) => nodeId))}, ${text}`,
+  );
+}
+
+function deletedKeys(members: readonly Member[]): string[] {
+  return members.flatMap(({ nodeId, report }) =>
+    (report?.withDeletedKeys ?? []).map(
+      (replica) =>
+        `the replica of ${replica} on broker ${nodeId} may have keys that were deleted, because an earlier release compacted it incompletely: let another replica lead, and reassign the partition off this broker and back; see "Deleted keys that came back" in the runbook`,
+    ),
+  );
 }
 
 /** Finds voters that run, but not at the address that another node has for them. */

@@ -3,9 +3,11 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
 import { type Access, AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
+import type { Log } from '@moldau/storage';
 import { nodeListeners } from '../listeners.ts';
 import { type CallPorts, callPeer } from '../peer-call.ts';
 import { knownNodes, type LogEndImage } from '../recovery/log-contents.ts';
+import { ignoredSettings } from './ignored-settings.ts';
 import type { NodeDetails, NodeReport, ProcessDetails } from './node-report.ts';
 import { surveyNodes } from './survey-nodes.ts';
 import { shownImage, shownSettings } from './without-secrets.ts';
@@ -18,6 +20,7 @@ export interface DiagnosedNode {
   readonly image: ClusterImage;
   readonly logEndImage: LogEndImage;
   readonly access: Access;
+  readonly partitionLogs: () => Iterable<Log>;
   readonly stoppedReason: string | undefined;
   readonly disk: () => Promise<DiskSpace | undefined>;
   readonly processDetails: (() => Promise<ProcessDetails>) | undefined;
@@ -88,6 +91,10 @@ export class NodeDiagnostics {
       isPeerPortOpen: peerSecurity.protocol === 'PLAINTEXT' && !isLoopback(peer.host),
       knownNodes: knownNodes(image),
       recovery: image.recovery ?? null,
+      ignoredSettings: ignoredSettings(image, configuration),
+      withDeletedKeys: [...this.#node.partitionLogs()]
+        .filter(({ cleaned }) => cleaned.mayHaveDeletedKeys)
+        .map(({ topicName, partition }) => `${topicName}-${partition}`),
       ...(details && { details }),
       ...(withImage && { image: shownImage(image) }),
     };

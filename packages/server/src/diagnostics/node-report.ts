@@ -33,6 +33,10 @@ export interface NodeReport {
   readonly unreachedVoters: readonly { readonly id: number; readonly address: string }[];
   readonly knownNodes: readonly { readonly id: number; readonly address: string }[];
   readonly recovery: RecoveryReport | null;
+  /** Its static settings that have no effect. Version 0.1.0 does not report them. */
+  readonly ignoredSettings?: readonly string[];
+  /** Its replicas in which version 0.1.0 may have brought deleted keys back, as `topic-partition`. */
+  readonly withDeletedKeys?: readonly string[];
   readonly details?: NodeDetails;
   readonly image?: object;
 }
