@@ -1,5 +1,8 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { startCluster } from '@moldau/testing';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { NodeCluster } from '../kit/node-cluster.ts';
 import { moldau } from './moldau.ts';
 
@@ -69,3 +72,34 @@ test('nodes that disagree on log.durability acknowledge with a full ISR, and rep
   expect(stdout).toContain('log.durability: it is fsync on broker 1, 3 and page-cache on broker 2');
   expect(code).toBe(1);
 }, 90_000);
+
+describe('settings that differ from those of the first start', { timeout: 90_000 }, async () => {
+  const cluster = await NodeCluster.create();
+  afterAll(() => cluster[Symbol.asyncDispose]());
+  await cluster.start([1, 2]);
+  await cluster.start([3], { 'min.insync.replicas': 3 });
+
+  test('the node logs a min.insync.replicas that has no effect, and doctor names it', async () => {
+    const warning = 'the static min.insync.replicas=3 has no effect, because the cluster has recorded 2';
+    await vi.waitUntil(() => cluster.warnings.some((each) => each.startsWith(warning)), { timeout: 60_000 });
+    expect((await moldau(['doctor'], '', cluster.address(1))).stdout).toContain(`warning: on node 3, ${warning}`);
+  });
+
+  test('--as-node rejects the id of another cluster', async () => {
+    const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    const file = join(directory, 'server.properties');
+    const list = async (clusterId: string) => {
+      await writeFile(file, `peer.listener=${cluster.peerAddress(1)}\ncluster.id=${clusterId}\n`);
+      return await moldau(['node', 'list', '--as-node', file]);
+    };
+    expect(await list('AAAAAAAAAAAAAAAAAAAAQQ')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/ \d+\.\d+\.\d+[+ ]/),
+    });
+    expect(await list('AAAAAAAAAAAAAAAAAAAAQg')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('belongs to cluster AAAAAAAAAAAAAAAAAAAAQQ, but cluster.id is'),
+    });
+  });
+});

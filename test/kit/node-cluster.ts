@@ -35,6 +35,10 @@ export class NodeCluster implements AsyncDisposable {
     return this.#configuration(id).listeners[0]!.replace(/^.*:\/\//, '');
   }
 
+  peerAddress(id: number): string {
+    return this.#configuration(id)['peer.listener']!;
+  }
+
   /** Resolves when these nodes are ready. */
   async start(ids: readonly number[], settings: GivenSettings = {}): Promise<void> {
     const warn = (message: string) => void this.warnings.push(message);
@@ -60,7 +64,7 @@ export class NodeCluster implements AsyncDisposable {
   /** The node loses its peers and keeps its clients. */
   async isolate(isolated: number): Promise<void> {
     const ids = [1, 2, 3];
-    const peerPort = (id: number) => Number(this.#configuration(id)['peer.listener']!.split(':')[1]);
+    const peerPort = (id: number) => Number(this.peerAddress(id).split(':')[1]);
     for (const id of ids) {
       const ports = ids.filter((other) => other !== id && [id, other].includes(isolated)).map(peerPort);
       await writeFile(this.#cutFile(id), JSON.stringify({ pid: process.pid, ports }));

@@ -5,6 +5,7 @@ export * as founding from './founding/index.ts';
 export { httpRequiresAuthentication, nodeListeners } from './listeners.ts';
 export { MoldauNode } from './node.ts';
 export type { NodeEndpoint, NodeOptions } from './node-options.ts';
+export { callPeer } from './peer-call.ts';
 export { QuorumRecovery, type RecoverySummary } from './recovery/quorum-recovery.ts';
 export { nodesText, RecoveryFailure } from './recovery/recovery-failure.ts';
 export { recoveryPeers } from './recovery/recovery-peers.ts';

@@ -21,6 +21,7 @@ export interface OperatorArguments extends ConnectArguments {
 }
 
 const TIMEOUT_MS = 15_000;
+const DISCOVER_MS = 3000;
 
 const warnings: Logger = {
   debug() {},
@@ -57,5 +58,26 @@ export async function connectOperator(args: OperatorArguments): Promise<Cluster>
       "--as-node takes the address and credentials from the node's file; omit the other connection options",
     );
   const [{ Cluster }, access] = await Promise.all([import('@moldau/client'), openAsNode(args.asNode)]);
+  await checkClusterId(access).catch((error) => {
+    access.close();
+    throw error;
+  });
   return new Cluster({ bootstrap: access.knownAddresses, defaultApiTimeoutMs: TIMEOUT_MS }, access, access.close);
+}
+
+/** A node with these settings would not start in a cluster of another id, so a command must not act there either. */
+async function checkClusterId(access: PeerAccess): Promise<void> {
+  const given = access.configuration['cluster.id'];
+  if (!given) return;
+  const { callPeer } = await import('@moldau/server');
+  const { methods } = await import('@moldau/rpc');
+  const check = async (address: string) => {
+    const { response } = await callPeer(access, address, methods.Discovery.Discover, { hasNews: false }, DISCOVER_MS);
+    if (response?.isMember && response.clusterId !== given)
+      throw new CommandFailure(
+        'rejected',
+        `the node at ${address} belongs to cluster ${response.clusterId}, but cluster.id is ${given}; the id of a cluster cannot change, so correct cluster.id or the addresses`,
+      );
+  };
+  await Promise.all(access.knownAddresses.map(check));
 }
