@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { RELEASES } from '../test/released/releases.ts';
 import { findUnknownInvariants } from './cited-invariants.ts';
 import { writeSnippetProject } from './doc-snippets.ts';
 import { compileDeclarations } from './pack/build-types.ts';
@@ -39,6 +40,12 @@ describe('the repository', { timeout: 600_000 }, () => {
 
   test('packages, pnpm and the docs agree on the dependencies between packages', () => {
     expect(findStrayDependencies(root)).toEqual([]);
+  });
+
+  test('no commit since the last release is a fixup that was never squashed', (context) => {
+    const log = spawnSync('git', ['log', '--format=%h %s', `${RELEASES[12]}..HEAD`], { cwd: root, encoding: 'utf8' });
+    if (log.status !== 0) context.skip('this copy has no history');
+    expect(log.stdout.split('\n').filter((line) => /^\w+ (?:fixup|squash|amend)! /.test(line))).toEqual([]);
   });
 
   test('every invariant that the code cites is explained and guarded', () => {

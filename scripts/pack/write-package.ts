@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { installedCommit } from '../../packages/core/src/io/installed-commit.ts';
 import { buildConsole, CONSOLE_FILES } from '../bundle-console.ts';
 import { buildLate } from '../bundle-late.ts';
 import { CHECKSUM_ADDON, CHECKSUM_EXPORT, writeChecksum } from '../compile-checksum.ts';
@@ -49,6 +50,7 @@ export async function writePackage(output: string, contents: Contents): Promise<
   const manifest = {
     name,
     version,
+    gitHead: installedCommit(),
     description,
     license,
     type: 'module',

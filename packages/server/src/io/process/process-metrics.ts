@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
+import { installedCommit } from '@moldau/core/installed-commit';
 import manifest from '../../../package.json' with { type: 'json' };
 import { MetricsRegistry, quantileOf } from '../../metrics/metrics-registry.ts';
 import { RecentWindow } from '../../metrics/recent-window.ts';
@@ -23,6 +24,8 @@ export class ProcessMetrics extends MetricsRegistry {
   readonly #pauses = new PerformanceObserver((list) => {
     for (const { duration } of list.getEntries()) this.duration('gc_pause_ms', duration);
   });
+  /** The version, with the commit as its build metadata. */
+  #build: string | undefined;
   #use = performance.eventLoopUtilization();
 
   constructor() {
@@ -56,9 +59,10 @@ export class ProcessMetrics extends MetricsRegistry {
   }
 
   readonly processStats = (): ProcessStats => {
+    this.#build ??= [this.version, installedCommit()].filter(Boolean).join('+');
     const micros = (ms: number | undefined) => (ms === undefined ? -1 : Math.round(ms * 1000));
     return {
-      version: this.version,
+      version: this.#build,
       uptimeMs: Math.round(performance.now() - this.#since),
       cpuMs: Math.round(cpuSeconds() * 1000),
       memoryBytes: process.memoryUsage.rss(),
