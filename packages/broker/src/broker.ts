@@ -167,7 +167,7 @@ export class Broker implements ApiBroker {
     });
     this.shares = new ShareManager(shareHost(this, transport));
     const brokerEpoch = () => this.lifecycle.brokerEpoch;
-    this.producerIds = new ProducerIds({ brokerId: nodeId, brokerEpoch, controller: this.controller });
+    this.producerIds = new ProducerIds({ brokerId: nodeId, brokerEpoch, controller: this.controller, clock });
     const { groups, producerIds } = this;
     this.transactions = new Transactions({ ...coordination, nodeId, brokerEpoch, groups, producerIds, transport });
     this.lifecycle = this.#lifecycle(options, ports);

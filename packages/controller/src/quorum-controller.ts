@@ -172,7 +172,7 @@ export class QuorumController {
       heartbeatStreamBroke: softStateHandler(({ stream }, at) => this.#sessions.streamBroke(stream, at)),
       brokerReached: softStateHandler(({ nodeId, brokerEpoch }) => this.#sessions.reached(nodeId, brokerEpoch)),
       applied: softStateHandler(({ nodeId, offset }) => this.#sessions.recordApplied(nodeId, offset)),
-      allocateProducerIds: (request) => allocateProducerIds(request, image),
+      allocateProducerIds: (request) => allocateProducerIds(request, image, options.clusterId),
       unregisterBroker: (request, at) => registrations.unregister(request, at),
     };
     this.#rebuildSoftState();

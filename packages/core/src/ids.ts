@@ -32,6 +32,11 @@ export const NO_OFFSET = -1 as Offset;
 export const NO_EPOCH = -1 as LeaderEpoch;
 export const NO_LEADER = -1 as NodeId;
 export const NO_PRODUCER = -1 as ProducerId;
+/**
+ * Each cluster issues producer ids from its own point above this one (I6). Kafka and earlier versions count from 0, so
+ * a producer of another cluster may have any lower id.
+ */
+export const OWN_PRODUCER_IDS_FROM = (2 ** 40) as ProducerId;
 export const ZERO_UUID = 'AAAAAAAAAAAAAAAAAAAAAA' as Uuid;
 
 /** Validates a number from outside as an Offset. Throws unless it is a non-negative safe integer. */

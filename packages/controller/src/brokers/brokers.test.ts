@@ -177,9 +177,10 @@ describe('brokers', () => {
       });
       return [first, count];
     };
-    expect(allocate()).toEqual([0, 1_000]);
+    const [first, count] = allocate();
+    expect([first! >= 2 ** 40, count]).toEqual([true, 1_000]);
     cluster.failOver();
-    expect(allocate()).toEqual([1_000, 1_000]);
+    expect(allocate()).toEqual([first! + 1_000, 1_000]);
     expect(cluster.call('allocateProducerIds', { brokerId: 1, brokerEpoch: 0 }).error).toBe(Errors.STALE_BROKER_EPOCH);
   });
 });

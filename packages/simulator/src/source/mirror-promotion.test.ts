@@ -60,6 +60,28 @@ test("a producer with the id of one of the source's loses nothing, on any replic
     expect(await s.read(PLAIN)).toEqual(['0:a', '1:b', '2:local 0', '3:local 1', '4:local 2']);
   }));
 
+test("a producer that keeps the source's first id after a failover shares it with no producer of this cluster", () =>
+  runScenario('ids', async (s) => {
+    s.write(s.createSource(PLAIN), ['a'], { producerId: 0, producerEpoch: 0 });
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    await s.admin.failOverMirror(MIRROR);
+    const producer = s.cluster.producer();
+    for (const round of [1, 2, 3]) {
+      await producer.send({ topic: PLAIN, value: `new ${round}` });
+      expect((await s.produce(PLAIN, 0, round)).errorCode).toBe(Errors.NONE);
+    }
+    expect(await s.read(PLAIN)).toEqual([
+      '0:a',
+      '1:new 1',
+      '2:local 1',
+      '3:new 2',
+      '4:local 2',
+      '5:new 3',
+      '6:local 3',
+    ]);
+  }));
+
 test('open transactions are aborted at a failover, also if its first leader is dead', () =>
   runScenario('ids', async (s) => {
     s.createSource(PLAIN, {}, 3);

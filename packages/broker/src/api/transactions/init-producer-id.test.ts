@@ -25,6 +25,17 @@ test('concurrent producers share one allocated block, and each gets an id', () =
   expect(ids).toEqual([0, 1, 2, 3, 4, 5, 6]);
 });
 
+test("a broker drops the low ids of an earlier version's controller, and keeps those of the cluster's own range", () => {
+  const cluster = new BrokerCluster();
+  const nextId = () => cluster.broker().connect().call('initProducerId', idempotent, 5).producerId;
+  expect(nextId()).toBe(0);
+  cluster.allocate = () => messages.peer.AllocateProducerIdsResponse.create({ first: 2 ** 41, count: 1000 });
+  for (const expected of [2 ** 41, 2 ** 41 + 1]) {
+    cluster.run(11_000);
+    expect(nextId()).toBe(expected);
+  }
+});
+
 test('a rejection by the controller becomes a retriable error', () => {
   const cluster = new BrokerCluster();
   cluster.allocate = () => messages.peer.AllocateProducerIdsResponse.create({ error: Errors.STALE_BROKER_EPOCH });

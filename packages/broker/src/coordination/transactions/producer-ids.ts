@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
+import { type Clock, type ErrorCode, Errors, OWN_PRODUCER_IDS_FROM, type ProducerId } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ControllerChannel } from '../../lifecycle/controller-channel.ts';
 
@@ -6,17 +6,24 @@ export interface ProducerIdsOptions {
   readonly brokerId: number;
   readonly brokerEpoch: () => number;
   readonly controller: ControllerChannel;
+  readonly clock: Clock;
 }
 
 type Waiter = (error: ErrorCode, id?: ProducerId) => void;
 
 const TIMEOUT_MS = 5000;
+/**
+ * A controller of an earlier version allocates ids that other clusters issue too. Such a block is used only for this
+ * long, so that the broker has a better one soon after the controller's upgrade.
+ */
+const LOW_BLOCK_MS = 10_000;
 
 /** Hands out producer ids from blocks that the controller has allocated to this broker alone (I6). */
 export class ProducerIds {
   readonly #options: ProducerIdsOptions;
   #next = 0;
   #end = 0;
+  #allocatedAt = 0;
   readonly #waiting: Waiter[] = [];
   #isAllocating = false;
 
@@ -25,6 +32,8 @@ export class ProducerIds {
   }
 
   take(done: Waiter): void {
+    if (this.#end < OWN_PRODUCER_IDS_FROM && this.#options.clock.now() > this.#allocatedAt + LOW_BLOCK_MS)
+      this.#end = 0;
     if (this.#next < this.#end) return done(Errors.NONE, this.#next++ as ProducerId);
     this.#waiting.push(done);
     this.#allocateBlock();
@@ -55,6 +64,7 @@ export class ProducerIds {
       this.#isAllocating = false;
       const failed = error !== undefined || response!.error !== Errors.NONE;
       if (!failed) {
+        this.#allocatedAt = this.#options.clock.now();
         this.#next = response!.first;
         this.#end = response!.first + response!.count;
       }

@@ -14,10 +14,11 @@ import {
   Errors,
   type Instant,
   type Logger,
+  OWN_PRODUCER_IDS_FROM,
   type Timers,
 } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
-import type { ClusterImage } from '@moldau/metadata';
+import { type ClusterImage, MIRROR_VERSION } from '@moldau/metadata';
 import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
 import { ShardLeadership } from '../shard-leadership.ts';
 import { EndingTransactions } from './ending-transactions.ts';
@@ -74,7 +75,9 @@ export class TransactionCoordinator {
           configuration,
           coordinatorEpoch: leaderEpoch,
           newProducerId: () => producerIds.tryTake(),
-          firstProducerId: image.recovery?.firstProducerId,
+          get firstProducerId() {
+            return firstProducerId(image);
+          },
           writeMarkers: (round) => {
             this.#ending.add(round.transactionalId);
             options.markerSender.begin(round, () => this.#complete(round));
@@ -141,4 +144,13 @@ export class TransactionCoordinator {
     });
     this.#ending.release(round.transactionalId); // The shard orders later requests behind the completion.
   }
+}
+
+/**
+ * A transactional id with a lower producer id gets a new one with its next epoch. After a recovery the former history
+ * may use the old one, and in a cluster that has had a mirror so may a producer of the source.
+ */
+function firstProducerId({ recovery, features, nextProducerId }: ClusterImage): number {
+  const avoidsLowIds = features.has(MIRROR_VERSION) && nextProducerId > OWN_PRODUCER_IDS_FROM;
+  return Math.max(recovery?.firstProducerId ?? 0, avoidsLowIds ? OWN_PRODUCER_IDS_FROM : 0);
 }
