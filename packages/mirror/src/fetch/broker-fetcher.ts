@@ -2,6 +2,7 @@ import { type Clock, Errors, type Instant, NO_EPOCH, type Offset } from '@moldau
 import { type KafkaClient, KafkaClientError, LATEST } from '@moldau/kafka-client';
 import { MirrorStart } from '@moldau/metadata';
 import type { ReplicationQuota } from '@moldau/replication';
+import { withinBacklogLimits } from './backlog-limits.ts';
 import type { FetchOutcome, PartitionCopy } from './partition-copy.ts';
 import { fault } from './source-batches.ts';
 import { SourceBroker } from './source-broker.ts';
@@ -21,8 +22,6 @@ const WAIT_MS = 500;
 const REST_MS = 20;
 /** Leaves room for the fields around the records, so that a full response fits a pooled frame of 4 MiB. */
 const RESPONSE_BYTES = 4 * 1024 * 1024 - 128 * 1024;
-/** The fetcher rests while all its partitions together have this backlog, which a slow disk would leave in memory. */
-const BACKLOG_BYTES_MAX = 8 * 1024 * 1024;
 const PARTITION_BYTES = 2 * 1024 * 1024;
 /**
  * Without topic ids or epochs, a source's log may have been replaced unnoticed if more time than this has passed between
@@ -79,9 +78,8 @@ export class BrokerFetcher {
     const { clock, quota } = this.#host;
     const pausedUntil = quota.pausedUntil(clock.now());
     if (pausedUntil !== undefined) return await this.#client.sleep(pausedUntil - clock.now());
-    const backlogBytes = [...this.#copies].reduce((sum, copy) => sum + copy.backlogBytes, 0);
-    if (backlogBytes >= BACKLOG_BYTES_MAX) return await this.#client.sleep(REST_MS);
-    const awake = () => [...this.#copies].filter((copy) => copy.isActive && !copy.isResting);
+    const allowed = withinBacklogLimits(this.#copies);
+    const awake = () => allowed.filter((copy) => this.#copies.has(copy) && copy.isActive && !copy.isResting);
     await this.#check(
       source,
       awake().filter((copy) => !this.#confirmedAt.has(copy)),

@@ -17,7 +17,7 @@ export class CopyProgress {
   /** The oldest end of the source that the high watermark has yet to reach, and the newest. */
   #awaited: SourceEnd | undefined;
   #newest: SourceEnd | undefined;
-  readonly #uncommitted: { readonly next: Offset; readonly bytes: number }[] = [];
+  readonly #uncommitted: { readonly next: Offset; readonly bytes: number; readonly at: Instant }[] = [];
   #uncommittedBytes = 0;
 
   constructor(now: Instant, syncedAt: Timestamp) {
@@ -29,14 +29,19 @@ export class CopyProgress {
     return this.#uncommittedBytes;
   }
 
+  /** When the oldest uncommitted batch was appended. */
+  get uncommittedSince(): Instant | undefined {
+    return this.#uncommitted[0]?.at;
+  }
+
   sawSourceEnd(end: SourceEnd): void {
     this.sourceEndOffset = end.offset;
     this.#newest = end;
     if (this.#awaited === undefined || end.offset <= this.#awaited.offset) this.#awaited = end;
   }
 
-  appended(next: Offset, bytes: number): void {
-    this.#uncommitted.push({ next, bytes });
+  appended(next: Offset, bytes: number, at: Instant): void {
+    this.#uncommitted.push({ next, bytes, at });
     this.#uncommittedBytes += bytes;
   }
 

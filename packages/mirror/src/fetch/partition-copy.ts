@@ -15,6 +15,7 @@ import { GAPS_ACCEPTED, type MirrorFault, MirrorStart, type MirrorTopic, type So
 import { batchBytes } from '@moldau/records';
 import type { MirrorReplica, Partition, ReplicaLog } from '@moldau/replication';
 import type { messages } from '@moldau/rpc';
+import type { Backlog } from './backlog-limits.ts';
 import { CopyProgress } from './copy-progress.ts';
 import type { PartitionUpdates } from './partition-updates.ts';
 import { type BatchRun, type BatchStop, checkGap, fault, fillers, selectBatches } from './source-batches.ts';
@@ -50,6 +51,7 @@ const FAILURES_MAX = 3;
 const SYNCED_AT_INTERVAL_MIN_MS = 60_000;
 /** Kafka measures a quota over about this time, in which throttled and full responses alternate. */
 const QUOTA_WINDOW_MS = 11_000;
+const NO_BACKLOG: Backlog = { bytes: 0, waitedMs: 0, replicas: [], lagging: [] };
 
 /**
  * The copying of one partition in one leader epoch. It decides what a response of the source does to the log. Every
@@ -131,9 +133,15 @@ export class PartitionCopy {
   }
 
   /** The bytes that are on their way to the replicas' disks. Those that wait for the ISR to grow do not count. */
-  get backlogBytes(): number {
-    this.progress.committed(this.local.highWatermark);
-    return this.#lacksReplicas ? 0 : this.progress.uncommittedBytes;
+  get backlog(): Backlog {
+    const { role, highWatermark } = this.local;
+    this.progress.committed(highWatermark);
+    if (role.kind !== 'leader' || this.#lacksReplicas) return NO_BACKLOG;
+    const { uncommittedBytes: bytes, uncommittedSince } = this.progress;
+    const replicas = role.isr.maximalIsr;
+    if (uncommittedSince === undefined) return { ...NO_BACKLOG, replicas };
+    const lagging = replicas.filter((id) => role.position(id) <= highWatermark);
+    return { bytes, waitedMs: this.#host.clock.now() - uncommittedSince, replicas, lagging };
   }
 
   get #lacksReplicas(): boolean {
@@ -150,6 +158,12 @@ export class PartitionCopy {
   /** False for an adopted log until the mirror appends to it. */
   get hasCopied(): boolean {
     return this.#sourceEpochs.length > 0;
+  }
+
+  /** Whether the log ends where it did at its adoption, and not where a mirror has copied to or cut it. */
+  get hasAdoptedEnd(): boolean {
+    const { endOffset } = this.log;
+    return !this.hasCopied && endOffset > 0 && this.replica.state.cuts.at(-1)?.offset !== endOffset;
   }
 
   /** The source's epoch of the last batch, or NO_EPOCH if the log is empty or the epoch is unknown. */
@@ -228,6 +242,14 @@ export class PartitionCopy {
     this.#host.logger.warn('the source deleted records before they were copied; the mirror skips them', fields);
   }
 
+  /** Empties the log on all replicas, and goes on at a lower offset. The cut lowers the offsets of groups too. */
+  restartAt(offset: Offset): void {
+    if (!this.isActive || this.#isStoring) return;
+    this.#store({ resetOffset: offset });
+    const fields = { mirror: this.mirrorTopic.mirror, topic: this.local.topicName, partition: this.partition, offset };
+    this.#host.logger.info("an adopted log has no records to compare, and starts again at the source's start", fields);
+  }
+
   /** Stores where the copied log ended, because retention will remove the leader epochs that show it. */
   reportPromotion(): void {
     const { promotedEpoch, promotedOffset: stored } = this.replica.state;
@@ -271,7 +293,7 @@ export class PartitionCopy {
       const batches = run.pieces.length === 1 ? run.pieces[0]! : Buffer.concat(run.pieces);
       const { error, message = 'the leader has changed' } = this.replica.append(batches, leaderEpoch, run.from);
       if (error !== Errors.NONE) return { retry: `cannot append: ${message}` };
-      this.progress.appended(run.next, batches.length);
+      this.progress.appended(run.next, batches.length, this.#host.clock.now());
       this.#host.metrics.count('mirror_bytes_total', batches.length, { mirror: this.mirrorTopic.mirror });
     }
     this.wantsTrailingGap = false;

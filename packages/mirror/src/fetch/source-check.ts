@@ -42,7 +42,7 @@ export async function checkSource(
   end: { readonly errorCode: number; readonly leaderEpoch: number; readonly endOffset: number } | undefined,
 ): Promise<FetchOutcome> {
   const { log, lastSourceEpoch: epoch } = copy;
-  if (log.startOffset === log.endOffset) return 'done';
+  if (log.startOffset === log.endOffset) return await checkWithoutRecords(source, copy);
   if (end !== undefined && end.errorCode !== Errors.NONE) throw partitionError(copy, end.errorCode);
   const isKnown = end !== undefined && end.endOffset >= 0;
   const isReached = isKnown && end.endOffset >= log.endOffset;
@@ -68,11 +68,23 @@ export function partitionError({ topic, partition }: PartitionCopy, code: number
   return brokerError(code, `cannot read ${topic}-${partition} on the source`);
 }
 
+/**
+ * An adopted log without records cannot show where its history left the source's, which may have other records below its
+ * end. It starts again at the source's log start offset.
+ */
+async function checkWithoutRecords(source: SourceBroker, copy: PartitionCopy): Promise<FetchOutcome> {
+  if (!copy.hasAdoptedEnd) return 'done';
+  const startOffset = await source.offsetAt(copy, EARLIEST);
+  await source.confirmTopic(copy);
+  if (startOffset < copy.log.endOffset) copy.restartAt(startOffset);
+  return 'done';
+}
+
 async function compareLastBatch(source: SourceBroker, copy: PartitionCopy): Promise<FetchOutcome> {
   const ours = await lastBatchWithRecords(copy.log);
   // An adopted or cut log was complete at about the time of its last record. Without one, it can miss no deletion.
   if (copy.progress.syncedAt < 0) copy.progress.syncedAt = ours === undefined ? GAPS_ACCEPTED : maxTimestamp(ours);
-  if (ours === undefined) return 'done';
+  if (ours === undefined) return await checkWithoutRecords(source, copy);
   const next = nextOffset(ours);
   const result = await fetchOne(source, copy, (next - 1) as Offset);
   if (result.errorCode === Errors.OFFSET_OUT_OF_RANGE) {

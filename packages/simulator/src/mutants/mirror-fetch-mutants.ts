@@ -37,7 +37,7 @@ export const mirrorFetchMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'mirror/src/fetch/source-check.ts',
-        from: "if (log.startOffset === log.endOffset) return 'done';",
+        from: 'if (log.startOffset === log.endOffset) return await checkWithoutRecords(source, copy);',
         to: "return 'done';",
       },
     ],
@@ -421,9 +421,9 @@ export const mirrorFetchMutants: readonly Mutant[] = [
     name: 'a mirror limits its backlog for each partition alone',
     edits: [
       {
-        file: 'mirror/src/fetch/broker-fetcher.ts',
-        from: 'sum + copy.backlogBytes',
-        to: 'Math.max(sum, copy.backlogBytes)',
+        file: 'mirror/src/fetch/backlog-limits.ts',
+        from: 'flowingBytes += backlog.bytes',
+        to: 'flowingBytes = Math.max(flowingBytes, backlog.bytes)',
       },
     ],
     test: COPYING_TEST,

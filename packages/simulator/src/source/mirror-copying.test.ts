@@ -1,5 +1,6 @@
 import type { Offset } from '@moldau/core';
 import { maxTimestamp } from '@moldau/records';
+import { methods } from '@moldau/rpc';
 import { expect, test } from 'vitest';
 import { COMPACTED, MIRROR, type MirrorScenario, OTHER, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
 import { compactSource } from './compact-source.ts';
@@ -262,6 +263,35 @@ test('the uncommitted bytes of all partitions together are limited', () =>
     // The limit of 8 MiB, and at most one response of 4 MiB.
     expect(uncommittedMax).toBeGreaterThan(16);
     expect(uncommittedMax).toBeLessThanOrEqual(25);
+  }));
+
+test('a partition whose follower is stalled does not hold up the others', () =>
+  runScenario('ids', async (s) => {
+    s.createSource(PLAIN, {}, 2);
+    await s.createMirror({ replicationFactor: 2 });
+    await s.caughtUp(PLAIN);
+    const moves = [2, 3].map((follower, partition) => ({ topic: PLAIN, partition, replicas: [1, follower] }));
+    await s.admin.alterPartitionReassignments(moves);
+    await s.until('the replicas have moved', () =>
+      moves.every(({ partition, replicas }) => String(s.registration(PLAIN, partition).replicas) === String(replicas)),
+    );
+    await s.admin.electLeaders();
+    await s.until('node 1 leads both', () =>
+      [0, 1].every((partition) => s.registration(PLAIN, partition).leader === 1),
+    );
+    await s.sleep(1000);
+    const stalled = s.world.members[1]!.machine.name;
+    s.world.network.intercept(({ role, method, link }) =>
+      role === 'server' && method === methods.Replication.Fetch.path && link.to === stalled ? 60_000 : 0,
+    );
+    s.write(
+      s.source.log(PLAIN, 0)!,
+      Array.from({ length: 20 }, (_, index) => `${index}=${'v'.repeat(500_000)}`),
+    );
+    await s.until('the backlog has reached its limit', () => s.copyOf(PLAIN)!.endOffset > 16);
+    s.write(s.source.log(PLAIN, 1)!, ['goes on']);
+    await s.until('the other partition is copied', () => s.copyOf(PLAIN, 1)!.highWatermark === 1);
+    expect([s.registration(PLAIN).isr.length, s.copyOf(PLAIN)!.highWatermark]).toEqual([2, 0]);
   }));
 
 test('an adopted log diverges if the source has compacted away the offsets of its last batch', () =>

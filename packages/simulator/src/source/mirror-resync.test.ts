@@ -99,3 +99,43 @@ test('a promotion waits for an in-sync replica that a cut has made start over', 
     stopDelaying();
     expect([promoted, copy.endOffset]).toEqual([[COMPACTED], 1]);
   }));
+
+/** Fails over at offset 2. This cluster then gets offsets 2 and 3, and the source its own 2 to 4. */
+async function splitHistory(s: MirrorScenario): Promise<void> {
+  const log = s.createSource(PLAIN);
+  s.write(log, ['a', 'b']);
+  await s.createMirror();
+  await s.caughtUp(PLAIN);
+  await s.admin.failOverMirror(MIRROR);
+  await s.admin.deleteMirror(MIRROR);
+  for (const sequence of [0, 1]) await s.produce(PLAIN, 1, sequence);
+  s.write(log, ['x', 'y', 'z']);
+}
+
+function adopt(s: MirrorScenario): Promise<unknown> {
+  return s.admin.createMirror({ name: 'back', bootstrapServers: s.source.addresses, topics: [PLAIN] }, { adopt: true });
+}
+
+test("an adopted log that is empty starts again at the source's log start, on every replica", () =>
+  runScenario('ids', async (s) => {
+    await splitHistory(s);
+    await s.deleteRecords(PLAIN, 4);
+    s.source.log(PLAIN, 0)!.startOffset = 1 as Offset;
+    await adopt(s);
+    await s.caughtUp(PLAIN);
+    await s.powerCycle(s.world.members);
+    expect(await s.read(PLAIN)).toEqual(['1:b', '2:x', '3:y', '4:z']);
+    const { topicId } = s.registration(PLAIN);
+    expect(s.world.members.map(({ running }) => running!.node.logs.get(topicId, 0)!.startOffset)).toEqual([1, 1, 1]);
+  }));
+
+test('a log that is empty because the mirror starts at the latest offset stays there', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['a', 'b']);
+    await s.createMirror({ start: 'latest' });
+    await s.caughtUp(PLAIN);
+    await s.whilePaused(() => s.write(log, ['c']));
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['2:c']);
+  }));
