@@ -19,7 +19,7 @@ const ORDER = [
   'topics create', 'topics list', 'topics describe', 'topics alter', 'topics delete', 'configs alter', 'configs describe',
   'produce', 'topics offsets', 'consume', 'groups list', 'groups describe', 'groups reset-offsets', 'groups delete-offsets',
   'consume', 'groups delete', 'redrive',
-  'queues create', 'queues describe', 'queues inflight', 'queues reset', 'queues delete-offsets',
+  'queues create', 'queues list', 'queues describe', 'queues inflight', 'queues reset', 'queues delete-offsets',
   'transactions list', 'transactions describe', 'transactions abort', 'transactions find-hanging',
   'reassign apply', 'log dump', 'reassign balance', 'reassign drain', 'reassign topic', 'reassign list', 'reassign wait',
   'reassign cancel', 'elect-leaders', 'perf produce', 'perf consume', 'perf topics',

@@ -77,6 +77,31 @@ test('the command and the console show who holds a record, and a redrive brings 
   expect((await cluster.records('held')).map(({ value }) => String(value))).toEqual(['a', 'b', 'c', 'a']);
 });
 
+test.concurrent.each(['groups delete NAME', 'queues delete-offsets NAME --topic NAME'])(
+  '%s drops waiting dead letters only if it is told to',
+  async (command) => {
+    const name = `owing-${command.split(' ')[0]}`;
+    await create(name);
+    await run(`configs alter group ${name} --set errors.deadletterqueue.topic.name=dlq.missing`);
+    await using queue = (await cluster.client()).queue({ group: name, topics: [name] });
+    await (await queue[Symbol.asyncIterator]().next()).value!.reject('no such address');
+    await queue.close();
+    const line = command.replaceAll('NAME', name);
+    expect(await run(line)).toMatchObject({ code: 2, stderr: expect.stringContaining('--discard-dead-letters') });
+    expect(await json(`queues describe ${name}`)).toMatchObject({ archiving: 1 });
+    expect(await run(`${line} --discard-dead-letters`)).toMatchObject({ code: 0 });
+  },
+);
+
+test('list shows each queue with its backlog, and no consumer group', async () => {
+  await create('listed');
+  await run('groups reset-offsets readers --topic listed --to-earliest --execute');
+  const { code, stdout } = await run('queues list');
+  expect([code, stdout.includes('readers')]).toEqual([0, false]);
+  expect(stdout).toMatch(/^listed +0 +3 +0 +0 +0 +0 +stalled$/m);
+  expect((await json('queues list')).queues).toContainEqual(expect.objectContaining({ group: 'listed', ready: 3 }));
+});
+
 test('each mistake is named with its remedy', async () => {
   await create('wrong');
   await run('groups reset-offsets billing --topic wrong --to-earliest --execute');

@@ -9,26 +9,15 @@ import { sendBack } from '../../packages/cli/src/redrive/send-back.ts';
 import { moldau } from '../cli/moldau.ts';
 import { until } from '../kit/until.ts';
 import { fill, lagOf, newQueue } from './scenarios.ts';
+import { PASSWORD, SECURED, userOf } from './secured.ts';
 
-const PASSWORD = 'hunter2';
 let cluster: TestCluster;
 let root: Cluster;
 let worker: Cluster;
 
 beforeAll(async () => {
-  const users = ['root', 'worker'].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
-  const settings = {
-    'authorizer.class.name': 'moldau',
-    'super.users': 'User:root',
-    'offsets.topic.num.partitions': 1,
-    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
-    'sasl.enabled.mechanisms': 'PLAIN',
-    'listener.name.plaintext.plain.sasl.jaas.config': `org.apache.kafka.common.security.plain.PlainLoginModule required username="node" password="${PASSWORD}" ${users};`,
-  };
-  cluster = await startCluster({ brokers: 1, settings });
-  const as = (username: string) =>
-    cluster.client({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD });
-  [root, worker] = [await as('root'), await as('worker')];
+  cluster = await startCluster({ brokers: 1, settings: SECURED });
+  [root, worker] = [await userOf(cluster, 'root'), await userOf(cluster, 'worker')];
 });
 afterAll(() => cluster.stop());
 
@@ -97,7 +86,7 @@ test('createQueue needs the permissions that the manual lists, and leaves a runn
   await root.admin.createTopic({ name: 'own', partitions: 1 });
   await root.admin.addAcls([
     ...(['read', 'alter-configs', 'describe-configs'] as const).map((operation) => acl(operation, 'group', 'own')),
-    ...(['create', 'describe-configs'] as const).map((operation) => acl(operation, 'topic', 'dlq.own')),
+    ...(['create', 'describe-configs', 'write'] as const).map((operation) => acl(operation, 'topic', 'dlq.own')),
     acl('read', 'topic', 'own'),
   ]);
   const own = { group: 'own', topics: ['own'] };

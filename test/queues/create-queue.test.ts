@@ -84,3 +84,22 @@ test('it rejects a dead-letter topic that the queue has read before', async () =
   await expect(looped).rejects.toThrow(/its own dead-letter topic dlq.first.*delete/);
   expect(await client.admin.describeQueue('second')).toMatchObject({ deadLetterTopic: 'dlq.second' });
 });
+
+test('it rejects a compacted dead-letter topic, and only warns if the queue already uses it', async () => {
+  const warnings: string[] = [];
+  const ignore = () => {};
+  const logger = { debug: ignore, info: ignore, error: ignore, warn: (_: object, text: string) => warnings.push(text) };
+  const { admin } = await cluster.client({ logger });
+  const setPolicy = (policy: string) =>
+    admin.alterConfigs({ type: 'topic', name: 'dlq.keyed' }, { set: { 'cleanup.policy': policy } });
+  await admin.createTopics([{ name: 'keyed' }, { name: 'dlq.keyed', configs: { 'cleanup.policy': 'compact,delete' } }]);
+  const queue = { group: 'keyed', topics: ['keyed'] };
+  await expect(admin.createQueue(queue)).rejects.toThrow(/dlq.keyed is compacted.*cleanup.policy=delete/);
+  await expect(admin.describeQueue('keyed')).rejects.toMatchObject({ error: 'GROUP_ID_NOT_FOUND' });
+  await setPolicy('delete');
+  await admin.createQueue(queue);
+  expect(warnings.splice(0)).toEqual([expect.stringContaining('max.message.bytes')]);
+  await setPolicy('compact');
+  await admin.createQueue(queue);
+  expect(warnings).toEqual([expect.stringContaining('is compacted')]);
+});

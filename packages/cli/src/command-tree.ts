@@ -52,6 +52,7 @@ export const commandTree: readonly CommandEntry[] = [
 
   { usage: 'queues', summary: 'Manage queues, which are share groups', commands: [
     { usage: 'create <group>', summary: 'Create a queue and its dead-letter topic, or change its settings', load: () => import('./commands/queues/create.ts') },
+    { usage: 'list', summary: 'List the queues, their workers and their backlogs', load: () => import('./commands/queues/list.ts') },
     { usage: 'describe <group>', summary: "Show a queue's progress, its workers, and why it is stalled", load: () => import('./commands/queues/describe.ts') },
     { usage: 'inflight <group>', summary: 'List the records that the workers of a queue hold', load: () => import('./commands/queues/inflight.ts') },
     { usage: 'reset <group>', summary: 'Make a queue start again at other offsets', load: () => import('./commands/queues/reset.ts') },

@@ -31,6 +31,7 @@ import type {
 import { GroupAdmin } from './admin/group-admin.ts';
 import type {
   AlterGroupOffsetsOptions,
+  DeleteGroupOptions,
   GroupDescription,
   GroupLag,
   GroupLagOptions,
@@ -324,16 +325,19 @@ export class Admin {
     return this.#groups.deleteGroupOffsets(group, partitions, options);
   }
 
-  /** Deletes groups with their committed offsets. A group that has members is kept and gets `NON_EMPTY_GROUP`. */
-  deleteGroups(groups: readonly string[], options: CallOptions = {}): Promise<GroupResult[]> {
+  /**
+   * Deletes groups with their committed offsets. A group that has members is kept and gets `NON_EMPTY_GROUP`. A queue
+   * whose failed records still wait for their dead letters gets `POLICY_VIOLATION`.
+   */
+  deleteGroups(groups: readonly string[], options: DeleteGroupOptions = {}): Promise<GroupResult[]> {
     return this.#groups.deleteGroups(groups, options);
   }
 
   /**
    * Sets up a share group as a queue: it creates the dead-letter topic, sets the group's settings, and stores where the
    * group starts. Calling it again keeps the progress, and changes only the settings that it is given.
-   * @throws `GROUP_ID_NOT_FOUND` if the id belongs to a consumer group, and `UNKNOWN_TOPIC_OR_PARTITION` if a topic is
-   * missing.
+   * @throws `GROUP_ID_NOT_FOUND` if the id belongs to a consumer group, `UNKNOWN_TOPIC_OR_PARTITION` if a topic is
+   * missing, and `INVALID_CONFIG` if a new dead-letter topic of the queue is compacted.
    */
   createQueue(queue: NewQueue, options: CallOptions = {}): Promise<void> {
     return this.#queues.createQueue(queue, options);
@@ -362,9 +366,10 @@ export class Admin {
 
   /**
    * Deletes the progress of a queue in topics that it no longer reads.
-   * @throws `NON_EMPTY_GROUP` if the queue has workers, and `UNKNOWN_TOPIC_OR_PARTITION` if it has no progress in a topic.
+   * @throws `NON_EMPTY_GROUP` if the queue has workers, `UNKNOWN_TOPIC_OR_PARTITION` if it has no progress in a topic, and
+   * `POLICY_VIOLATION` if failed records of these topics still wait for their dead letters.
    */
-  deleteQueueOffsets(group: string, topics: readonly string[], options: CallOptions = {}): Promise<void> {
+  deleteQueueOffsets(group: string, topics: readonly string[], options: DeleteGroupOptions = {}): Promise<void> {
     return this.#queues.deleteQueueOffsets(group, topics, options);
   }
 

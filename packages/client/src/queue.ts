@@ -91,6 +91,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
     this.#host.handle({ type: 'metadata', view: metadata.view });
     const watched = {
       unserved: () => this.#machine.unserved(ports.clock.now()),
+      atWaitingLimit: () => this.#machine.atWaitingLimit(),
       isJoining: () => this.#member.isActive && this.#member.epoch === 0,
     };
     this.#stalls = new StallWatch(ports, watched, this.#jobHost.reporter);

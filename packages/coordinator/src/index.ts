@@ -13,6 +13,7 @@ export type { GroupSurvey, TopicCommits } from './group/group-survey.ts';
 export { type OffsetRange, OffsetRanges } from './group/share/offset-ranges.ts';
 export { SHARE_MEMBER_ID_MAX } from './group/share/share-heartbeat.ts';
 export {
+  FINISHED_RANGE,
   RecordState,
   type ShareOpening,
   type ShareOperation,
@@ -20,6 +21,7 @@ export {
   type ShareResult,
   type StoredRange,
   type StoredShareState,
+  suspectThreshold,
 } from './group/share/share-state.ts';
 export { checkGroupId, checkGroupRequest, checkTransactionalId, type ExceededLimit } from './request-limits.ts';
 export type {

@@ -7,6 +7,7 @@ import { nodeSetting } from './node-setting.ts';
 import { topicNameError } from './topic-names.ts';
 
 export const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
+export const COPIES_RECORD = 'errors.deadletterqueue.copy.record.enable';
 /** The topic config with which a topic's owner allows share groups to write to it. */
 export const ACCEPTS_DEAD_LETTERS = 'errors.deadletterqueue.group.enable';
 const DEAD_LETTER_PREFIX = 'errors.deadletterqueue.topic.name.prefix';
@@ -47,7 +48,7 @@ export function shareGroupSettings(image: Image, configuration: Configuration, g
     offsetReset: offsetResetOf(String(own('share.auto.offset.reset'))),
     isReadCommitted: own('share.isolation.level') === 'read_committed',
     deadLetterTopic: features.get(SHARE_VERSION) === 1 ? '' : String(own(DEAD_LETTER_TOPIC)),
-    copiesRecord: own('errors.deadletterqueue.copy.record.enable') === true,
+    copiesRecord: own(COPIES_RECORD) === true,
     backoffMs: Number(own('share.retry.backoff.ms')),
     backoffMaxMs: Number(own('share.retry.backoff.max.ms')),
   };

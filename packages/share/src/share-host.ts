@@ -7,6 +7,7 @@ import type {
   Logger,
   NodeId,
   Timers,
+  TopicId,
   Transport,
 } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
@@ -32,6 +33,10 @@ export interface ShareHost {
 }
 
 export interface ShareCoordinators {
+  /** False until the cluster has `__consumer_offsets`, and so before its first group. */
+  exist(): boolean;
+  /** Asks this broker's coordinator for a group's topics. `done` receives undefined if it cannot tell. */
+  topicsOf(groupId: string, done: (topics: readonly TopicId[] | undefined) => void): void;
   /** The broker that coordinates the group, or NO_LEADER. */
   coordinatorOf(groupId: string): NodeId;
   /** Submits a call to this broker's coordinator. After an error code, the call may still take effect. */

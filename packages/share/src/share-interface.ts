@@ -55,6 +55,8 @@ export interface ShareFetchRequest {
   readonly isRecordLimit: boolean;
   /** False excludes isolated records, because the client holds one from another broker. */
   readonly takesIsolated: boolean;
+  /** Whether the client can hold several suspects, if they come in one response. */
+  readonly takesSuspectSets?: boolean;
   /** Called before each acquisition, so that a fetch that waits notices a revoked permission. */
   authorize?(topicId: TopicId): ShareError | undefined;
 }
@@ -71,7 +73,7 @@ export interface AcquiredRecords {
   readonly batches: readonly Buffer[];
   readonly bytes: number;
   readonly ranges: readonly AcquiredRange[];
-  /** The response has only this record, because its earlier deliveries were lost and it may crash its consumer. */
+  /** The records are suspects: their earlier deliveries were lost, so one of them may crash its consumer. */
   readonly isIsolated: boolean;
   /** Whether the partition has more records to deliver now. */
   readonly hasMore: boolean;
@@ -140,6 +142,8 @@ export interface SharePartitionStatus extends TopicIdPartition {
   readonly highWatermark: number;
   /** The number of unfinished records below `endOffset`, by state. */
   readonly records: Readonly<Record<'available' | 'delayed' | 'acquired' | 'archiving', number>>;
+  /** How many of the available records are suspects. */
+  readonly suspects: number;
   readonly stall: StallCause | undefined;
   /** Why the last attempt to write dead letters failed. */
   readonly deadLetterError: string | undefined;

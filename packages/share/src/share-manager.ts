@@ -18,10 +18,12 @@ import type {
   TopicIdPartition,
 } from './share-interface.ts';
 import { CoordinatorLink } from './state/coordinator-link.ts';
+import { GroupTopics } from './state/group-topics.ts';
 
 /** Serves share groups from the partitions that this broker leads. Without a group, it has no timer and no stream. */
 export class ShareManager implements Shares {
   observer: ShareObserver | undefined;
+  readonly topics: GroupTopics;
   readonly #host: ShareHost;
   readonly #groups = new IdMap<LedGroup>();
   readonly #link: CoordinatorLink;
@@ -33,6 +35,7 @@ export class ShareManager implements Shares {
 
   constructor(host: ShareHost) {
     this.#host = host;
+    this.topics = new GroupTopics(host);
     this.#link = new CoordinatorLink(host);
     this.#deadLetters = new DeadLetterTopics(host);
     this.#reminders = new DeadLetterReminders(host, (groupId, partitions) => {
@@ -114,6 +117,7 @@ export class ShareManager implements Shares {
       [methods.Shares.State.path, this.#link.accept],
       [methods.Shares.Append.path, this.#deadLetters.accept],
       [methods.Shares.Resume.path, this.#reminders.accept],
+      [methods.Shares.Topics.path, this.topics.accept],
     ];
   }
 

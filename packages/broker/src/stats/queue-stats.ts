@@ -8,18 +8,27 @@ import { UNKNOWN } from './topic-progress.ts';
 type Progress = messages.client.QueueProgress;
 
 /** Returns a share group's stored progress in the partitions that still exist. `now` is wall-clock time. */
-export function storedProgress(survey: GroupSurvey, image: ClusterImage, groupId: string, now: number): Progress[] {
+export function storedProgress(
+  survey: GroupSurvey,
+  image: ClusterImage,
+  groupId: string,
+  now: number,
+  suspectThreshold = Number.POSITIVE_INFINITY,
+): Progress[] {
   return survey.shareStates(groupId).flatMap(({ topicId, partition, stateId, startOffset, endOffset, ranges }) => {
     const topic = image.topics.get(topicId)?.name;
     if (topic === undefined) return [];
-    const counts = { available: 0, acquired: 0, delayed: 0, archiving: 0 };
+    const counts = { available: 0, acquired: 0, delayed: 0, archiving: 0, suspects: 0 };
     const progress = { topic, partition, stateId, startOffset, endOffset, ...counts };
-    for (const { firstOffset, lastOffset, state, dueTime } of ranges) {
+    for (const { firstOffset, lastOffset, state, dueTime, lostDeliveries } of ranges) {
       const records = lastOffset - firstOffset + 1;
       if (state === RecordState.ACQUIRED) progress.acquired += records;
       else if (state === RecordState.ARCHIVING) progress.archiving += records;
       else if (dueTime > now) progress.delayed += records;
-      else progress.available += records;
+      else {
+        progress.available += records;
+        if (lostDeliveries >= suspectThreshold) progress.suspects += records;
+      }
     }
     return progress;
   });

@@ -11,6 +11,9 @@ export function explainGroupError(group: string, { error, message }: Pick<Moldau
     case 'GROUP_SUBSCRIBED_TO_TOPIC':
     case 'UNKNOWN_MEMBER_ID':
       return `group '${group}' has members; stop its consumers first (moldau groups describe ${shellWord(group)} --members names them)`;
+    case 'POLICY_VIOLATION':
+      if (!message.includes('dead letters')) return message;
+      return `failed records of queue '${group}' still wait for their dead letters, and moldau queues describe ${shellWord(group)} says why; add --discard-dead-letters to drop them`;
     case 'COORDINATOR_LOAD_IN_PROGRESS':
     case 'COORDINATOR_NOT_AVAILABLE':
     case 'NOT_COORDINATOR':

@@ -19,7 +19,7 @@ export function throwExplainedForQueue(group: string): (error: unknown) => never
       'rejected',
       error.parts().what.endsWith('is a consumer group')
         ? `'${group}' is a consumer group, not a queue; use moldau groups for it, and give the queue another id`
-        : `no queue '${group}'; see moldau groups list --type share, or run moldau queues create ${word} --topic TOPIC`,
+        : `no queue '${group}'; see moldau queues list, or run moldau queues create ${word} --topic TOPIC`,
     );
   };
 }

@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, type ErrorCode, Errors, invalidCall } from '@moldau/core';
+import { checkIsList, checkOptions, type ErrorCode, Errors, invalidCall, MoldauError } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import type { TopicPartition } from '../record.ts';
 import type { Authenticated } from '../required-permission.ts';
@@ -7,6 +7,7 @@ import type { AdminParts } from './admin-parts.ts';
 import { type CoordinatorCallOptions, CoordinatorCalls, type CoordinatorReply } from './coordinator-calls.ts';
 import type {
   AlterGroupOffsetsOptions,
+  DeleteGroupOptions,
   GroupDescription,
   GroupLag,
   GroupLagOptions,
@@ -17,7 +18,7 @@ import type {
   ListGroupsOptions,
   NewGroupOffset,
 } from './group-contract.ts';
-import { groupError } from './group-error.ts';
+import { DEAD_LETTERS_WAIT, groupError } from './group-error.ts';
 import { listGroups } from './list-groups.ts';
 import { byTopicPartition, measureLag } from './measure-lag.ts';
 
@@ -100,17 +101,19 @@ export class GroupAdmin {
     return this.#changeOffsets(methods.Groups.DeleteOffsets, group, { group, partitions: requested }, options);
   }
 
-  async deleteGroups(groups: readonly string[], options: CallOptions): Promise<GroupResult[]> {
+  async deleteGroups(groups: readonly string[], options: DeleteGroupOptions): Promise<GroupResult[]> {
     checkIsList(groups, "deleteGroups(['billing'])");
-    checkOptions(options, callOptions);
+    checkOptions(options, { ...callOptions, discardDeadLetters: true });
     const replies = await this.#coordinators.send(
       methods.Groups.Delete,
       groups,
-      (batch) => ({ groups: batch }),
+      (batch) => ({ groups: batch, discardsDeadLetters: options.discardDeadLetters === true }),
       (response) => response.groups,
       this.#limits(options),
     );
     return replies.map(({ reply: { group, error }, repeated }) => {
+      if (error === Errors.POLICY_VIOLATION)
+        return { group, error: new MoldauError('POLICY_VIOLATION', `queue ${group}`, { hint: DEAD_LETTERS_WAIT }) };
       const wasDeletedEarlier = repeated && error === Errors.GROUP_ID_NOT_FOUND;
       return {
         group,

@@ -118,3 +118,9 @@ export interface GroupLag extends GroupDescription {
   /** Every partition that has a committed offset or is assigned to a member. For a queue, use {@link Admin.describeQueue}. */
   readonly partitions: readonly PartitionLag[];
 }
+
+/** The options of {@link Admin.deleteGroups} and {@link Admin.deleteQueueOffsets}. */
+export interface DeleteGroupOptions extends CallOptions {
+  /** Deletes even if failed records of a queue still wait for their dead letters, which are then never written. */
+  readonly discardDeadLetters?: boolean;
+}

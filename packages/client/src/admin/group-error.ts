@@ -5,6 +5,9 @@ const IN_USE = 'the group has members: stop its consumers first; admin.describeG
 const UNKNOWN_PARTITION =
   'check the topic name and the partition number; admin.metadata() lists all topics and their partitions';
 
+export const DEAD_LETTERS_WAIT =
+  'failed records still wait for their dead letters, and admin.describeQueue() says why; pass discardDeadLetters: true to drop them';
+
 /** Hints by error code. They are worded for an administrator, not for a member of the group. */
 const hints: Readonly<Record<number, string>> = {
   [Errors.UNKNOWN_MEMBER_ID]: IN_USE,

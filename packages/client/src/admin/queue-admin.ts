@@ -1,12 +1,4 @@
-import {
-  checkIsList,
-  checkOptions,
-  DEAD_LETTER_TOPIC_CONFIGS,
-  Errors,
-  errorInfo,
-  invalidCall,
-  MoldauError,
-} from '@moldau/core';
+import { checkIsList, checkOptions, Errors, errorInfo, invalidCall, MoldauError } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import { checkGroupAndTopics } from '../queue/queue-options.ts';
 import type { TopicPartition } from '../record.ts';
@@ -17,9 +9,10 @@ import type { AdminParts } from './admin-parts.ts';
 import type { ClusterAdmin } from './cluster-admin.ts';
 import { type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
 import type { GroupAdmin } from './group-admin.ts';
-import type { GroupDescription, GroupOffsetResult } from './group-contract.ts';
-import { groupError } from './group-error.ts';
+import type { DeleteGroupOptions, GroupDescription, GroupOffsetResult } from './group-contract.ts';
+import { DEAD_LETTERS_WAIT, groupError } from './group-error.ts';
 import { byTopicPartition } from './measure-lag.ts';
+import { prepareDeadLetterTopic } from './prepare-dead-letter-topic.ts';
 import { checkNewQueue, DEAD_LETTER_TOPIC, OFFSET_RESET, queueConfigs } from './queue-configs.ts';
 import type {
   DescribeQueueOptions,
@@ -42,7 +35,6 @@ interface OtherAdmins {
   readonly groups: GroupAdmin;
 }
 
-const ACCEPTS_DEAD_LETTERS = { 'errors.deadletterqueue.group.enable': 'true' };
 const INFLIGHT_LIMIT = 1000;
 const INFLIGHT_LIMIT_MAX = 100_000;
 /** The dead-letter topic may be missing or offline, which must not hold up the description. */
@@ -77,7 +69,7 @@ export class QueueAdmin {
     if (configs!.error !== undefined) throw configs!.error;
     const own = configs!.entries.filter(({ source }) => source === 'group');
     const set = queueConfigs(queue, new Map(own.map(({ name, value }) => [name, value])));
-    const { [DEAD_LETTER_TOPIC]: deadLetterTopic = '', ...others } = set;
+    const deadLetterTopic = set[DEAD_LETTER_TOPIC] ?? '';
     const stored = existing === undefined ? [] : (await this.#progress(group, options)).partitions;
     const readsOwnLetters = (hint: string) =>
       new MoldauError('INVALID_CONFIG', `queue ${group} would read its own dead-letter topic ${deadLetterTopic}`, {
@@ -87,8 +79,13 @@ export class QueueAdmin {
     if (topics.includes(deadLetterTopic)) throw readsOwnLetters('name another deadLetterTopic');
     if (stored.some(({ topic }) => topic === deadLetterTopic))
       throw readsOwnLetters("name another deadLetterTopic, or first delete the queue's offsets in that topic");
-    await cluster.alterConfigs(resource, { set: others }, { ...options, validateOnly: true });
-    if (deadLetterTopic !== '') await this.#createDeadLetterTopic(resource, deadLetterTopic, options);
+    if (deadLetterTopic !== '') {
+      // The brokers check the name and the permissions, so that a failure leaves no topic behind.
+      await cluster.alterConfigs(resource, { set }, { ...options, validateOnly: true });
+      const isInUse = own.some(({ name, value }) => name === DEAD_LETTER_TOPIC && value === deadLetterTopic);
+      const parts = { ...this.#others, warn: this.#parts.ports.warn };
+      await prepareDeadLetterTopic(parts, deadLetterTopic, isInUse, options);
+    }
     await cluster.alterConfigs(resource, { set }, options);
     await this.#storeStart(group, set[OFFSET_RESET]!, without(partitions, stored), options);
   }
@@ -154,10 +151,11 @@ export class QueueAdmin {
     });
   }
 
-  async deleteQueueOffsets(group: string, topics: readonly string[], options: CallOptions): Promise<void> {
+  async deleteQueueOffsets(group: string, topics: readonly string[], options: DeleteGroupOptions): Promise<void> {
     checkIsList(topics, "deleteQueueOffsets('mail', ['orders'])");
-    checkOptions(options, callOptions);
-    const { results } = await this.#send(methods.Queues.DeleteOffsets, { group, topics }, 'DELETE', options);
+    checkOptions(options, { ...callOptions, discardDeadLetters: true });
+    const request = { group, topics, discardsDeadLetters: options.discardDeadLetters === true };
+    const { results } = await this.#send(methods.Queues.DeleteOffsets, request, 'DELETE', options);
     const failed = results.find(({ error }) => error !== Errors.NONE);
     if (failed === undefined) return;
     const { topic, error } = failed;
@@ -182,23 +180,6 @@ export class QueueAdmin {
       if (error !== undefined) throw error;
       return partitions.map(({ partition }) => ({ topic, partition }));
     });
-  }
-
-  async #createDeadLetterTopic(
-    group: { type: 'group'; name: string },
-    name: string,
-    options: CallOptions,
-  ): Promise<void> {
-    const { cluster, topics } = this.#others;
-    // The brokers check the name, so that a wrong one leaves no topic behind.
-    await cluster.alterConfigs(group, { set: { [DEAD_LETTER_TOPIC]: name } }, { ...options, validateOnly: true });
-    const [configs] = await cluster.describeConfigs([{ type: 'topic', name }], options);
-    const [accepts] = Object.keys(ACCEPTS_DEAD_LETTERS);
-    if (configs!.entries.some((entry) => entry.name === accepts && entry.value === 'true')) return;
-    const [created] = await topics.createTopics([{ name, configs: DEAD_LETTER_TOPIC_CONFIGS }], options);
-    if (created!.error?.error === 'TOPIC_ALREADY_EXISTS')
-      await cluster.alterConfigs({ type: 'topic', name }, { set: ACCEPTS_DEAD_LETTERS }, options);
-    else if (created!.error !== undefined) throw created!.error;
   }
 
   /**
@@ -245,8 +226,8 @@ export class QueueAdmin {
   #partition(group: string, stored: Progress, found: AtLeader): QueuePartitionDescription {
     const leader = 'locks' in found && found.error === Errors.NONE ? found : undefined;
     const { topic, partition } = stored;
-    const { startOffset, endOffset, available, acquired, delayed, archiving } = leader?.progress ?? stored;
-    const counts = { topic, partition, startOffset, inflight: acquired, delayed, archiving };
+    const { startOffset, endOffset, available, acquired, delayed, archiving, suspects } = leader?.progress ?? stored;
+    const counts = { topic, partition, startOffset, inflight: acquired, delayed, archiving, suspects };
     if (leader === undefined) {
       const unknown = {
         logStartOffset: -1,
@@ -349,6 +330,7 @@ export class QueueAdmin {
 
 const hints: Readonly<Record<number, string>> = {
   [Errors.NON_EMPTY_GROUP]: 'stop its workers first; admin.describeQueue() lists them',
+  [Errors.POLICY_VIOLATION]: DEAD_LETTERS_WAIT,
   [Errors.GROUP_ID_NOT_FOUND]: "admin.listGroups({ types: ['share'] }) lists all queues",
 };
 

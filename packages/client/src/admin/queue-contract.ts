@@ -20,7 +20,7 @@ export interface NewQueue {
   readonly backoff?: { readonly initialMs?: number; readonly maxMs?: number };
   /**
    * The topic for the records that fail for good. Its name must begin with `dlq.`, and defaults to `dlq.` and the group.
-   * It is created if it is missing. With null, such records are discarded.
+   * It is created if it is missing, and must not be compacted. With null, such records are discarded.
    */
   readonly deadLetterTopic?: string | null;
   /** Defaults to `read_committed`, which skips aborted transactions and waits for open ones. */
@@ -67,6 +67,8 @@ export interface QueuePartitionDescription extends TopicPartition {
   readonly lag: number;
   /** The records that a worker could take now, or -1 with an `error`. */
   readonly ready: number;
+  /** How many of the ready records are suspected of crashing their workers, and so are delivered in separate sets. */
+  readonly suspects: number;
   /** The records that workers hold. */
   readonly inflight: number;
   /** The records that wait for their next attempt. */

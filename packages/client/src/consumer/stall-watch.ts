@@ -17,6 +17,8 @@ type StallReporter = Pick<ConsumerReporter, 'stalled' | 'recovered'>;
 
 export interface WatchedConsumer {
   unserved(): readonly TopicPartition[];
+  /** The partitions of a queue that deliver no new records, because too many wait. */
+  atWaitingLimit?(): readonly TopicPartition[];
   isJoining(): boolean;
 }
 
@@ -64,7 +66,9 @@ export class StallWatch {
 
   #check(): void {
     const now = this.#ports.clock.now();
-    const unserved = this.#consumer.unserved();
+    const silent = this.#consumer.unserved();
+    const full = silent.length > 0 ? [] : (this.#consumer.atWaitingLimit?.() ?? []);
+    const unserved = [...silent, ...full];
     this.#unserved = new Map(unserved.map(partitionName).map((name) => [name, (this.#unserved.get(name) ?? 0) + 1]));
     this.#joining = this.#consumer.isJoining() ? this.#joining + 1 : 0;
     if (this.#stalledAt !== undefined) {
@@ -73,7 +77,7 @@ export class StallWatch {
       this.#stalledAt = undefined;
     } else if (this.#joining >= JOINING_CHECKS || this.#unserved.values().some((count) => count >= UNSERVED_CHECKS)) {
       this.#stalledAt = now;
-      this.#reporter.stalled(stallError(unserved), unserved);
+      this.#reporter.stalled(full.length > 0 ? waitingLimitError(full) : stallError(silent), unserved);
     }
   }
 }
@@ -82,7 +86,17 @@ function stallError(partitions: readonly TopicPartition[]): MoldauError {
   const options = { hint: DIAGNOSIS_HINT, isLocal: true };
   if (partitions.length === 0)
     return new MoldauError('COORDINATOR_NOT_AVAILABLE', 'the consumer cannot join its group', options);
+  return new MoldauError('BROKER_NOT_AVAILABLE', `no broker responds to fetches of ${namesOf(partitions)}`, options);
+}
+
+function waitingLimitError(partitions: readonly TopicPartition[]): MoldauError {
+  const what = `so many records of ${namesOf(partitions)} wait for another attempt or a dead letter that no new ones are delivered`;
+  const hint = "find out why the jobs fail, or raise the brokers' group.share.partition.max.waiting.records";
+  return new MoldauError('POLICY_VIOLATION', what, { hint, isLocal: true });
+}
+
+function namesOf(partitions: readonly TopicPartition[]): string {
   const names = partitions.slice(0, NAMED_PARTITIONS_MAX).map(partitionName).join(', ');
   const more = partitions.length > NAMED_PARTITIONS_MAX ? ` and ${partitions.length - NAMED_PARTITIONS_MAX} more` : '';
-  return new MoldauError('BROKER_NOT_AVAILABLE', `no broker responds to fetches of ${names}${more}`, options);
+  return `${names}${more}`;
 }

@@ -32,7 +32,10 @@ export class HeldLocks {
   /** It may contain locks that have been returned since. */
   #ready = new Fifo<Lock>();
   #readyCount = 0;
-  #suspect: Lock | undefined;
+  /** All of them came in one response, so that the broker knows which records a crash counts against. */
+  readonly #suspects = new Set<Lock>();
+  readonly #readySuspects = new Set<Lock>();
+  #takesSuspects = true;
 
   constructor(owner: LockOwner) {
     this.#owner = owner;
@@ -44,7 +47,12 @@ export class HeldLocks {
   }
 
   get holdsSuspect(): boolean {
-    return this.#suspect !== undefined;
+    return this.#suspects.size > 0;
+  }
+
+  /** Call it before adding the records of a response. */
+  beginResponse(): void {
+    this.#takesSuspects = !this.holdsSuspect;
   }
 
   /** Takes a delivered record. Returns false if the worker has no room for it, and gives it back. */
@@ -75,7 +83,7 @@ export class HeldLocks {
       renewAt: NEVER,
       renewal: undefined,
     };
-    if (this.free <= 0 || (isSuspect && this.holdsSuspect)) {
+    if (this.free <= 0 || (isSuspect && !this.#takesSuspects)) {
       this.#owner.acknowledge(lock, { type: AckType.return });
       return false;
     }
@@ -83,7 +91,7 @@ export class HeldLocks {
     this.#all.add(lock);
     partition.locks.set(record.offset, lock);
     this.#readyCount++;
-    if (isSuspect) this.#suspect = lock;
+    if (isSuspect) for (const suspects of [this.#suspects, this.#readySuspects]) suspects.add(lock);
     else this.#ready.push(lock);
     return true;
   }
@@ -91,10 +99,12 @@ export class HeldLocks {
   /** Returns the next record to start, if a slot is free. */
   start(maySuspectStart: () => boolean): Lock | undefined {
     if (this.wanted === 0 || this.#readyCount === 0) return undefined;
-    let lock = this.#suspect?.state === 'ready' && maySuspectStart() ? this.#suspect : this.#ready.shift();
+    const [suspect] = this.#readySuspects;
+    let lock = suspect !== undefined && maySuspectStart() ? suspect : this.#ready.shift();
     while (lock !== undefined && lock.state !== 'ready') lock = this.#ready.shift();
     if (lock === undefined) return undefined;
     lock.state = 'running';
+    this.#readySuspects.delete(lock);
     this.#readyCount--;
     this.wanted--;
     return lock;
@@ -104,7 +114,8 @@ export class HeldLocks {
   settle(lock: Lock, decision: Decision | undefined, done?: Acknowledgement['done']): void {
     this.#forget(lock);
     lock.state = 'settled';
-    if (this.#suspect === lock) this.#suspect = undefined;
+    this.#suspects.delete(lock);
+    this.#readySuspects.delete(lock);
     if (decision !== undefined) this.#owner.acknowledge(lock, decision, done);
   }
 

@@ -31,6 +31,8 @@ export class QueueLink implements BrokerLinkState {
   deliveryLimit = 0;
   received = 0;
   holdsSuspect = false;
+  /** The partitions in which so many records wait that the broker delivers no new ones. */
+  atWaitingLimit: readonly messages.client.ConsumedPartition[] = [];
   /** Whether the broker has a backlog. */
   more = false;
   isNew = true;

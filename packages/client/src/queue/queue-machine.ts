@@ -105,6 +105,15 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
       .map(({ topic, partition }) => ({ topic, partition }));
   }
 
+  /** The partitions that deliver no new records because too many wait, while a loop waits for records. */
+  atWaitingLimit(): TopicPartition[] {
+    if (this.#loop === undefined) return [];
+    const stalled = [...this.#links].flatMap((link) =>
+      link.atWaitingLimit.flatMap((each) => this.#routes.get(each) ?? []),
+    );
+    return stalled.map(({ topic, partition }) => ({ topic, partition }));
+  }
+
   handle(input: QueueInput, now: Instant): void {
     this.#now = now;
     // Returned records leave at once, because a handler that starts now may stop the process.
@@ -124,7 +133,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
     return this.#deadline;
   }
 
-  /** A suspect record starts only when no other can be on its way here, so that a crash counts against it alone. */
+  /** A suspect record starts only when no other can be on its way here, so that a crash counts against its set alone. */
   #nextJob() {
     return this.#locks.start(() => [...this.#links].every((link) => link.holdsSuspect && !link.hasBarrier));
   }
@@ -225,6 +234,8 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
         (index) => acknowledgementErrors[index] ?? Errors.UNKNOWN_SERVER_ERROR,
       );
     for (const dropped of response.dropped) this.#onDropped(link, dropped);
+    link.atWaitingLimit = response.atWaitingLimit?.partitions ?? link.atWaitingLimit;
+    this.#locks.beginResponse();
     return response.deliveries.filter((delivery) => !this.#onDelivery(link, delivery)).length > 0;
   }
 
@@ -400,6 +411,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
       partitions,
       deliveryLimit,
       holdsSuspect,
+      takesSuspectSets: true,
       acknowledgements,
     };
     this.#effects.push({ type: 'send', connection, message });

@@ -9,6 +9,7 @@ import {
   planReset,
   type ResetTarget,
   rowError,
+  shellWord,
   topicPartitionName,
 } from '@moldau/operations';
 import type { messages } from '@moldau/rpc';
@@ -134,6 +135,11 @@ function worstOf(rows: readonly { readonly verdict: string }[]): LagStatus | nul
 
 async function deleteGroup({ cluster, params }: RequestContext): Promise<object> {
   const [result] = await cluster.admin.deleteGroups([params.group!]);
+  if (result!.error?.error === 'POLICY_VIOLATION') {
+    const remedy = `to drop them, run moldau groups delete ${shellWord(params.group!)} --discard-dead-letters`;
+    const what = `queue '${params.group}' was not deleted`;
+    throw new HttpError(409, 'POLICY_VIOLATION', what, 'failed records still wait for their dead letters', remedy);
+  }
   if (result!.error !== undefined) throw explained(params.group!, result!.error);
   return { group: params.group };
 }

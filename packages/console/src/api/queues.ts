@@ -29,6 +29,6 @@ async function inflight({ cluster, params }: RequestContext): Promise<InflightLi
 function throwExplained(group: string): (error: MoldauError) => never {
   return (error) => {
     if (error.error !== 'GROUP_ID_NOT_FOUND') throw error;
-    throw new HttpError(404, error.error, `no queue '${group}'`, '', 'see moldau groups list --type share');
+    throw new HttpError(404, error.error, `no queue '${group}'`, '', 'see moldau queues list');
   };
 }

@@ -49,7 +49,11 @@ export interface GroupCalls {
     };
     readonly response: { readonly errorCode: ErrorCode; readonly stored: readonly boolean[] };
   };
-  readonly deleteGroup: { readonly request: { readonly groupId: string }; readonly response: { errorCode: ErrorCode } };
+  /** Without `discardsDeadLetters`, a share group whose records wait for their dead letters gets POLICY_VIOLATION. */
+  readonly deleteGroup: {
+    readonly request: { readonly groupId: string; readonly discardsDeadLetters?: boolean };
+    readonly response: { errorCode: ErrorCode; errorMessage?: string };
+  };
   readonly describeGroup: {
     readonly request: { readonly groupId: string };
     readonly response: ResponseInputOf<'describeGroups'>['groups'][number];
@@ -79,7 +83,10 @@ export interface GroupCalls {
     readonly request: RequestOf<'alterShareGroupOffsets'> & { readonly keepsStarts?: boolean };
     readonly response: ResponseInputOf<'alterShareGroupOffsets'>;
   };
-  readonly deleteShareGroupOffsets: Whole<'deleteShareGroupOffsets'>;
+  readonly deleteShareGroupOffsets: {
+    readonly request: RequestOf<'deleteShareGroupOffsets'> & { readonly discardsDeadLetters?: boolean };
+    readonly response: ResponseInputOf<'deleteShareGroupOffsets'>;
+  };
   /** A partition leader's call. The results are in the order of the operations. */
   readonly shareState: {
     readonly request: { readonly groupId: string; readonly operations: readonly ShareOperation[] };

@@ -74,7 +74,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
       case 'copyOffsets':
         return copyOffsets(input, group, this.#offsets, this.#ports, at);
       case 'deleteGroup':
-        return deleteGroup(input, group, this.#offsets);
+        return deleteGroup(input, group, this.#offsets, this.#ports);
       case 'describeGroup':
         return describeGroup(input, group);
       case 'shareGroupHeartbeat':

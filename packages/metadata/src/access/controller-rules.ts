@@ -14,6 +14,7 @@ import {
   perRequest,
   unlessOnCluster,
 } from './access-rule.ts';
+import { authorizeDeadLetters, type ConfigChange } from './dead-letter-rule.ts';
 
 const { CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = Operation;
 const { TOPIC, GROUP, CLUSTER } = AclResource;
@@ -90,15 +91,12 @@ export const controllerRules: AccessRules<ForwardedName> = {
     const denial = authorizeTopic(context, ALTER, name);
     return denial && { name, ...denial };
   }),
-  alterConfigs: perItem('alterConfigs', 'resources', 'responses', (resource, context) => {
-    // AlterConfigs removes the configs that the request omits, so those count as changed too.
-    const present = context.image.configs.of(resource.resourceType as ResourceType, resource.resourceName);
-    return denyConfigChange(resource, [...present.keys(), ...resource.configs.map(({ name }) => name)], context);
-  }),
-  incrementalAlterConfigs: perItem('incrementalAlterConfigs', 'resources', 'responses', (resource, context) => {
-    const names = resource.configs.map(({ name }) => name);
-    return denyConfigChange(resource, names, context);
-  }),
+  alterConfigs: perItem('alterConfigs', 'resources', 'responses', (resource, context) =>
+    denyConfigChange(resource, true, context),
+  ),
+  incrementalAlterConfigs: perItem('incrementalAlterConfigs', 'resources', 'responses', (resource, context) =>
+    denyConfigChange(resource, false, context),
+  ),
   electLeaders: perRequest('electLeaders', onCluster(ALTER), (denial, { topicPartitions }, version) => ({
     ...(version > 0 && denial),
     replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
@@ -145,14 +143,24 @@ export function authorizeConfigResource(
   return authorizer.authorize(operation, CLUSTER, CLUSTER_NAME);
 }
 
-/** Changing `role.members` grants permissions, so it needs ALTER on the cluster, as creating ACLs does. */
-function denyConfigChange(resource: ConfigTarget, settings: readonly string[], context: AuthorizationContext) {
-  const { resourceType, resourceName } = resource;
+/**
+ * Changing `role.members` grants permissions, so it needs ALTER on the cluster, as creating ACLs does. With
+ * `replacesAll`, the configs that the request omits are removed, so those count as changed too.
+ */
+export function denyConfigChange(
+  resource: ConfigChange,
+  replacesAll: boolean,
+  context: AuthorizationContext,
+): (ConfigTarget & Denial) | undefined {
+  const { resourceType, resourceName, configs } = resource;
+  const removed = replacesAll ? context.image.configs.of(resourceType as ResourceType, resourceName).keys() : [];
+  const settings = [...removed, ...configs.map(({ name }) => name)];
   const hasRoles = resourceType === ResourceType.BROKER && settings.includes(ROLE_MEMBERS);
   const hasOthers = !hasRoles || settings.some((name) => name !== ROLE_MEMBERS);
   const denial =
     (hasOthers ? authorizeConfigResource(context, ALTER_CONFIGS, resource) : undefined) ??
-    (hasRoles ? context.authorizer.authorize(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
+    (hasRoles ? context.authorizer.authorize(ALTER, CLUSTER, CLUSTER_NAME) : undefined) ??
+    authorizeDeadLetters(resource, replacesAll, context);
   return denial && { resourceType, resourceName, ...denial };
 }
 

@@ -10,6 +10,7 @@ const idle = {
   highWatermark: 9,
   lag: 0,
   ready: 0,
+  suspects: 0,
   inflight: 0,
   delayed: 0,
   archiving: 0,

@@ -23,7 +23,9 @@ export function describedQueue({ partitions: described, deadLetters, ...queue }:
   );
   const summary = { ...queue, ...totalsOf(partitions), deadLetters: known(deadLetters), partitions };
   const causes = stallCauses(summary);
-  return { ...summary, isStalled: causes.length > 0, diagnosis: causes.join(' ') || activityOf(summary) };
+  const suspects = `The workers of ${summary.suspects} of the ready records crashed or lost their locks, so a worker takes one set of those at a time.`;
+  const diagnosis = [causes.join(' ') || activityOf(summary), ...(summary.suspects > 0 ? [suspects] : [])].join(' ');
+  return { ...summary, isStalled: causes.length > 0, diagnosis };
 }
 
 export function inflightList(
@@ -49,6 +51,7 @@ function totalsOf(rows: readonly QueueRow[]): QueueCounts {
   return {
     lag: isKnown ? sum('lag') : null,
     ready: isKnown ? sum('ready') : null,
+    suspects: sum('suspects'),
     inflight: sum('inflight'),
     delayed: sum('delayed'),
     archiving: sum('archiving'),
@@ -79,7 +82,7 @@ function stallCauses({ group, members, lag, archiving, deadLetterTopic, partitio
     ],
     [
       stalled('waiting-limit'),
-      `So many records of ${stalled('waiting-limit')} wait for another attempt or a dead letter that no new ones are delivered. Find out why the jobs fail.`,
+      `So many records of ${stalled('waiting-limit')} wait for another attempt or a dead letter that no new ones are delivered (group.share.partition.max.waiting.records). Find out why the jobs fail.`,
     ],
     [
       stalled('open-transaction'),

@@ -6,6 +6,8 @@ export interface QueueCounts {
   /** The records that are not finished. */
   readonly lag: number | null;
   readonly ready: number | null;
+  /** How many of the ready records are suspected of crashing their workers. */
+  readonly suspects: number;
   readonly inflight: number;
   readonly delayed: number;
   /** The records that have failed for good, and wait for their dead letters. */

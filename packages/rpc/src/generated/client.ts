@@ -1484,9 +1484,12 @@ export const GroupOffsetResults = message<GroupOffsetResults>('GroupOffsetResult
 
 export interface DeleteGroupsRequest {
   groups: string[];
+  /** Without it, a share group whose records wait for their dead letters is kept, and gets POLICY_VIOLATION. */
+  discardsDeadLetters: boolean;
 }
 export const DeleteGroupsRequest = message<DeleteGroupsRequest>('DeleteGroupsRequest', [
   [1, 'groups', 'string', 'repeated'],
+  [2, 'discardsDeadLetters', 'bool'],
 ]);
 
 export interface DeletedGroup {
@@ -2555,6 +2558,8 @@ export interface ConsumeRequest {
   holdsSuspect: boolean;
   /** A range of several offsets must not begin below the last offset of an earlier one of its partition. */
   acknowledgements: RecordAcknowledgement[];
+  /** the worker can hold several suspect records, if they come in one response */
+  takesSuspectSets: boolean;
 }
 export const ConsumeRequest = message<ConsumeRequest>('ConsumeRequest', [
   [1, 'group', 'string'],
@@ -2566,6 +2571,7 @@ export const ConsumeRequest = message<ConsumeRequest>('ConsumeRequest', [
   [7, 'deliveryLimit', 'int64'],
   [8, 'holdsSuspect', 'bool'],
   [9, 'acknowledgements', RecordAcknowledgement, 'repeated'],
+  [10, 'takesSuspectSets', 'bool'],
 ]);
 
 /** The group's settings, as far as a worker needs them. */
@@ -2609,7 +2615,7 @@ export interface AcquiredRange {
   deliveryCount: number;
   /**
    * Two deliveries of the record ended without an acknowledgement, so it may be what stops its workers. A worker should
-   * hold one such record at a time.
+   * hold such records of one response at a time.
    */
   suspect: boolean;
   /** the leader epoch in which the records were written */
@@ -2657,6 +2663,11 @@ export interface ConsumeResponse {
   throttle?: Throttle | undefined;
   newestBroker?: NewestBroker | undefined;
   deliveries: DeliveredRecords[];
+  /**
+   * The listed partitions that deliver no new records, because too many wait for another attempt or a dead letter.
+   * Absent: unchanged.
+   */
+  atWaitingLimit?: ConsumedPartitions | undefined;
 }
 export const ConsumeResponse = message<ConsumeResponse>('ConsumeResponse', [
   [1, 'correlation', 'int64'],
@@ -2669,6 +2680,7 @@ export const ConsumeResponse = message<ConsumeResponse>('ConsumeResponse', [
   [8, 'throttle', Throttle],
   [9, 'newestBroker', NewestBroker],
   [10, 'deliveries', DeliveredRecords, 'repeated'],
+  [11, 'atWaitingLimit', ConsumedPartitions],
 ]);
 
 export interface DescribeQueueRequest {
@@ -2694,6 +2706,8 @@ export interface QueueProgress {
   archiving: number;
   /** a leader may still report the progress from before a reset, which has another id */
   stateId: string;
+  /** how many of the available records have had too many lost deliveries to come with others */
+  suspects: number;
 }
 export const QueueProgress = message<QueueProgress>('QueueProgress', [
   [1, 'topic', 'string'],
@@ -2705,6 +2719,7 @@ export const QueueProgress = message<QueueProgress>('QueueProgress', [
   [7, 'delayed', 'int32'],
   [8, 'archiving', 'int32'],
   [9, 'stateId', 'string'],
+  [10, 'suspects', 'int32'],
 ]);
 
 export interface DescribeQueueResponse {
@@ -2809,10 +2824,13 @@ export const ResetQueueRequest = message<ResetQueueRequest>('ResetQueueRequest',
 export interface DeleteQueueOffsetsRequest {
   group: string;
   topics: string[];
+  /** as in DeleteGroupsRequest */
+  discardsDeadLetters: boolean;
 }
 export const DeleteQueueOffsetsRequest = message<DeleteQueueOffsetsRequest>('DeleteQueueOffsetsRequest', [
   [1, 'group', 'string'],
   [2, 'topics', 'string', 'repeated'],
+  [3, 'discardsDeadLetters', 'bool'],
 ]);
 
 export interface QueueResults {

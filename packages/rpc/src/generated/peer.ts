@@ -2162,6 +2162,23 @@ export const DeadLetterResponse = message<DeadLetterResponse>('DeadLetterRespons
   [2, 'message', 'string'],
 ]);
 
+export interface ShareTopicsRequest {
+  groupId: string;
+}
+export const ShareTopicsRequest = message<ShareTopicsRequest>('ShareTopicsRequest', [
+  [1, 'groupId', 'string'],
+]);
+
+export interface ShareTopicsResponse {
+  error: number;
+  /** empty for an unknown group */
+  topicIds: string[];
+}
+export const ShareTopicsResponse = message<ShareTopicsResponse>('ShareTopicsResponse', [
+  [1, 'error', 'int32'],
+  [2, 'topicIds', 'string', 'repeated'],
+]);
+
 export interface TransactionPartitions {
   topic: string;
   partitions: number[];
@@ -2445,6 +2462,8 @@ export const Shares = {
   Append: method('/moldau.peer.v1.Shares/Append', 'unary', DeadLetterRequest, DeadLetterResponse),
   /** From a group coordinator to the leader of partitions whose stored state has records that wait for their dead letters. */
   Resume: method('/moldau.peer.v1.Shares/Resume', 'unary', ResumeDeadLettersRequest, ResumeDeadLettersResponse),
+  /** To a group coordinator. Returns the topics that the group has subscribed to. */
+  Topics: method('/moldau.peer.v1.Shares/Topics', 'unary', ShareTopicsRequest, ShareTopicsResponse),
 };
 
 /** The calls between transaction coordinators and the leaders of the partitions in a transaction. */

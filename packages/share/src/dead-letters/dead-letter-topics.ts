@@ -17,6 +17,8 @@ const CALL_TIMEOUT_MS = APPEND_TIMEOUT_MS + 1000;
  */
 export class DeadLetterTopics implements DeadLetterSink {
   readonly #host: ShareHost;
+  /** The compacted topics of which this broker has warned. */
+  readonly #compacted = new Set<TopicId>();
 
   constructor(host: ShareHost) {
     this.#host = host;
@@ -73,11 +75,24 @@ export class DeadLetterTopics implements DeadLetterSink {
     );
   }
 
+  /** A topic can be compacted after its queue was created. Rejecting its dead letters would stall that queue. */
+  #warnIfCompacted(topicId: TopicId, name: string): void {
+    const { image, configuration, logger } = this.#host;
+    const policy = image.configs.of(ResourceType.TOPIC, name).get('cleanup.policy');
+    const isCompacted = (policy ?? nodeSetting(image.configs, configuration, 'log.cleanup.policy')).includes('compact');
+    if (!isCompacted || this.#compacted.has(topicId)) return;
+    this.#compacted.add(topicId);
+    logger.warn(
+      `dead-letter topic '${name}' keeps only the last dead letter of each key; set its cleanup.policy=delete`,
+    );
+  }
+
   #appendHere(topicId: TopicId, partition: number, batches: Buffer, done: Done): void {
     const { image, replicas, clock } = this.#host;
     const topic = image.topics.get(topicId);
     const error = topic === undefined ? shareError(Errors.UNKNOWN_TOPIC_ID) : this.#check(topic.name);
     if (error !== undefined) return done(error);
+    this.#warnIfCompacted(topicId, topic!.name);
     const partitions = [{ topicId, topicName: topic!.name, partition, batches }];
     replicas.append({ acks: -1, timeoutMs: APPEND_TIMEOUT_MS, partitions }, clock.wall(), ([result]) => {
       const { error, message = errorInfo(error).meaning } = result!;

@@ -32,8 +32,8 @@ const TRIMMED_BYTES_MIN = 1024;
 
 /**
  * One pass over the log that acquires records of one partition for one fetch. A share consumer cannot filter, so the
- * pass itself finishes markers, aborted batches and the gaps of compaction. It acquires offsets only inside batches
- * that have records, because clients keep an entry for each acquired offset.
+ * pass itself finishes markers, aborted batches and the gaps of compaction. It acquires only offsets that have records,
+ * because each acquired offset costs a client an entry and one of its credits.
  */
 export class Acquisition {
   readonly batches: Buffer[] = [];
@@ -44,13 +44,14 @@ export class Acquisition {
   /** The offset at which the pass stopped because the records are not in memory. */
   coldOffset: number | undefined;
   error: ErrorCode | undefined;
-  /** Whether it acquires the first isolated record and nothing else. */
+  /** Whether it acquires suspects and nothing else. */
   isIsolated = false;
   readonly #log: SharedLog;
   readonly #states: RecordStates;
   readonly #demand: Demand;
   readonly #now: Instant;
   #isFull = false;
+  #setSize = 0;
 
   constructor(log: SharedLog, states: RecordStates, demand: Demand, now: Instant) {
     this.#log = log;
@@ -59,10 +60,11 @@ export class Acquisition {
     this.#now = now;
   }
 
-  /** With `takesIsolated`, an isolated record comes first, unless it cannot be read now. */
-  run(isReadCommitted: boolean, takesIsolated: boolean): void {
-    this.isIsolated = takesIsolated;
-    if (takesIsolated) this.#pass(isReadCommitted);
+  /** Up to `setSize` suspects come first, unless they cannot be read now. */
+  run(isReadCommitted: boolean, setSize: number): void {
+    this.#setSize = setSize;
+    this.isIsolated = setSize > 0;
+    if (this.isIsolated) this.#pass(isReadCommitted);
     if (this.records > 0 || this.coldOffset !== undefined) return;
     this.isIsolated = false;
     this.#pass(isReadCommitted);
@@ -93,7 +95,7 @@ export class Acquisition {
   #next(from: number): number | undefined {
     if (this.#isFull || this.records >= this.#demand.maxRecords || this.#states.freeLocks <= 0) return undefined;
     if (!this.isIsolated) return this.#states.nextDeliverable(from);
-    return this.records === 0 ? this.#states.firstIsolated : undefined;
+    return this.records < this.#setSize ? this.#states.nextIsolated(from) : undefined;
   }
 
   /** Handles the batches of a read from `from` up to `end`. Returns the offset up to which it has done so. */
@@ -116,20 +118,41 @@ export class Acquisition {
   }
 
   #take(piece: Buffer, at: number, first: number, last: number): void {
-    const { holder, maxRecords, isRecordLimit, maxBytes, isFirst } = this.#demand;
+    const { maxBytes, isFirst } = this.#demand;
     if ((this.#next(first) ?? Number.POSITIVE_INFINITY) > last) return;
     const size = batchBytes(piece, at);
     this.#isFull = this.bytes + size > maxBytes && !(isFirst && this.bytes === 0);
     if (this.#isFull) return;
-    const max = isRecordLimit ? maxRecords - this.records : Number.POSITIVE_INFINITY;
-    const delivered = this.isIsolated
-      ? this.#states.acquireIsolated(first, last, holder, this.#now)
-      : this.#states.acquire(first, last, max, holder, this.#now);
     const { records } = this;
-    for (const range of delivered) this.#addRange(range);
     const batch = piece.subarray(at, at + size);
+    const delivered: Delivered[] = [];
+    let cursor = first;
+    for (const { firstOffset, lastOffset } of this.#log.recordRanges(batch, first)) {
+      this.#states.skip(cursor, firstOffset - 1);
+      cursor = lastOffset + 1;
+      pushAll(delivered, this.#acquire(firstOffset, lastOffset));
+      if (this.#room <= 0) break;
+    }
+    this.#states.skip(cursor, (this.#log.recordRanges(batch, cursor).next().value?.firstOffset ?? last + 1) - 1);
+    if (delivered.length === 0) return;
     const isMostlyOthers = (this.records - records) * 2 < recordCountOf(batch) && size >= TRIMMED_BYTES_MIN;
     this.#addBatch(isMostlyOthers && compressionOf(batch) === 'none' ? trimmed(batch, delivered) : batch);
+  }
+
+  /** The number of further records that the current batch may give. */
+  get #room(): number {
+    const { maxRecords, isRecordLimit } = this.#demand;
+    const max = isRecordLimit ? maxRecords : Number.POSITIVE_INFINITY;
+    return Math.min((this.isIsolated ? Math.min(max, this.#setSize) : max) - this.records, this.#states.freeLocks);
+  }
+
+  #acquire(first: number, last: number): Delivered[] {
+    const { holder } = this.#demand;
+    const delivered = this.isIsolated
+      ? this.#states.acquireIsolated(first, last, { max: this.#room, setSize: this.#setSize }, holder, this.#now)
+      : this.#states.acquire(first, last, this.#room, holder, this.#now);
+    for (const range of delivered) this.#addRange(range);
+    return delivered;
   }
 
   #addRange({ firstOffset, lastOffset, deliveryCount }: Delivered): void {

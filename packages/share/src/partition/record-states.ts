@@ -1,4 +1,12 @@
-import { type OffsetRange, OffsetRanges, RecordState, type ShareProgress, type StoredRange } from '@moldau/coordinator';
+import {
+  FINISHED_RANGE,
+  type OffsetRange,
+  OffsetRanges,
+  RecordState,
+  type ShareProgress,
+  type StoredRange,
+  suspectThreshold,
+} from '@moldau/coordinator';
 import { Errors, type Instant, SHARE_DELAY_MS_MAX, type Timestamp } from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import type { Acknowledgement, HeldRange, ShareError, ShareEvent } from '../share-interface.ts';
@@ -19,6 +27,8 @@ export interface Unfinished {
   readonly deadline: Instant;
   readonly holder: Holder | undefined;
   readonly acquiredAt: Instant;
+  /** Its member holds no other suspect, so a lost delivery is its own fault. It is not stored. */
+  readonly isAlone: boolean;
   /** The message of the dead letter. It is not stored. */
   readonly reason: string | undefined;
 }
@@ -35,9 +45,13 @@ export interface Delivered {
 }
 
 const NEVER = Number.POSITIVE_INFINITY as Instant;
-/** After this many lost deliveries a record is isolated, so that it cannot take other records to the delivery limit. */
-const LOST_DELIVERIES_MAX = 2;
-/** The largest count that the protocol can carry. Only changes of leader take a count beyond the delivery limit. */
+/**
+ * Suspects are isolated: a member holds one set of them at a time. These are the sizes of a suspect's first set, and of
+ * its sets after further lost deliveries. So the healthy jobs of a killed worker run together, and a poisonous one ends alone.
+ */
+const SET_SIZES = [Number.POSITIVE_INFINITY, 8, 1];
+const LOST_DELIVERIES_MAX = 4;
+/** The largest count that the protocol can carry. Only changes of leader and sets of suspects take a count beyond the delivery limit. */
 const DELIVERY_COUNT_MAX = 32_767;
 const REASON_CHARACTERS_MAX = 1000;
 const REJECTED = 'A consumer rejected the record.';
@@ -50,6 +64,7 @@ const NEW: Unfinished = {
   deadline: NEVER,
   holder: undefined,
   acquiredAt: NEVER,
+  isAlone: false,
   reason: undefined,
 };
 
@@ -123,6 +138,21 @@ export class RecordStates {
     return this.#isolated.next(0);
   }
 
+  /** The number of suspects that are ready. */
+  get suspects(): number {
+    return this.#isolated.all.reduce((sum, range) => sum + sizeOf(range), 0);
+  }
+
+  /** The size of the largest set in which the first ready suspect may be delivered, or 0 if there is none. */
+  get setSize(): number {
+    const offset = this.firstIsolated;
+    return offset === undefined ? 0 : this.#setSizeOf(this.#records.within(offset, offset)[0]!.value);
+  }
+
+  nextIsolated(from: number): number | undefined {
+    return this.#isolated.next(from);
+  }
+
   /** The first offset at or after `from` that `acquire` could take, if the log has it. */
   nextDeliverable(from: number): number | undefined {
     return this.#ready.next(from) ?? (this.#endOffset >= from && this.admitsNewRecords ? this.#endOffset : undefined);
@@ -135,21 +165,23 @@ export class RecordStates {
       .flatMap((ready) => this.#records.within(ready.firstOffset, ready.lastOffset));
     if (firstOffset <= this.#endOffset && this.#endOffset <= lastOffset && this.admitsNewRecords)
       candidates.push({ firstOffset: this.#endOffset, lastOffset, value: NEW });
-    const delivered: Delivered[] = [];
-    let left = Math.min(max, this.freeLocks);
-    for (const { firstOffset: first, lastOffset: last, value } of candidates) {
-      if (left <= 0) break;
-      delivered.push(this.#deliver(first, Math.min(last, first + left - 1), value, holder, now));
-      left -= last - first + 1;
-    }
-    return delivered;
+    return this.#deliverAll(candidates, max, holder, now);
   }
 
-  /** Acquires the first isolated record, if it is in this batch of the log. */
-  acquireIsolated(firstOffset: number, lastOffset: number, holder: Holder, now: Instant): Delivered[] {
-    const offset = this.#isolated.next(firstOffset);
-    if (offset === undefined || offset > lastOffset || this.freeLocks <= 0) return [];
-    return [this.#deliver(offset, offset, this.#records.within(offset, offset)[0]!.value, holder, now)];
+  /** Acquires up to `max` of the suspects in one batch of the log that may be in a set of `setSize`. */
+  acquireIsolated(
+    firstOffset: number,
+    lastOffset: number,
+    { max, setSize }: { readonly max: number; readonly setSize: number },
+    holder: Holder,
+    now: Instant,
+  ): Delivered[] {
+    const candidates = this.#isolated
+      .within(firstOffset, lastOffset)
+      .flatMap((ready) => this.#records.within(ready.firstOffset, ready.lastOffset))
+      .filter(({ value }) => this.#setSizeOf(value) >= setSize)
+      .map((range) => ({ ...range, value: { ...range.value, isAlone: setSize === 1 } }));
+    return this.#deliverAll(candidates, max, holder, now);
   }
 
   holdsIsolated(memberId: string): boolean {
@@ -245,11 +277,22 @@ export class RecordStates {
   takeChanges(now: Instant, wall: Timestamp): StoredRange[] {
     const changes: StoredRange[] = [];
     for (const { firstOffset, lastOffset } of this.#changed.all) {
-      changes.push({ ...FINISHED, firstOffset, lastOffset });
+      changes.push({ ...FINISHED_RANGE, firstOffset, lastOffset });
       for (const range of this.#records.within(firstOffset, lastOffset)) changes.push(storedForm(range, now, wall));
     }
     this.#changed.clear();
     return changes;
+  }
+
+  #deliverAll(candidates: readonly OffsetRange<Unfinished>[], max: number, holder: Holder, now: Instant): Delivered[] {
+    const delivered: Delivered[] = [];
+    let left = Math.min(max, this.freeLocks);
+    for (const { firstOffset: first, lastOffset: last, value } of candidates) {
+      if (left <= 0) break;
+      delivered.push(this.#deliver(first, Math.min(last, first + left - 1), value, holder, now));
+      left -= last - first + 1;
+    }
+    return delivered;
   }
 
   #deliver(firstOffset: number, lastOffset: number, record: Unfinished, holder: Holder, now: Instant): Delivered {
@@ -317,8 +360,11 @@ export class RecordStates {
   /** Ends a delivery that has not succeeded. */
   #fail(range: OffsetRange<Unfinished>, isLost: boolean, now: Instant, delayMs = 0, reason = LIMIT_REACHED): void {
     const { firstOffset, lastOffset, value } = range;
-    if (value.deliveryCount >= this.#host.settings.deliveryLimit) return this.#archive(range, reason);
-    const lostDeliveries = Math.min(value.lostDeliveries + Number(isLost), LOST_DELIVERIES_MAX);
+    // Another suspect of its set may have caused the loss, so the record gets a delivery in a smaller one.
+    const isExcused = isLost && this.#isIsolated(value) && !value.isAlone && this.#setSizeOf(value) > 1;
+    if (value.deliveryCount >= this.#host.settings.deliveryLimit && !isExcused) return this.#archive(range, reason);
+    const lost = isLost && value.isAlone ? LOST_DELIVERIES_MAX : value.lostDeliveries + Number(isLost);
+    const lostDeliveries = Math.min(lost, LOST_DELIVERIES_MAX);
     this.#put(
       firstOffset,
       lastOffset,
@@ -331,9 +377,12 @@ export class RecordStates {
     this.#put(firstOffset, lastOffset, this.#host.settings.deadLetterTopic === '' ? undefined : archiving);
   }
 
-  /** With a low delivery limit a record is isolated earlier, so that its last delivery is always its own. */
   #isIsolated({ lostDeliveries }: Unfinished): boolean {
-    return lostDeliveries >= Math.min(LOST_DELIVERIES_MAX, this.#host.settings.deliveryLimit - 1);
+    return lostDeliveries >= suspectThreshold(this.#host.settings.deliveryLimit);
+  }
+
+  #setSizeOf({ lostDeliveries }: Unfinished): number {
+    return SET_SIZES[Math.max(lostDeliveries - suspectThreshold(this.#host.settings.deliveryLimit), 0)] ?? 1;
   }
 
   /** The only writer of the records and their indexes. Undefined finishes the offsets. */
@@ -349,8 +398,6 @@ export class RecordStates {
     this.#nextDeadline = Math.min(this.#nextDeadline, record.deadline) as Instant;
   }
 }
-
-const FINISHED = { state: RecordState.FINISHED, deliveryCount: 0, lostDeliveries: 0, dueTime: 0, delayMs: 0 };
 
 function storedForm({ firstOffset, lastOffset, value }: OffsetRange<Unfinished>, now: Instant, wall: Timestamp) {
   const { state, deliveryCount, lostDeliveries, holder, deadline } = value;
@@ -389,6 +436,7 @@ function isSame(a: Unfinished, b: Unfinished): boolean {
     a.holder?.memberId === b.holder?.memberId &&
     a.holder?.reserveMs === b.holder?.reserveMs &&
     a.acquiredAt === b.acquiredAt &&
+    a.isAlone === b.isAlone &&
     a.reason === b.reason
   );
 }

@@ -119,8 +119,12 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     return this.#states?.unfinished ?? [];
   }
 
-  get hasIsolated(): boolean {
-    return this.#states?.firstIsolated !== undefined;
+  get suspects(): number {
+    return this.#states?.suspects ?? 0;
+  }
+
+  get setSize(): number {
+    return this.#states?.setSize ?? 0;
   }
 
   holdsIsolated(memberId: string): boolean {
@@ -145,8 +149,11 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     return read.next < this.#log.visibleEnd(isReadCommitted) ? max : read.bytes;
   }
 
-  /** Acquires records, which the caller must send at once. `session` is the number that the session drew at its start. */
-  acquire(demand: Demand, session: number, takesIsolated: boolean): AcquiredRecords | ShareError | undefined {
+  /**
+   * Acquires records, which the caller must send at once. `session` is the number that the session drew at its start.
+   * Up to `setSize` suspects come instead of other records.
+   */
+  acquire(demand: Demand, session: number, setSize: number): AcquiredRecords | ShareError | undefined {
     const now = this.#owner.scheduler.now();
     const states = this.#states;
     this.#usedAt = now;
@@ -154,7 +161,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     this.#followLogStart(states);
     const before = this.#nextOffset();
     const acquisition = new Acquisition(this.#log, states, demand, now);
-    acquisition.run(this.#owner.settings.isReadCommitted, takesIsolated);
+    acquisition.run(this.#owner.settings.isReadCommitted, setSize);
     const { batches, bytes, ranges, holds, coldOffset, isIsolated, error } = acquisition;
     if (coldOffset !== undefined) this.#load(coldOffset);
     this.#lease.changed();
@@ -217,6 +224,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
       ...{ groupId: this.#owner.groupId, topicId, topicName, partition, startOffset, endOffset, highWatermark },
       stateId: this.#lease.stateId,
       records: { ...counts },
+      suspects: states.suspects,
       stall: this.#stallCause(states),
       deadLetterError: this.#deadLetters?.error,
       held: () => states.held(),

@@ -1,12 +1,15 @@
+import { type OffsetRange, OffsetRanges } from '@moldau/coordinator';
 import {
   type ErrorCode,
   Errors,
   type IoError,
   type LeaderEpoch,
+  MoldauError,
   NO_EPOCH,
   type Offset,
   type Timestamp,
 } from '@moldau/core';
+import { baseOffset, crcOf, lastOffset, recordCountOf, scanKeys } from '@moldau/records';
 import { divergence, type EpochEnd, type LogRead, type Partition, tieredDivergence } from '@moldau/replication';
 
 /** The records of a partition as a share group reads them: from the local log, and below its start from the object store. */
@@ -14,6 +17,8 @@ export class SharedLog {
   readonly #partition: Partition;
   /** The remote offset whose download this reader has started and not yet read. */
   #awaited: Offset | undefined;
+  /** The last batch with gaps, because a worker with few slots comes back to it for each record. */
+  #scanned: { readonly baseOffset: number; readonly crc: number; readonly offsets: OffsetRanges<true> } | undefined;
 
   constructor(partition: Partition) {
     this.#partition = partition;
@@ -44,6 +49,16 @@ export class SharedLog {
     if (this.isRemote(from)) return this.#readRemote(from as Offset, maxBytes, isReadCommitted);
     if (isReadCommitted) return log.reader.readCommitted(from as Offset, maxBytes, true);
     return log.reader.read(from as Offset, log.highWatermark, maxBytes, true);
+  }
+
+  /** Yields the offsets of a batch from `from` on that compaction has left a record at. */
+  *recordRanges(batch: Buffer, from: number): Generator<OffsetRange<true>, undefined> {
+    const [first, last] = [baseOffset(batch), lastOffset(batch)];
+    if (from > last) return;
+    if (recordCountOf(batch) > last - first) return void (yield { firstOffset: from, lastOffset: last, value: true });
+    if (this.#scanned?.baseOffset !== first || this.#scanned.crc !== crcOf(batch))
+      this.#scanned = { baseOffset: first, crc: crcOf(batch), offsets: offsetsOf(batch) };
+    yield* this.#scanned.offsets.from(from);
   }
 
   /** Loads local records for which `read` has returned `cold`. */
@@ -103,6 +118,18 @@ export class SharedLog {
     this.#awaited = isDownloading(read, from) ? from : undefined;
     return read;
   }
+}
+
+function offsetsOf(batch: Buffer): OffsetRanges<true> {
+  const offsets = new OffsetRanges<true>();
+  try {
+    scanKeys(batch, 0, (offset) => offsets.set(offset, offset, true));
+  } catch (error) {
+    if (!(error instanceof MoldauError)) throw error;
+    // Older versions did not validate records. The consumer gets all offsets of an unparsable batch, and reports it.
+    offsets.set(baseOffset(batch), lastOffset(batch), true);
+  }
+  return offsets;
 }
 
 function isDownloading(read: LogRead, from: Offset): boolean {

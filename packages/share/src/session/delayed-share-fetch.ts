@@ -3,6 +3,8 @@ import type { Holder } from '../partition/record-states.ts';
 import { type RecordWaiter, SharePartition } from '../partition/share-partition.ts';
 import type { ShareError, ShareFetchRequest, ShareFetchResult, TopicIdPartition } from '../share-interface.ts';
 
+const UNLIMITED = Number.POSITIVE_INFINITY;
+
 /** The session of a fetch. */
 export interface FetchSource {
   readonly holder: Holder;
@@ -107,6 +109,7 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
     const { isRecordLimit } = this.#request;
     let { maxRecords, maxBytes } = this.#request;
     let isFirst = true;
+    let gathersSuspects = false;
     const results: ShareFetchResult[] = [];
     for (const [index, target] of targets.entries()) {
       const { topicId, partition } = partitions[index]!;
@@ -114,10 +117,9 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
         results.push({ topicId, partition, error: target });
         continue;
       }
-      if (maxRecords <= 0) continue;
-      const takesIsolated =
-        isFirst && this.#request.takesIsolated && target.hasIsolated && !this.#source.holdsIsolated();
-      const acquired = target.acquire({ holder, maxRecords, isRecordLimit, maxBytes, isFirst }, number, takesIsolated);
+      if (maxRecords <= 0 || (gathersSuspects && target.setSize !== UNLIMITED)) continue;
+      const setSize: number = gathersSuspects ? UNLIMITED : isFirst ? this.#setSizeFor(target, targets) : 0;
+      const acquired = target.acquire({ holder, maxRecords, isRecordLimit, maxBytes, isFirst }, number, setSize);
       if (acquired === undefined) continue;
       results.push(
         'errorCode' in acquired ? { topicId, partition, error: acquired } : { topicId, partition, acquired },
@@ -126,8 +128,20 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
       isFirst = false;
       maxBytes -= acquired.bytes;
       for (const { firstOffset, lastOffset } of acquired.ranges) maxRecords -= lastOffset - firstOffset + 1;
-      if (acquired.isIsolated) maxRecords = 0;
+      if (acquired.isIsolated && setSize === UNLIMITED) gathersSuspects = true;
+      else if (acquired.isIsolated) maxRecords = 0;
     }
     return results;
+  }
+
+  /** The number of suspects that may come with the first one of `target`, including it. An unlimited set spans partitions. */
+  #setSizeFor(target: SharePartition, targets: readonly (SharePartition | ShareError)[]): number {
+    const { takesIsolated, takesSuspectSets, maxRecords } = this.#request;
+    const { setSize } = target;
+    if (setSize === 0 || !takesIsolated || this.#source.holdsIsolated()) return 0;
+    const joins = (other: SharePartition | ShareError) =>
+      other !== target && other instanceof SharePartition && other.setSize === UNLIMITED;
+    const hasCompany = target.suspects > 1 || (setSize === UNLIMITED && targets.some(joins));
+    return takesSuspectSets && maxRecords > 1 && hasCompany ? setSize : 1;
   }
 }

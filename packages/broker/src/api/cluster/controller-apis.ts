@@ -3,6 +3,7 @@ import { supportsOperations } from '@moldau/metadata';
 import type { ApiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { forwarded } from '../forward-to-controller.ts';
+import { authorizingDeadLetters } from '../share/authorize-dead-letters.ts';
 import { electLeaders } from './elect-leaders.ts';
 
 const voterApis = ['addRaftVoter', 'removeRaftVoter', 'unregisterController'] as const;
@@ -25,14 +26,19 @@ export function controllerApis(broker: ApiBroker): ApiHandler[] {
       throttleTimeMs: 0,
       results: request.topics.map(({ name }) => ({ name, ...error })),
     })),
-    forwarded(broker, 'incrementalAlterConfigs', (request, error) => ({
-      throttleTimeMs: 0,
-      responses: request.resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...error })),
-    })),
-    forwarded(broker, 'alterConfigs', (request, error) => ({
-      throttleTimeMs: 0,
-      responses: request.resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...error })),
-    })),
+    ...(['incrementalAlterConfigs', 'alterConfigs'] as const).map((name) =>
+      authorizingDeadLetters(
+        broker,
+        forwarded(broker, name, (request, error) => ({
+          throttleTimeMs: 0,
+          responses: request.resources.map(({ resourceType, resourceName }) => ({
+            resourceType,
+            resourceName,
+            ...error,
+          })),
+        })),
+      ),
+    ),
     electLeaders(broker),
     forwarded(broker, 'alterPartitionReassignments', (_request, error) => ({
       throttleTimeMs: 0,

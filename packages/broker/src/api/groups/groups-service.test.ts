@@ -63,7 +63,7 @@ test('only the coordinator knows a group, and any broker knows the coordinator',
   ]);
   expect(first.call(Groups.List, { states: ['stable'], types: [] }).groups).toEqual([]);
   expect(second.call(Groups.List, { states: [], types: [] }).groups).toEqual([]);
-  expect(first.call(Groups.Delete, { groups: ['billing', 'mail'] }).groups).toEqual([
+  expect(first.call(Groups.Delete, { groups: ['billing', 'mail'], discardsDeadLetters: false }).groups).toEqual([
     { group: 'billing', error: Errors.NONE },
     { group: 'mail', error: Errors.GROUP_ID_NOT_FOUND },
   ]);

@@ -39,8 +39,9 @@ export function groupsService(broker: ApiBroker, clients: ClientMethods): Served
     clients.unary(Groups.Describe, ({ groups }, client, reply) => {
       describeGroups(groups, client, (described) => reply({ groups: described }));
     }),
-    clients.unary(Groups.Delete, ({ groups }, client, reply) => {
-      client.call('deleteGroups', { groupsNames: groups }, ({ results }) => {
+    clients.unary(Groups.Delete, ({ groups, discardsDeadLetters }, client, reply) => {
+      const request = { groupsNames: groups, discardsDeadLetters };
+      client.callDirect('deleteGroups', request, ({ results }) => {
         reply({ groups: results.map(({ groupId, errorCode }) => ({ group: groupId, error: errorCode })) });
       });
     }),

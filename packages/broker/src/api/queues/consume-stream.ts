@@ -56,6 +56,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
   #deliveryLimit = 0;
   #delivered = 0;
   #holdsSuspect = false;
+  #takesSuspectSets = false;
   #more = false;
   #fetch: { readonly maxRecords: number; cancel(): void } | undefined;
   #isFetchQueued = false;
@@ -63,6 +64,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
   #throttle: WheelEntry | undefined;
   #checkedAt = Number.NEGATIVE_INFINITY;
   #sentSettings = '';
+  #sentAtWaitingLimit = '';
 
   constructor(
     broker: ApiBroker,
@@ -86,6 +88,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
     if (isFetchOutdated || partitions !== undefined || holdsSuspect !== this.#holdsSuspect) this.#cancelFetch();
     this.#deliveryLimit = deliveryLimit;
     this.#holdsSuspect = holdsSuspect;
+    this.#takesSuspectSets = request.takesSuspectSets;
     if (partitions !== undefined) this.#list(partitions.partitions);
     const isPing = correlation > 0 && acknowledgements.length === 0;
     const isDue = partitions !== undefined || isPing || this.#broker.scheduler.now() >= this.#checkedAt + RECHECK_MS;
@@ -173,7 +176,21 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
     const settings = queueSettings(this.#broker, this.#group);
     const previous = this.#sentSettings;
     this.#sentSettings = JSON.stringify(settings);
-    return { ...(dropped.length > 0 && { dropped }), ...(this.#sentSettings !== previous && { settings }) };
+    return {
+      ...(dropped.length > 0 && { dropped }),
+      ...(this.#sentSettings !== previous && { settings }),
+      ...this.#checkWaitingLimit(),
+    };
+  }
+
+  #checkWaitingLimit(): Partial<ConsumeResponse> {
+    const stalled = [...this.#broker.shares.statuses(this.#group)].flatMap(
+      (status) => (status.stall === 'waiting-limit' && this.#listed.get(keyOf(status))) || [],
+    );
+    const previous = this.#sentAtWaitingLimit;
+    this.#sentAtWaitingLimit = stalled.map(keyOf).join();
+    if (this.#sentAtWaitingLimit === previous) return {};
+    return { atWaitingLimit: { partitions: stalled.map((each) => ({ ...each, topicId: uuidToBytes(each.topicId) })) } };
   }
 
   #checkLeader({ topicId, partition, leaderEpoch }: ListedPartition): ErrorCode {
@@ -254,6 +271,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
       maxRecords,
       isRecordLimit: true,
       takesIsolated: !this.#holdsSuspect,
+      takesSuspectSets: this.#takesSuspectSets,
       authorize: (topicId: TopicId) => this.#authorize(topicId),
     };
     const fetch = { maxRecords, cancel: () => {} };

@@ -1,3 +1,4 @@
+import { suspectThreshold } from '@moldau/coordinator';
 import { Errors } from '@moldau/core';
 import { mayDescribe, shareGroupSettings } from '@moldau/metadata';
 import { messages, type Sendable } from '@moldau/rpc';
@@ -35,11 +36,13 @@ export function describeQueue(
     const { errorCode: error, errorMessage } = groups[0]!;
     if (error !== Errors.NONE) return reply(DescribeQueueResponse.create({ error, message: errorMessage ?? '' }));
     const authorizer = broker.access.forRequest(client.requester, 'ShareGroupDescribe');
+    const settings = queueSettings(broker, group);
+    const threshold = suspectThreshold(settings.deliveryCountLimit);
     const partitions = broker.groups
       .surveys()
-      .flatMap((survey) => storedProgress(survey, broker.image, group, broker.clock.wall()))
+      .flatMap((survey) => storedProgress(survey, broker.image, group, broker.clock.wall(), threshold))
       .filter(({ topic }) => authorizer === undefined || mayDescribe({ authorizer }, topic));
-    reply({ error, message: '', settings: queueSettings(broker, group), partitions });
+    reply({ error, message: '', settings, partitions });
   });
 }
 
@@ -85,11 +88,12 @@ function liveFields(status: SharePartitionStatus): Partial<messages.client.Infli
     startOffset,
     endOffset,
     records,
+    suspects,
     stall = '',
     deadLetterError = '',
   } = status;
   return {
-    progress: { topic, partition, stateId, startOffset, endOffset, ...records },
+    progress: { topic, partition, stateId, startOffset, endOffset, suspects, ...records },
     stall,
     deadLetterFault: deadLetterError,
   };

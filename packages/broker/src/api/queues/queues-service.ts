@@ -37,9 +37,10 @@ export function queuesService(
         reply({ error: errorCode, message: errorMessage ?? '', results: errorCode === Errors.NONE ? results : [] });
       });
     }),
-    clients.unary(Queues.DeleteOffsets, ({ group: groupId, topics: names }, client, reply) => {
+    clients.unary(Queues.DeleteOffsets, ({ group: groupId, topics: names, discardsDeadLetters }, client, reply) => {
       const topics = names.map((topicName) => ({ topicName }));
-      client.call('deleteShareGroupOffsets', { groupId, topics }, ({ errorCode, errorMessage, responses }) => {
+      const request = { groupId, topics, discardsDeadLetters };
+      client.callDirect('deleteShareGroupOffsets', request, ({ errorCode, errorMessage, responses }) => {
         const results = responses.map(({ topicName: topic, errorCode: error }) => ({ topic, partition: -1, error }));
         reply({ error: errorCode, message: errorMessage ?? '', results });
       });

@@ -2,7 +2,7 @@ import { type Configuration, Errors, type Timestamp, type TopicId } from '@molda
 import { apis, decodeRequest } from '@moldau/kafka-protocol';
 import { ResourceType, SHARE_VERSION } from '@moldau/metadata';
 import { encodeBatch } from '@moldau/records';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { Ack, GROUP, JOBS, OFFSETS, ShareCluster } from '../../testing/share-cluster.ts';
 
 const { ACCEPT, RELEASE, REJECT } = Ack;
@@ -176,4 +176,36 @@ test('a reset keeps the waiting dead letters of the records that it skips', () =
   cluster.run(15_000);
   expect(letters(cluster)).toMatchObject([{ offset: '0' }, { offset: '1' }]);
   expect(cluster.consumer('b').fetch()).toEqual(['2-2#1']);
+});
+
+/** Each request drops the stored state of `jobs-0`, and returns its error code. */
+const deletions: Record<string, (cluster: ShareCluster) => number> = {
+  DeleteGroups: (cluster) => cluster.coordinator().call('deleteGroups', { groupsNames: [GROUP] }).results[0]!.errorCode,
+  DeleteShareGroupOffsets: (cluster) =>
+    cluster.coordinator().call('deleteShareGroupOffsets', { groupId: GROUP, topics: [{ topicName: 'jobs' }] })
+      .errorCode,
+  'a reset to no offset': (cluster) => cluster.reset(-1).errorCode,
+};
+
+describe.each(Object.entries(deletions))('%s', (_, drop) => {
+  function withWaitingLetter(): ShareCluster {
+    const cluster = withDeadLetters();
+    reject(cluster);
+    cluster.heartbeatOf('first', -1);
+    return cluster;
+  }
+
+  test('is rejected while a dead letter waits, and waits for one that is about to be written', () => {
+    const cluster = withWaitingLetter();
+    expect([drop(cluster), cluster.progress()]).toEqual([Errors.POLICY_VIOLATION, [0, 1]]);
+    createTopic(cluster);
+    expect([drop(cluster), letters(cluster)]).toMatchObject([Errors.NONE, [{ value: 'job' }]]);
+  });
+
+  test('succeeds once the group has no dead-letter topic', () => {
+    const cluster = withWaitingLetter();
+    cluster.elect(JOBS, 0, -1);
+    cluster.configure({ 'errors.deadletterqueue.topic.name': null });
+    expect([drop(cluster), cluster.progress()]).toEqual([Errors.NONE, [-1, -1]]);
+  });
 });

@@ -231,6 +231,38 @@ describe('a member that reclaims its locks', () => {
     expect([other.fetch({ maxWaitMs: 3000 }), other.fetch({ maxWaitMs: 20_000 })]).toEqual([['2-2#2'], []]);
   });
 
+  test.each([
+    [2, [20, 20, 8, 1]],
+    [5, [20, 20, 20, 8, 1]],
+  ])(
+    'tries suspects in ever smaller sets, and only one that fails alone reaches the limit of %i',
+    (limit, expected) => {
+      const cluster = new ShareCluster({ 'share.delivery.count.limit': String(limit) });
+      const POISON = 3;
+      cluster.produce(20);
+      const crashes: number[] = [];
+      const accepted: number[] = [];
+      for (let round = 1; round < 40 && cluster.progress()[1] !== 0; round++) {
+        const session = open(cluster, 'a', round);
+        const limits = { maxWaitMs: 150, minBytes: 1, maxBytes: 10_000, maxRecords: 100, isRecordLimit: true };
+        const offsets: number[] = [];
+        session.fetch({ ...limits, takesIsolated: true, takesSuspectSets: true }, ([result]) => {
+          for (const { firstOffset, lastOffset } of result && 'acquired' in result ? result.acquired.ranges : [])
+            for (let offset = firstOffset; offset <= lastOffset; offset++) offsets.push(offset);
+        });
+        cluster.run(200);
+        if (offsets.includes(POISON)) crashes.push(offsets.length);
+        for (const offset of offsets.includes(POISON) ? [] : offsets) {
+          acknowledge(cluster, session, { firstOffset: offset, lastOffset: offset, type: 'accept' });
+          accepted.push(offset);
+        }
+        session.close('disconnected');
+        cluster.run(200);
+      }
+      expect([crashes, accepted.length, cluster.progress()]).toEqual([expected, 19, [20, 0]]);
+    },
+  );
+
   test('keeps those that it renews after a broken stream', () => {
     const cluster = new ShareCluster();
     cluster.produce(2);

@@ -1,5 +1,5 @@
 import { Errors, type Offset, type Timestamp } from '@moldau/core';
-import { encodeBatch } from '@moldau/records';
+import { type Compression, encodeBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { Ack, acquiredIn, GROUP, JOBS, OFFSETS, offsetsIn, ShareCluster } from '../../testing/share-cluster.ts';
 
@@ -307,12 +307,19 @@ describe('the log', () => {
   });
 
   /** Appends a batch on both replicas, wherever it begins, as compaction would have left it. */
-  function appendAt(cluster: ShareCluster, baseOffset: number, offsets: number[], lastOffsetDelta: number): void {
+  function appendAt(
+    cluster: ShareCluster,
+    baseOffset: number,
+    offsets: number[],
+    lastOffsetDelta: number,
+    compression: Compression = 'none',
+  ): void {
     const { leaderEpoch } = cluster.controller.image.partition(JOBS, 0)!;
     const batch = encodeBatch({
       baseOffset: baseOffset as Offset,
       leaderEpoch,
       lastOffsetDelta,
+      compression,
       records: offsets.map(record),
     });
     for (const id of [1, 2]) cluster.broker(id).log(JOBS).appendCompacted(batch);
@@ -324,9 +331,24 @@ describe('the log', () => {
     appendAt(cluster, 1_000_000, [], 4);
     appendAt(cluster, 2_000_000, [2_000_001], 2);
     const a = cluster.consumer('a');
-    expect(a.fetch()).toEqual(['0-0#1', '2000000-2000002#1']);
-    expect(a.acknowledge([0, 0, ACCEPT], [2_000_000, 2_000_002, GAP, ACCEPT, GAP])).toBe(NONE);
+    expect(a.fetch()).toEqual(['0-0#1', '2000001-2000001#1']);
+    expect(a.acknowledge([0, 0, ACCEPT], [2_000_001, 2_000_001, ACCEPT])).toBe(NONE);
     expect(cluster.progress()).toEqual([2_000_003, 0]);
+  });
+
+  test.each(['none', 'lz4'] as const)('may have gaps inside a batch, which cost no fetch: %s', (compression) => {
+    const cluster = new ShareCluster();
+    appendAt(cluster, 0, [1000, 1001, 3000, 5000, 7000], 9999, compression);
+    cluster.produce(1);
+    const a = cluster.consumer('a');
+    expect([1, 2].map((maxRecords) => a.fetch({ maxRecords }))).toEqual([
+      ['1000-1000#1'],
+      ['1001-1001#1', '3000-3000#1'],
+    ]);
+    a.acknowledge([1000, 1001, ACCEPT, RELEASE], [3000, 3000, ACCEPT]);
+    expect(a.fetch()).toEqual(['1001-1001#2', '5000-5000#1', '7000-7000#1', '10000-10000#1']);
+    cluster.run(200);
+    expect(cluster.progress()).toEqual([1001, 4]);
   });
 
   test('may lose a released record to compaction', () => {

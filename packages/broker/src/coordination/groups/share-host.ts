@@ -14,6 +14,11 @@ export function shareHost(broker: ApiBroker, transport: Transport): ShareHost {
   return {
     ...{ nodeId, image, configuration, replicas, scheduler, clock, timers, transport, logger },
     groups: {
+      exist: () => image.topicNamed(OFFSETS_TOPIC) !== undefined,
+      topicsOf: (groupId, done) =>
+        groups.submit('shareGroupStates', { groupId }, CALLER, (reply) =>
+          done(typeof reply === 'number' ? undefined : reply.topics),
+        ),
       coordinatorOf: (groupId) =>
         image.topicNamed(OFFSETS_TOPIC)?.partitions[groups.shards.partitionOf(groupId)!]?.leader ?? NO_LEADER,
       storeState: (groupId, operations, done) => groups.submit('shareState', { groupId, operations }, CALLER, done),

@@ -2,9 +2,10 @@ import { connectCluster, connectOptions } from '../../client/connect-options.ts'
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { explainGroupError } from '../../groups/explain-group-error.ts';
+import { discardOption } from '../../queues/discard-option.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
-export const options = connectOptions;
+export const options = { ...connectOptions, ...discardOption } as const;
 
 export const help: Help = {
   positionals: { groups: 'The ids of the groups, which must have no members' },
@@ -12,8 +13,9 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly groups: readonly string[] }>): Promise<number> {
+  const { discardDeadLetters } = args;
   await using cluster = await connectCluster(args);
-  const results = await cluster.admin.deleteGroups([...new Set(args.groups)]);
+  const results = await cluster.admin.deleteGroups([...new Set(args.groups)], { discardDeadLetters });
   for (const { group, error } of results) {
     if (error === undefined) printLine(`deleted ${group}`);
     else printNotice(`moldau: ${explainGroupError(group, error)}`);

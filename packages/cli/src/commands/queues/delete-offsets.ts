@@ -1,12 +1,14 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
+import { discardOption } from '../../queues/discard-option.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
 import { printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
   topic: { type: 'array', string: true, default: [] as string[], describe: 'A topic that the queue no longer reads' },
+  ...discardOption,
 } as const;
 
 export const help: Help = {
@@ -15,7 +17,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<void> {
-  const { group } = args;
+  const { group, discardDeadLetters } = args;
   const topics = [...new Set(args.topic)];
   if (topics.length === 0) throw new CommandFailure('usage', 'no topic is given; add --topic TOPIC');
   await using cluster = await connectCluster(args);
@@ -24,6 +26,6 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   const unread = topics.find((name) => !partitions.some(({ topic }) => topic === name));
   if (unread !== undefined)
     throw new CommandFailure('rejected', `queue '${group}' has no progress in topic '${unread}'`);
-  await cluster.admin.deleteQueueOffsets(group, topics).catch(explained);
+  await cluster.admin.deleteQueueOffsets(group, topics, { discardDeadLetters }).catch(explained);
   printLine(`deleted the progress of ${group} in ${topics.join(', ')}`);
 }

@@ -25,6 +25,14 @@ export class OffsetRanges<Value> {
     return range && Math.max(range.firstOffset, offset);
   }
 
+  /** Yields the ranges from `offset` on, the first one cut to fit. They must not change meanwhile. */
+  *from(offset: number): Generator<OffsetRange<Value>, undefined> {
+    for (let i = this.#indexAt(offset); i < this.#ranges.length; i++) {
+      const range = this.#ranges[i]!;
+      yield range.firstOffset < offset ? { ...range, firstOffset: offset } : range;
+    }
+  }
+
   /** The ranges between two offsets, cut to fit. */
   within(firstOffset: number, lastOffset: number): OffsetRange<Value>[] {
     const found: OffsetRange<Value>[] = [];

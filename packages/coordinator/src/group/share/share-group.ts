@@ -99,7 +99,13 @@ export class ShareGroup implements Group {
 
   /** The partitions in which records wait for their dead letters. */
   archivingPartitions(): SharePartitionLog['key'][] {
-    return [...this.#partitions.values()].filter(({ hasArchiving }) => hasArchiving).map(({ key }) => key);
+    return [...this.#partitions.values()].filter(({ archivingRecords }) => archivingRecords > 0).map(({ key }) => key);
+  }
+
+  /** The number of records that wait for their dead letters in some partitions. */
+  archivingRecords(includes: (key: SharePartitionLog['key']) => boolean): number {
+    const logs = this.#partitions.values().filter(({ key }) => includes(key));
+    return logs.reduce((sum, { archivingRecords }) => sum + archivingRecords, 0);
   }
 
   replay(record: ShareRecord): void {

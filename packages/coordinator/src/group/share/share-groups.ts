@@ -17,6 +17,7 @@ import { checkShareHeartbeat, checkShareMember, isAssignedAlike, memberAfter, ne
 import { alterShareOffsets, deleteShareOffsets } from './share-offsets.ts';
 import { isArchiving } from './share-state.ts';
 import { storeShareState } from './store-share-state.ts';
+import { reportingDeadLetters } from './waiting-dead-letters.ts';
 
 /** The maximum number of groups handled in one event-loop iteration. */
 const GROUPS_MAX = 100;
@@ -256,8 +257,9 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
     if (!entry.hasTopicChanges) return undefined;
     const { image } = this.#ports;
     const { group } = entry;
-    const deletions = group.withoutTopics((topicId) => !image.topics.has(topicId));
-    if (deletions.length > 0) return { records: deletions, whenCommitted: [] };
+    const records = group.withoutTopics((topicId) => !image.topics.has(topicId));
+    if (records.length > 0)
+      return reportingDeadLetters({ records, whenCommitted: [] }, group, ({ topicId }) => !image.topics.has(topicId));
     const hash = metadataHash(subscriptions(group.members, image).map(([topic]) => topic));
     if (hash !== group.metadataHash) return { records: this.#nextEpoch(group, group.members), whenCommitted: [] };
     entry.hasTopicChanges = false;

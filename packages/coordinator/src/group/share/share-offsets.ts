@@ -5,6 +5,7 @@ import type { GroupPorts } from '../group-ports.ts';
 import { respond } from '../respond.ts';
 import type { ShareGroup } from './share-group.ts';
 import { isArchiving, type StoredRange, type StoredShareState } from './share-state.ts';
+import { checkDeadLetters, type Dropped, reportingDeadLetters } from './waiting-dead-letters.ts';
 
 const NO_ERROR = { errorCode: Errors.NONE as ErrorCode, errorMessage: null };
 
@@ -12,8 +13,9 @@ const NO_ERROR = { errorCode: Errors.NONE as ErrorCode, errorMessage: null };
 export function alterShareOffsets(
   { request, caller }: GroupInput<'alterShareGroupOffsets'>,
   group: ShareGroup,
-  { image, random }: GroupPorts,
+  ports: GroupPorts,
 ): GroupDecision {
+  const { image, random } = ports;
   const { groupId } = request;
   const topics = new Map(group.topics);
   /** By partition, because a request may repeat one many times. */
@@ -31,6 +33,9 @@ export function alterShareOffsets(
     });
     return { topicName, topicId: topic?.id ?? ZERO_UUID, partitions };
   });
+  const isDropped: Dropped = ({ topicId, partition }) => (changes.get(`${topicId}${partition}`)?.startOffset ?? 0) < 0;
+  const obstacle = checkDeadLetters(group, isDropped, ports);
+  if (obstacle !== undefined) return respond(caller, { throttleTimeMs: 0, ...obstacle, responses: [] });
   const createsGroup = group.isGone && (changes.size > 0 || request.topics.length === 0);
   const records = [
     ...(createsGroup ? [groupRecords.make('ShareGroupMetadata', { groupId }, { epoch: 1, metadataHash: 0 })] : []),
@@ -44,7 +49,8 @@ export function alterShareOffsets(
       return groupRecords.make('ShareSnapshot', { groupId, topicId, partition }, value);
     }),
   ];
-  return respond(caller, { throttleTimeMs: 0, ...NO_ERROR, responses }, [], records);
+  const decision = respond(caller, { throttleTimeMs: 0, ...NO_ERROR, responses }, [], records);
+  return reportingDeadLetters(decision, group, isDropped);
 }
 
 /** A reset keeps the dead letters that wait (Q5), unless it delivers their records again. */
@@ -58,19 +64,23 @@ function owedDeadLetters(state: StoredShareState | undefined, endOffset: number)
 export function deleteShareOffsets(
   { request, caller }: GroupInput<'deleteShareGroupOffsets'>,
   group: ShareGroup,
-  { image }: GroupPorts,
+  ports: GroupPorts,
 ): GroupDecision {
   const deleted = new Set<TopicId>();
   const responses = request.topics.map(({ topicName }) => {
-    const topicId = image.topicNamed(topicName)?.id;
+    const topicId = ports.image.topicNamed(topicName)?.id;
     if (topicId === undefined) return { topicName, topicId: ZERO_UUID, ...unknown('There is no such topic.') };
     if (!group.topics.has(topicId))
       return { topicName, topicId: ZERO_UUID, ...unknown('The group has no offsets for this topic.') };
     deleted.add(topicId);
     return { topicName, topicId, ...NO_ERROR };
   });
+  const isDropped: Dropped = ({ topicId }) => deleted.has(topicId);
+  const obstacle = request.discardsDeadLetters ? undefined : checkDeadLetters(group, isDropped, ports);
+  if (obstacle !== undefined) return respond(caller, { throttleTimeMs: 0, ...obstacle, responses: [] });
   const records = group.withoutTopics((topicId) => deleted.has(topicId));
-  return respond(caller, { throttleTimeMs: 0, ...NO_ERROR, responses }, [], records);
+  const decision = respond(caller, { throttleTimeMs: 0, ...NO_ERROR, responses }, [], records);
+  return reportingDeadLetters(decision, group, isDropped);
 }
 
 function unknown(errorMessage: string) {

@@ -15,10 +15,10 @@ const single = (offset: number, state: number, deliveryCount = 1): StoredRange =
 });
 
 /** A state with 100 ranges, so that its changes are written as updates. */
-function snapshot(): Record {
-  const ranges = Array.from({ length: END / 2 }, (_, i) => single(2 * i, RecordState.AVAILABLE));
+function snapshot(endOffset = END): Record {
+  const ranges = Array.from({ length: endOffset / 2 }, (_, i) => single(2 * i, RecordState.AVAILABLE));
   const header = { stateId: key.topicId as Uuid, leaderEpoch: 0, writerEpoch: 1, sequence: 0 };
-  return groupRecords.make('ShareSnapshot', key, { ...header, endOffset: END, endEpoch: 0, ranges });
+  return groupRecords.make('ShareSnapshot', key, { ...header, endOffset, endEpoch: 0, ranges });
 }
 
 class Written {
@@ -30,9 +30,9 @@ class Written {
     this.records.push(...(records as Record[]));
   }
 
-  change(range: StoredRange): void {
+  change(range: StoredRange, endOffset = END): void {
     const sequence = this.live.header!.sequence + 1;
-    this.append([this.live.recordOf({ sequence, endOffset: END, endEpoch: 0, ranges: [range] })]);
+    this.append([this.live.recordOf({ sequence, endOffset, endEpoch: 0, ranges: [range] })]);
   }
 
   /** Keeps the last record of each key among the first `count`. */
@@ -51,9 +51,11 @@ class Written {
   }
 }
 
-const change = fc.tuple(fc.nat(END - 1), fc.constantFrom(...Object.values(RecordState)), fc.nat(5));
+/** A lower end offset is a truncation. */
+const endOffset = fc.oneof({ weight: 50, arbitrary: fc.constant(END) }, fc.integer({ min: END - 20, max: END }));
+const change = fc.tuple(fc.nat(END - 1), fc.constantFrom(...Object.values(RecordState)), fc.nat(5), endOffset);
 const step = fc.oneof(
-  { weight: 6, arbitrary: fc.array(change, { minLength: 10, maxLength: 60 }) },
+  { weight: 6, arbitrary: fc.array(change, { minLength: 10, maxLength: 200, size: 'max' }) },
   { weight: 3, arbitrary: fc.record({ share: fc.nat(100), dropsTombstones: fc.boolean() }) },
   { weight: 1, arbitrary: fc.record({ tombstones: fc.integer({ min: 1, max: 70 }) }) },
 );
@@ -65,7 +67,7 @@ test('a log that is compacted anywhere, or whose deletion is interrupted, loads 
       for (const each of steps) {
         if (Array.isArray(each)) {
           if (written.live.header === undefined) written.append([snapshot()]);
-          for (const [offset, state, count] of each) written.change(single(offset, state, count));
+          for (const [offset, state, count, end] of each) written.change(single(offset, state, count), end);
         } else if ('tombstones' in each) written.append(written.live.tombstones().slice(0, each.tombstones));
         else written.compact(Math.floor((written.records.length * each.share) / 100), each.dropsTombstones);
         expect(written.load().state).toEqual(written.live.state);
@@ -74,13 +76,29 @@ test('a log that is compacted anywhere, or whose deletion is interrupted, loads 
       written.compact(written.records.length, true);
       expect(written.records).toEqual([]);
     }),
-    { numRuns: 25 },
+    { numRuns: 15 },
   );
 });
 
-test('a large state is written whole only once in 65 changes', () => {
+test('a large state is written whole when its slots are full, and only then', () => {
   const written = new Written();
-  written.append([snapshot()]);
-  for (let i = 0; i < 130; i++) written.change(single(0, RecordState.AVAILABLE, i));
-  expect(written.records.filter(({ type }) => type === 'ShareSnapshot')).toHaveLength(3);
+  written.append([snapshot(4000)]);
+  for (let i = 0; i < 1000; i++) written.change(single(4 * i, RecordState.AVAILABLE, 2), 4000);
+  const snapshots = written.records.filter(({ type }) => type === 'ShareSnapshot').length - 1;
+  expect([snapshots > 0, snapshots <= 1000 / 65]).toEqual([true, true]);
+  written.compact(written.records.length, true);
+  expect(written.load().state).toEqual(written.live.state);
+});
+
+test('the bytes written for a healthy record do not grow with the records that wait', () => {
+  const bytesPerRecord = (waiting: number) => {
+    const written = new Written();
+    written.append([snapshot(2 * waiting)]);
+    for (let offset = 2 * waiting; offset < 2 * waiting + 500; offset++)
+      for (const state of [RecordState.ACQUIRED, RecordState.FINISHED])
+        written.change(single(offset, state), offset + 1);
+    return written.records.slice(1).reduce((sum, record) => sum + groupRecords.encode(record).value!.length, 0) / 500;
+  };
+  expect(bytesPerRecord(9000)).toBeLessThan(250);
+  expect(bytesPerRecord(9000)).toBe(bytesPerRecord(100));
 });

@@ -2,6 +2,7 @@ import type { TopicId } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import { OffsetRanges } from './offset-ranges.ts';
 import {
+  FINISHED_RANGE,
   isArchiving,
   RecordState,
   type ShareProgress,
@@ -16,10 +17,13 @@ export type ShareHeader = Omit<Snapshot, 'ranges'>;
 const SLOTS = 64;
 /** A state with no more ranges than this is always written whole. */
 const SMALL_STATE_RANGES = 8;
+/** How many ranges an update repeats in order to keep its slot, besides the acquired ones. */
+const REPEATED_RANGES_MAX = 4;
 
 /**
  * The records of one share-partition in `__consumer_offsets`: a snapshot and the updates after it. Compaction keeps the
- * last record of each key, so a slot is used again only after the next snapshot.
+ * last record of each key, so an update may replace another one only after the next snapshot, or if it includes that one.
+ * Records that succeed leave almost nothing to include. So they keep one slot, and cause no snapshot of a large state.
  */
 export class SharePartitionLog {
   readonly key: { readonly groupId: string; readonly topicId: TopicId; readonly partition: number };
@@ -27,6 +31,8 @@ export class SharePartitionLog {
   header: ShareHeader | undefined;
   readonly #ranges = new OffsetRanges(isSameState);
   #nextSlot = 0;
+  /** The offsets that the updates in the last slot have changed. */
+  readonly #lastChanged = new OffsetRanges<true>();
   /** The slots that have a record in the log, and so need a tombstone. */
   readonly #usedSlots = new Set<number>();
 
@@ -38,8 +44,9 @@ export class SharePartitionLog {
     return this.header === undefined && this.#usedSlots.size === 0;
   }
 
-  get hasArchiving(): boolean {
-    return this.#ranges.all.some(({ value }) => isArchiving(value));
+  get archivingRecords(): number {
+    const archiving = this.#ranges.all.filter(({ value }) => isArchiving(value));
+    return archiving.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
   }
 
   get state(): StoredShareState | undefined {
@@ -61,6 +68,8 @@ export class SharePartitionLog {
     else this.#usedSlots.add(key.slot);
     // Compaction may have removed the snapshot that this update belongs to. A later snapshot then replaces both.
     if (value === null || this.header === undefined) return;
+    if (key.slot !== this.#nextSlot - 1) this.#lastChanged.clear();
+    markChanged(this.#lastChanged, this.header, value);
     this.header = { ...this.header, ...withoutRanges(value) };
     this.#nextSlot = key.slot + 1;
     apply(this.#ranges, value);
@@ -69,12 +78,33 @@ export class SharePartitionLog {
   /** The record that stores a change of an existing state. */
   recordOf(change: ShareProgress): GroupRecord {
     const isSmall = this.#ranges.all.length <= Math.max(SMALL_STATE_RANGES, change.ranges.length);
+    const combined = isSmall || this.#nextSlot === 0 ? undefined : this.#withLastSlot(change);
+    if (combined !== undefined)
+      return groupRecords.make('ShareUpdate', { ...this.key, slot: this.#nextSlot - 1 }, combined);
     if (!isSmall && this.#nextSlot < SLOTS)
       return groupRecords.make('ShareUpdate', { ...this.key, slot: this.#nextSlot }, change);
     const ranges = new OffsetRanges(isSameState);
     for (const { firstOffset, lastOffset, value } of this.#ranges.all) ranges.set(firstOffset, lastOffset, value);
     apply(ranges, change);
     return groupRecords.make('ShareSnapshot', this.key, { ...this.header!, ...change, ranges: listed(ranges) });
+  }
+
+  /** Returns one update for the changes of the last slot and this one, unless that would be too large. */
+  #withLastSlot(change: ShareProgress): ShareProgress | undefined {
+    const changed = new OffsetRanges<true>();
+    for (const { firstOffset, lastOffset } of this.#lastChanged.all) changed.set(firstOffset, lastOffset, true);
+    markChanged(changed, this.header!, change);
+    const unfinished = new OffsetRanges(isSameState);
+    for (const part of changed.all)
+      for (const { firstOffset, lastOffset, value } of this.#ranges.within(part.firstOffset, part.lastOffset))
+        unfinished.set(firstOffset, lastOffset, value);
+    apply(unfinished, change);
+    const finished = changed.all.map(({ firstOffset, lastOffset }) => ({ ...FINISHED_RANGE, firstOffset, lastOffset }));
+    const ranges = [...finished, ...listed(unfinished)];
+    // An acquired range and the gap beside it soon disappear. Any other range would be repeated in every later update.
+    const lasting = ranges.length - 2 * ranges.filter(({ state }) => state === RecordState.ACQUIRED).length;
+    const isCheaper = ranges.length - change.ranges.length <= this.#ranges.all.length / SLOTS + REPEATED_RANGES_MAX;
+    return lasting <= REPEATED_RANGES_MAX && isCheaper ? { ...change, ranges } : undefined;
   }
 
   /** The snapshot goes first, because it would be wrong without its updates. */
@@ -88,6 +118,11 @@ function apply(ranges: OffsetRanges<StoredRange>, change: ShareProgress): void {
   for (const range of change.ranges)
     ranges.set(range.firstOffset, range.lastOffset, range.state === RecordState.FINISHED ? undefined : range);
   ranges.set(change.endOffset, Number.POSITIVE_INFINITY, undefined);
+}
+
+function markChanged(changed: OffsetRanges<true>, before: ShareHeader, { ranges, endOffset }: ShareProgress): void {
+  for (const { firstOffset, lastOffset } of ranges) changed.set(firstOffset, lastOffset, true);
+  changed.set(endOffset, before.endOffset - 1, true); // A lower end offset drops the ranges beyond it.
 }
 
 function listed(ranges: OffsetRanges<StoredRange>): StoredRange[] {

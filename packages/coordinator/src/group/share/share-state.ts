@@ -20,6 +20,23 @@ export interface StoredRange {
   readonly delayMs: number;
 }
 
+/** The fields of a change that finishes a range. */
+export const FINISHED_RANGE = {
+  state: RecordState.FINISHED,
+  deliveryCount: 0,
+  lostDeliveries: 0,
+  dueTime: 0,
+  delayMs: 0,
+};
+
+/**
+ * The number of lost deliveries after which a record is a suspect: it may be what crashes its consumers. With a low
+ * delivery limit that is earlier, so that it cannot take other records to the limit.
+ */
+export function suspectThreshold(deliveryLimit: number): number {
+  return Math.min(2, deliveryLimit - 1);
+}
+
 /** Whether the records have failed, and wait for their dead letters. */
 export function isArchiving({ state }: Pick<StoredRange, 'state'>): boolean {
   return state === RecordState.ARCHIVING;

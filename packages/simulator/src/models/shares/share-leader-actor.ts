@@ -100,7 +100,7 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
 
   #fetch(member: string): void {
     const demand = { holder: holderOf(member), maxRecords: 1, isRecordLimit: true, maxBytes: 1000, isFirst: true };
-    const acquired = this.#partition.acquire(demand, 0, true);
+    const acquired = this.#partition.acquire(demand, 0, 1);
     if (acquired !== undefined && 'ranges' in acquired)
       this.#outputs.push({ type: 'delivered', member, offset: acquired.ranges[0]!.firstOffset });
   }

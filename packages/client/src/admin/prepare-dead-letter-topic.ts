@@ -1,0 +1,49 @@
+import { DEAD_LETTER_TOPIC_CONFIGS, MoldauError } from '@moldau/core';
+import type { CallOptions } from './admin-contract.ts';
+import type { ClusterAdmin } from './cluster-admin.ts';
+import type { TopicAdmin } from './topic-admin.ts';
+
+interface Parts {
+  readonly cluster: ClusterAdmin;
+  readonly topics: TopicAdmin;
+  readonly warn: ((message: string) => void) | undefined;
+}
+
+const ACCEPTS = 'errors.deadletterqueue.group.enable';
+const SIZE_LIMIT = 'max.message.bytes';
+
+/**
+ * Creates a queue's dead-letter topic, or makes an existing one accept dead letters. It throws if that one is compacted.
+ * If the queue `isInUse` with it already, it only warns, so that the queue's service still starts.
+ */
+export async function prepareDeadLetterTopic(
+  { cluster, topics, warn }: Parts,
+  name: string,
+  isInUse: boolean,
+  options: CallOptions,
+): Promise<void> {
+  const resource = { type: 'topic', name } as const;
+  const describe = async () => (await cluster.describeConfigs([resource], options))[0]!;
+  let described = await describe();
+  if (described.error !== undefined) {
+    const [created] = await topics.createTopics([{ name, configs: DEAD_LETTER_TOPIC_CONFIGS }], options);
+    if (created!.error === undefined) return;
+    if (created!.error.error !== 'TOPIC_ALREADY_EXISTS') throw created!.error;
+    described = await describe();
+    if (described.error !== undefined) throw described.error;
+  }
+  const configs = new Map(described.entries.map((entry) => [entry.name, entry.value]));
+  if (configs.get('cleanup.policy')?.includes('compact')) {
+    const what = `dead-letter topic ${name} is compacted`;
+    const detail = 'it keeps only the last dead letter of each key, and one without a key blocks all later ones';
+    const hint = 'set its cleanup.policy=delete, or name another topic';
+    if (!isInUse) throw new MoldauError('INVALID_CONFIG', what, { detail, hint, isLocal: true });
+    warn?.(`${what}: ${detail}; ${hint}`);
+  }
+  const wanted = DEAD_LETTER_TOPIC_CONFIGS[SIZE_LIMIT];
+  if (!isInUse && Number(configs.get(SIZE_LIMIT)) < Number(wanted))
+    warn?.(
+      `dead-letter topic ${name} has ${SIZE_LIMIT}=${configs.get(SIZE_LIMIT)}, so the dead letter of a larger record lacks its value; set it to ${wanted}`,
+    );
+  if (configs.get(ACCEPTS) !== 'true') await cluster.alterConfigs(resource, { set: { [ACCEPTS]: 'true' } }, options);
+}
