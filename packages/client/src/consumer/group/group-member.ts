@@ -65,6 +65,8 @@ export class GroupMember {
   #failures = 0;
   #heartbeats = 0;
   #waitsForHeartbeat = false;
+  /** Whether the last heartbeat was a request to join. */
+  #wasJoinSent = false;
   #heartbeatMs = RESPONSE_TIMEOUT_MS;
   /** The owned partitions have changed since the last heartbeat. */
   #hasChanges = false;
@@ -252,6 +254,7 @@ export class GroupMember {
     });
     this.#hasChanges = false;
     this.#waitsForHeartbeat = true;
+    this.#wasJoinSent = this.#epoch === JOINING;
     this.#send({
       ...fields,
       heartbeat: ++this.#heartbeats,
@@ -313,7 +316,7 @@ export class GroupMember {
     else if (!this.#waitsForHeartbeat) this.#after(this.#heartbeatMs, () => this.#heartbeat());
   }
 
-  #onHeartbeatError({ error, message }: MemberResponse): void {
+  #onHeartbeatError({ error, message, heartbeat }: MemberResponse): void {
     const { name, retriable } = errorInfo(error);
     const { clock } = this.#parts.ports;
     if (this.#coordinator.hasMoved(error)) return this.#rediscoverCoordinator();
@@ -325,6 +328,8 @@ export class GroupMember {
       this.#options.lost();
       return this.changed();
     }
+    // A pushed error and the response to an older heartbeat refer to the membership that is already lost.
+    if (lostErrors.includes(error) && (heartbeat === 0 || !this.#wasJoinSent)) return this.changed();
     this.#rejectedSince ??= clock.now();
     const timeoutMs = this.#parts.configuration['default.api.timeout.ms'];
     // The coordinator may not have noticed yet that the previous member with this instance id is gone.

@@ -1,0 +1,21 @@
+import { Errors } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { startGroup } from '../../testing/group-harness.ts';
+
+test.each([1, 2])('a member rejoins after %i pushed errors and a heartbeat of its expired session', async (pushes) => {
+  const { world, groups, write, join } = await startGroup(1, 1);
+  const seen: string[] = [];
+  const ends: unknown[] = [];
+  join()
+    .run({ handle: ({ value }) => seen.push(String(value)) })
+    .catch((error) => ends.push(error));
+  await world.until(() => seen.length === 1);
+  const [[id, member]] = [...groups.members] as [[string, NonNullable<ReturnType<typeof groups.members.get>>]];
+  groups.remove(id);
+  // The member responds to a pushed epoch with a heartbeat, which is then in flight when the errors arrive.
+  member.send({ memberEpoch: member.epoch, heartbeatMs: 3000 });
+  for (let pushed = 0; pushed < pushes; pushed++) member.send({ error: Errors.UNKNOWN_MEMBER_ID });
+  await write(1, 2);
+  await world.until(() => ends.length > 0 || (groups.members.has(id) && seen.includes('1')));
+  expect(ends).toEqual([]);
+});
