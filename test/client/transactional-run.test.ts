@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
-  Cluster,
   type ConsumerOptions,
   type ConsumerRecord,
   json,
@@ -10,13 +9,11 @@ import {
   text,
   topic,
 } from '@moldau/client';
-import type { Transport } from '@moldau/core';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { systemClock, systemRandom, systemTimers } from '../../packages/client/src/io/system-ports.ts';
 import { methods } from '../../packages/rpc/src/index.ts';
-import { NetworkTransport } from '../../packages/rpc/src/io/network-transport.ts';
 import { until } from '../kit/until.ts';
+import { connectThrough } from './disturbed-client.ts';
 
 const INPUT = ['0', '1', '2', '3', '4', '5', '6', '7'];
 const without = (...values: string[]) => INPUT.filter((value) => !values.includes(value));
@@ -64,20 +61,6 @@ async function start({ input = INPUT as (string | Buffer)[], partitions = 1, con
   };
   const options = { transactionalId: `${name}/1`, deadLetterTopic: letters };
   return { name, client, output, letters, subscription, join, copy, committed, results, options };
-}
-
-type Stream = ReturnType<Transport['open']>;
-
-/** Returns a client whose streams to the broker pass through `disturb`. */
-function connectThrough(disturb: (stream: Stream, method: string) => Stream): Cluster {
-  const network = new NetworkTransport({ clock: systemClock, timers: systemTimers });
-  const transport: Transport = {
-    open: (address, method, ...rest) => disturb(network.open(address, method, ...rest), method),
-  };
-  const ports = { transport, clock: systemClock, timers: systemTimers, random: systemRandom };
-  const client = new Cluster({ bootstrap: cluster.bootstrap }, ports, () => network.close());
-  onTestFinished(() => client.close({ timeoutMs: 200 }));
-  return client;
 }
 
 describe.each(['handle', 'handleBatch'])('with %s', (kind) => {
@@ -321,7 +304,7 @@ test('a member whose handler hangs leaves its group, and its late output is not 
 test.each(['request', 'response'])('it continues by itself when the %s of a commit is lost', async (lost) => {
   const { join, copy, results, options } = await start();
   let isLosing = true;
-  const client = connectThrough((stream, method) => {
+  const client = connectThrough(cluster.bootstrap, (stream, method) => {
     if (!isLosing || method !== methods.Transactions.End.path) return stream;
     if (lost === 'request') return Object.assign(stream, { send: () => true, end() {} });
     const receive = stream.receive.bind(stream);
@@ -349,7 +332,7 @@ test('a transaction that exceeds its timeout is repeated with fewer records', as
   const { join, copy, results, options } = await start();
   /** As under a quota, an acknowledgement takes longer the more records the transaction has. */
   let delayMs = 0;
-  const client = connectThrough((stream, method) => {
+  const client = connectThrough(cluster.bootstrap, (stream, method) => {
     if (method !== methods.Data.Produce.path) return stream;
     const receive = stream.receive.bind(stream);
     const receiveLate: typeof receive = (receiver) =>
@@ -426,4 +409,74 @@ test('a plain transaction takes typed records, waits for an async codec, and abo
   await copyAs(String);
   expect(await results()).toEqual([['1', '2'], []]);
   expect((await cluster.records(strings)).map(({ value }) => value)).toEqual(['1', '2']);
+});
+
+test("outputs that fit the topic's max.message.bytes are written, although batch.size exceeds it", async () => {
+  const { join, results, options, output } = await start({
+    input: ['0', '1', '2'],
+    configs: { 'max.message.bytes': '10000' },
+  });
+  const outputsOf = (input: unknown) => Array.from({ length: 100 }, (_, at) => `${input} ${at}`.padEnd(1000));
+  void join().run({
+    ...options,
+    handle: (record, { tx }) => {
+      for (const value of outputsOf(record.value)) tx.send({ topic: output, value });
+    },
+  });
+  const [outputs, letters] = await results();
+  expect(letters).toEqual([]);
+  expect(outputs).toEqual([0, 1, 2].flatMap(outputsOf));
+});
+
+describe('when the topic is created again before the offsets of its last records are committed', () => {
+  const fresh = Array.from({ length: 12 }, (_, index) => `new ${index}`);
+
+  /** `recreate` resolves when the consumer has fetched from the new topic. */
+  async function startRecreating(own: (name: string) => Partial<ConsumerOptions> = (name) => ({ topics: [name] })) {
+    const pipeline = await start();
+    const { name, client, subscription } = pipeline;
+    const consumer = client.consumer({ ...subscription, enableAutoCommit: false, ...own(name) });
+    const recreate = async () => {
+      await client.admin.deleteTopics([name]);
+      await client.admin.createTopic({ name });
+      await (await cluster.client()).producer().sendMany(fresh.map((value) => ({ topic: name, value })));
+      await until('the consumer has seen the new topic', () => consumer.lag() !== undefined && consumer.lag()! >= 12);
+    };
+    // An earlier transaction may have committed the records before the last one.
+    const newOutputs = async () => (await pipeline.results(12))[0].filter((value) => !without('7').includes(value));
+    return { ...pipeline, consumer, recreate, newOutputs };
+  }
+
+  test.for([
+    ['a member', undefined],
+    ['a consumer of named partitions', (topic: string) => ({ assignments: [{ topic, partition: 0 }] })],
+  ] as const)('the run of %s processes all of the new topic', async ([, own]) => {
+    const { consumer, recreate, newOutputs, options, copy } = await startRecreating(own);
+    void consumer.run({
+      ...options,
+      handle: async (record, { tx }) => {
+        if (String(record.value) === '7') await recreate();
+        copy(tx, record);
+      },
+    });
+    expect(await newOutputs()).toEqual(fresh);
+  });
+
+  test('tx.commit aborts the transaction, and the loop continues with all of the new topic', async () => {
+    const { client, consumer, recreate, newOutputs, options, output } = await startRecreating();
+    const producer = client.producer({ transactionalId: options.transactionalId });
+    const errors: Error[] = [];
+    for await (const records of consumer.batches()) {
+      if (String(records.at(-1)!.value) === '7') await recreate();
+      await producer
+        .transaction((tx) => {
+          for (const { value } of records) void tx.send({ topic: output, value });
+          tx.commit(consumer, records);
+        })
+        .catch((error) => errors.push(error));
+      if (String(records.at(-1)!.value) === fresh.at(-1) && (await consumer.committed(records))[0] === 12) break;
+    }
+    expect(errors[0]).toMatchObject({ error: 'TRANSACTION_ABORTABLE', message: expect.stringContaining('deleted') });
+    expect(await newOutputs()).toEqual(fresh);
+  });
 });

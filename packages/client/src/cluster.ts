@@ -17,6 +17,7 @@ import { MetadataCache } from './cluster/metadata-cache.ts';
 import { DeadLetters } from './consumer/dead-letters.ts';
 import { checkSubscription, typedTopicsOf } from './consumer/subscription-options.ts';
 import { Consumer, type ConsumerOptions, type TypedConsumerOptions } from './consumer.ts';
+import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 import type { QueueOptions } from './queue/queue-contract.ts';
 import { checkQueueOptions } from './queue/queue-options.ts';
@@ -32,8 +33,6 @@ export interface ClusterOptions extends ClientOptions {
 
 /** The records of a consumer of these topics. With an empty list of topics they are not typed. */
 type ReceivedFrom<From extends Topic> = [From] extends [never] ? ConsumerRecord : RecordOf<From>;
-
-const CLOSE_TIMEOUT_MS = 30_000;
 
 /**
  * A client of one cluster, which {@link connect} returns. Its producers, consumers and admin client share its connections

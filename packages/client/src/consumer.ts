@@ -42,6 +42,7 @@ import {
 import { StallWatch } from './consumer/stall-watch.ts';
 import { checkStart, checkTopicNames, type SubscriptionOptions } from './consumer/subscription-options.ts';
 import { TransactionalRun } from './consumer/transactional-run.ts';
+import { CLOSE_TIMEOUT_MS, waitUntil } from './deadlines.ts';
 import { type ConsumerMessage, consumerChannel, identityOf } from './diagnostics.ts';
 import { type Claim, type ClaimableConsumer, claimRecords, type HandedOver } from './producer/transaction.ts';
 import { TransactionScope } from './producer/transaction-scope.ts';
@@ -87,7 +88,6 @@ export interface ConsumerParts extends ClientParts {
  */
 const REPORT_EVERY_RECORDS = 100;
 
-const CLOSE_TIMEOUT_MS = 30_000;
 /**
  * The part of the close timeout that is reserved for the last commit and for leaving the group, in case handlers hang.
  */
@@ -148,7 +148,10 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       this.#host.handle(event);
     });
     this.#unsubscribe = metadata.listen(
-      (view) => this.#host.handle({ type: 'metadata', view }),
+      (view) => {
+        this.#host.handle({ type: 'metadata', view });
+        this.#group?.metadataChanged(view);
+      },
       (error) => this.#errors.length === 0 && this.#fail(error),
     );
     this.#host.handle({ type: 'metadata', view: metadata.view });
@@ -740,23 +743,12 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     const end = this.#parts.ports.clock.now() + timeoutMs;
     const reserve = group === undefined ? 0 : Math.min(timeoutMs / 4, LEAVE_RESERVE_MS);
     const running = this.#running?.catch(() => {}); // The caller of `run` receives the error.
-    if (running !== undefined) await this.#waitUntil(end - reserve, running);
+    if (running !== undefined) await waitUntil(this.#parts.ports, end - reserve, running);
     this.#run?.interrupt(new MoldauError('REQUEST_TIMED_OUT', 'close() has run out of time', { isLocal: true }));
-    if (group !== undefined) await this.#waitUntil(end, group.close());
+    if (group !== undefined) await waitUntil(this.#parts.ports, end, group.close());
     group?.abandon();
     this.#run?.abandon();
     await running;
-  }
-
-  /** Resolves when the work has ended or the deadline has passed. */
-  #waitUntil(at: number, work: Promise<void>): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = this.#parts.ports.timers.at(at as Instant, resolve);
-      void work.finally(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
   }
 
   #fail(error: unknown): void {

@@ -19,6 +19,7 @@ import type { ClientPorts } from './client-ports.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { MetadataCache } from './cluster/metadata-cache.ts';
+import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
 import { sendChannel } from './diagnostics.ts';
 import { AllSent } from './producer/all-sent.ts';
 import { EncodingQueue, topicNameOf } from './producer/encoding-queue.ts';
@@ -97,7 +98,6 @@ export interface ProducerParts extends ClientParts {
   readonly consumers?: () => Iterable<ClaimableConsumer>;
 }
 
-const CLOSE_TIMEOUT_MS = 30_000;
 /** How long `close` waits for the brokers to end their streams after every record is acknowledged or has failed. */
 const STREAM_END_MS = 1000;
 const PRODUCER_ID_TIMEOUT_MS = 60_000;

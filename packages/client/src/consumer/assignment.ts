@@ -104,6 +104,7 @@ export class Assignment {
     const isNew = topicPartition.partition >= this.#topics.get(topicPartition.topic)!.partitionsBefore;
     const reader = this.#include(topicPartition, from ?? (isNew ? 'beginning' : this.#from));
     reader.isWithheld = true;
+    if (topicPartition.topicId.length > 0) reader.awaitedTopicId = topicPartition.topicId;
     if (from !== undefined) reader.topicId = topicPartition.topicId;
     reader.isStuck = from === undefined && !isNew && this.#needsExplicitStart;
   }
@@ -149,6 +150,7 @@ export class Assignment {
       }
       this.#found(name, topic, seen.id, seen.partitions.length);
       for (const reader of topic.readers.values()) {
+        if (reader.awaitedTopicId?.equals(seen.id)) reader.awaitedTopicId = undefined;
         const partition = seen.partitions[reader.partition];
         if (partition !== undefined) reader.setLeader(partition.leader, partition.leaderEpoch);
       }

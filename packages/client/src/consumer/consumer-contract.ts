@@ -16,6 +16,8 @@ export interface AssignedPartition extends GroupPartition {
   readonly from?: StartingPoint;
   /** The leader epoch that the group committed with its offset, or -1 if there is none. */
   readonly committedEpoch: number;
+  /** Whether `from` is the committed offset. */
+  readonly isFromCommit: boolean;
 }
 
 export type ConsumerInput =

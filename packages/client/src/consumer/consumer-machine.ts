@@ -153,13 +153,15 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
 
   /**
    * Adds partitions, and refreshes the metadata. The cached leader may be older than the one that the previous owner
-   * read from, so fetching waits for a leader epoch at least as high as the committed one (KIP-320).
+   * read from, so fetching waits for a leader epoch at least as high as the committed one. The first fetch
+   * carries that epoch, so that the leader reports a truncation below the committed offset (KIP-320).
    */
   #assign(partitions: readonly AssignedPartition[]): void {
     const until = (this.#now + this.#configuration['request.timeout.ms']) as Instant;
-    for (const { from, committedEpoch: epoch, ...partition } of partitions) {
+    for (const { from, committedEpoch: epoch, isFromCommit, ...partition } of partitions) {
       this.assignment.add(partition, from);
       this.assignment.get(partition)!.awaitedLeader = { epoch, until };
+      if (isFromCommit) this.assignment.get(partition)!.startsAtCommit(epoch);
     }
     this.#update();
     if (partitions.length > 0) this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });
@@ -184,7 +186,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         this.#wakeAt(reader.backoffUntil);
         continue;
       }
-      if (this.#view.topics.get(reader.topic)?.partitions[reader.partition] === undefined) {
+      if (this.#view.topics.get(reader.topic)?.partitions[reader.partition] === undefined || reader.awaitedTopicId) {
         needsMetadata = true; // A fetch needs the topic id, and the topic is deleted or not known yet.
         continue;
       }

@@ -1,3 +1,6 @@
+import { setMaxListeners } from 'node:events';
+import { MoldauError } from '@moldau/core';
+import { withinShutdown } from '../deadlines.ts';
 import { andThen } from '../maybe-promise.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
@@ -17,12 +20,16 @@ export class ConsumerRun implements Run {
   readonly #host: RunHost;
   readonly #deadLetterTopic: string | undefined;
   readonly #signals: AbortSignal[];
+  /** The application's signals. `close` has a timeout of its own. */
+  readonly #signal: AbortSignal;
 
   constructor(host: RunHost, options: RunOptions<AnyConsumerRecord>) {
     const { configuration, decoder, session } = host;
     const { handle, concurrency = 1, by = 'partition', signal } = options;
     this.#host = host;
     this.#deadLetterTopic = options.deadLetterTopic;
+    this.#signal = AbortSignal.any([host.signal, signal].filter((one) => one !== undefined));
+    setMaxListeners(0, this.#signal); // Each dead letter that is being written adds one.
     this.#signals = [host.closing, host.signal, signal].filter((one) => one !== undefined);
     this.#retrier = new Retrier<TrackedRecord>(host, options, {
       call: ({ record }, context) =>
@@ -81,10 +88,15 @@ export class ConsumerRun implements Run {
     this.#work.abandon();
   }
 
-  async #writeDeadLetter(failure: RecordFailure): Promise<void> {
-    const { deadLetters, configuration, reporter } = this.#host;
-    await deadLetters.send({ ...failure, topic: this.#deadLetterTopic!, group: configuration['group.id'] });
+  async #writeDeadLetter(failure: RecordFailure): Promise<'done' | 'unfinished'> {
+    const { deadLetters, configuration, ports, reporter } = this.#host;
+    const sent = deadLetters.send({ ...failure, topic: this.#deadLetterTopic!, group: configuration['group.id'] });
+    if ((await withinShutdown(ports, this.#signal, sent)) === 'late') {
+      reporter.commitFailed(deadLetterUnconfirmed(failure));
+      return 'unfinished';
+    }
     reporter.deadLetter(failure, this.#deadLetterTopic!);
+    return 'done';
   }
 
   #source(signal: AbortSignal | undefined): WorkSource {
@@ -122,4 +134,9 @@ export class ConsumerRun implements Run {
     }
     for (const first of firsts.values()) this.#host.seek(first, first.offset);
   }
+}
+
+function deadLetterUnconfirmed({ record }: RecordFailure): MoldauError {
+  const what = `the run has ended before a broker confirmed the dead letter of offset ${record.offset} of ${partitionName(record)}`;
+  return new MoldauError('REQUEST_TIMED_OUT', what, { hint: 'the record is delivered again', isLocal: true });
 }

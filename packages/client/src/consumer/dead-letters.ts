@@ -1,4 +1,5 @@
 import { MoldauError } from '@moldau/core';
+import { isTooLarge } from '../producer/produce-errors.ts';
 import type { Producer, ProducerOptions } from '../producer.ts';
 import type { ConsumerRecord, ProducerRecord } from '../record.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
@@ -86,10 +87,6 @@ export function deadLetterRejected(
 /** Whether the record is a dead letter that this SDK wrote. */
 export function isDeadLetter({ headers }: ConsumerRecord): boolean {
   return headers.some(([name]) => name === headerNames.message);
-}
-
-export function isTooLarge({ error }: MoldauError): boolean {
-  return error === 'MESSAGE_TOO_LARGE' || error === 'RECORD_LIST_TOO_LARGE';
 }
 
 /**

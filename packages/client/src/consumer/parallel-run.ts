@@ -12,7 +12,7 @@ import type { RunOptions } from './run-options.ts';
 export interface ParallelRunOptions extends Required<Pick<RunOptions, 'concurrency' | 'by'>> {
   /** After an unfinished record no more handlers start, unless its partition is leaving. */
   readonly handle: (record: TrackedRecord) => Promise<Outcome>;
-  readonly writeDeadLetter: (failure: RecordFailure) => Promise<void>;
+  readonly writeDeadLetter: (failure: RecordFailure) => Promise<'done' | 'unfinished'>;
   /**
    * Limits the records per partition that are polled but not started. With `by: 'key'` the limit is raised while all of
    * them wait behind a running handler for their key.
@@ -186,8 +186,8 @@ export class ParallelRun {
     const ended = this.#source.begin(tracked);
     if (ended !== undefined)
       try {
-        const outcome = await this.#options.handle(tracked);
-        if (typeof outcome === 'object') await this.#options.writeDeadLetter(outcome);
+        let outcome = await this.#options.handle(tracked);
+        if (typeof outcome === 'object') outcome = await this.#options.writeDeadLetter(outcome);
         const isDone = outcome !== 'unfinished';
         ended(isDone);
         if (!isDone && this.#source.has(tracked)) {

@@ -13,6 +13,11 @@ export class PartitionReader implements TopicPartition {
   readonly buffer: RecordBuffer;
   /** The topic id that the group's committed offset belongs to, if any. A recreated topic has another id. */
   topicId: Buffer | undefined;
+  /**
+   * The topic id that the group has assigned, until the metadata shows it. Before that, a fetch could return records of
+   * another topic of the same name, whose offsets would be committed for this one.
+   */
+  awaitedTopicId: Buffer | undefined;
   /** The leader's broker id, or -1 if there is none or it is unknown. */
   leader = -1;
   leaderEpoch = -1;
@@ -72,7 +77,7 @@ export class PartitionReader implements TopicPartition {
     return this.#fetchOffset;
   }
 
-  /** The leader epoch of the last fetched batch, or -1 after a seek. The leader uses it to detect log truncation. */
+  /** The leader epoch of the last fetched batch or of the commit, or -1 after a seek. It reveals a log truncation. */
   get lastEpoch(): number {
     return this.#lastEpoch;
   }
@@ -83,6 +88,11 @@ export class PartitionReader implements TopicPartition {
    */
   leaderEpochBefore(offset: number): number {
     return this.pendingReset === undefined && offset <= this.#fetchOffset ? this.#lastEpoch : -1;
+  }
+
+  /** Called before the first fetch, with the leader epoch that the group has committed with the position. */
+  startsAtCommit(epoch: number): void {
+    this.#lastEpoch = epoch;
   }
 
   hasStaleLeader(now: Instant): boolean {
@@ -139,6 +149,8 @@ export class PartitionReader implements TopicPartition {
 
   startFetch(request: number): void {
     this.#request = request;
+    // A committed epoch that the partition has never reached says nothing about its log.
+    if (this.#lastEpoch > this.leaderEpoch && this.end === undefined) this.#lastEpoch = -1;
   }
 
   awaits(request: number): boolean {

@@ -1,4 +1,5 @@
 import { type ErrorName, isRecordError, MoldauError } from '@moldau/core';
+import { isOversizedBatch } from '../producer/produce-errors.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { Output } from './collected-output.ts';
@@ -78,6 +79,8 @@ export class ResultWriter {
       return { is: 'committed' };
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
+      // The producer has lowered its batch size, so this ends when every output that is too large is alone.
+      if (isOversizedBatch(error)) return await this.write(results, committedLate);
       if (sendErrors.has(error) && isRecordError(error)) return { is: 'rejected', error };
       if (sendErrors.has(error) && error.error === 'UNKNOWN_TOPIC_OR_PARTITION')
         throw missingDestination(error, sendErrors.get(error)!);

@@ -1,12 +1,14 @@
-import type { Instant, MoldauError } from '@moldau/core';
+import { type Instant, MoldauError } from '@moldau/core';
+import { withinShutdown } from '../deadlines.ts';
 import { andThen, isPromise } from '../maybe-promise.ts';
+import { isTooLarge } from '../producer/produce-errors.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { checkDeadLetterTopic } from './check-dead-letter-topic.ts';
 import { CollectedOutput, type Output } from './collected-output.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
-import { deadLetterRejected, isDeadLetter, isTooLarge, uncompressedLetters } from './dead-letters.ts';
+import { deadLetterRejected, isDeadLetter, uncompressedLetters } from './dead-letters.ts';
 import type { GroupSession } from './group/group-session.ts';
 import type { TrackedRecord } from './group/unfinished-records.ts';
 import { type Result, ResultWriter } from './result-writer.ts';
@@ -53,8 +55,12 @@ export class TransactionalRun implements Run {
   readonly #retrier: Retrier<Work>;
   readonly #size: TransactionSize;
   readonly #ending: AbortSignal;
+  /** The application's signals. `close` has a timeout of its own. */
+  readonly #signal: AbortSignal;
   readonly #abandoned = Promise.withResolvers<void>();
   #isAbandoned = false;
+  /** Whether a transaction with results has begun, and its outcome is not known. */
+  #isWriting = false;
   /** The records of the current poll, of which the first `#committed` are committed. */
   #polled: readonly ConsumerRecord[] = [];
   #committed = 0;
@@ -72,7 +78,8 @@ export class TransactionalRun implements Run {
     this.#size = new TransactionSize(
       options.producer?.transactionTimeoutMs ?? host.configuration['transaction.timeout.ms'],
     );
-    this.#ending = AbortSignal.any([host.closing, host.signal, options.signal].filter((one) => one !== undefined));
+    this.#signal = AbortSignal.any([host.signal, options.signal].filter((one) => one !== undefined));
+    this.#ending = AbortSignal.any([host.closing, this.#signal]);
     this.#retrier = new Retrier<Work>(host, options, {
       call: (work, context) => this.#call(work, context),
       recordsOf: ({ records }) => records,
@@ -91,6 +98,7 @@ export class TransactionalRun implements Run {
     } finally {
       this.#isAbandoned = true;
       this.#ending.removeEventListener('abort', recheck);
+      if (this.#isWriting) this.#giveUpTransaction();
       this.#settlePoll();
       this.#session.pollEnded();
       await this.#writer.close();
@@ -263,7 +271,14 @@ export class TransactionalRun implements Run {
     if (this.#isAbandoned) return false;
     const { clock } = this.#host.ports;
     const beganAt = clock.now();
-    const outcome = await this.#writer.write(results, () => this.#reportDeadLetters(results));
+    this.#isWriting = true;
+    const writing = this.#writer
+      .write(results, () => this.#reportDeadLetters(results))
+      .finally(() => {
+        this.#isWriting = false;
+      });
+    const outcome = await withinShutdown(this.#host.ports, this.#signal, writing);
+    if (outcome === 'late') return false;
     this.#size.note(countOf(results), clock.now() - beganAt, outcome.is === 'committed');
     if (outcome.is === 'rejected') return outcome.error;
     if (outcome.is !== 'committed') {
@@ -274,6 +289,14 @@ export class TransactionalRun implements Run {
     this.#committed += countOf(results);
     this.#reportDeadLetters(results);
     return true;
+  }
+
+  /** The transaction may still commit, so only the group coordinator can tell where a later run must continue. */
+  #giveUpTransaction(): void {
+    this.#session.leaveSilently();
+    const what = `the outcome of the last transaction of ${this.#options.transactionalId} is unknown, because the run has ended before the brokers responded`;
+    const hint = 'its outputs and offsets are committed or aborted together, so the next run continues correctly';
+    this.#host.reporter.commitFailed(new MoldauError('REQUEST_TIMED_OUT', what, { hint, isLocal: true }));
   }
 
   #reportDeadLetters(results: readonly Result[]): void {

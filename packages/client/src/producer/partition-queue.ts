@@ -52,6 +52,7 @@ export class PartitionQueue {
    */
   #ahead: number[] = [];
   #records = 0;
+  #batchBytesMax = Number.POSITIVE_INFINITY;
   /** The size of the last batch sent. */
   #sentBytes = 0;
   #identity: { readonly producerId: ProducerId; readonly epoch: number } | undefined;
@@ -111,7 +112,8 @@ export class PartitionQueue {
   append(record: PendingRecord): boolean {
     const last = this.#waiting.at(-1);
     const ordinal = this.#records++;
-    const { batchBytes, backlogBatchBytes } = this.#options;
+    const batchBytes = Math.min(this.#options.batchBytes, this.#batchBytesMax);
+    const backlogBatchBytes = Math.min(this.#options.backlogBatchBytes, this.#batchBytesMax);
     // If a complete batch is still waiting, its connection has no capacity.
     const isBacklog = !this.#hasRoom || this.#waiting.length > 1;
     const bytesMax = isBacklog ? backlogBatchBytes : batchBytes;
@@ -122,6 +124,11 @@ export class PartitionQueue {
     const expectedBytes = Math.min(last?.bytes ?? this.#sentBytes, bytesMax);
     this.#waiting.push(new ProducerBatch(ordinal, record, this.#options, expectedBytes));
     return true;
+  }
+
+  /** Keeps later batches below half the size of one that the broker has rejected as too large. */
+  avoidSizeOf({ bytes }: ProducerBatch): void {
+    this.#batchBytesMax = Math.min(this.#batchBytesMax, bytes >> 1);
   }
 
   /** When the next batch may be sent, or undefined if it must wait for a response. A flushed batch does not linger. */

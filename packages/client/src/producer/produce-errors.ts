@@ -5,6 +5,25 @@ import { permissionHint } from '../required-permission.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import type { ProduceLink } from './produce-link.ts';
 
+const oversizedBatches = new WeakSet<MoldauError>();
+
+export function isTooLarge({ error }: MoldauError): boolean {
+  return error === 'MESSAGE_TOO_LARGE' || error === 'RECORD_LIST_TOO_LARGE';
+}
+
+/** The error for several records of a transaction that were too large together, although each may fit. */
+export function oversizedBatch(cause: MoldauError): MoldauError {
+  const hint =
+    "run the transaction again, because the producer now makes smaller batches, or set batchSize below the topic's max.message.bytes";
+  const error = new MoldauError(cause.error, cause.parts().what, { hint });
+  oversizedBatches.add(error);
+  return error;
+}
+
+export function isOversizedBatch(error: MoldauError): boolean {
+  return oversizedBatches.has(error);
+}
+
 export function ackError(
   { topic, partition, leader }: PartitionQueue,
   { error, message }: messages.client.PartitionAck,

@@ -21,7 +21,15 @@ import { batchActionFor, isRejection } from './batch-action.ts';
 import { BatchPool } from './batch-pool.ts';
 import { EPOCH_MAX, type PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
 import type { Listener } from './pending-record.ts';
-import { ackError, throttled, unknownOutcome, unreachable, writeDenied } from './produce-errors.ts';
+import {
+  ackError,
+  isTooLarge,
+  oversizedBatch,
+  throttled,
+  unknownOutcome,
+  unreachable,
+  writeDenied,
+} from './produce-errors.ts';
 import { type BatchAttempt, ProduceLink } from './produce-link.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type {
@@ -357,7 +365,10 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   #resendInNewEpoch(partition: PartitionQueue, batch: ProducerBatch, action: 'split' | 'renumber'): void {
     const error = batch.lastError!;
     // An open transaction cannot bump the epoch.
-    if (this.#transactionalId !== '') return this.#settler.fail(partition, batch, error, this.#now);
+    if (this.#transactionalId !== '') {
+      if (isTooLarge(error)) partition.avoidSizeOf(batch);
+      return this.#settler.fail(partition, batch, isTooLarge(error) ? oversizedBatch(error) : error, this.#now);
+    }
     // A fence has to wait until the older batches are settled.
     if (batch.hasUnknownAttempt && partition.oldest !== batch) return partition.retry(batch);
     const running = partition.fenceOf(batch);

@@ -11,8 +11,12 @@ export interface HandedOver {
   readonly memberId: string;
   /** The consumer's member epoch, which the coordinator uses for fencing. */
   readonly memberEpoch: number;
-  /** The offset of the next record to read in each partition. */
-  readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly leaderEpoch?: number })[];
+  /** The offset of the next record to read in each partition. `topicId` tells the topic from a later one of its name. */
+  readonly offsets: readonly (TopicPartition & {
+    readonly offset: number;
+    readonly leaderEpoch?: number;
+    readonly topicId?: Buffer;
+  })[];
   /** Resolves when the consumer has no commit in flight that could arrive after these offsets and overwrite them. */
   readonly after?: Promise<void>;
   /** Throws if the consumer has lost one of the partitions meanwhile. */

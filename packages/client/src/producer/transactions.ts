@@ -3,6 +3,8 @@ import { Errors, errorInfo, type Instant, MoldauError, NO_PRODUCER, type Produce
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
+import { NO_TOPIC_ID } from '../consumer/group/held-partition.ts';
+import { MISSING_TOPIC_GRACE_MS } from '../consumer/group/offset-commits.ts';
 import { traceWrapped, transactionChannel } from '../diagnostics.ts';
 import type { RecordMetadata } from '../record.ts';
 import { type AuthorizationDetail, isAuthorizationError, permissionHint } from '../required-permission.ts';
@@ -57,6 +59,8 @@ export class Transactions {
   #fenced: MoldauError | undefined;
   /** Set when `close` has stopped waiting for transactions. No transaction begins after that. */
   #closed: MoldauError | undefined;
+  /** Set when `close` has returned. No request is retried after that, because its timer would keep the process alive. */
+  #hasStopped = false;
   /** Rejects the transaction whose function is running. */
   #interrupt: (error: MoldauError) => void = () => {};
   /** The transaction from whose function the current code was called. */
@@ -131,6 +135,7 @@ export class Transactions {
     if (this.#isWithinOpen) end();
     await Promise.race([this.#last, timedOut.promise]);
     for (const timer of running) timer.cancel();
+    this.#hasStopped = true;
   }
 
   get #isWithinOpen(): boolean {
@@ -259,8 +264,8 @@ export class Transactions {
   async #commitOffsets(handedOver: HandedOver, transaction: OpenTransaction): Promise<void> {
     await handedOver.after;
     const { group, memberId, memberEpoch } = handedOver;
-    const offsets = handedOver.offsets.map(({ leaderEpoch = -1, ...offset }) => {
-      return { ...offset, leaderEpochPlusOne: leaderEpoch + 1 };
+    const offsets = handedOver.offsets.map(({ leaderEpoch = -1, topicId = NO_TOPIC_ID, ...offset }) => {
+      return { ...offset, topicId, leaderEpochPlusOne: leaderEpoch + 1 };
     });
     const coordinator = new Coordinator('group', group, this.#parts);
     const { producerId, epoch: producerEpoch } = this.#identity!;
@@ -274,6 +279,8 @@ export class Transactions {
       offsets,
     };
     transaction.hasBegun = true;
+    const { clock } = this.#parts.ports;
+    const graceEnd = clock.now() + MISSING_TOPIC_GRACE_MS;
     await this.#callWithRetries(`the offsets of group ${group}`, async (timeoutMs) => {
       const { error, partitions } = await coordinator.call(methods.Transactions.CommitOffsets, request, timeoutMs);
       const { error: failed, topic } = partitions.find((partition) => partition.error !== Errors.NONE) ?? {
@@ -285,6 +292,7 @@ export class Transactions {
           ['READ', 'group', group],
           ['READ', 'topic', topic],
         ]);
+      if (failed === Errors.UNKNOWN_TOPIC_ID && clock.now() >= graceEnd) throw inputDeleted(topic);
       if (coordinator.hasMoved(failed)) coordinator.forget();
       // These errors also follow a transaction timeout. The abort will show whether the producer is really fenced.
       return { error: fencingErrors.includes(failed) ? Errors.TRANSACTION_ABORTABLE : failed };
@@ -304,7 +312,7 @@ export class Transactions {
       if (!(response instanceof MoldauError) && response.error === Errors.NONE) return response;
       const error = response instanceof MoldauError ? response : this.#toError(what, response.error);
       const isRetriable = error.retriable || error.error === 'BROKER_NOT_AVAILABLE';
-      if (!isRetriable || ports.clock.now() >= deadline) throw error;
+      if (!isRetriable || this.#hasStopped || ports.clock.now() >= deadline) throw error;
       const until = (ports.clock.now() + Math.min(backoffMs, configuration['retry.backoff.max.ms'])) as Instant;
       await new Promise<void>((resolve) => ports.timers.at(until, resolve));
     }
@@ -344,6 +352,12 @@ export class Transactions {
     this.#identity = { producerId: producerId as ProducerId, epoch: producerEpoch };
     this.#producer.identify(this.#identity);
   }
+}
+
+function inputDeleted(topic: string): MoldauError {
+  const what = `topic ${topic} was deleted after the transaction's input was read from it`;
+  const hint = 'poll again: the consumer reads a new topic of that name from the beginning';
+  return new MoldauError('TRANSACTION_ABORTABLE', what, { hint });
 }
 
 function hintFor(code: number): { hint?: string } {

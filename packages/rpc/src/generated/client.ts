@@ -3131,12 +3131,15 @@ export interface TransactionOffset {
   offset: number;
   /** of the previous record; 0 or omitted: unknown */
   leaderEpochPlusOne: number;
+  /** UNKNOWN_TOPIC_ID (100) if that topic was deleted; empty: the topic that now has the name */
+  topicId: Buffer;
 }
 export const TransactionOffset = message<TransactionOffset>('TransactionOffset', [
   [1, 'topic', 'string'],
   [2, 'partition', 'int32'],
   [3, 'offset', 'int64'],
   [4, 'leaderEpochPlusOne', 'int32'],
+  [5, 'topicId', 'bytes'],
 ]);
 
 export interface CommitTransactionOffsetsRequest {

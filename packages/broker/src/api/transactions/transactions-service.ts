@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, uuidFromBytes } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 
@@ -12,9 +12,10 @@ export function transactionsService(clients: ClientMethods): ServedMethod[] {
       Transactions.CommitOffsets,
       ({ group, memberId, memberEpoch, offsets, ...producer }, client, reply) => {
         const topics = Array.from(
-          Map.groupBy(offsets, ({ topic }) => topic),
-          ([name, some]) => ({
-            name,
+          Map.groupBy(offsets, ({ topic, topicId }) => `${uuidFromBytes(topicId)}${topic}`).values(),
+          (some) => ({
+            name: some[0]!.topic,
+            topicId: uuidFromBytes(some[0]!.topicId),
             partitions: some.map(({ partition, offset, leaderEpochPlusOne }) => {
               const committedLeaderEpoch = Math.max(leaderEpochPlusOne - 1, -1);
               return {

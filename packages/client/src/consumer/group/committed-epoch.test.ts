@@ -30,3 +30,24 @@ test('a committed leader epoch that the partition never had delays a member, and
   groups.committedEpochs.set('web-0', 70); // The offset was copied from another cluster.
   expect((await world.settle(join().poll()))[0]!.offset).toBe(4);
 });
+
+test('a member notices that the log was truncated below the committed offset while nobody read it', async () => {
+  const { world, brokers, write, join, groups } = await startGroup(1, 100);
+  await write(100, 150);
+  groups.committed.set('web-0', 150);
+  groups.committedEpochs.set('web-0', 0);
+  brokers.topics.get('web')!.partitions[0]!.truncate(100, 2);
+  await write(1100, 1200);
+  const [first] = await world.settle(join().poll());
+  expect([first!.offset, String(first!.value)]).toEqual([100, '1100']);
+});
+
+test('with auto.offset.reset=none that truncation is an error', async () => {
+  const { world, brokers, write, join, groups } = await startGroup(1, 10);
+  await write(10, 15);
+  groups.committed.set('web-0', 15);
+  groups.committedEpochs.set('web-0', 0);
+  brokers.topics.get('web')!.partitions[0]!.truncate(10, 2);
+  await write(20, 30);
+  await expect(world.settle(join({ autoOffsetReset: 'none' }).poll())).rejects.toThrow('truncated to offset 10');
+});

@@ -54,3 +54,18 @@ describe('members of a group', () => {
     expect(inOrder(seen)).toEqual(range(0, 30)); // No record is delivered twice.
   });
 });
+
+test('a consumer of named partitions does not commit the offset of a deleted topic for its successor', async () => {
+  const { world, brokers, groups, write, join } = await startGroup(1, 10);
+  const consumer = join({ topics: undefined!, assignments: [{ topic: 'web', partition: 0 }] });
+  const records = await world.settle(consumer.poll());
+  brokers.topics.delete('web');
+  groups.committed.clear();
+  brokers.create('web', 1);
+  const committing = consumer.commit([{ topic: 'web', partition: 0, offset: records.length }]);
+  await expect(world.settle(committing)).rejects.toThrow('the topic was deleted');
+  await write(10, 30);
+  expect(String((await world.settle(consumer.poll()))[0]!.value)).toBe('10');
+  await world.settle(consumer.commit());
+  expect(groups.committed.get('web-0')).toBe(consumer.position({ topic: 'web', partition: 0 }));
+});

@@ -1,14 +1,16 @@
 import { type Instant, invalidCall, type MoldauError, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
+import type { ClusterView } from '../../cluster/cluster-view.ts';
 import { Coordinator } from '../../cluster/coordinator.ts';
 import type { HandedOver } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
 import { assignmentLost, notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember } from './group-member.ts';
-import { type HeldPartition, partitionName } from './held-partition.ts';
+import { type HeldPartition, NO_TOPIC_ID, partitionName } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
+import { NamedPartitions } from './named-partitions.ts';
 import { type Commit, OffsetCommits } from './offset-commits.ts';
 import { PollTimer } from './poll-timer.ts';
 import { RebalanceHooks } from './rebalance-hooks.ts';
@@ -21,7 +23,6 @@ import { TransactionInput } from './transaction-input.ts';
 type CommittedOffsets = ReadonlyMap<string, messages.client.CommittedOffset>;
 
 const COMMIT_INTERVAL_MIN_MS = 10;
-const NO_ID = Buffer.alloc(0);
 
 /** The group side of a consumer: its partitions, its processed records and its committed offsets. */
 export class GroupSession {
@@ -39,8 +40,7 @@ export class GroupSession {
   readonly #lastPoll = new Set<HeldPartition>();
   /** Seeks by partition name, for partitions whose assignment is not complete yet. */
   readonly #pendingSeeks = new Map<string, StartingPoint>();
-  /** The `from` options of individual partitions. They apply where no offset is committed. */
-  readonly #defaultStarts = new Map<string, StartingPoint>();
+  readonly #named: NamedPartitions;
   /** The names of all partitions that this member has ever owned. */
   readonly #everHeld = new Set<string>();
   readonly #hooks: RebalanceHooks;
@@ -74,8 +74,8 @@ export class GroupSession {
         consumer.reportError(error);
       },
     });
-    for (const target of partitions)
-      if (target.from !== undefined) this.#defaultStarts.set(partitionName(target), target.from);
+    this.#named = new NamedPartitions(partitions);
+    this.#named.update(parts.metadata.view);
     this.#commits = new OffsetCommits(parts, this.#member, ({ partition, offset }) => {
       partition.committed = offset;
     });
@@ -118,6 +118,13 @@ export class GroupSession {
   /** Whether the member is trying to join the group. */
   get isJoining(): boolean {
     return this.#member.isActive && this.#member.epoch === 0;
+  }
+
+  /** A named partition whose topic was created again is revoked and assigned again, as that of a member is. */
+  metadataChanged(view: ClusterView): void {
+    if (!this.#named.update(view) || !this.#member.isActive || this.#isClosed) return;
+    for (const held of this.#held) if (held.topicId.length === 0) held.topicId = this.#named.idOf(held.topic);
+    this.#held.assign(this.#named.all);
   }
 
   /** The application waits for records, so `max.poll.interval.ms` does not apply until `pollEnded`. */
@@ -295,13 +302,18 @@ export class GroupSession {
     const ended: HandedOver['ended'] = (how) => {
       input.ended(how);
       if (how !== 'unknown') return;
-      if (!rejoinsSilently) return this.#leave(unknownOutcome(group));
-      this.#lose();
-      void this.#member.leave();
-      this.#consumer.wake();
+      if (rejoinsSilently) this.leaveSilently();
+      else this.#leave(unknownOutcome(group));
     };
     const { id: memberId, epoch: memberEpoch } = this.#member;
     return { ...input, group, memberId, memberEpoch, after: this.#commits.settled, ended };
+  }
+
+  /** Gives up the partitions, because their committed offsets are in doubt. The next poll rejoins and fetches them. */
+  leaveSilently(): void {
+    this.#lose();
+    void this.#member.leave();
+    this.#consumer.wake();
   }
 
   /** Ignores a record from before its partition was lost, because another member may have committed beyond it. */
@@ -315,7 +327,9 @@ export class GroupSession {
   }
 
   committed(partitions: readonly TopicPartition[], isWanted: () => boolean): Promise<CommittedOffsets> {
-    const queried = partitions.map(({ topic, partition }) => ({ topic, partition, topicId: NO_ID }));
+    // The coordinator rejects a request that repeats a partition.
+    const unique = new Map(partitions.map((each) => [partitionName(each), each])).values();
+    const queried = Array.from(unique, ({ topic, partition }) => ({ topic, partition, topicId: NO_TOPIC_ID }));
     const query = { partitions: queried, member: { id: '', epoch: -1 } };
     return committedOffsets(this.#parts, this.#coordinator, () => query, isWanted);
   }
@@ -345,8 +359,7 @@ export class GroupSession {
   #join(): void {
     this.#member.join();
     this.#scheduleAutoCommit();
-    const { partitions } = this.#options;
-    if (partitions.length > 0) this.#held.assign(partitions.map((target) => ({ ...target, topicId: NO_ID })));
+    if (this.#options.partitions.length > 0) this.#held.assign(this.#named.all);
   }
 
   async #takeOver(partitions: readonly HeldPartition[]): Promise<void> {
@@ -370,11 +383,12 @@ export class GroupSession {
     }
     const assigned = taken.map(({ topic, topicId, partition, committed }) => {
       const name = partitionName({ topic, partition });
-      const from =
-        this.#pendingSeeks.get(name) ?? (committed >= 0 ? { offset: committed } : this.#defaultStarts.get(name));
+      const sought = this.#pendingSeeks.get(name);
+      const from = sought ?? (committed >= 0 ? { offset: committed } : this.#named.startOf({ topic, partition }));
+      const isFromCommit = sought === undefined && committed >= 0;
       this.#pendingSeeks.delete(name);
       const committedEpoch = offsets.get(name)?.leaderEpoch ?? -1;
-      return { topic, topicId, partition, committedEpoch, ...(from !== undefined && { from }) };
+      return { topic, topicId, partition, committedEpoch, isFromCommit, ...(from !== undefined && { from }) };
     });
     this.#consumer.handle({ type: 'assign', partitions: assigned });
     await this.#hooks.callUntilSuccess(this.#options.onAssigned, taking);

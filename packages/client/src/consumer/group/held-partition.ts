@@ -2,6 +2,8 @@ import type { TopicPartition } from '../../record.ts';
 import { DeliveredRecords } from './delivered-records.ts';
 import { UnfinishedRecords } from './unfinished-records.ts';
 
+export const NO_TOPIC_ID: Buffer = Buffer.alloc(0);
+
 /** A partition as the group coordinator identifies it. */
 export interface GroupPartition extends TopicPartition {
   /** The 16-byte topic id. If it is empty, the topic that currently has this name is meant. */
@@ -12,7 +14,8 @@ export interface GroupPartition extends TopicPartition {
 export class HeldPartition implements GroupPartition {
   readonly topic: string;
   readonly partition: number;
-  readonly topicId: Buffer;
+  /** For a partition that the application has named, it is empty until the client has the topic's metadata. */
+  topicId: Buffer;
   /** `taking`: being assigned. `held`: delivering records. `releasing`: being revoked. `gone`: revoked or lost. */
   state: 'taking' | 'held' | 'releasing' | 'gone' = 'taking';
   /** True once the committed offset has been fetched, just before `onAssigned` is called. */

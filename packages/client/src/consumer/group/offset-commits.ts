@@ -21,7 +21,7 @@ interface Waiting {
  * The coordinator may not know a new topic yet, so UNKNOWN_TOPIC_ID is retried for this long. After that the topic
  * counts as deleted.
  */
-const MISSING_TOPIC_GRACE_MS = 2000;
+export const MISSING_TOPIC_GRACE_MS = 2000;
 
 /**
  * Sends one commit request at a time. Commits made meanwhile are merged into the next request, in which the latest

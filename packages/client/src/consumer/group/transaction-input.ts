@@ -175,7 +175,9 @@ export class TransactionInput {
       return { partition, offset, leaderEpoch: this.#session.leaderEpochBefore(partition, offset) };
     });
     return {
-      offsets: commits.map(({ partition: { topic, partition }, ...commit }) => ({ topic, partition, ...commit })),
+      offsets: commits.map(({ partition: { topic, topicId, partition }, ...commit }) => {
+        return { topic, topicId, partition, ...commit };
+      }),
       verify: () => {
         for (const held of ranges.keys()) if (held.state === 'gone') throw assignmentLost(held);
       },
