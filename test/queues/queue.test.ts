@@ -2,6 +2,7 @@
 import { tracingChannel } from 'node:diagnostics_channel';
 import {
   type Cluster,
+  type ConsumerRecord,
   type Job,
   json,
   NonRetriableError,
@@ -11,6 +12,7 @@ import {
 } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { connectThrough, SkippingTime } from '../client/disturbed-client.ts';
 import { until } from '../kit/until.ts';
 import { fill, lagOf, newQueue } from './scenarios.ts';
 
@@ -404,4 +406,76 @@ test('the metrics count what happened, and show the backlog of a queue without w
         expect.stringContaining('moldau_share_state_write_seconds_bucket{le="0.001"}'),
       ]),
     );
+});
+
+test.each([
+  ['prefetch', { prefetch: 64 }, {}],
+  ['concurrency', {}, { concurrency: 64 }],
+])('short synchronous handlers keep their locks with a high %s', async (kind, options, runOptions) => {
+  const name = `computing-${kind}`;
+  await filled(name, 50, { lockMs: 15_000 });
+  const time = new SkippingTime();
+  const queue = connectThrough(cluster.bootstrap, (stream) => stream, time).queue({
+    group: name,
+    topics: [name],
+    ...options,
+  });
+  const [seen, lost]: [string[], unknown[]] = [[], []];
+  queue.on('lockLost', ({ error }) => lost.push(error));
+  // The time that handlers have used since the event loop last ran.
+  let [blockedMs, longestMs] = [0, 0];
+  const handle = ({ value }: ConsumerRecord) => {
+    seen.push(String(value));
+    time.skip(400);
+    if (blockedMs === 0)
+      setImmediate(() => {
+        blockedMs = 0;
+      });
+    blockedMs += 400;
+    longestMs = Math.max(longestMs, blockedMs);
+  };
+  void queue.run({ ...runOptions, handle });
+  await drained(name);
+  expect(longestMs).toBeLessThan(5000);
+  expect([seen.length, lost]).toEqual([50, []]);
+});
+
+test('a signal returns the records whose handlers have not begun, without counting an attempt', async () => {
+  await filled('paced', 10);
+  const [time, stop] = [new SkippingTime(), new AbortController()];
+  const queue = connectThrough(cluster.bootstrap, (stream) => stream, time).queue({
+    group: 'paced',
+    topics: ['paced'],
+  });
+  let handled = 0;
+  const handle = () => {
+    handled++;
+    time.skip(2000);
+    queueMicrotask(() => stop.abort());
+  };
+  await queue.run({ concurrency: 10, handle, signal: stop.signal });
+  await queue.close();
+  expect(handled).toBe(1);
+  await using next = open('paced');
+  expect((await take(next, 9)).map(({ attempt }) => attempt)).toEqual(Array(9).fill(1));
+});
+
+test('a job does not keep the rest of its compressed batch in memory', async () => {
+  await newQueue({ client }, 'compressed', 1, {});
+  const sent = Array.from({ length: 500 }, (_, index) => ({
+    topic: 'compressed',
+    key: index % 2 === 0 ? null : `key ${index}`,
+    value: `${index}`.padEnd(130),
+    headers: [['index', `${index}`] as const, ['none', null] as const],
+  }));
+  await client.producer({ compressionType: 'zstd', lingerMs: 100 }).sendMany(sent);
+  await using queue = open('compressed');
+  const records = (await take(queue, 20)).map(({ record }) => record);
+  const text = (bytes: Buffer | null) => bytes && String(bytes);
+  expect(
+    records.map(({ topic, key, value, headers }) => {
+      return { topic, key: text(key), value: text(value), headers: headers.map(([name, own]) => [name, text(own)]) };
+    }),
+  ).toEqual(sent.slice(0, 20));
+  expect(Math.max(...records.map(({ value }) => value!.buffer.byteLength))).toBeLessThan(1000);
 });

@@ -1,19 +1,22 @@
 import { EventEmitter } from 'node:events';
-import { type Instant, MachineHost, MoldauError } from '@moldau/core';
+import { MachineHost, MoldauError } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from './client-parts.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import { Coordinator } from './cluster/coordinator.ts';
 import { GroupMember } from './consumer/group/group-member.ts';
 import { StallWatch } from './consumer/stall-watch.ts';
+import { CLOSE_TIMEOUT_MS, waitUntil, withinShutdown } from './deadlines.ts';
 import { AckType } from './queue/acknowledgement.ts';
 import { ActiveJob, type JobHost } from './queue/active-job.ts';
 import { JobIteration } from './queue/job-iteration.ts';
+import { JobStarts } from './queue/job-starts.ts';
 import type { Job, QueueEvents, QueueRunOptions } from './queue/queue-contract.ts';
 import type { QueueEffect, QueueInput } from './queue/queue-effects.ts';
 import { onAbort, type QueueLoop } from './queue/queue-loop.ts';
 import { QueueMachine } from './queue/queue-machine.ts';
 import { checkQueueRunOptions } from './queue/queue-options.ts';
+import type { Lock } from './queue/queue-partition.ts';
 import { QueueReporter } from './queue/queue-reporter.ts';
 import { QueueRun } from './queue/queue-run.ts';
 import type { ConsumerRecord } from './record.ts';
@@ -31,7 +34,6 @@ export interface QueueParts extends ClientParts {
 }
 
 const JOB_TIMEOUT_MS = 300_000;
-const CLOSE_TIMEOUT_MS = 30_000;
 /** The part of the close timeout that is reserved for returning records and leaving the group, in case handlers hang. */
 const LEAVE_RESERVE_MS = 1000;
 
@@ -57,6 +59,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
   readonly #host: MachineHost<QueueInput, QueueEffect>;
   readonly #streams: BrokerStreams<messages.client.ConsumeRequest, messages.client.ConsumeResponse>;
   readonly #jobHost: JobHost;
+  readonly #starts: JobStarts;
   readonly #stalls: StallWatch;
   readonly #unsubscribe: () => void;
   #loop: QueueLoop | undefined;
@@ -84,6 +87,11 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       this.#host.handle(event);
     });
     this.#jobHost = this.#newJobHost();
+    this.#starts = new JobStarts(ports, {
+      nextTick: () => this.#machine.nextDeadline(),
+      start: (lock) => this.#start(lock),
+      skip: (lock) => this.#skip(lock),
+    });
     this.#unsubscribe = metadata.listen(
       (view) => this.#host.handle({ type: 'metadata', view }),
       (error) => this.#loop?.end({ error }),
@@ -106,7 +114,10 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       ports,
       reporter: new QueueReporter(this as EventEmitter, ports, group),
       jobs: new Map(),
-      handle: (input) => this.#host.handle(input),
+      handle: (input) => {
+        this.#host.handle(input);
+        if (input.type === 'end') this.#starts.stop();
+      },
       settings: () => this.#machine.settings!,
       decode: (record) => (typed === undefined ? record : decodeRecord(typed.get(record.topic)!, record)),
     };
@@ -126,7 +137,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
    *
    * @param options The handler, its concurrency, and the delays between attempts.
    * @returns A promise that resolves when the queue is closed or a signal has aborted, once the handlers have returned
-   *   and their results are stored.
+   *   and their results are stored. A result that no broker confirms within 30 seconds is reported as `lockLost`.
    * @throws INVALID_CONFIG if the group has no dead-letter topic, unless `discardFailed` is set.
    * @throws UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED or GROUP_AUTHORIZATION_FAILED if a topic or the group
    *   cannot be read, and GROUP_ID_NOT_FOUND if the group is a consumer group.
@@ -146,7 +157,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
     const ended = this.#begin(run, options.discardFailed !== true, options.signal);
     this.#host.handle({ type: 'want', count: options.concurrency ?? 1 });
     return run.finished.then(async () => {
-      await this.#quiet();
+      await this.#storeResults();
       ended();
       if (run.failure !== undefined) throw run.failure.error;
     });
@@ -208,6 +219,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
   #begin(loop: QueueLoop, needsDeadLetterTopic: boolean, signal: AbortSignal | undefined): () => void {
     const { prefetch = 0, metadata, topics } = this.#parts;
     this.#loop = loop;
+    this.#starts.begin();
     metadata.refresh(topics);
     this.#member.join();
     this.#host.handle({ type: 'begin', prefetch, needsDeadLetterTopic });
@@ -216,6 +228,32 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       stopListening();
       this.#loop = undefined;
     };
+  }
+
+  #start(lock: Lock): void {
+    if (lock.state !== 'lost') return this.#loop!.start(new ActiveJob(this.#jobHost, lock));
+    this.#skip(lock);
+    this.#host.handle({ type: 'want', count: 1 });
+  }
+
+  /** Gives up a record that the application has not seen. */
+  #skip(lock: Lock): void {
+    this.#host.handle({ type: 'settle', lock, ...(lock.state !== 'lost' && { decision: { type: AckType.return } }) });
+  }
+
+  /** Waits for the last acknowledgements of a run. It gives up on them after the time that `close` would wait. */
+  async #storeResults(): Promise<void> {
+    const quiet = this.#quiet();
+    if ((await withinShutdown(this.#parts.ports, AbortSignal.abort(), quiet)) !== 'late') return;
+    if (this.#closed !== undefined) await quiet;
+    else this.#abandon('the run ended');
+  }
+
+  /** Fails the acknowledgements that no broker has decided. Each is reported as a `lockLost` event. */
+  #abandon(when: string): void {
+    const options = { hint: 'the record may be delivered again', isLocal: true };
+    const error = new MoldauError('REQUEST_TIMED_OUT', `${when} before a broker confirmed the result`, options);
+    this.#host.handle({ type: 'abandon', error });
   }
 
   /** Resolves when no record is on its way to the worker, and every acknowledgement is decided. */
@@ -232,7 +270,11 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
     const loop = this.#loop;
     this.#stalls.stop();
     loop?.end();
-    await this.#waitUntil(end - Math.min(timeoutMs / 4, LEAVE_RESERVE_MS), loop?.finished ?? Promise.resolve());
+    await waitUntil(
+      this.#parts.ports,
+      end - Math.min(timeoutMs / 4, LEAVE_RESERVE_MS),
+      loop?.finished ?? Promise.resolve(),
+    );
     loop?.interrupt(new MoldauError('REQUEST_TIMED_OUT', 'close() has run out of time', { isLocal: true }));
     const hint = 'to finish a loop first, abort its signal and then call close()';
     for (const job of this.#jobHost.jobs.values()) {
@@ -240,19 +282,13 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       // The application has seen the record, and may be closing because of it. So this attempt counts.
       job.settle(job.isLost ? undefined : { type: AckType.release, delayMs: 0 });
     }
-    await this.#waitUntil(end, this.#quiet());
-    await this.#waitUntil(end, this.#member.leave());
+    await waitUntil(this.#parts.ports, end, this.#quiet());
+    await waitUntil(this.#parts.ports, end, this.#member.leave());
     this.#stop();
   }
 
   #stop(): void {
-    const options = { hint: 'the record may be delivered again', isLocal: true };
-    const error = new MoldauError(
-      'REQUEST_TIMED_OUT',
-      'the queue closed before a broker confirmed the result',
-      options,
-    );
-    this.#host.handle({ type: 'abandon', error });
+    this.#abandon('the queue closed');
     this.#hasStopped = true;
     this.#perform({ type: 'quiet' });
     this.#member.abandon();
@@ -260,17 +296,6 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
     this.#host.close();
     this.#streams.cancel();
     this.#parts.closed();
-  }
-
-  /** Resolves when the work has ended or the deadline has passed. */
-  #waitUntil(at: number, work: Promise<void>): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = this.#parts.ports.timers.at(at as Instant, resolve);
-      void work.finally(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
   }
 
   #perform(effect: QueueEffect): void {
@@ -284,7 +309,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       case 'refresh-metadata':
         return this.#parts.metadata.refresh(this.#parts.topics);
       case 'start':
-        return this.#loop!.start(new ActiveJob(this.#jobHost, effect.lock));
+        return this.#starts.add(effect.lock);
       case 'lost':
         return this.#jobHost.jobs.get(effect.lock)?.lose(effect.error);
       case 'confirm':

@@ -8,6 +8,7 @@ import { LeaderSearch } from '../cluster/leader-search.ts';
 import type { TopicPartition } from '../record.ts';
 import { isAuthorizationError, permissionHint } from '../required-permission.ts';
 import { AckType } from './acknowledgement.ts';
+import { DecodedBatches } from './decoded-batches.ts';
 import { divideCredit } from './divide-credit.ts';
 import { HeldLocks } from './held-locks.ts';
 import { Outbox } from './outbox.ts';
@@ -52,6 +53,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
   readonly #routes: QueueRoutes;
   readonly #locks: HeldLocks;
   readonly #outbox: Outbox;
+  readonly #decoded = new DecodedBatches();
   readonly #search: LeaderSearch;
   /** The topics that no metadata has shown since the loop began. */
   #unseenTopics: readonly string[] = [];
@@ -277,7 +279,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
     for (const { firstOffset, lastOffset } of acquired) link.received += lastOffset - firstOffset + 1;
     const partition = this.#routes.get(delivery);
     if (partition === undefined) return true;
-    const { records, missing } = readDelivery(partition, delivery);
+    const { records, missing } = readDelivery(partition, delivery, this.#decoded);
     for (const range of missing) {
       const { error } = range;
       // Another worker may have the codec that this one lacks.

@@ -1,8 +1,9 @@
 import { MoldauError, type Offset } from '@moldau/core';
-import { baseOffset, batchBytes, checkBatch, nextOffset } from '@moldau/records';
+import { baseOffset, batchBytes, checkBatch, compressionOf, HEADER_BYTES, nextOffset } from '@moldau/records';
 import type { messages } from '@moldau/rpc';
 import { RecordBuffer } from '../consumer/record-buffer.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import { copyRecords, type DecodedBatches } from './decoded-batches.ts';
 
 type AcquiredRange = messages.client.AcquiredRange;
 
@@ -18,11 +19,13 @@ export interface ReadDelivery {
   readonly missing: MissingRange[];
 }
 
+type Content = readonly ConsumerRecord[] | MoldauError;
+
 interface Batch {
   readonly first: number;
   readonly last: number;
   readonly bytes: Buffer;
-  content?: readonly ConsumerRecord[] | MoldauError;
+  content?: Content;
   /** The index of the first record that no range has passed yet. */
   next: number;
 }
@@ -31,6 +34,7 @@ interface Batch {
 export function readDelivery(
   partition: TopicPartition,
   { acquired, records }: Pick<messages.client.DeliveredRecords, 'acquired' | 'records'>,
+  decoded: DecodedBatches,
 ): ReadDelivery {
   const read: ReadDelivery = { records: [], missing: [] };
   const batches = splitBatches(records);
@@ -42,8 +46,11 @@ export function readDelivery(
       const isCovered = batch !== undefined && batch.first <= firstOffset;
       const lastOffset = Math.min(range.lastOffset, isCovered ? batch.last : (batch?.first ?? Infinity) - 1);
       const part = { ...range, firstOffset, lastOffset };
-      if (isCovered) pick(partition, batch, part, read);
-      else read.missing.push({ ...part, error: noBatch(partition, firstOffset) });
+      if (isCovered) {
+        batch.content ??= contentOf(partition, batch, decoded);
+        pick(batch, batch.content, part, read);
+        if (lastOffset === batch.last) decoded.delete(partition);
+      } else read.missing.push({ ...part, error: noBatch(partition, firstOffset) });
       firstOffset = lastOffset + 1;
     }
   return read;
@@ -63,21 +70,37 @@ function splitBatches(bytes: Buffer): Batch[] {
 }
 
 /** Adds the offsets of a range that lies within one batch. */
-function pick(partition: TopicPartition, batch: Batch, range: AcquiredRange, into: ReadDelivery): void {
+function pick(batch: Batch, content: Content, range: AcquiredRange, into: ReadDelivery): void {
   const miss = (firstOffset: number, lastOffset: number, error?: MoldauError) => {
     if (firstOffset <= lastOffset) into.missing.push({ ...range, firstOffset, lastOffset, error });
   };
-  batch.content ??= decode(partition, batch);
-  if (batch.content instanceof MoldauError) return miss(range.firstOffset, range.lastOffset, batch.content);
+  if (content instanceof MoldauError) return miss(range.firstOffset, range.lastOffset, content);
+  const picked: ConsumerRecord[] = [];
   let expected = range.firstOffset;
-  for (; (batch.content[batch.next]?.offset ?? Infinity) <= range.lastOffset; batch.next++) {
-    const record = batch.content[batch.next]!;
+  for (; (content[batch.next]?.offset ?? Infinity) <= range.lastOffset; batch.next++) {
+    const record = content[batch.next]!;
     if (record.offset < expected) continue;
     miss(expected, record.offset - 1);
-    into.records.push({ record, range });
+    picked.push(record);
     expected = record.offset + 1;
   }
   miss(expected, range.lastOffset);
+  for (const record of isCompressed(batch) ? copyRecords(picked) : picked) into.records.push({ record, range });
+}
+
+/** The broker cuts the acquired records out of an uncompressed batch, so only a compressed one arrives again. */
+function contentOf(partition: TopicPartition, batch: Batch, decoded: DecodedBatches): Content {
+  if (!isCompressed(batch)) return decode(partition, batch);
+  const header = batch.bytes.subarray(0, HEADER_BYTES);
+  const known = decoded.get(partition, header);
+  if (known !== undefined) return known;
+  const content = decode(partition, batch);
+  if (!(content instanceof MoldauError)) decoded.set(partition, header, content);
+  return content;
+}
+
+function isCompressed({ bytes }: Batch): boolean {
+  return compressionOf(bytes) !== 'none';
 }
 
 function decode(partition: TopicPartition, { bytes, first }: Batch): ConsumerRecord[] | MoldauError {
