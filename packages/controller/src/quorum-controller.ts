@@ -286,7 +286,7 @@ function nodeControl(
     wall: wall ?? (() => 0 as Timestamp),
     quorumSize: () => quorumSize(image, configuration).size,
     voterWaitReason: () => voters.lastingWaitReason,
-    diskShortage: (leaving) => balancer.diskShortage(leaving),
+    balancer,
   });
 }
 

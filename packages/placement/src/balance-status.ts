@@ -22,6 +22,8 @@ export type WaitCause =
   | 'ineligible'
   /** The brokers without a replica have too little disk space. */
   | 'no-space'
+  /** The partition is tiered, and the brokers without a replica have no object store. */
+  | 'no-store'
   /** The partition has no leader to copy from. */
   | 'no-leader'
   /** The replica that must leave has records that too few others have (O2). */
@@ -34,8 +36,12 @@ export type WaitCause =
   | 'unsettled'
   /** A broker has joined, left or restarted a short time ago. */
   | 'delay'
-  /** A broker has not reported the sizes of its replicas. */
-  | 'sizes';
+  /** A broker has not reported its free space, or the sizes of its replicas. */
+  | 'sizes'
+  /** A copy to the only suitable broker made no progress, and was given up (O8). */
+  | 'stalled'
+  /** An operator's reassignment of the partition makes no progress. */
+  | 'reassignment';
 
 export interface BalanceMove {
   readonly topic: string;

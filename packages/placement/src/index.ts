@@ -1,4 +1,5 @@
 export { balanceLeaders } from './balance-leaders.ts';
+export { brokerList, reasonOf, waitSentence } from './balance-sentences.ts';
 export * from './balance-status.ts';
 export { evenOut } from './even-out.ts';
 export { PlacementError } from './placement-error.ts';

@@ -21,6 +21,8 @@ export function* relieveDisk<Partition extends PlacedPartition>(
     yield others.length;
     if (others.some((to) => placement.mayTake(to, partition, from))) best = partition;
   }
-  if (best !== undefined) placement.replace(best, from, placement.bestBroker(best, from)!);
+  if (best === undefined) return undefined;
+  const takers = others.filter((to) => placement.mayTake(to, best, from));
+  placement.replace(best, from, placement.bestBroker(best, from, takers)!);
   return best;
 }

@@ -18,6 +18,13 @@ export interface PlacedPartition {
   readonly bytes?: number | undefined;
 }
 
+/** Which of the eligible brokers suit one partition. */
+export interface TargetRules<Partition> {
+  canHost(id: number, partition: Partition): boolean;
+  /** Whether the broker is chosen only if no other one can take the replica. */
+  isLastResort(id: number, partition: Partition): boolean;
+}
+
 /** The working state of a plan: the load of each broker and the racks of each partition's replicas. */
 export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartition> {
   /** How many more bytes each broker may receive. A broker without an entry has no limit. */
@@ -25,8 +32,14 @@ export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartitio
   readonly #brokers: ReadonlyMap<number, PlacementBroker>;
   readonly #hosted = new Map<number, Set<Partition>>();
   readonly #ofTopic = new Map<number, Map<string, number>>();
+  readonly #rules: TargetRules<Partition> | undefined;
 
-  constructor(brokers: readonly PlacementBroker[], partitions: Iterable<Partition> = []) {
+  constructor(
+    brokers: readonly PlacementBroker[],
+    partitions: Iterable<Partition> = [],
+    rules?: TargetRules<Partition>,
+  ) {
+    this.#rules = rules;
     this.#brokers = new Map(brokers.map((broker) => [broker.id, broker]));
     for (const partition of partitions) this.include(partition);
   }
@@ -71,9 +84,10 @@ export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartitio
    * Returns the best broker for an additional replica or to replace `leaving`. Undefined if every eligible broker
    * already has a replica or lacks the space.
    */
-  bestBroker(partition: Partition, leaving?: number): number | undefined {
-    const free = this.eligibleBrokers().filter((id) => this.#fits(id, partition));
+  bestBroker(partition: Partition, leaving?: number, among = this.eligibleBrokers()): number | undefined {
+    const free = among.filter((id) => this.#fits(id, partition));
     const rank = (id: number) => [
+      this.#rules?.isLastResort(id, partition) ? 1 : 0,
       this.rackPeers(partition, id, leaving),
       this.load(id),
       this.topicLoad(id, partition.topic),
@@ -101,8 +115,10 @@ export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartitio
     this.#count(partition, to, 1);
   }
 
-  #fits(id: number, { replicas, bytes = 0 }: Partition): boolean {
-    return !replicas.includes(id) && bytes <= (this.freeBytes.get(id) ?? Number.POSITIVE_INFINITY);
+  #fits(id: number, partition: Partition): boolean {
+    const { replicas, bytes = 0 } = partition;
+    if (replicas.includes(id) || this.#rules?.canHost(id, partition) === false) return false;
+    return bytes <= (this.freeBytes.get(id) ?? Number.POSITIVE_INFINITY);
   }
 
   /** The space of a replica that leaves is not returned, because it is needed until the move has completed. */

@@ -1,6 +1,6 @@
 import { type Configuration, type Instant, type NodeId, SECOND } from '@moldau/core';
 import { type ClusterImage, hasOperations, type ImageDelta, isInMaintenance } from '@moldau/metadata';
-import type { BalanceStatus, Steps } from '@moldau/placement';
+import { type BalanceStatus, runSteps, type Steps } from '@moldau/placement';
 import type { messages } from '@moldau/rpc';
 import { joinAll, NO_OUTCOME, type Outcome } from '../decision.ts';
 import type { PartitionControl } from '../partitions/partition-control.ts';
@@ -8,7 +8,8 @@ import type { PeriodicTask } from '../runtime/periodic-work.ts';
 import { type Action, carryOut } from './actions.ts';
 import { BrokerHistory } from './broker-history.ts';
 import { balancerSettings, Conditions } from './conditions.ts';
-import { diskShortage } from './disk-shortage.ts';
+import { CopyProgress } from './copy-progress.ts';
+import { type DiskShortage, diskShortage } from './disk-shortage.ts';
 import { evenOutLoad, relieveFullDisks } from './evening.ts';
 import { replaceLeavingReplicas, restoreRedundancy } from './healing.ts';
 import { LeaderMoves } from './leader-moves.ts';
@@ -50,6 +51,7 @@ export class Balancer implements PeriodicTask {
   readonly #history: BrokerHistory;
   readonly #leaderMoves: LeaderMoves;
   readonly #offlineHealing = new OfflineHealing();
+  readonly #copyProgress = new CopyProgress();
   readonly #moveHistory = new MoveHistory();
   #round: Round | undefined;
   #due: Instant;
@@ -83,10 +85,13 @@ export class Balancer implements PeriodicTask {
     return { ...this.#summary, mode, changedOffset, endedMoves: this.#moveHistory.ended(now) };
   }
 
-  /** Returns why the other brokers' disks cannot take the replicas of these, or undefined. */
-  diskShortage(leaving: ReadonlySet<NodeId>): string | undefined {
-    const { diskMaxPercent } = balancerSettings(this.#image, this.#configuration);
-    return diskShortage(leaving, this.#image, this.sizes.latest, diskMaxPercent);
+  diskShortage(leaving: ReadonlySet<NodeId>, now: Instant): DiskShortage | undefined {
+    return diskShortage(leaving, this.#image, runSteps(this.sizes.read(now)), this.#conditions(now));
+  }
+
+  /** The brokers that have been down for `balancer.node.lost.ms`, outside maintenance. */
+  lostBrokers(now: Instant): NodeId[] {
+    return [...this.#conditions(now).brokers.values()].filter(({ isLost }) => isLost).map(({ id }) => id);
   }
 
   /** Called after each record has been applied to the image. */
@@ -94,7 +99,10 @@ export class Balancer implements PeriodicTask {
     const image = this.#image;
     for (const [id, change] of delta.brokers) {
       this.#history.observe(id, change, now);
-      if (change.before?.epoch !== change.after?.epoch) this.sizes.forget(id);
+      const { before, after } = change;
+      const hasRestarted = before?.epoch !== after?.epoch;
+      if (hasRestarted) this.#copyProgress.observeRestart(id);
+      if (hasRestarted || (before?.fenced && !after?.fenced)) this.sizes.forget(id);
     }
     for (const id of delta.nodeGoals) this.#history.observeMaintenance(id, isInMaintenance(image, id), now);
     for (const change of delta.partitions())
@@ -105,12 +113,11 @@ export class Balancer implements PeriodicTask {
 
   /** Called for each heartbeat of a registered broker. Returns whether the broker should report its sizes. */
   heartbeat({ brokerId, sizes, wantRelieved }: messages.peer.HeartbeatRequest, now: Instant): boolean {
-    if (!hasOperations(this.#image)) return false;
     const id = brokerId as NodeId;
     if (wantRelieved) this.#history.observeStall(id, now);
     if (sizes !== undefined) this.sizes.receive(id, sizes, now);
-    // A fenced broker may not have opened its replicas yet.
-    return this.#partitions.available(id) && this.sizes.isWanted(id, this.#summary.moves.length > 0, now);
+    // The first decommission needs the sizes too, so they are collected below level 1. A fenced broker may not have opened its replicas yet.
+    return this.#partitions.available(id) && this.sizes.request(id, this.#summary.moves.length > 0, now);
   }
 
   due(): Instant | undefined {
@@ -145,7 +152,8 @@ export class Balancer implements PeriodicTask {
 
   *#plan(conditions: Conditions, now: Instant): Steps<Action[]> {
     const plannedOffset = this.#image.endOffset;
-    const plan = new Plan(this.#image, conditions, yield* this.sizes.read());
+    this.#copyProgress.startRound(conditions, now);
+    const plan = new Plan(this.#image, conditions, yield* this.sizes.read(now), this.#copyProgress);
     yield* plan.readPartitions();
     const givenUp = yield* replaceLeavingReplicas(plan);
     const recreated = yield* this.#offlineHealing.plan(plan, now);

@@ -31,6 +31,9 @@ export interface BrokerCondition {
   readonly isFenced: boolean;
   /** Whether it has been fenced for `balancer.node.lost.ms`, outside maintenance. */
   readonly isLost: boolean;
+  /** Whether it is lost and has no replica, or runs as a controller only. It then counts as no broker at all (O4). */
+  readonly isGone: boolean;
+  readonly hasObjectStore: boolean;
   readonly isInMaintenance: boolean;
   readonly isDecommissioning: boolean;
   /** Whether a new move may copy to it. */
@@ -68,7 +71,7 @@ export class Conditions implements BrokerStates {
     this.settings = balancerSettings(image, configuration);
     const brokers = Array.from(image.brokers.keys(), (id) => this.#conditionOf(image, id));
     this.brokers = new Map(brokers.map((broker) => [broker.id, broker]));
-    const staying = brokers.filter((broker) => !broker.isDecommissioning);
+    const staying = brokers.filter((broker) => !broker.isDecommissioning && !broker.isGone);
     this.#staying = staying.length;
     this.absent = sortedIds(staying.filter((broker) => broker.isFenced && !broker.isInMaintenance));
     this.unsettled = sortedIds(
@@ -119,7 +122,7 @@ export class Conditions implements BrokerStates {
   }
 
   #conditionOf(image: ClusterImage, id: NodeId): BrokerCondition {
-    const { rack = '', fenced, shuttingDown } = image.brokers.get(id)!;
+    const { rack = '', fenced, shuttingDown, hasObjectStore = false } = image.brokers.get(id)!;
     const absentMs = this.#absentMs.get(id) ?? -1;
     const inMaintenance = isInMaintenance(image, id);
     const isOpen = mayReceiveReplicas(image, id) && !isDrained(image, id);
@@ -130,6 +133,8 @@ export class Conditions implements BrokerStates {
       isUp: !fenced && !shuttingDown,
       isFenced: fenced,
       isLost,
+      isGone: isLost && image.loadOf(id).replicas === 0,
+      hasObjectStore,
       isInMaintenance: inMaintenance,
       isDecommissioning: isDecommissioning(image, id),
       isEligible: !fenced && !shuttingDown && !inMaintenance && isOpen,
@@ -148,6 +153,9 @@ export function balancerSettings({ configs }: ClusterImage, configuration: Confi
     lostMs: nodeSetting(configs, configuration, 'balancer.node.lost.ms'),
     movesPerBroker: nodeSetting(configs, configuration, 'balancer.moves.per.broker'),
     diskMaxPercent: nodeSetting(configs, configuration, 'balancer.disk.max.percent'),
+    rate: nodeSetting(configs, configuration, 'balancer.rate'),
+    requiresSizes: nodeSetting(configs, configuration, 'balancer.sizes.required'),
+    stallMs: nodeSetting(configs, configuration, 'balancer.move.stall.ms'),
     minReplicas: nodeSetting(configs, configuration, 'balancer.min.replication.factor'),
     returnsLeaders: configuration['auto.leader.rebalance.enable'],
   };

@@ -66,7 +66,7 @@ describe('a new broker', () => {
     ['in the mode heal', (harness) => harness.set('balancer.mode', 'heal'), undefined],
     ['if it is drained (O7)', (harness) => harness.setGoals(4, { drained: true }), undefined],
     ['while a broker is in maintenance', (harness) => harness.setMaintenance(1, true), 'unsettled'],
-    ['while its sizes are unknown (O5)', (harness) => Object.assign(harness, { reportsSizes: false }), 'sizes'],
+    ['while its sizes are unknown (O5)', (harness) => harness.silent.add(4), 'sizes'],
   ])('gets nothing %s', (_, prepare, cause) => {
     const harness = grown();
     prepare(harness);
@@ -125,7 +125,7 @@ describe('a full disk', () => {
     const shortage = (bytes: number) => {
       harness.diskBytes.set(2, bytes);
       harness.run(30_000);
-      return harness.controller.balancer.diskShortage(new Set([3 as NodeId]));
+      return harness.controller.balancer.diskShortage(new Set([3 as NodeId]), harness.now)?.message;
     };
     expect(shortage(30 * GB)).toContain('need 20000 MB, but the other brokers have 8000 MB');
     expect(shortage(45 * GB)).toBeUndefined();
@@ -187,7 +187,7 @@ describe('a round that takes many slices (O9)', () => {
     const harness = new BalancerHarness(4);
     harness.assign('web', [2, 1]);
     harness.create('other', { numPartitions: 2_000, replicationFactor: 1 });
-    harness.advance(100);
+    harness.run(500);
     harness.setGoals(1, { decommissioning: true });
     harness.now = Math.max(harness.now, harness.controller.balancer.due()!) as never;
     let slices = 0;
@@ -201,6 +201,7 @@ describe('a round that takes many slices (O9)', () => {
   test('survives that a broker is unregistered between two slices', () => {
     const harness = new BalancerHarness(4);
     harness.create('web', { numPartitions: 2_000 });
+    harness.run(500);
     harness.kill(4);
     harness.controller.balancer.run(harness.now);
     harness.call('unregisterBroker', { brokerId: 4 });

@@ -19,9 +19,9 @@ export function* relieveFullDisks(plan: Plan): Steps {
     const limitPercent = conditions.settings.diskMaxPercent + DISK_MARGIN_PERCENT;
     let excessBytes = projectedBytes - (sizes.brokers.get(id)!.totalBytes * limitPercent) / 100;
     if (excessBytes <= 0 || !conditions.isUp(id) || placement.load(id) === 0) continue;
-    const hold = conditions.isPaused ? { cause: 'paused' as const, awaited: conditions.absent } : unknownSizes(plan);
-    if (hold !== undefined) waits.add(undefined, { reason: 'disk', brokers: [id], ...hold });
-    for (let moves = 0; hold === undefined && excessBytes > 0 && moves < DISK_MOVES_MAX; moves++) {
+    const { isPaused, absent } = conditions;
+    if (isPaused) waits.add(undefined, { reason: 'disk', brokers: [id], cause: 'paused', awaited: absent });
+    for (let moves = 0; !isPaused && excessBytes > 0 && moves < DISK_MOVES_MAX; moves++) {
       const moved = yield* relieveDisk(placement, id, excessBytes, (partition) => plan.isMovable(partition));
       if (moved === undefined) {
         waits.add(undefined, { reason: 'disk', brokers: [id], cause: 'no-space' });
@@ -42,11 +42,10 @@ export function* evenOutLoad(plan: Plan): Steps<PlannedPartition[]> {
   if (!plan.allows('replica-count') || isBusy) return [];
   const hold = unsettledBrokers(plan);
   const moved = yield* evenOutReplicas(plan);
-  const wait = hold ?? unknownSizes(plan);
   for (const partition of moved) {
     yield 2;
-    if (wait === undefined) plan.add(partition, 'replica-count');
-    else plan.waits.add(partition, { reason: 'replica-count', ...wait });
+    if (hold === undefined) plan.add(partition, 'replica-count');
+    else plan.waits.add(partition, { reason: 'replica-count', ...hold });
   }
   if (moved.length > 0 || plan.moving.length > 0 || plan.conditions.unsettled.length > 0) return [];
 
@@ -80,9 +79,4 @@ function unsettledBrokers({ conditions }: Plan): Omit<Wait, 'reason'> | undefine
   if (awaited.length > 0)
     return { cause: 'unsettled', awaited, isBlocked: awaited.some((id) => conditions.isLost(id)) };
   return remainingMs > 0 ? { cause: 'delay', remainingMs } : undefined;
-}
-
-function unknownSizes({ placement, sizes }: Plan): Omit<Wait, 'reason'> | undefined {
-  const awaited = placement.eligibleBrokers().filter((id) => !sizes.brokers.has(id));
-  return awaited.length === 0 ? undefined : { cause: 'sizes', awaited };
 }

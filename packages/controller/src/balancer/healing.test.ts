@@ -86,9 +86,9 @@ describe('a lost broker', () => {
     expect(harness.status.waits).toMatchObject([{ reason: 'lost', cause, partitions: ['web-0', 'web-1'] }]);
   });
 
-  test('is replaced although no sizes are known (O5)', () => {
-    const harness = new BalancerHarness(4);
-    harness.reportsSizes = false;
+  test('is replaced without sizes if an operator allows that (O5)', () => {
+    const harness = new BalancerHarness(4, { 'balancer.sizes.required': false });
+    for (const id of harness.running) harness.silent.add(id);
     harness.create('web', { numPartitions: 4 });
     harness.kill(4);
     harness.run(15_000);

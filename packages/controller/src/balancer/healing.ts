@@ -114,12 +114,17 @@ export function possibleLeaders(state: PartitionRegistration, conditions: Condit
 }
 
 /** Why no broker can take another replica of the partition. */
-export function missingTarget({ conditions }: Plan, { replicas }: PlannedPartition): Pick<Wait, 'cause' | 'awaited'> {
+export function missingTarget(
+  { conditions, guards }: Plan,
+  { replicas, state }: PlannedPartition,
+): Pick<Wait, 'cause' | 'awaited'> {
   const free = [...conditions.brokers.values()].filter(
     ({ id, isLost, isDecommissioning }) => !replicas.includes(id) && !isLost && !isDecommissioning,
   );
-  const full = free.filter(({ isEligible }) => isEligible);
-  if (full.length > 0) return { cause: 'no-space', awaited: full.map(({ id }) => id) };
+  const eligible = free.filter(({ isEligible }) => isEligible).map(({ id }) => id);
+  const full = eligible.filter((id) => guards.canHost(id, state));
+  if (full.length > 0) return { cause: 'no-space', awaited: full };
+  if (eligible.length > 0) return { cause: 'no-store', awaited: eligible };
   return free.length === 0 ? { cause: 'no-broker' } : { cause: 'ineligible', awaited: free.map(({ id }) => id) };
 }
 

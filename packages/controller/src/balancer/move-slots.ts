@@ -70,9 +70,15 @@ export function* scheduleMoves(plan: Plan): Steps<Schedule> {
   }
   const [started, queued] = [new Set<PlannedPartition>(), new Set<PlannedPartition>()];
   const contested = { sources: new Set<number>(), targets: new Set<number>() };
-  for (const partition of plan.planned) {
+  for (const partition of stalledLast(plan)) {
     yield 10;
     const reason = partition.reason as RunningMove['reason'];
+    const hold = plan.guards.holdOf(partition.state, copiesOf(plan, partition));
+    if (hold !== undefined) {
+      queued.add(partition);
+      plan.waits.add(partition, { reason, brokers: leavingBrokers(plan, partition), ...hold });
+      continue;
+    }
     const fresh = copiesOf(plan, partition).filter((id) => !partition.state.adding.includes(id));
     const { source, targets } = slots.busyBrokers(partition, fresh);
     const mustYield = yieldingReasons.includes(reason) && contested.sources.size + contested.targets.size > 0;
@@ -91,7 +97,7 @@ export function* scheduleMoves(plan: Plan): Steps<Schedule> {
   for (const partition of new Set([...plan.moving, ...started])) {
     yield 10;
     const { state } = partition;
-    if (queued.has(partition)) keepTarget(partition);
+    if (queued.has(partition)) keepTarget(plan, partition);
     const isInTheWay = (id: NodeId) => contested.sources.has(state.leader) || contested.targets.has(id);
     if (yieldingReasons.includes(partition.reason) && copiesOf(plan, partition).some(isInTheWay))
       cancel(plan, partition);
@@ -108,8 +114,21 @@ function copiesOf({ conditions }: Plan, { state, replicas }: PlannedPartition): 
   return adding.filter((id) => !state.isr.includes(id) && conditions.isUp(id));
 }
 
-function keepTarget(partition: PlannedPartition): void {
-  partition.replicas = targetReplicas(partition.state);
+/** A partition whose copy has stalled before must not keep the slots from the others. */
+function stalledLast({ planned, guards }: Plan): PlannedPartition[] {
+  const stalled = new Set(planned.filter(({ state }) => guards.hasStalledBefore(state)));
+  return stalled.size === 0 ? planned : [...planned.filter((partition) => !stalled.has(partition)), ...stalled];
+}
+
+/** The brokers that the reason of the planned move is about. */
+function leavingBrokers({ conditions }: Plan, { state, replicas, reason }: PlannedPartition): NodeId[] {
+  const { removing } = startedReassignment(state, replicas as NodeId[]);
+  const decommissioned = removing.filter((id) => conditions.is(id, 'isDecommissioning'));
+  return reason === 'decommission' && decommissioned.length > 0 ? decommissioned : [...removing];
+}
+
+function keepTarget(plan: Plan, partition: PlannedPartition): void {
+  partition.replicas = plan.heldReplicas(partition.state);
   partition.reason = partition.state.moveReason;
 }
 

@@ -50,7 +50,8 @@ function heal(
   if (conditions.isPaused) return { cause: 'paused', awaited: conditions.absent };
   // The plan already counts the missing bytes of the replica against the broker's free space.
   const hasSpace = bytes === 0 || (placement.freeBytes.get(id) ?? 0) >= 0;
-  if (!state.elr.includes(id) && conditions.is(id, 'isEligible') && hasSpace) return 'in-place';
+  if (!state.elr.includes(id) && conditions.is(id, 'isEligible') && hasSpace)
+    return plan.guards.holdOf(state, [id]) ?? 'in-place';
   if (state.adding.includes(id) && !plan.mayDrop(state, [id])) return { cause: 'last-copy', awaited: [id] };
   const to = placement.bestBroker(partition, id);
   if (to === undefined) return missingTarget(plan, partition);

@@ -4,6 +4,8 @@ import { type PlacedPartition, ReplicaPlacement, type Steps } from '@moldau/plac
 import { isReassigning, targetReplicas } from '../partitions/reassignment.ts';
 import { validateRemainingReplicas } from '../partitions/reassignment-control.ts';
 import type { Conditions } from './conditions.ts';
+import type { CopyProgress } from './copy-progress.ts';
+import { MoveGuards } from './move-guards.ts';
 import type { Sizes } from './size-reports.ts';
 import { WaitList } from './wait-list.ts';
 
@@ -25,6 +27,7 @@ export class Plan {
   readonly conditions: Conditions;
   readonly sizes: Sizes;
   readonly placement: ReplicaPlacement<PlannedPartition>;
+  readonly guards: MoveGuards;
   readonly waits = new WaitList();
   readonly partitions: PlannedPartition[] = [];
   /** The partitions that the balancer was moving when the round began. */
@@ -36,18 +39,28 @@ export class Plan {
   readonly projectedBytes = new Map<number, number>();
   pinnedPartitions = 0;
   readonly #image: ClusterImage;
+  /** The targets of the balancer's moves that cannot finish their copies. */
+  readonly #failing = new Map<PartitionRegistration, NodeId[]>();
 
-  constructor(image: ClusterImage, conditions: Conditions, sizes: Sizes) {
+  constructor(image: ClusterImage, conditions: Conditions, sizes: Sizes, progress: CopyProgress) {
     this.#image = image;
     this.conditions = conditions;
     this.sizes = sizes;
+    this.guards = new MoveGuards(image, conditions, sizes, progress);
     const brokers = [...conditions.brokers.values()];
-    this.placement = new ReplicaPlacement(
+    this.placement = new ReplicaPlacement<PlannedPartition>(
       brokers.map(({ id, rack, isEligible }) => ({ id, rack, isEligible, elsewhere: 0 })),
+      [],
+      {
+        canHost: (id, { state }) => this.guards.canHost(id, state),
+        isLastResort: (id, { state }) => this.guards.isLastResort(id, state),
+      },
     );
-    for (const [id, { totalBytes, usedBytes, replicaBytes }] of sizes.brokers) {
-      if (totalBytes <= 0) continue;
-      this.placement.freeBytes.set(id, (totalBytes * conditions.settings.diskMaxPercent) / 100 - usedBytes);
+    for (const [id, { usedBytes, replicaBytes }] of sizes.brokers) {
+      // A broker of unknown size can be chosen, but `guards.holdOf` keeps the move from starting.
+      const freeBytes = sizes.freeBytes(id, conditions.settings.diskMaxPercent);
+      if (freeBytes === undefined) continue;
+      this.placement.freeBytes.set(id, freeBytes);
       this.projectedBytes.set(id, usedBytes - replicaBytes);
     }
   }
@@ -91,14 +104,22 @@ export class Plan {
     return validateRemainingReplicas(state, { ...state, replicas }, this.#image) === undefined;
   }
 
+  /** The replicas of a partition whose planned move must wait. Only the copies that cannot finish end meanwhile. */
+  heldReplicas(state: PartitionRegistration): NodeId[] {
+    return this.#without(state, this.#failing.get(state) ?? []);
+  }
+
   #include(topic: string, state: PartitionRegistration): void {
     const { partition: index, moveReason: reason } = state;
     const bytes = this.sizes.ofPartition(state);
+    const failing = this.guards.failingCopies(state);
+    if (failing.length > 0 && reason !== 'none') this.#failing.set(state, failing);
     const replicas = reason === 'none' ? targetReplicas(state) : this.#withoutUnfitTargets(state);
     const partition = { topic, partition: index, replicas, bytes, state, reason };
     this.partitions.push(partition);
     this.placement.include(partition);
     if (reason !== 'none') this.moving.push(partition);
+    else if (failing.length > 0) this.#reportStalledReassignment(partition, failing);
     if (state.offline.length > 0) this.withOfflineReplicas.push(partition);
     if (state.pinned) this.pinnedPartitions++;
     const { freeBytes } = this.placement;
@@ -111,6 +132,13 @@ export class Plan {
     }
   }
 
+  /** The balancer leaves an operator's reassignment alone, so a decommission that depends on it waits too. */
+  #reportStalledReassignment(partition: PlannedPartition, awaited: readonly NodeId[]): void {
+    const brokers = partition.state.removing.filter((id) => this.conditions.is(id, 'isDecommissioning'));
+    if (brokers.length > 0)
+      this.waits.add(partition, { reason: 'decommission', brokers, cause: 'reassignment', awaited });
+  }
+
   /**
    * The target of a move, in which each replica that it can no longer add gives way to one that it was removing. The
    * priorities then choose again (O8).
@@ -121,6 +149,12 @@ export class Plan {
     const unfit = state.adding.filter(
       (id) => !isAllowed || conditions.isLost(id) || conditions.is(id, 'isUnfitTarget'),
     );
+    const failing = this.#failing.get(state) ?? [];
+    const dropped = [...new Set([...unfit, ...failing])];
+    return this.#without(state, this.mayDrop(state, dropped) ? dropped : failing);
+  }
+
+  #without(state: PartitionRegistration, unfit: readonly NodeId[]): NodeId[] {
     // Without a leader, even an unfinished copy may be all that is left.
     if (state.leader === NO_LEADER || !this.mayDrop(state, unfit)) return targetReplicas(state);
     const removing = [...state.removing];

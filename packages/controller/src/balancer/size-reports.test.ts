@@ -15,7 +15,7 @@ test.each([1, 16, 17, 100])('finds the size of each of %i reported partitions, i
   const reports = new SizeReports();
   reports.receive(1 as NodeId, report, 0 as Instant);
 
-  const sizes = runSteps(reports.read());
+  const sizes = runSteps(reports.read(0 as Instant));
 
   expect(partitions.map((partition) => sizes.ofReplica(1, partitionOf(partition)))).toEqual(bytes);
   expect(sizes.ofReplica(1, partitionOf(3))).toBe(0);

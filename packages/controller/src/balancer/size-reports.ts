@@ -1,4 +1,4 @@
-import { type Instant, type NodeId, SECOND, type TopicId, uuidFromBytes } from '@moldau/core';
+import { type Instant, NO_LEADER, type NodeId, SECOND, type TopicId, uuidFromBytes } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import type { Steps } from '@moldau/placement';
 import type { messages } from '@moldau/rpc';
@@ -9,6 +9,8 @@ type TopicSizes = messages.peer.TopicSizes;
 /** How old a broker's report may be before the controller requests another, without and with moves in progress. */
 const IDLE_REPORT_MS = 10 * SECOND;
 const BUSY_REPORT_MS = 2 * SECOND;
+/** A broker that has not sent a requested report for this long is not expected to. */
+const OVERDUE_MS = 30 * SECOND;
 /**
  * Up to this many partitions of a topic are searched in the report itself. A map for each of thousands of small topics
  * would cause long garbage collections.
@@ -29,44 +31,73 @@ export interface BrokerSizes {
 export class SizeReports {
   readonly #received = new Map<NodeId, { readonly report: Report; readonly at: Instant }>();
   readonly #indexed = new WeakMap<Report, BrokerSizes>();
-  #latest = new Sizes(new Map());
-
-  /** The sizes that the last round used. */
-  get latest(): Sizes {
-    return this.#latest;
-  }
+  /** When the controller first requested each report that it still waits for. */
+  readonly #requestedAt = new Map<NodeId, Instant>();
 
   receive(id: NodeId, report: Report, now: Instant): void {
     this.#received.set(id, { report, at: now });
+    this.#requestedAt.delete(id);
   }
 
   forget(id: NodeId): void {
     this.#received.delete(id);
+    this.#requestedAt.delete(id);
   }
 
-  isWanted(id: NodeId, isBusy: boolean, now: Instant): boolean {
+  /** Returns whether the response to a heartbeat should request a report. */
+  request(id: NodeId, isBusy: boolean, now: Instant): boolean {
     const at = this.#received.get(id)?.at;
-    return at === undefined || now - at >= (isBusy ? BUSY_REPORT_MS : IDLE_REPORT_MS);
+    if (at !== undefined && now - at < (isBusy ? BUSY_REPORT_MS : IDLE_REPORT_MS)) return false;
+    if (!this.#requestedAt.has(id)) this.#requestedAt.set(id, now);
+    return true;
   }
 
   /** Indexes the new reports. A heartbeat only stores its report, because it may list thousands of replicas (O9). */
-  *read(): Steps<Sizes> {
+  *read(now: Instant): Steps<Sizes> {
     const brokers = new Map<NodeId, BrokerSizes>();
     for (const [id, { report }] of [...this.#received]) {
       const sizes = this.#indexed.get(report) ?? (yield* indexReport(report));
       this.#indexed.set(report, sizes);
       brokers.set(id, sizes);
     }
-    this.#latest = new Sizes(brokers);
-    return this.#latest;
+    const overdue = [...this.#requestedAt].filter(([, at]) => now - at >= OVERDUE_MS).map(([id]) => id);
+    return new Sizes(brokers, new Set(overdue));
   }
 }
 
 export class Sizes {
   readonly brokers: ReadonlyMap<number, BrokerSizes>;
+  readonly #overdue: ReadonlySet<number>;
 
-  constructor(brokers: ReadonlyMap<number, BrokerSizes>) {
+  constructor(brokers: ReadonlyMap<number, BrokerSizes>, overdue: ReadonlySet<number>) {
     this.brokers = brokers;
+    this.#overdue = overdue;
+  }
+
+  /** Whether the broker's last report is recent. */
+  hasReported(id: number): boolean {
+    return this.brokers.has(id) && !this.#overdue.has(id);
+  }
+
+  knowsDisk(id: number): boolean {
+    return this.hasReported(id) && this.brokers.get(id)!.totalBytes > 0;
+  }
+
+  /** Whether waiting would not help: the broker's report is overdue, or it cannot measure its disk. */
+  failsToReport(id: number): boolean {
+    return this.#overdue.has(id) || (this.brokers.has(id) && !this.knowsDisk(id));
+  }
+
+  /** Whether the size of the partition is unknown, although its leader could report it (O5). */
+  awaitsLeader({ leader, isr }: PartitionRegistration): boolean {
+    return leader !== NO_LEADER && !isr.some((id) => this.hasReported(id));
+  }
+
+  /** How many bytes the broker's disk can take below `maxPercent`, or undefined if its size was never reported. */
+  freeBytes(id: number, maxPercent: number): number | undefined {
+    const disk = this.brokers.get(id);
+    if (disk === undefined || disk.totalBytes <= 0) return undefined;
+    return (disk.totalBytes * maxPercent) / 100 - disk.usedBytes;
   }
 
   /** The bytes that the broker has of the partition, or 0 if it has reported none. */

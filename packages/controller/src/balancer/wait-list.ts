@@ -2,7 +2,17 @@ import type { BalanceReason, BalanceWait, WaitCause } from '@moldau/placement';
 
 const NAMES_MAX = 100;
 
-const blockingCauses: readonly WaitCause[] = ['paused', 'mode', 'no-broker', 'ineligible', 'no-space', 'no-leader'];
+const blockingCauses: readonly WaitCause[] = [
+  'paused',
+  'mode',
+  'no-broker',
+  'ineligible',
+  'no-space',
+  'no-store',
+  'no-leader',
+  'stalled',
+  'reassignment',
+];
 /** The reasons that are about the number of copies. */
 const healingReasons: readonly BalanceReason[] = ['decommission', 'lost', 'offline', 'replication-factor'];
 

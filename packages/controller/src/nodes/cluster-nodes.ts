@@ -22,14 +22,14 @@ export interface ClusterNodesOptions {
 export class ClusterNodes {
   readonly image: ClusterImage;
   readonly quorum: QuorumProgress;
+  readonly now: Instant;
   readonly #options: ClusterNodesOptions;
-  readonly #now: Instant;
 
   constructor(options: ClusterNodesOptions, now: Instant) {
     this.image = options.image;
     this.quorum = options.quorum();
     this.#options = options;
-    this.#now = now;
+    this.now = now;
   }
 
   /** The ids of all brokers, controllers and voters, and of decommissioned nodes, in ascending order. */
@@ -63,7 +63,7 @@ export class ClusterNodes {
   isRunning(id: NodeId): boolean {
     const broker = this.image.brokers.get(id);
     if (broker !== undefined && !broker.fenced) return true;
-    if (broker !== undefined && this.#options.sessions.isConnected(id, broker.epoch, this.#now)) return true;
+    if (broker !== undefined && this.#options.sessions.isConnected(id, broker.epoch, this.now)) return true;
     const { voters, observers } = this.quorum;
     return [...voters, ...observers].some((replica) => replica.id === id && this.#isRecent(replica.lastFetch));
   }
@@ -71,7 +71,7 @@ export class ClusterNodes {
   /** Stricter than the opposite of `isRunning`: a new controller first gives every node the time to find it. */
   isDown(id: NodeId): boolean {
     const { configuration, activatedAt } = this.#options;
-    return !this.isRunning(id) && this.#now - activatedAt >= configuration['broker.session.timeout.ms'];
+    return !this.isRunning(id) && this.now - activatedAt >= configuration['broker.session.timeout.ms'];
   }
 
   /** Whether the voter would help to commit the next record. */
@@ -116,7 +116,7 @@ export class ClusterNodes {
   }
 
   #isRecent(at: Instant | undefined): boolean {
-    return at !== undefined && this.#now - at <= this.#options.configuration['controller.quorum.fetch.timeout.ms'];
+    return at !== undefined && this.now - at <= this.#options.configuration['controller.quorum.fetch.timeout.ms'];
   }
 }
 

@@ -33,16 +33,21 @@ export function brokerShortage(
   const factorOf = ({ replicas, removing }: PartitionRegistration) => replicas.length - removing.length;
   // A replica that is down does not count, because a move completes only when its whole target is in sync (P23).
   // A partition without a leader waits for such a replica anyway, which `leaderlessProblem` reports.
-  const hostsOf = ({ replicas, leader }: PartitionRegistration) => {
+  const storeless = targets.filter((id) => !image.brokers.get(id)!.hasObjectStore);
+  const unfitFor = ({ topicId }: PartitionRegistration) => (image.remote.topics.has(topicId) ? storeless : []);
+  const hostsOf = (partition: PartitionRegistration) => {
+    const { replicas, leader } = partition;
     const staying = replicas.filter((id) => !leaving.has(id) && (leader === NO_LEADER || nodes.isActiveBroker(id)));
-    return new Set([...targets, ...staying]).size;
+    return new Set([...targets.filter((id) => !unfitFor(partition).includes(id)), ...staying]).size;
   };
   // An earlier decommission may rely on one of these nodes as its target, so its partitions count too.
   const partitions = new Set([...leaving].flatMap((id) => [...image.partitionsOn(id)]));
   const short = [...partitions].filter((partition) => factorOf(partition) > hostsOf(partition));
   if (short.length === 0) return undefined;
   const unusable = remaining.filter((id) => !targets.includes(id));
-  const note = unusable.length === 0 ? '' : ` (down, cordoned or drained: ${nodeList(unusable)})`;
+  const noteOn = (why: string, ids: readonly NodeId[]) => (ids.length === 0 ? '' : ` (${why}: ${nodeList(ids)})`);
+  const note =
+    noteOn('down, cordoned or drained', unusable) + noteOn('without remote.log.storage.url', unfitFor(short[0]!));
   return (
     `too few brokers would remain for ${partitionList(image, short)}: replication factor ${factorOf(short[0]!)} exceeds ` +
     `the ${counted(hostsOf(short[0]!), 'usable broker')}${note}; add a broker, or lower the factor with moldau reassign topic`

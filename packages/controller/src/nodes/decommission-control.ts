@@ -10,7 +10,9 @@ import {
   noGoals,
   type PartitionRegistration,
 } from '@moldau/metadata';
+import { waitSentence } from '@moldau/placement';
 import { messages } from '@moldau/rpc';
+import type { Balancer } from '../balancer/balancer.ts';
 import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, NO_OUTCOME, type Outcome, type Report, respond } from '../decision.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
@@ -34,8 +36,7 @@ export interface DecommissionOptions {
   readonly gate: FeatureGate;
   /** The number of voters that the cluster wants. */
   readonly quorumSize: () => number;
-  /** Why the disks of the other brokers cannot take the replicas of these nodes, or undefined if they can. */
-  readonly diskShortage: (leaving: ReadonlySet<NodeId>) => string | undefined;
+  readonly balancer: Pick<Balancer, 'diskShortage' | 'lostBrokers' | 'summary'>;
 }
 
 /**
@@ -83,6 +84,12 @@ export class DecommissionControl {
     const changed = ids.filter((id) => starting.includes(id) || (consents.has(id) && isNewConsent(id)));
     const unsupported = changed.length === 0 ? undefined : this.#options.gate.unsupportedReason();
     if (unsupported !== undefined) return reject(Errors.UNSUPPORTED_VERSION, unsupported);
+    const shortage = starting.length === 0 ? undefined : this.#options.balancer.diskShortage(leaving, nodes.now);
+    if (shortage !== undefined) {
+      // Clients retry the first error, and so wait for the size reports.
+      const error = shortage.kind === 'pending' ? Errors.LEADER_NOT_AVAILABLE : Errors.POLICY_VIOLATION;
+      return reject(error, `cannot decommission ${nodeList(starting)}: ${shortage.message}`);
+    }
 
     const running = ids.filter((id) => offered.includes(id) && !consenting.includes(id));
     const response = DecommissionNodesResponse.create({
@@ -152,7 +159,10 @@ export class DecommissionControl {
     const image = this.#image;
     const leaving = leavingNodes(image);
     const dataLossAccepted = isDataLossAccepted(image, id);
-    const obstacle = this.#problemWith(nodes, [id], leaving, []) ?? leaderlessProblem(nodes, id);
+    const obstacle =
+      this.#problemWith(nodes, [id], leaving, []) ??
+      leaderlessProblem(nodes, id) ??
+      this.#blockedMoves(nodes, id, leaving);
     const { replicas } = image.loadOf(id);
     const steps = [
       ...(replicas > 0 ? [`${counted(replicas, 'replica')} must still move`] : []),
@@ -169,7 +179,7 @@ export class DecommissionControl {
     consenting: readonly NodeId[],
   ): string | undefined {
     if (ids.length === 0) return undefined;
-    const { quorumSize, diskShortage } = this.#options;
+    const { quorumSize } = this.#options;
     const shortage = voterShortage(nodes, ids, leaving, quorumSize()) ?? brokerShortage(nodes, ids, leaving);
     if (shortage !== undefined) return shortage;
     for (const id of ids.filter((id) => !consenting.includes(id) && !nodes.isActiveBroker(id))) {
@@ -177,7 +187,18 @@ export class DecommissionControl {
       const lastCopies = lastCopiesOn(nodes, id, leaving).filter((state) => !acceptsLoss(goals, state));
       if (lastCopies.length > 0) return lastCopyProblem(this.#image, id, lastCopies);
     }
-    return diskShortage(leaving);
+    return undefined;
+  }
+
+  /** What keeps the balancer from moving the replicas of the node, if only an operator can end that. */
+  #blockedMoves(nodes: ClusterNodes, id: NodeId, leaving: ReadonlySet<NodeId>): string | undefined {
+    const { balancer } = this.#options;
+    const shortage = balancer.diskShortage(leaving, nodes.now);
+    if (shortage?.kind === 'full') return shortage.message;
+    const blocked = balancer.summary.waits.find(
+      ({ isBlocked, reason, brokers }) => isBlocked && reason === 'decommission' && brokers.includes(id),
+    );
+    return blocked && waitSentence(blocked, (ms) => `${ms} ms`);
   }
 
   #start(ids: readonly NodeId[], consents: LastCopies): Outcome {

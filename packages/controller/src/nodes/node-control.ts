@@ -65,8 +65,10 @@ export class NodeControl implements PeriodicTask {
   #describe(now: Instant): messages.client.DescribeNodesResponse {
     const { image, clusterId, voterWaitReason } = this.#options;
     const nodes = this.#nodes(now);
+    const lost = this.#options.balancer.lostBrokers(now);
     const described = nodes.ids().map((id) => ({
       ...describeNode(nodes, id),
+      isLost: lost.includes(id),
       decommission: isDecommissioning(image, id) ? this.#decommissions.progress(nodes, id) : undefined,
       restart: this.#maintenance.safetyOf(nodes, id, now),
     }));

@@ -13,7 +13,10 @@ export class BalancerHarness extends ControllerHarness {
   readonly running = new Set<number>();
   /** Whether the running replicas join the ISR in each step of `run`. */
   catchesUp = true;
-  reportsSizes = true;
+  /** The brokers that do not report their sizes. */
+  readonly silent = new Set<number>();
+  /** The size of each replica that is being added and is not in sync. */
+  copiedBytes = 0;
   /** The size of each partition of a topic. The default needs a slot. */
   readonly topicBytes = new Map<string, number>();
   /** The size of each broker's disk. The default is ample. */
@@ -115,14 +118,15 @@ export class BalancerHarness extends ControllerHarness {
     this.call('alterPartition', { brokerId: leader, brokerEpoch: epochOf(leader), partitions: [proposal] });
   }
 
-  /** The broker's sizes. A replica that is being added is empty until it is in sync. */
+  /** The broker's sizes. */
   sizesOf(id: number): messages.peer.SizeReport {
     const topics = [...this.image.topics.values()].map(({ id: topicId, name, partitions: all }) => {
-      const held = all.filter(
-        ({ replicas, adding, isr }) =>
-          replicas.includes(id as NodeId) && (!adding.includes(id as NodeId) || isr.includes(id as NodeId)),
+      const held = all.filter(({ replicas }) => replicas.includes(id as NodeId));
+      const bytes = held.map(({ adding, isr }) =>
+        adding.includes(id as NodeId) && !isr.includes(id as NodeId)
+          ? this.copiedBytes
+          : (this.topicBytes.get(name) ?? GB),
       );
-      const bytes = held.map(() => this.topicBytes.get(name) ?? GB);
       return { topicId: uuidToBytes(topicId), partitions: held.map(({ partition }) => partition), bytes };
     });
     const totalBytes = this.diskBytes.get(id) ?? 1_000_000 * GB;
@@ -131,6 +135,6 @@ export class BalancerHarness extends ControllerHarness {
   }
 
   #beat(id: number): void {
-    if (this.heartbeat(id).sizesWanted && this.reportsSizes) this.heartbeat(id, { sizes: this.sizesOf(id) });
+    if (this.heartbeat(id).sizesWanted && !this.silent.has(id)) this.heartbeat(id, { sizes: this.sizesOf(id) });
   }
 }

@@ -4,6 +4,7 @@ import type { messages } from '@moldau/rpc';
 import { ControllerHarness, type Start } from './controller-harness.ts';
 
 const ENABLED = { 'operations.version.enable': true } as const;
+const EMPTY_DISK = { totalBytes: 1_000, usableBytes: 1_000, deletedBytes: 0, topics: [] };
 
 /** A controller at `operations.version` 1, with brokers that keep sending heartbeats until they are crashed. */
 export class OperatorHarness extends ControllerHarness {
@@ -20,6 +21,7 @@ export class OperatorHarness extends ControllerHarness {
 
   override start(id: number, start: Start = {}): void {
     super.start(id, start);
+    this.heartbeat(id, { sizes: EMPTY_DISK });
     this.#running.add(id);
     this.silentVoters.delete(id);
   }
@@ -33,7 +35,7 @@ export class OperatorHarness extends ControllerHarness {
   /** Advances the clock, with heartbeats from the running brokers. */
   run(ms: number): void {
     for (let left = ms; left > 0; left -= 250) {
-      for (const id of this.#running) this.heartbeat(id);
+      for (const id of this.#running) this.heartbeat(id, { sizes: EMPTY_DISK });
       this.advance(Math.min(left, 250));
     }
   }

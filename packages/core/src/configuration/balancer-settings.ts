@@ -13,6 +13,10 @@ export const balancerSettings = {
     meaning: 'Maximum number of replicas that the balancer copies at a time from or to one broker.' },
   'balancer.disk.max.percent': { type: 'int', default: 80, min: 1, max: 100, scope: 'cluster-wide', moldauOnly: true,
     meaning: 'The balancer fills no disk beyond this percentage. It moves replicas away from a disk that is 5 points above it.' },
+  'balancer.sizes.required': { type: 'boolean', default: true, scope: 'cluster-wide', moldauOnly: true,
+    meaning: 'Whether a move or a decommission waits until the brokers have reported their free space and the sizes of their replicas. With `false`, a move may fill a disk whose size is unknown.' },
+  'balancer.move.stall.ms': { type: 'long', default: 5 * MINUTE, min: 10_000, scope: 'cluster-wide', moldauOnly: true,
+    meaning: 'Time after which the balancer gives up a copy that makes no progress, and chooses another target.' },
   'balancer.min.replication.factor': { type: 'int', default: 1, min: 1, scope: 'cluster-wide', moldauOnly: true,
     meaning: 'The balancer adds replicas to partitions that have fewer than this. Internal topics get three replicas once there are three brokers, unless their own setting is given.' },
 } as const satisfies Settings;
