@@ -1,9 +1,10 @@
 import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { mkdtempDisposable, readdir } from 'node:fs/promises';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { ObjectStore } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { Scheduler } from '../../packages/simulator/src/kernel/scheduler.ts';
@@ -54,6 +55,32 @@ test('a directory keeps the contract, and keeps no empty folders', async () => {
   expect(await readdir(join(directory.path, 'topics/_a-b'))).toEqual(['10']);
 });
 
+test('a directory is listed in pages', async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
+  const keys = ['a/1-a', 'a/1', 'a/10'].flatMap((folder) =>
+    Array.from({ length: 500 }, (_, name) => `${folder}/${name}`),
+  );
+  for (const key of keys) {
+    mkdirSync(dirname(join(directory.path, key)), { recursive: true });
+    writeFileSync(join(directory.path, key), '');
+  }
+  const store = openStore({ 'remote.log.storage.url': `file://${directory.path}` });
+  const first = await store.list('a/', {}, signal);
+  const second = await store.list('a/', { after: first.next }, signal);
+  expect([first.objects.length, second.next]).toEqual([1000, undefined]);
+  expect([...first.objects, ...second.objects].map(({ key }) => key)).toEqual(keys.sort());
+});
+
+test('a server that cannot delete in batches gets one such request', async () => {
+  const requests = await withServer(
+    (_, response) => response.writeHead(501).end('<Error><Code>NotImplemented</Code></Error>'),
+    async (store) => {
+      for (const keys of [['a', 'b'], ['c']]) expect(await store.deleteMany!(keys, signal)).toEqual(keys);
+    },
+  );
+  expect(requests).toBe(1);
+});
+
 test('a directory that does not exist is an outage, and is not created', async () => {
   await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
   const store = openStore({ 'remote.log.storage.url': `file://${directory.path}/mount` });
@@ -62,14 +89,20 @@ test('a directory that does not exist is an outage, and is not created', async (
 });
 
 test.each([
-  [503, 'SlowDown'],
-  [403, 'AccessDenied'],
-  [404, 'NoSuchBucket'],
-])('status %i with %s is an error after one attempt, never a missing object', async (status, code) => {
+  [500, 'InternalError', false],
+  [503, 'SlowDown', false],
+  [400, 'RequestTimeout', false],
+  [403, 'AccessDenied', true],
+  [404, 'NoSuchBucket', true],
+])('status %i with %s is an error after one attempt, never a missing object', async (status, code, isPermanent) => {
   const respond: RequestListener = (_, response) =>
     response.writeHead(status).end(`<Error><Code>${code}</Code><Message>No.</Message></Error>`);
   const requests = await withServer(respond, async (store) => {
-    for (const request of requestsOf(store)) await expect(request()).rejects.toThrow(`${code} (HTTP ${status})`);
+    for (const request of requestsOf(store))
+      await expect(request()).rejects.toMatchObject({
+        message: expect.stringContaining(`${code} (HTTP ${status})`),
+        isPermanent,
+      });
   });
   expect(requests).toBe(4);
 });

@@ -345,9 +345,15 @@ export interface ByteRange {
   readonly length: number;
 }
 
+/** A failed attempt to use the object store. Its message names the cause. */
+export interface StoreFailure extends Error {
+  /** Repeating the request would not help, as after a denied access. */
+  readonly isPermanent?: boolean;
+}
+
 /**
- * The store of tiered storage. Keys are relative to its URL. Each call is one attempt, which rejects with an Error that
- * names the cause. A write that failed or was aborted may still take effect later.
+ * The store of tiered storage. Keys are relative to its URL. Each call is one attempt, which rejects with a
+ * StoreFailure. A write that failed or was aborted may still take effect later.
  */
 export interface ObjectStore {
   /** The object is durable, and visible to `get` and `list`, when this resolves. It is never visible in part. */
@@ -357,10 +363,12 @@ export interface ObjectStore {
    * object ends earlier.
    */
   get(key: string, range: ByteRange | undefined, signal: AbortSignal): Promise<Buffer | undefined>;
-  /** `prefix` ends with a slash. */
+  /** Lists one page of the keys that begin with `prefix`. Deleting listed objects does not disturb the later pages. */
   list(prefix: string, options: ListOptions, signal: AbortSignal): Promise<ObjectListing>;
   /** A missing object is not an error. */
   delete(key: string, signal: AbortSignal): Promise<void>;
+  /** Deletes up to 1,000 objects with one request. Resolves to the keys whose deletion the store has not confirmed. */
+  deleteMany?(keys: readonly string[], signal: AbortSignal): Promise<readonly string[]>;
 }
 
 /** The structured fields of a log line. */

@@ -50,8 +50,8 @@ export class Lifetime {
   }
 
   /** The pause after this many failures in a row. Its jitter keeps the partitions from retrying together. */
-  backoffMs(failures: number): number {
-    const longestMs = Math.min(BACKOFF_FIRST_MS * 2 ** (failures - 1), BACKOFF_MAX_MS);
+  backoffMs(failures: number, firstMs = BACKOFF_FIRST_MS): number {
+    const longestMs = Math.min(firstMs * 2 ** (failures - 1), BACKOFF_MAX_MS);
     return longestMs * (1 - this.#ports.random.next() / 4);
   }
 

@@ -1,7 +1,10 @@
 import { type Instant, minOf, type Uuid } from '@moldau/core';
 import { methods } from '@moldau/rpc';
-import { topicPrefix } from './format/object-keys.ts';
+import type { Manifest } from './format/manifest.ts';
 import { expected } from './remote-error.ts';
+import { markDeleted } from './store/deletion-marks.ts';
+import { emptyPrefix } from './store/empty-prefix.ts';
+import { anyNewestManifest } from './store/stored-objects.ts';
 import type { Tier } from './tier.ts';
 import { callController } from './tiering-host.ts';
 
@@ -13,6 +16,8 @@ export class PrefixDeletions {
   readonly #tier: Tier;
   /** When this broker first found each prefix empty or made it so. */
   readonly #emptiedAt = new Map<Uuid, Instant>();
+  /** The prefixes that must wait for a drill, and that this broker has marked as deleted. */
+  readonly #marked = new Set<Uuid>();
   #isRunning = false;
 
   constructor(tier: Tier) {
@@ -21,31 +26,62 @@ export class PrefixDeletions {
 
   tick(): void {
     const { image, nodeId } = this.#tier.host;
-    for (const remoteId of this.#emptiedAt.keys())
-      if (!image.remote.deletions.has(remoteId)) this.#emptiedAt.delete(remoteId);
-    if (this.#isRunning || image.remote.dueDeletions.length === 0) return;
+    for (const known of [this.#emptiedAt, this.#marked])
+      for (const remoteId of known.keys()) if (!image.remote.deletions.has(remoteId)) known.delete(remoteId);
+    if (this.#isRunning || image.remote.deletions.size === 0) return;
     const able = [...image.brokers.values()].filter(({ fenced, hasObjectStore }) => !fenced && hasObjectStore);
     if (minOf(able.map(({ id }) => id)) !== nodeId) return;
     this.#isRunning = true;
-    void this.#run()
-      .catch(expected)
-      .then(() => {
-        this.#isRunning = false;
-      });
+    void this.#run().then(() => {
+      this.#isRunning = false;
+    });
   }
 
+  /** A prefix that fails is tried again at the next tick. The store has reported the cause. */
   async #run(): Promise<void> {
+    const { image } = this.#tier.host;
+    const due = new Set(image.remote.dueDeletions);
+    for (const remoteId of image.remote.deletions.difference(due)) await this.#mark(remoteId).catch(expected);
+    for (const remoteId of due) await this.#empty(remoteId).catch(expected);
+  }
+
+  async #mark(remoteId: Uuid): Promise<void> {
+    const { host, store, marker } = this.#tier;
+    if (this.#marked.has(remoteId)) return;
+    await marker.verify();
+    await markDeleted(store, remoteId, host.clock.wall());
+    this.#marked.add(remoteId);
+  }
+
+  async #empty(remoteId: Uuid): Promise<void> {
     const { host, store, marker, lifetime, limits } = this.#tier;
-    for (const remoteId of host.image.remote.dueDeletions) {
-      const emptiedAt = this.#emptiedAt.get(remoteId);
-      if (emptiedAt !== undefined && host.clock.now() - emptiedAt < limits.deleteAgainMs) continue;
-      // In another store the prefix would look empty.
-      await marker.verify();
-      const keys = (await store.list(topicPrefix(remoteId))).map(({ key }) => key);
-      await store.delete(keys, lifetime);
-      if (keys.length > 0) host.logger.info('deleted the objects of a topic', { remoteId, objects: keys.length });
-      if (emptiedAt === undefined) this.#emptiedAt.set(remoteId, host.clock.now());
-      else await callController(host, lifetime, methods.Controller.FinishRemoteDeletion, { remoteId });
+    const emptiedAt = this.#emptiedAt.get(remoteId);
+    if (emptiedAt !== undefined && host.clock.now() - emptiedAt < limits.deleteAgainMs) return;
+    // In another store the prefix would look empty.
+    await marker.verify();
+    await this.#markPredecessors(await anyNewestManifest(store, remoteId));
+    const { deleted } = await emptyPrefix(store, remoteId);
+    if (deleted > 0) host.logger.info('deleted the objects of a topic', { remoteId, objects: deleted });
+    if (emptiedAt === undefined) this.#emptiedAt.set(remoteId, host.clock.now());
+    else await callController(host, lifetime, methods.Controller.FinishRemoteDeletion, { remoteId });
+  }
+
+  /** Marks the prefixes that the deleted topic had in this cluster before a recovery of the quorum. */
+  async #markPredecessors(manifest: Manifest | undefined): Promise<void> {
+    const { host, store } = this.#tier;
+    for (const remoteId of manifest?.lineage.borrowedIds ?? []) {
+      const { name, clusterId } = (await anyNewestManifest(store, remoteId))?.topic ?? {};
+      if (name !== manifest!.topic.name || clusterId !== host.clusterId) continue;
+      // A full store must still be emptied.
+      await markDeleted(store, remoteId, host.clock.wall()).catch((error) =>
+        host.logger.warn(
+          'cannot mark the earlier prefix of a deleted topic; purge it, or a restore brings the topic back',
+          {
+            remoteId,
+            cause: expected(error).message,
+          },
+        ),
+      );
     }
   }
 }

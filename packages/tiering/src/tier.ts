@@ -5,11 +5,14 @@ import { Downloads } from './read/downloads.ts';
 import { Slots } from './slots.ts';
 import { RemoteStore } from './store/remote-store.ts';
 import { StoreMarker } from './store/store-marker.ts';
+import { StoreRequests } from './store/store-requests.ts';
 import { Throttle } from './store/throttle.ts';
 import { DEFAULT_LIMITS, type TieringHost, type TieringLimits } from './tiering-host.ts';
 
 /** Bounds the memory of uploads, because a part is read only when it has a slot. */
 const PARTS_IN_FLIGHT = 4;
+/** After a restart, all partitions are due for a sweep at once. */
+const SWEEPS_AT_ONCE = 4;
 
 /** What all tiered partitions of a broker share. Nothing here has a timer while it is idle. */
 export class Tier {
@@ -21,6 +24,7 @@ export class Tier {
   readonly marker: StoreMarker;
   readonly downloads: Downloads;
   readonly uploadSlots = new Slots(PARTS_IN_FLIGHT);
+  readonly sweepSlots = new Slots(SWEEPS_AT_ONCE);
   readonly uploadThrottle: Throttle;
   readonly downloadThrottle: Throttle;
   readonly #settings = new Map<string, TopicConfiguration>();
@@ -29,9 +33,9 @@ export class Tier {
     this.host = host;
     this.limits = host.limits ?? DEFAULT_LIMITS;
     this.lifetime = new Lifetime(host);
-    this.store = new RemoteStore(host, this.lifetime);
+    this.store = new RemoteStore(new StoreRequests(host, this.lifetime), this.lifetime);
     this.marker = new StoreMarker(host, this.store, this.lifetime);
-    this.downloads = new Downloads(host, this.lifetime, host.configuration['remote.log.cache.bytes']);
+    this.downloads = new Downloads(host, this.lifetime, host.configuration['remote.log.cache.bytes'], this.store);
     this.uploadThrottle = new Throttle(host, 'remote.log.manager.copy.max.bytes.per.second');
     this.downloadThrottle = new Throttle(host, 'remote.log.manager.fetch.max.bytes.per.second');
   }

@@ -30,6 +30,19 @@ export async function expectContract(store: ObjectStore, many: number): Promise<
   );
   expect(await listAll(store, 'topics/_a-b/', true)).toEqual(['topics/_a-b/0/', 'topics/_a-b/10/']);
   expect(await listAll(store, 'topics/_a-b/1/', false)).toEqual([]);
+  expect(await listAll(store, 'topics/_a-b/0/0-', true)).toEqual(['topics/_a-b/0/0-ab/']);
+  expect(await listAll(store, 'topics/_a-b/0/1-', true)).toEqual([]);
+
+  const [kept, ...doomed] = small.toSorted();
+  let after: string | undefined;
+  do {
+    const page: ObjectListing = await store.list('topics/_a-b/10/', { after }, signal);
+    const keys = page.objects.map((object) => object.key).filter((each) => doomed.includes(each));
+    if (store.deleteMany === undefined) for (const each of keys) await store.delete(each, signal);
+    else expect(await store.deleteMany(keys, signal)).toEqual([]);
+    after = page.next;
+  } while (after !== undefined);
+  expect(await listAll(store, 'topics/_a-b/10/', false)).toEqual([`${kept} 1`]);
 
   await store.delete(key, signal);
   await store.delete(key, signal);

@@ -38,20 +38,20 @@ export class TieredCluster implements AsyncDisposable {
     return stderr;
   }
 
-  async create(): Promise<void> {
+  async create(topic = 'web'): Promise<void> {
     const configs = ['remote.storage.enable=true', 'local.retention.bytes=0', 'file.delete.delay.ms=100'];
-    await this.ok(`topics create web --partitions 1 --config ${configs.join(' --config ')}`);
+    await this.ok(`topics create ${topic} --partitions 1 --config ${configs.join(' --config ')}`);
   }
 
-  async write(values: readonly string[]): Promise<void> {
+  async write(values: readonly string[], topic = 'web'): Promise<void> {
     await using producer = this.client.producer();
-    await producer.sendMany(values.map((value) => ({ topic: 'web', value })));
+    await producer.sendMany(values.map((value) => ({ topic, value })));
   }
 
   /** Waits until the leader has no record below this offset on its disk. */
-  async offloaded(endOffset: number): Promise<void> {
+  async offloaded(endOffset: number, topic = 'web'): Promise<void> {
     await until(`the records up to ${endOffset} are only in the store`, async () => {
-      const [partition] = await this.client.admin.describeReplicas([{ topic: 'web', partition: 0 }]);
+      const [partition] = await this.client.admin.describeReplicas([{ topic, partition: 0 }]);
       return partition!.remote?.localStartOffset === endOffset;
     });
   }

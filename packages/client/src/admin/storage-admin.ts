@@ -35,7 +35,11 @@ export class StorageAdmin {
   /** Lists the topics in the store by name, also those of other clusters. */
   async list(options: CallOptions = {}): Promise<StoredTopic[]> {
     checkOptions(options, callOptions);
-    return (await this.#call(RemoteStorage.ListStoredTopics, {}, options)).topics as StoredTopic[];
+    const { topics } = await this.#call(RemoteStorage.ListStoredTopics, {}, options);
+    // A broker of version 0.1 names only the first borrower.
+    for (const { use, usedBy, borrowedBy } of topics)
+      if (use === 'borrowed' && borrowedBy.length === 0) borrowedBy.push(usedBy);
+    return topics as StoredTopic[];
   }
 
   /** Compares the manifests of tiered topics with the objects in the store. It changes nothing. */
@@ -89,6 +93,7 @@ export class StorageAdmin {
       name: restored.name,
       partitions: restored.partitions,
       replacedConfigs: Object.fromEntries(restored.replacedConfigs),
+      warnings: restored.warnings,
     };
   }
 
@@ -106,7 +111,7 @@ export class StorageAdmin {
     }
   }
 
-  /** An error of the store is not retried, because its message is what the caller needs. */
+  /** The broker has already retried an error of the store, so its message goes to the caller. */
   async #call<Request, Response extends { readonly error: number; readonly message: string }>(
     method: Method<Request, Response>,
     request: Sendable<Request>,

@@ -81,8 +81,16 @@ export interface StoredTopic {
   readonly continues: string[];
   /** The id of the cluster that wrote the prefix, or an empty string if it has no readable manifest. */
   readonly clusterId: string;
-  /** The remote id under which that cluster continued the topic with all these records, or an empty string. */
+  /** The remote id under which that cluster, or one that took it over, continued the topic with all these records, or an empty string. */
   readonly supersededBy: string;
+  /** All topics of this cluster that borrow the prefix. */
+  readonly borrowedBy: string[];
+  /** Whether its topic was deleted. A drill, or a recovery of the quorum, can keep the objects of such a topic. */
+  readonly isDeleted: boolean;
+  /** Whether the topic of this cluster that borrows the prefix under the same name lacks some of its records. */
+  readonly hasLaterRecords: boolean;
+  /** The id of the cluster from which its topic was taken over, or an empty string. */
+  readonly formerClusterId: string;
 }
 
 /** The options of {@link StorageAdmin.check}. `timeoutMs` applies to each of its requests. */
@@ -115,7 +123,7 @@ export interface ObjectProblem {
   readonly kind: 'missing' | 'corrupt' | 'orphan';
   /** The object's key, relative to the store's URL. */
   readonly key: string;
-  /** What is wrong with a corrupt object, or why one may be missing. */
+  /** What is wrong with a corrupt object, why one may be missing, or why an orphan may stay. */
   readonly detail: string;
 }
 
@@ -139,6 +147,8 @@ export interface RestoredTopic {
   readonly partitions: RestoredPartition[];
   /** The stored values of `retention.ms` and `retention.bytes`. The new topic has no such limits. */
   readonly replacedConfigs: Record<string, string>;
+  /** Names the partitions without a manifest, and the drills whose objects a take-over may now delete. */
+  readonly warnings: string[];
 }
 
 /** The records with which a restored partition begins. */
@@ -159,6 +169,6 @@ export interface RestoredPartition {
 
 /** The options of {@link StorageAdmin.purge}. `timeoutMs` applies to each of its requests. */
 export interface PurgeOptions extends CallOptions {
-  /** Called with the finished share, from 0 to 1, and the number of objects deleted so far. */
+  /** Called with the finished share of the objects listed so far, from 0 to 1, and the number of objects deleted so far. */
   readonly onProgress?: ((fraction: number, objects: number) => void) | undefined;
 }

@@ -8,6 +8,7 @@ import {
   partitionFromRecord,
   partitionToRecord,
   type RemotePointer,
+  type RemoteTopic,
   remoteDeletionRecord,
   remotePointerRecord,
   remoteStoreRecord,
@@ -68,7 +69,7 @@ export function restoreRemoteTopic(
   if (!isId(remoteId) || !borrowedIds.every(isId) || !inheritedIds.every(isId) || !pointers.every(isInTopic))
     return apiError(Errors.INVALID_REQUEST, 'a remote id or a partition of the restore is invalid');
   if (image.remote.ownerOf(remoteId) !== undefined) return []; // The response was lost.
-  const conflict = prefixConflict(image, borrowedIds, inheritedIds);
+  const conflict = prefixConflict(image, request);
   if (conflict !== undefined) return apiError(Errors.POLICY_VIOLATION, conflict);
   const planned = planner.create({
     name,
@@ -116,18 +117,21 @@ export function remoteResponse(result: Records | ApiError, everywhere = false): 
   return respond(RemoteResponse.create(), { records: result, reports: [] }, { everywhere });
 }
 
+/** A take-over lets retention delete in a prefix. Only a drill, which has another name, may lose records by that. */
 function prefixConflict(
-  image: ClusterImage,
-  borrowed: readonly Uuid[],
-  inherited: readonly Uuid[],
+  { remote, topics }: ClusterImage,
+  { borrowedIds, inheritedIds, storedName }: messages.peer.RestoreRemoteTopicRequest,
 ): string | undefined {
-  const { dueDeletions } = image.remote;
-  const deleted = [...borrowed, ...inherited].find((id) => dueDeletions.includes(id));
-  if (deleted !== undefined) return `prefix ${deleted} belongs to a deleted topic, and is being emptied`;
-  for (const id of inherited) {
-    const user = image.remote.topics.values().find((topic) => [...ownedIds(topic), ...topic.borrowedIds].includes(id));
-    if (user !== undefined)
-      return `topic '${image.topics.get(user.topicId)!.name}' uses prefix ${id}, so it cannot be taken over`;
+  const { dueDeletions } = remote;
+  const emptied = [...borrowedIds, ...inheritedIds].find((id) => dueDeletions.includes(id as Uuid));
+  if (emptied !== undefined) return `prefix ${emptied} belongs to a deleted topic, and is being emptied`;
+  const nameOf = ({ topicId }: RemoteTopic) => topics.get(topicId)!.name;
+  const isDrill = (topic: RemoteTopic) => storedName !== '' && nameOf(topic) !== storedName;
+  for (const id of inheritedIds as Uuid[]) {
+    if (remote.deletions.has(id)) return `prefix ${id} belongs to a deleted topic, so it cannot be taken over`;
+    const user =
+      remote.ownerOf(id) ?? remote.topics.values().find((topic) => topic.borrowedIds.includes(id) && !isDrill(topic));
+    if (user !== undefined) return `topic '${nameOf(user)}' uses prefix ${id}, so it cannot be taken over`;
   }
   return undefined;
 }

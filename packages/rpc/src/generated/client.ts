@@ -2949,8 +2949,16 @@ export interface StoredTopic {
   continues: string[];
   /** of the cluster that wrote it */
   clusterId: string;
-  /** the remote id of a later prefix of that cluster and topic that has all its records */
+  /** the remote id of a later prefix of that topic that has all its records */
   supersededBy: string;
+  /** all topics here that borrow it */
+  borrowedBy: string[];
+  /** its topic was deleted, but a drill or a recovery of the quorum has kept the objects */
+  isDeleted: boolean;
+  /** the topic here that borrows it under the same name lacks some of its records */
+  hasLaterRecords: boolean;
+  /** of the cluster from which its topic was taken over, or empty */
+  formerClusterId: string;
 }
 export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [1, 'remoteId', 'string'],
@@ -2963,6 +2971,10 @@ export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [8, 'continues', 'string', 'repeated'],
   [9, 'clusterId', 'string'],
   [10, 'supersededBy', 'string'],
+  [11, 'borrowedBy', 'string', 'repeated'],
+  [12, 'isDeleted', 'bool'],
+  [13, 'hasLaterRecords', 'bool'],
+  [14, 'formerClusterId', 'string'],
 ]);
 
 export interface ListStoredTopicsResponse {
@@ -2992,7 +3004,7 @@ export const CheckStoredPartitionRequest = message<CheckStoredPartitionRequest>(
 ]);
 
 export interface ObjectProblem {
-  /** missing, corrupt, or orphan: no manifest names it, so a leader will delete it */
+  /** missing, corrupt, or orphan: no manifest names it */
   kind: string;
   key: string;
   detail: string;
@@ -3069,6 +3081,7 @@ export interface RestoreTopicResponse {
   partitions: RestoredPartition[];
   /** the stored values of the retention settings, which are now unlimited */
   replacedConfigs: Map<string, string>;
+  warnings: string[];
 }
 export const RestoreTopicResponse = message<RestoreTopicResponse>('RestoreTopicResponse', [
   [1, 'error', 'int32'],
@@ -3076,6 +3089,7 @@ export const RestoreTopicResponse = message<RestoreTopicResponse>('RestoreTopicR
   [3, 'name', 'string'],
   [4, 'partitions', RestoredPartition, 'repeated'],
   [5, 'replacedConfigs', 'string', 'map'],
+  [6, 'warnings', 'string', 'repeated'],
 ]);
 
 export interface PurgePrefixRequest {
@@ -3090,6 +3104,7 @@ export interface PurgePrefixResponse {
   message: string;
   /** by this call */
   deleted: number;
+  /** at least this many; 0: done */
   remaining: number;
 }
 export const PurgePrefixResponse = message<PurgePrefixResponse>('PurgePrefixResponse', [

@@ -935,6 +935,8 @@ export interface RestoreRemoteTopicRequest {
   /** omits the partitions without a manifest */
   pointers: RemotePointer[];
   validateOnly: boolean;
+  /** a borrower with another name is a drill, and does not prevent a take-over; empty: all do */
+  storedName: string;
 }
 export const RestoreRemoteTopicRequest = message<RestoreRemoteTopicRequest>('RestoreRemoteTopicRequest', [
   [1, 'name', 'string'],
@@ -947,6 +949,7 @@ export const RestoreRemoteTopicRequest = message<RestoreRemoteTopicRequest>('Res
   [8, 'leaderEpoch', 'int32'],
   [9, 'pointers', RemotePointer, 'repeated'],
   [10, 'validateOnly', 'bool'],
+  [11, 'storedName', 'string'],
 ]);
 
 export interface RemoteResponse {

@@ -89,7 +89,7 @@ export const tieringMutants: readonly Mutant[] = [
       {
         file: 'tiering/src/leader/pointer-writer.ts',
         from: 'await lifetime.sleep(RETRY_MS);',
-        to: 'await tier.store.delete([pointer.manifestKey], lifetime);',
+        to: 'await tier.store.delete([pointer.manifestKey]);',
       },
     ],
     test: DELETION_TEST,
@@ -97,14 +97,14 @@ export const tieringMutants: readonly Mutant[] = [
   {
     id: 406,
     name: 'a sweep deletes the objects of later leader epochs',
-    edits: [{ file: 'tiering/src/leader/sweeper.ts', from: ' || parsed.leaderEpoch > leaderEpoch', to: '' }],
+    edits: [{ file: 'tiering/src/leader/find-garbage.ts', from: ' || parsed.leaderEpoch > leaderEpoch', to: '' }],
     test: DELETION_TEST,
   },
   {
     id: 407,
     name: 'no sweep follows a failed upload',
     edits: [
-      { file: 'tiering/src/leader/leader-task.ts', from: '      this.#sweeper.sweepSoon();\n', to: '' },
+      { file: 'tiering/src/leader/sweeper.ts', from: '      this.sweepSoon();\n', to: '' },
       { file: 'tiering/src/leader/leader-context.ts', from: 'context.putFailed();', to: '' },
     ],
     test: DELETION_TEST,
@@ -190,9 +190,9 @@ export const tieringMutants: readonly Mutant[] = [
     name: 'the deletion of a topic empties all prefixes',
     edits: [
       {
-        file: 'tiering/src/prefix-deletions.ts',
-        from: 'store.list(topicPrefix(remoteId))',
-        to: "store.list('topics/')",
+        file: 'tiering/src/store/empty-prefix.ts',
+        from: 'await deletePages(topicPrefix(remoteId));',
+        to: "await deletePages('topics/');",
       },
     ],
     test: RESTORE_TEST,
@@ -200,9 +200,7 @@ export const tieringMutants: readonly Mutant[] = [
   {
     id: 417,
     name: 'a commit does not check the marker again',
-    edits: [
-      { file: 'tiering/src/leader/manifest-writer.ts', from: '() => tier.marker.verify()', to: 'async () => {}' },
-    ],
+    edits: [{ file: 'tiering/src/leader/manifest-writer.ts', from: 'await tier.marker.verify();', to: '' }],
     test: REPLICAS_TEST,
   },
   {
@@ -369,7 +367,11 @@ export const tieringMutants: readonly Mutant[] = [
     id: 435,
     name: 'retention deletes borrowed objects',
     edits: [
-      { file: 'tiering/src/leader/sweeper.ts', from: '({ remoteId }) => owned.includes(remoteId)', to: '() => true' },
+      {
+        file: 'tiering/src/leader/find-garbage.ts',
+        from: '({ remoteId }) => owned.includes(remoteId)',
+        to: '() => true',
+      },
     ],
     test: RESTORE_TEST,
   },
@@ -437,9 +439,7 @@ export const tieringMutants: readonly Mutant[] = [
   {
     id: 443,
     name: 'one failed PUT ends the upload of a segment',
-    edits: [
-      { file: 'tiering/src/leader/leader-context.ts', from: 'const ATTEMPTS_MAX = 4;', to: 'const ATTEMPTS_MAX = 1;' },
-    ],
+    edits: [{ file: 'tiering/src/store/store-requests.ts', from: 'const RETRY_MS = 5000;', to: 'const RETRY_MS = 0;' }],
     test: UPLOADS_TEST,
   },
   {

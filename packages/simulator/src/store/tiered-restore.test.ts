@@ -245,7 +245,7 @@ test.each([false, true])(
         const { image } = s.world.nodeOn(s.member(1).machine)!.broker!;
         return image.remote.pointer(s.registration.topicId, 0)!;
       };
-      await s.until('a leader has its own manifest', () => !pointer().manifestKey.includes(oldId));
+      await s.until('a leader has its own manifest', () => pointer()?.manifestKey.includes(oldId) === false);
       if (isSecond) {
         expect(pointer().endOffset).toBe(2);
         expect(await s.admin.storage.list()).toMatchObject([{ supersededBy: '' }, { supersededBy: '' }]);

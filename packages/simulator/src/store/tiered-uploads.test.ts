@@ -13,6 +13,9 @@ test('a PUT that fails is repeated alone, so a segment of many parts passes a st
     await s.set({ 'local.retention.bytes': '0' });
     await s.offloaded();
     expect(s.keys('.log').length).toBeGreaterThan(5);
+    // The replaced manifest goes after file.delete.delay.ms, long before a sweep could remove a failed attempt.
+    await s.sleep(1500);
+    expect(s.store.requests.filter(({ operation, key }) => operation === 'delete' && key.endsWith('.log'))).toEqual([]);
     expect(s.checks.leftover).toBeUndefined();
   }));
 

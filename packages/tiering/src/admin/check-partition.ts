@@ -1,14 +1,13 @@
-import { Errors, type LeaderEpoch, pushAll, type StoredObject } from '@moldau/core';
+import { Errors, pushAll, type StoredObject } from '@moldau/core';
 import { hasRemoteRecords, ownedIds, type RemotePointer, type RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
-import { partKey, stateKey } from '../format/object-keys.ts';
+import { partKey, segmentFolder, stateKey } from '../format/object-keys.ts';
 import type { Chunk } from '../format/segment-index.ts';
-import { orphansAmong } from '../leader/sweeper.ts';
 import { CorruptObject, isDamage, MissingObject, RemoteError } from '../remote-error.ts';
 import { readChunks, readIndex, readManifest, readState } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
-import { PartitionListing } from './partition-listing.ts';
+import { surveySegments } from './survey-segments.ts';
 
 type Request = messages.client.CheckStoredPartitionRequest;
 type Response = Partial<messages.client.CheckStoredPartitionResponse>;
@@ -17,6 +16,7 @@ type Damage = MissingObject | CorruptObject;
 /** A full check returns after the first segment that ends later than this, so that the client can show its progress. */
 const STEP_MS = 1000;
 const DONE = -1;
+const SPARED = 'inherited objects that the restore did not take stay until the topic is deleted';
 
 /** Compares the committed manifest of a partition with the store. It changes nothing. */
 export async function checkPartition(tier: Tier, request: Request): Promise<Response> {
@@ -40,12 +40,15 @@ export async function checkPartition(tier: Tier, request: Request): Promise<Resp
     // The leader may have replaced the manifest meanwhile.
     if (isDamage(manifest) && current() !== pointer) continue;
     if (isDamage(manifest)) return { nextOffset: DONE, problems: [problemOf(manifest)] };
-    const listing = new PartitionListing(tier.store, request.partition);
+    // The later steps of a full check need no listing.
+    const isListed = !request.full || request.fromOffset === 0;
+    const { incomplete = [], orphans = [] } = isListed
+      ? await compareListing(tier, topic, request, pointer, manifest)
+      : {};
     const checked =
       manifest && hasRemoteRecords(pointer)
-        ? await checkSegments(tier, request, manifest, listing, current)
+        ? await checkSegments(tier, request, manifest, incomplete, current)
         : undefined;
-    const orphans = request.fromOffset === 0 ? await findOrphans(topic, pointer, manifest, listing) : [];
     return { nextOffset: DONE, ...checked, problems: [...(checked?.problems ?? []), ...orphans] };
   }
 }
@@ -54,16 +57,18 @@ async function checkSegments(
   tier: Tier,
   { full, fromOffset }: Request,
   manifest: Manifest,
-  listing: PartitionListing,
+  incomplete: readonly RemoteSegment[],
   current: () => RemotePointer | undefined,
 ): Promise<Response> {
   const { clock } = tier.host;
   const endAt = clock.now() + STEP_MS;
   const checked = { segments: 0, bytes: 0, problems: [] as messages.client.ObjectProblem[] };
+  const suspects = new Set(incomplete.map(({ baseOffset }) => baseOffset));
   for (const segment of manifest.segments(fromOffset)) {
     if (full && checked.segments > 0 && clock.now() > endAt) return { ...checked, nextOffset: segment.baseOffset };
-    const isSound = !full && (await listing.isComplete(segment));
-    const damages = isSound ? [] : await findDamage(tier, segment, full ? undefined : await listing.objectsOf(segment));
+    const isSound = !full && !suspects.has(segment.baseOffset);
+    const listed = full || isSound ? undefined : await tier.store.list(segmentFolder(segment));
+    const damages = isSound ? [] : await findDamage(tier, segment, listed);
     // Retention may have deleted the segment meanwhile.
     if (segment.endOffset > (current()?.startOffset ?? Number.POSITIVE_INFINITY))
       pushAll(checked.problems, damages.map(problemOf));
@@ -108,17 +113,25 @@ function compareSize(key: string, chunks: readonly Chunk[], listed: readonly Sto
     : new CorruptObject(key, `it has ${bytes} bytes instead of ${sizeOf(chunks)}`);
 }
 
-async function findOrphans(
+async function compareListing(
+  { store }: Tier,
   topic: RemoteTopic,
+  { partition, fromOffset }: Request,
   pointer: RemotePointer | undefined,
   manifest: Manifest | undefined,
-  listing: PartitionListing,
-): Promise<messages.client.ObjectProblem[]> {
-  const committed = pointer && manifest && { key: pointer.manifestKey, manifest };
-  const orphans: string[] = [];
-  for (const remoteId of ownedIds(topic))
-    pushAll(orphans, orphansAmong(await listing.keys(remoteId), committed, Number.POSITIVE_INFINITY as LeaderEpoch));
-  return orphans.sort().map((key) => ({ kind: 'orphan', key, detail: '' }));
+): Promise<{ readonly incomplete: RemoteSegment[]; readonly orphans: messages.client.ObjectProblem[] }> {
+  const remoteIds = ownedIds(topic);
+  const orphans: messages.client.ObjectProblem[] = [];
+  const incomplete = await surveySegments(store, {
+    partition,
+    manifest,
+    remoteIds,
+    found(key, { remoteId }, isNamed) {
+      if (isNamed || key === pointer?.manifestKey || fromOffset > 0 || !remoteIds.includes(remoteId)) return;
+      orphans.push({ kind: 'orphan', key, detail: remoteId === topic.remoteId ? '' : SPARED });
+    },
+  });
+  return { incomplete, orphans: orphans.sort((a, b) => (a.key < b.key ? -1 : 1)) };
 }
 
 function sizeOf(chunks: readonly Chunk[]): number {

@@ -50,7 +50,8 @@ function inactiveTopics({ topics, configs, remote }: ClusterImage): string[] {
 }
 
 async function describeOwn(storage: TieredStorage): Promise<BrokerStorage> {
-  const { host, store } = storage.tier;
+  const { host } = storage.tier;
+  const store = storage.tier.store.requests;
   const isConfigured = host.objectStore !== undefined;
   const problem = isConfigured ? ((await probe(storage.tier)) ?? rejectedUploads(storage)) : undefined;
   const space = await host.diskSpace();
@@ -87,8 +88,17 @@ async function describeOwn(storage: TieredStorage): Promise<BrokerStorage> {
 /** Tries the store now. Resolves to what is wrong with it, if anything. */
 async function probe({ host, store, marker }: Tier): Promise<string | undefined> {
   const waiting = new Lifetime(host);
-  const tried = host.image.remote.isUsed ? marker.verify() : store.list(STORES_PREFIX);
-  const silence = waiting.sleep(PROBE_MS).then(() => `${store.url}: no response within ${PROBE_MS} ms`);
+  const tried = host.image.remote.isUsed ? marker.verify() : store.during(waiting).list(STORES_PREFIX);
+  const { requests } = store;
+  const earlierError = requests.lastError;
+  // The request may have failed by then, and be waiting for its next attempt.
+  const silence = waiting
+    .sleep(PROBE_MS)
+    .then(() =>
+      requests.lastError === earlierError
+        ? `${requests.url}: no response within ${PROBE_MS} ms`
+        : requests.lastError!.message,
+    );
   try {
     return await Promise.race([tried.then(() => undefined), silence]);
   } catch (error) {
@@ -101,7 +111,7 @@ async function probe({ host, store, marker }: Tier): Promise<string | undefined>
 /** The probe only reads, so a key without write access or a full store shows only in the uploads. */
 function rejectedUploads(storage: TieredStorage): string | undefined {
   const isWaiting = [...storage.replicas()].some(({ task }) => task?.isRetrying);
-  return isWaiting ? storage.tier.store.uploadProblem : undefined;
+  return isWaiting ? storage.tier.store.requests.uploadProblem : undefined;
 }
 
 function describePeer({ host }: Tier, broker: BrokerRegistration): Promise<BrokerStorage> {

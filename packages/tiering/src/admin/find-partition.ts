@@ -1,9 +1,11 @@
-import { maxOf, type Offset, type Uuid } from '@moldau/core';
+import type { Offset, Uuid } from '@moldau/core';
+import type { messages } from '@moldau/rpc';
 import type { RemoteSegment } from '../format/manifest.ts';
-import { newestManifestsFirst, parseKey, segmentFolder } from '../format/object-keys.ts';
+import { newestManifestsFirst, type ParsedKey, segmentFolder } from '../format/object-keys.ts';
 import type { RemoteStore } from '../store/remote-store.ts';
-import { readableManifests, type StoredManifest } from '../store/stored-objects.ts';
-import { PartitionListing } from './partition-listing.ts';
+import { manifestKeys, readableManifests, type StoredManifest } from '../store/stored-objects.ts';
+import { factsOf, type ManifestFacts } from './manifest-facts.ts';
+import { surveySegments } from './survey-segments.ts';
 
 /** What a restore has found of one partition. */
 export interface FoundPartition {
@@ -11,11 +13,19 @@ export interface FoundPartition {
   /** The highest leader epoch in any of its keys. */
   readonly leaderEpoch: number;
   /** The records that can be restored. Undefined without a readable manifest. */
-  readonly chosen: (StoredManifest & { readonly startOffset: Offset }) | undefined;
+  readonly chosen: Chosen | undefined;
   /** Why those may be fewer than were uploaded. */
   readonly damage: string | undefined;
 }
 
+interface Chosen {
+  readonly manifest: ManifestFacts;
+  readonly pointer: messages.peer.RemotePointer;
+  /** The offsets of the manifest before the pointer's start. */
+  readonly skippedOffsets: number;
+}
+
+export const MANIFEST_MISSING = 'its manifest is missing';
 const FOLDERS_SHOWN_MAX = 3;
 /** A listing is no snapshot. While the topic's leader is at work, it may show a manifest without its objects. */
 const LISTINGS_MAX = 3;
@@ -30,24 +40,37 @@ export async function findPartition(store: RemoteStore, remoteId: Uuid, partitio
 
 /** Chooses the newest manifest, behind its last hole. If that leaves no record, an older one may have some. */
 async function inspect(store: RemoteStore, remoteId: Uuid, partition: number): Promise<FoundPartition> {
-  const listing = new PartitionListing(store, partition);
-  const keys = await listing.keys(remoteId);
+  const keys = await manifestKeys(store, remoteId, partition);
   const [newestKey] = newestManifestsFirst(keys);
-  const isUploaded = keys.some((key) => key.endsWith('/state'));
-  const withoutManifest = isUploaded ? 'its manifest is missing' : undefined;
-  let damage = newestKey === undefined ? withoutManifest : `the manifest ${newestKey} is corrupt`;
-  let chosen: FoundPartition['chosen'];
+  let [leaderEpoch, isUploaded] = [0, false];
+  const found = (key: string, parsed: ParsedKey) => {
+    leaderEpoch = Math.max(leaderEpoch, parsed.leaderEpoch);
+    isUploaded ||= key.endsWith('/state');
+  };
+  const survey = { partition, remoteIds: [remoteId], found };
+  let damage = newestKey && `the manifest ${newestKey} is corrupt`;
+  let chosen: Chosen | undefined;
   for await (const { key, manifest } of readableManifests(store, keys)) {
-    const holes: RemoteSegment[] = [];
-    for (const segment of manifest.segments()) if (!(await listing.isComplete(segment))) holes.push(segment);
+    const holes = await surveySegments(store, { ...survey, manifest });
     if (key === newestKey) damage = describeHoles(holes);
     const startOffset = holes.at(-1)?.endOffset ?? manifest.startOffset;
     const isUsable = holes.length === 0 || startOffset < manifest.endOffset;
-    if (isUsable || chosen === undefined) chosen = { key, manifest, startOffset };
+    if (isUsable || chosen === undefined) chosen = choose(partition, { key, manifest }, startOffset);
     if (isUsable) break;
   }
-  const epochs = keys.map((key) => parseKey(key)?.leaderEpoch ?? 0);
-  return { partition, leaderEpoch: maxOf(epochs, 0), chosen, damage };
+  if (chosen === undefined) await surveySegments(store, { ...survey, manifest: undefined });
+  if (newestKey === undefined && isUploaded) damage = MANIFEST_MISSING;
+  return { partition, leaderEpoch, chosen, damage };
+}
+
+function choose(partition: number, { key, manifest }: StoredManifest, startOffset: Offset): Chosen {
+  const { endOffset, lastEpoch, crc: manifestCrc } = manifest;
+  const summary = manifest.summary(startOffset);
+  return {
+    manifest: factsOf(manifest),
+    pointer: { partition, version: 1, startOffset, endOffset, lastEpoch, ...summary, manifestKey: key, manifestCrc },
+    skippedOffsets: startOffset - manifest.startOffset,
+  };
 }
 
 function describeHoles(holes: readonly RemoteSegment[]): string | undefined {

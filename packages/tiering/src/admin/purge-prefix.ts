@@ -1,37 +1,39 @@
 import { Errors, type Uuid } from '@moldau/core';
 import { hasRemoteRecords, type RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
-import { isRemoteId, parseKey, topicPrefix } from '../format/object-keys.ts';
+import { isRemoteId } from '../format/object-keys.ts';
 import { RemoteError } from '../remote-error.ts';
+import { emptyPrefix } from '../store/empty-prefix.ts';
 import { hasForeignManifest, readManifest } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
 import { unknownPrefix } from './restore-topic.ts';
 
-/** One call deletes this many objects, or a tenth of them if that is more, so that listing does not dominate. */
+/** One call deletes for this long, and at least this many objects, so that looking for manifests does not dominate. */
+const STEP_MS = 5000;
 const DELETIONS_MIN = 1000;
 
 /** Deletes objects of a prefix at an operator's request, unless a topic of this cluster needs them. */
 export async function purgePrefix(tier: Tier, remoteId: string): Promise<Partial<messages.client.PurgePrefixResponse>> {
-  const { host, store, lifetime } = tier;
+  const { host, store } = tier;
   if (!isRemoteId(remoteId)) throw unknownPrefix(remoteId);
   const inUse = ({ topicId }: RemoteTopic, how: string) =>
     new RemoteError(
       `topic '${host.image.topics.get(topicId)?.name}' ${how} prefix ${remoteId}; delete the topic first`,
       Errors.POLICY_VIOLATION,
     );
-  const keys = (await store.list(topicPrefix(remoteId))).map(({ key }) => key);
   const owner = host.image.remote.ownerOf(remoteId);
   if (owner !== undefined) throw inUse(owner, 'owns');
   for (const topic of [...host.image.remote.topics.values()])
     if (topic.borrowedIds.includes(remoteId) && (await stillBorrows(tier, topic, remoteId)))
       throw inUse(topic, 'reads from');
-  if (keys.length === 0) throw unknownPrefix(remoteId);
-  const isManifest = (key: string) => Number(parseKey(key)?.counter !== undefined);
-  const chosen = keys
-    .sort((a, b) => isManifest(b) - isManifest(a))
-    .slice(0, Math.max(DELETIONS_MIN, Math.ceil(keys.length / 10)));
-  await store.delete(chosen, lifetime);
-  return { deleted: chosen.length, remaining: keys.length - chosen.length };
+  let endAt: number | undefined;
+  const emptied = await emptyPrefix(store, remoteId, (deleted) => {
+    if (deleted < DELETIONS_MIN) return false;
+    endAt ??= host.clock.now() + STEP_MS;
+    return host.clock.now() >= endAt;
+  });
+  if (emptied.deleted === 0) throw unknownPrefix(remoteId);
+  return emptied;
 }
 
 /** Once retention has dropped the last borrowed segment, no manifest of the topic can name the prefix again. */

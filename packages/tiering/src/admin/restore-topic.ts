@@ -1,14 +1,17 @@
-import { Errors, errorInfo, maxOf, type Offset, type TopicConfiguration, topicSettings } from '@moldau/core';
-import { drawRemoteId } from '@moldau/metadata';
+import { Errors, errorInfo, maxOf, type TopicConfiguration, topicSettings, type Uuid } from '@moldau/core';
+import { type ClusterImage, drawRemoteId } from '@moldau/metadata';
 import { topicConfiguration } from '@moldau/replication';
 import { type messages, methods } from '@moldau/rpc';
 import { isRemoteId } from '../format/object-keys.ts';
 import { RemoteError } from '../remote-error.ts';
 import { mapConcurrently } from '../slots.ts';
+import { REQUESTS_AT_ONCE } from '../store/remote-store.ts';
+import { storedPartitions } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
 import { callController } from '../tiering-host.ts';
-import { type FoundPartition, findPartition } from './find-partition.ts';
-import { newestDescription, REQUESTS_AT_ONCE, storedPartitions } from './list-stored-topics.ts';
+import { type FoundPartition, findPartition, MANIFEST_MISSING } from './find-partition.ts';
+import { borrowersOf } from './list-stored-topics.ts';
+import { type ManifestFacts, newestDescription } from './manifest-facts.ts';
 
 const RETENTION = ['retention.ms', 'retention.bytes'] as const;
 
@@ -22,31 +25,39 @@ export async function restoreTopic(
   const found = await mapConcurrently(await storedPartitions(store, sourceId), REQUESTS_AT_ONCE, (partition) =>
     findPartition(store, sourceId, partition),
   );
-  const damaged = skipDamaged ? undefined : found.find(({ damage }) => damage !== undefined);
+  const manifests = found.flatMap(({ chosen }) => chosen?.manifest ?? []);
+  const topic = newestDescription(manifests);
+  const partitions = withAbsent(found, topic?.partitions ?? 0, manifests);
+  const damaged = skipDamaged ? undefined : [...partitions, ...found].find(({ damage }) => damage !== undefined);
   if (damaged !== undefined)
     throw new RemoteError(
       `partition ${damaged.partition} is damaged: ${damaged.damage}; put the objects back, or restore what is left with --skip-damaged`,
       Errors.CORRUPT_MESSAGE,
     );
-  const manifests = found.flatMap(({ chosen }) => chosen?.manifest ?? []);
-  const topic = newestDescription(manifests);
   if (topic === undefined) throw unknownPrefix(sourceId);
   const name = request.name || topic.name;
   const defaults = topicConfiguration(host.image, host.nodeId, host.configuration, name);
   const { configs, replacedConfigs } = restoredConfigs(topic.configs, defaults);
-  const earlierIds = [...new Set(manifests.flatMap(({ remoteIds }) => remoteIds))].filter((id) => id !== sourceId);
-  const pointers = found.flatMap(({ partition, chosen }) => (chosen === undefined ? [] : pointerOf(partition, chosen)));
+  const inheritedIds = takeOver ? [sourceId, ...inheritable(host.image, manifests)] : [];
+  const usedIds = new Set([sourceId, ...manifests.flatMap(({ remoteIds }) => remoteIds)]);
+  const warnings = [
+    ...partitionWarnings(name, partitions),
+    ...borrowersOf(host.image, inheritedIds).map(
+      (drill) =>
+        `topic '${drill}' borrows objects that the retention or the deletion of '${name}' now removes; delete it if it was a drill`,
+    ),
+  ];
   const response = await callController(host, lifetime, methods.Controller.RestoreRemoteTopic, {
     name,
     partitions: topic.partitions,
     replicationFactor: request.replicationFactor || topic.replicationFactor,
     configs,
     remoteId: drawRemoteId(host.random),
-    // The source itself may only have borrowed the earlier prefixes, so they are never taken over with it.
-    borrowedIds: takeOver ? earlierIds : [sourceId, ...earlierIds],
-    inheritedIds: takeOver ? [sourceId] : [],
+    borrowedIds: [...usedIds.difference(new Set(inheritedIds))],
+    inheritedIds,
+    storedName: topic.name,
     leaderEpoch: maxOf(found.map(({ leaderEpoch }) => leaderEpoch)) + 1,
-    pointers,
+    pointers: found.flatMap(({ chosen }) => chosen?.pointer ?? []),
     validateOnly,
   });
   if (response === undefined)
@@ -55,15 +66,7 @@ export async function restoreTopic(
       Errors.NOT_CONTROLLER,
     );
   if (response.error !== Errors.NONE) throw new RemoteError(response.message, errorInfo(response.error).code);
-  const byPartition = new Map(found.map((each) => [each.partition, each]));
-  const partitions = Array.from({ length: topic.partitions }, (_, partition) => {
-    const { chosen, damage = '' } = byPartition.get(partition) ?? {};
-    const { manifest, startOffset = 0 as Offset } = chosen ?? {};
-    const { endOffset = 0, startOffset: storedStart = 0 } = manifest ?? {};
-    const bytes = manifest?.summary(startOffset).bytes ?? 0;
-    return { partition, startOffset, endOffset, bytes, skippedOffsets: startOffset - storedStart, damage };
-  });
-  return { name, partitions, replacedConfigs };
+  return { name, partitions: partitions.map(restoredPartition), replacedConfigs, warnings };
 }
 
 export function unknownPrefix(remoteId: string): RemoteError {
@@ -73,21 +76,39 @@ export function unknownPrefix(remoteId: string): RemoteError {
   );
 }
 
-function pointerOf(
-  partition: number,
-  { key, manifest, startOffset }: NonNullable<FoundPartition['chosen']>,
-): messages.peer.RemotePointer {
-  const { endOffset, lastEpoch, crc: manifestCrc } = manifest;
-  return {
-    partition,
-    version: 1,
-    startOffset,
-    endOffset,
-    lastEpoch,
-    ...manifest.summary(startOffset),
-    manifestKey: key,
-    manifestCrc,
-  };
+/** All partitions of the topic. One without a manifest is damaged if another manifest says that it had one. */
+function withAbsent(
+  found: readonly FoundPartition[],
+  count: number,
+  manifests: readonly ManifestFacts[],
+): FoundPartition[] {
+  const byPartition = new Map(found.map((each) => [each.partition, each]));
+  const stored = maxOf(manifests.map(({ lineage }) => lineage.storedPartitions));
+  return Array.from({ length: count }, (_, partition) => {
+    const { leaderEpoch = 0, chosen, damage } = byPartition.get(partition) ?? {};
+    const isLost = chosen === undefined && partition < stored;
+    return { partition, leaderEpoch, chosen, damage: damage ?? (isLost ? MANIFEST_MISSING : undefined) };
+  });
+}
+
+/** The earlier prefixes that the source had taken over, and not merely borrowed, unless this cluster has them already. */
+function inheritable({ remote }: ClusterImage, manifests: readonly ManifestFacts[]): Uuid[] {
+  const recorded = new Set(manifests.flatMap(({ lineage }) => lineage.inheritedIds));
+  return [...recorded].filter((id) => remote.ownerOf(id) === undefined && !remote.deletions.has(id));
+}
+
+function partitionWarnings(name: string, partitions: readonly FoundPartition[]): string[] {
+  const absent = partitions.flatMap(({ partition, chosen, damage }) => (chosen || damage ? [] : partition));
+  if (absent.length === 0) return [];
+  const which = `${absent.length === 1 ? 'partition' : 'partitions'} ${absent.join(', ')}`;
+  return [
+    `the store has no manifest for ${which} of '${name}', so no records are restored there; that is right if none were uploaded, but not if this is an incomplete copy of the bucket`,
+  ];
+}
+
+function restoredPartition({ partition, chosen, damage = '' }: FoundPartition): messages.client.RestoredPartition {
+  const { startOffset = 0, endOffset = 0, bytes = 0 } = chosen?.pointer ?? {};
+  return { partition, startOffset, endOffset, bytes, skippedOffsets: chosen?.skippedOffsets ?? 0, damage };
 }
 
 /** The old retention would expire an old backup at once, so it goes on to limit only what the brokers keep. */

@@ -1,10 +1,9 @@
 import type { LeaderEpoch, Offset, Timestamp, Uuid } from '@moldau/core';
 import { crc32c } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { orphansAmong } from '../leader/sweeper.ts';
 import { RemoteError } from '../remote-error.ts';
 import { Manifest, type RemoteSegment } from './manifest.ts';
-import { indexKey, manifestKey, newestManifestsFirst, partKey, stateKey } from './object-keys.ts';
+import { manifestKey, newestManifestsFirst } from './object-keys.ts';
 import { crcOfSealed } from './sealed-object.ts';
 import { type Chunk, decodeIndex, encodeIndex, type SegmentIndex } from './segment-index.ts';
 import { decodeState, emptyState, encodeState } from './segment-state.ts';
@@ -125,14 +124,4 @@ test('manifests are ordered by number, not as text', () => {
     ] as const
   ).map(([epoch, counter]) => manifestKey(segment(0, 1, epoch), counter));
   expect(newestManifestsFirst([...keys.toReversed(), `${keys[0]}.a.tmp`, 'notes.txt'])).toEqual(keys);
-});
-
-test('a sweep takes only keys that a broker of this or an earlier epoch has written, and that the manifest does not name', () => {
-  const keysOf = (each: RemoteSegment) => [partKey(each, each.baseOffset), indexKey(each), stateKey(each)];
-  const committed = { key: manifestKey(segment(0, 10), 5), manifest: manifestOf([segment(0, 10)]) };
-  const orphans = [...keysOf(segment(10, 20)), manifestKey(segment(0, 10), 4)];
-  const later = [...keysOf(segment(10, 20, 3)), manifestKey(segment(10, 20, 3), 6)];
-  const strange = orphans.flatMap((key) => [`${key}.bak`, `${key}/`, `old/${key}`, key.toUpperCase()]);
-  const keys = [...keysOf(segment(0, 10)), committed.key, ...orphans, ...later, ...strange];
-  expect(orphansAmong(keys, committed, 2 as LeaderEpoch)).toEqual(orphans);
 });

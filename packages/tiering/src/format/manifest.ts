@@ -28,8 +28,24 @@ export interface TopicDescription {
   readonly configs: Readonly<Record<string, string>>;
 }
 
+/** How a partition relates to other partitions and prefixes. Version 0.1 neither writes nor reads this. */
+export interface Lineage {
+  /** The partitions below this number each had a manifest when this one was written. */
+  readonly storedPartitions: number;
+  /** The prefixes that the topic has taken over, which the next take-over inherits. */
+  readonly inheritedIds: readonly Uuid[];
+  readonly borrowedIds: readonly Uuid[];
+  /** The cluster from which the topic was taken over under its name. */
+  readonly formerClusterId?: string | undefined;
+  /** The inherited manifest with which the partition began, unless the restore has skipped some of its segments. */
+  readonly inheritedManifest?: string | undefined;
+}
+
+const NO_LINEAGE: Lineage = { storedPartitions: 0, inheritedIds: [], borrowedIds: [] };
+
 export interface ManifestContents {
   readonly topic: TopicDescription;
+  readonly lineage?: Lineage;
   readonly partition: number;
   readonly writtenAt: Timestamp;
   readonly startOffset: Offset;
@@ -56,6 +72,7 @@ const NO_ENTRIES = Buffer.alloc(0);
 export class Manifest {
   readonly encoded: Buffer;
   readonly topic: TopicDescription;
+  readonly lineage: Lineage;
   readonly writtenAt: Timestamp;
   readonly startOffset: Offset;
   readonly epochs: LeaderEpochCache;
@@ -67,6 +84,7 @@ export class Manifest {
   private constructor(encoded: Buffer, header: Header, entries: Buffer) {
     this.encoded = encoded;
     this.topic = header.topic;
+    this.lineage = header.lineage ?? NO_LINEAGE;
     this.writtenAt = header.writtenAt;
     this.startOffset = header.startOffset;
     this.epochs = new LeaderEpochCache(header.epochs);
@@ -137,9 +155,18 @@ export class Manifest {
   }
 
   get contents(): ManifestContents {
-    const { topic, writtenAt, startOffset } = this;
+    const { topic, lineage, writtenAt, startOffset } = this;
     const segments = [...this.segments()];
-    return { topic, partition: this.#partition, writtenAt, startOffset, epochs: this.epochs.entries, segments };
+    const epochs = this.epochs.entries;
+    return {
+      topic,
+      ...(lineage !== NO_LINEAGE && { lineage }),
+      partition: this.#partition,
+      writtenAt,
+      startOffset,
+      epochs,
+      segments,
+    };
   }
 
   /** The size and the largest timestamp of the segments that end after `from`. */
@@ -158,9 +185,24 @@ export class Manifest {
     for (let index = this.#firstAfter(from) / ENTRY_BYTES; index < this.count; index++) yield this.#segment(index);
   }
 
-  /** The segments that end at or below `offset`. */
-  segmentsBelow(offset: Offset): RemoteSegment[] {
-    return Array.from({ length: this.#firstAfter(offset) / ENTRY_BYTES }, (_, index) => this.#segment(index));
+  /** The segments that end after `from`, and at or below `upTo`. */
+  *segmentsEndingWithin(from: number, upTo: Offset): Generator<RemoteSegment, undefined> {
+    for (const segment of this.segments(from)) {
+      if (segment.endOffset > upTo) return;
+      yield segment;
+    }
+  }
+
+  /** Where the last segments begin that have this size together. It is the inverse of `summary`. */
+  startOfLast(bytes: number): Offset {
+    let surplus = this.summary().bytes - bytes;
+    let start = this.startOffset;
+    for (const segment of this.segments()) {
+      if (surplus <= 0) break;
+      surplus -= segment.bytes;
+      start = segment.endOffset;
+    }
+    return start;
   }
 
   segmentAt(offset: Offset): RemoteSegment | undefined {
@@ -230,6 +272,7 @@ function isHeader({
   startOffset,
   epochs,
   remoteIds,
+  lineage = NO_LINEAGE,
 }: Readonly<Record<string, unknown>>): boolean {
   if (!isRecord(topic) || typeof topic.name !== 'string' || !isRecord(topic.configs)) return false;
   return (
@@ -238,7 +281,18 @@ function isHeader({
     typeof (topic.clusterId ?? '') === 'string' &&
     typeof writtenAt === 'number' &&
     isListWithCounts(epochs, 'epoch', 'startOffset') &&
-    Array.isArray(remoteIds) &&
-    remoteIds.every(isRemoteId)
+    isIdList(remoteIds) &&
+    isLineage(lineage)
   );
+}
+
+function isLineage(lineage: unknown): boolean {
+  if (!isRecord(lineage)) return false;
+  const { storedPartitions, inheritedIds, borrowedIds, formerClusterId = '', inheritedManifest = '' } = lineage;
+  const hasTexts = typeof formerClusterId === 'string' && typeof inheritedManifest === 'string';
+  return hasTexts && isCount(storedPartitions) && isIdList(inheritedIds) && isIdList(borrowedIds);
+}
+
+function isIdList(ids: unknown): boolean {
+  return Array.isArray(ids) && ids.every(isRemoteId);
 }

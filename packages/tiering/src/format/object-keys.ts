@@ -23,6 +23,7 @@ export interface ParsedKey {
 
 export const TOPICS_PREFIX = 'topics/';
 export const STORES_PREFIX = 'stores/';
+export const DELETED_PREFIX = 'deleted/';
 
 const SEGMENT_KEY =
   /^(topics\/([\w-]{22})\/(\d{1,9})\/(\d{1,10})-[0-9a-f]{16}\/)(?:\d{20}\.log|index|state)(?:\.[\w-]+\.tmp)?$/;
@@ -40,6 +41,14 @@ export function markerKey(storeId: Uuid): string {
   return STORES_PREFIX + storeId;
 }
 
+export function deletionMarksPrefix(remoteId: Uuid): string {
+  return `${DELETED_PREFIX}${remoteId}/`;
+}
+
+export function deletionMarkKey(remoteId: Uuid, timestamp: number): string {
+  return deletionMarksPrefix(remoteId) + timestamp;
+}
+
 export function topicPrefix(remoteId: Uuid): string {
   return `${TOPICS_PREFIX}${remoteId}/`;
 }
@@ -52,12 +61,17 @@ export function manifestsPrefix(remoteId: Uuid, partition: number): string {
   return `${partitionPrefix(remoteId, partition)}manifests/`;
 }
 
+/** The folders of all uploads of one leader begin with this. */
+export function epochPrefix(remoteId: Uuid, partition: number, leaderEpoch: number): string {
+  return `${partitionPrefix(remoteId, partition)}${leaderEpoch}-`;
+}
+
 export function manifestKey({ remoteId, partition, leaderEpoch, nonce }: SegmentName, counter: number): string {
   return `${manifestsPrefix(remoteId, partition)}${leaderEpoch}-${counter}-${nonce}`;
 }
 
 export function segmentFolder({ remoteId, partition, leaderEpoch, nonce }: SegmentName): string {
-  return `${partitionPrefix(remoteId, partition)}${leaderEpoch}-${nonce}/`;
+  return `${epochPrefix(remoteId, partition, leaderEpoch)}${nonce}/`;
 }
 
 /** A part is named like a segment file, so that Kafka's tools read it. */
@@ -87,6 +101,11 @@ export function parseKey(key: string): ParsedKey | undefined {
     folder,
     counter: folder === undefined && temporary === undefined ? Number(counter) : undefined,
   };
+}
+
+/** Returns undefined unless the prefix is the folder of a segment. */
+export function parseFolder(prefix: string): ParsedKey | undefined {
+  return parseKey(`${prefix}index`);
 }
 
 /** The manifests among these keys, newest first. */

@@ -17,7 +17,7 @@ import { Sweeper } from './sweeper.ts';
 import { retainedFrom } from './total-retention.ts';
 import { UploadSchedule } from './upload-schedule.ts';
 
-/** What the leader of a tiered partition does in one leader epoch: retention, uploads and sweeps, one after the other. */
+/** What the leader of a tiered partition does in one leader epoch: retention and uploads, and beside them sweeps. */
 export class LeaderTask {
   /** The replica's role when the task began. */
   readonly role: { readonly leaderEpoch: LeaderEpoch };
@@ -34,8 +34,16 @@ export class LeaderTask {
 
   constructor(tier: Tier, replica: TieredPartition, role: LeaderTask['role']) {
     this.role = role;
-    const putFailed = () => this.#sweeper.sweepSoon();
-    this.#context = { tier, replica, leaderEpoch: role.leaderEpoch, lifetime: new Lifetime(tier.host), putFailed };
+    const lifetime = new Lifetime(tier.host);
+    this.#context = {
+      tier,
+      replica,
+      leaderEpoch: role.leaderEpoch,
+      lifetime,
+      store: tier.store.during(lifetime),
+      willPut: (key) => this.#sweeper.willPut(key),
+      putFailed: () => this.#sweeper.sweepSoon(),
+    };
     this.#pointers = new PointerWriter(this.#context);
     this.#sweeper = new Sweeper(this.#context);
     this.#manifests = new ManifestWriter(this.#context, this.#pointers, this.#sweeper);
@@ -62,7 +70,7 @@ export class LeaderTask {
     const { pointer } = this.#pointers;
     this.pointerChanged();
     this.#writeMissingMarkers();
-    if (replica.log.startOffset > pointer.endOffset || hasForeignManifest(pointer, replica.topic.remoteId)) this.tick();
+    if (replica.log.startOffset > pointer.endOffset || this.#lacksOwnManifest) this.#work();
   }
 
   end(): void {
@@ -79,6 +87,16 @@ export class LeaderTask {
   }
 
   tick(): void {
+    this.#work();
+    this.#sweeper.tick(this.isRetrying);
+  }
+
+  get #lacksOwnManifest(): boolean {
+    const { pointer } = this.#pointers;
+    return pointer.manifestKey === '' || hasForeignManifest(pointer, this.#context.replica.topic.remoteId);
+  }
+
+  #work(): void {
     this.#writeMissingMarkers();
     this.#schedule.observe(this.#pointers.pointer.endOffset);
     if (this.#context.lifetime.isOver) return;
@@ -140,26 +158,16 @@ export class LeaderTask {
 
   /** Resolves to whether it has uploaded a segment, after which there may be another. */
   async #round(): Promise<boolean> {
-    const { tier, replica } = this.#context;
     await this.#reachLocalStart();
     await this.raiseStartOffset(
       await retainedFrom(this.#context, this.#pointers.pointer, () => this.#manifests.current()),
     );
-    await tier.marker.ensure();
-    const hasUploaded = await this.#writing(() => this.#upload());
-    await this.#writing(() => this.#manifests.refresh());
-    await this.#sweeper.run(replica.reader.held);
+    await this.#context.tier.marker.ensure();
+    // An upload that keeps failing must neither delay the manifest, nor take the room that a full store has gained.
+    if (this.isRetrying || this.#lacksOwnManifest) await this.#sweeper.attempt(() => this.#manifests.refresh());
+    const hasUploaded = await this.#sweeper.attempt(() => this.#upload());
+    await this.#sweeper.attempt(() => this.#manifests.refresh());
     return hasUploaded;
-  }
-
-  /** A step that fails may leave objects behind. */
-  async #writing<Result>(step: () => Promise<Result>): Promise<Result> {
-    try {
-      return await step();
-    } catch (error) {
-      this.#sweeper.sweepSoon();
-      throw error;
-    }
   }
 
   async #upload(): Promise<boolean> {
@@ -181,7 +189,7 @@ export class LeaderTask {
   async #stateAt(offset: Offset, previous: RemoteSegment | undefined): Promise<ProducerSeed> {
     const uploaded = this.#uploaded;
     if (uploaded?.segment.endOffset === offset) return decodeState(uploaded.segment, uploaded.state);
-    return previous === undefined ? emptyState() : await readState(this.#context.tier.store, previous);
+    return previous === undefined ? emptyState() : await readState(this.#context.store, previous);
   }
 
   /**
@@ -189,15 +197,15 @@ export class LeaderTask {
    * pointer's has those records. Otherwise retention deleted them before this replica knew of tiered storage.
    */
   async #reachLocalStart(): Promise<void> {
-    const { tier, replica } = this.#context;
+    const { tier, replica, store } = this.#context;
     const { log, topic, pointer } = replica;
     const localStart = log.startOffset;
     if (localStart <= (pointer?.endOffset ?? 0)) return;
     const [previousId] = topic.borrowedIds;
     if (previousId !== undefined) {
       await tier.marker.ensure();
-      const newer = this.#agreedPart(await newestManifest(tier.store, previousId, replica.partition.partition));
-      if (newer !== undefined) return await this.#writing(() => this.#manifests.commit(newer.contents));
+      const newer = this.#agreedPart(await newestManifest(store, previousId, replica.partition.partition));
+      if (newer !== undefined) return await this.#sweeper.attempt(() => this.#manifests.commit(newer.contents));
     }
     if (hasRemoteRecords(pointer)) {
       const fields = { topic: replica.partition.topicName, partition: pointer.partition, remoteEnd: pointer.endOffset };

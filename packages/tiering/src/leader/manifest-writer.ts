@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { NO_EPOCH, type Offset, type Timestamp } from '@moldau/core';
 import { hasRemoteRecords, ResourceType } from '@moldau/metadata';
-import { Manifest, type ManifestContents, type TopicDescription } from '../format/manifest.ts';
-import { drawNonce, manifestKey } from '../format/object-keys.ts';
-import { hasForeignManifest, readManifest } from '../store/stored-objects.ts';
-import { type LeaderContext, putAsLeader, retrying } from './leader-context.ts';
+import { type Lineage, Manifest, type ManifestContents, type TopicDescription } from '../format/manifest.ts';
+import { drawNonce, manifestKey, parseKey } from '../format/object-keys.ts';
+import { isDamage } from '../remote-error.ts';
+import { hasForeignManifest, readManifest, type StoredManifest } from '../store/stored-objects.ts';
+import { type LeaderContext, putAsLeader } from './leader-context.ts';
 import type { PointerWriter } from './pointer-writer.ts';
 import type { Sweeper } from './sweeper.ts';
 
@@ -26,18 +27,21 @@ export class ManifestWriter {
   }
 
   /**
-   * The committed manifest. It is undefined if it lists nothing that is still needed and is not in memory, so deleting
-   * the records gets a partition past a manifest that was lost.
+   * The committed manifest. It is undefined if there is none, or if it is damaged and lists nothing that is still needed,
+   * so deleting the records gets a partition past a manifest that was lost.
    */
   async current(): Promise<Manifest | undefined> {
-    const { tier, replica, lifetime } = this.#context;
+    const { store, replica, lifetime } = this.#context;
     const { pointer } = this.#pointers;
     const key = pointer.manifestKey;
     if (replica.reader.held?.key === key) return replica.reader.held.manifest;
-    if (!hasRemoteRecords(pointer)) return undefined;
-    const manifest = await readManifest(tier.store, pointer, replica.topic.remoteId);
+    if (key === '') return undefined;
+    const manifest = await readManifest(store, pointer, replica.topic.remoteId).catch((error) => {
+      if (hasRemoteRecords(pointer) || !isDamage(error)) throw error;
+      return undefined;
+    });
     lifetime.check();
-    replica.reader.held = { key, manifest };
+    if (manifest !== undefined) replica.reader.held = { key, manifest };
     return manifest;
   }
 
@@ -49,32 +53,34 @@ export class ManifestWriter {
     return { startOffset: from, epochs: manifest.epochs.entries, segments: [], earlier: manifest };
   }
 
-  /** Commits a new manifest if the present one is outdated or not the topic's own. */
+  /** Commits a new manifest if there is none, or if the present one is outdated or not the topic's own. */
   async refresh(): Promise<void> {
     const manifest = await this.current();
     const { pointer } = this.#pointers;
-    if (pointer.version === 0) return;
     const isCurrent =
       manifest?.startOffset === pointer.startOffset &&
       !hasForeignManifest(pointer, this.#context.replica.topic.remoteId) &&
-      isDeepStrictEqual(manifest.topic, this.#describeTopic());
+      isDeepStrictEqual(manifest.topic, this.#describeTopic()) &&
+      !this.#hasNewsOfPartitions(manifest);
     if (!isCurrent) await this.commit(this.retained(manifest));
   }
 
   /** All objects of these segments must be in the store by now (TS2). What the manifest drops is deleted later. */
   async commit({ startOffset, epochs, segments, earlier }: Records): Promise<void> {
-    const { tier, replica, leaderEpoch, lifetime } = this.#context;
+    const { tier, replica, leaderEpoch } = this.#context;
     const { clock, random } = tier.host;
     const { partition } = replica.partition;
     const writtenAt = Math.floor(clock.wall()) as Timestamp;
     const topic = this.#describeTopic();
-    const manifest = Manifest.of({ topic, partition, writtenAt, startOffset, epochs, segments }, earlier);
+    const before = this.#pointers.pointer;
+    const replaced = replica.reader.held?.key === before.manifestKey ? replica.reader.held : undefined;
+    const lineage = this.#lineageAfter(replaced);
+    const manifest = Manifest.of({ topic, lineage, partition, writtenAt, startOffset, epochs, segments }, earlier);
     const name = { remoteId: replica.topic.remoteId, partition, leaderEpoch, nonce: drawNonce(random) };
-    const { version, manifestKey: replacedKey } = this.#pointers.pointer;
-    const key = manifestKey(name, version + 1);
+    const key = manifestKey(name, before.version + 1);
     await putAsLeader(this.#context, key, manifest.encoded);
     // A mount may have gone since the last check, and the objects would then be on this broker's own disk.
-    await retrying(lifetime, () => tier.marker.verify());
+    await tier.marker.verify();
     await this.#pointers.update((current) => ({
       ...manifest.summary(),
       // DeleteRecords may have raised the start meanwhile, even beyond the manifest's end.
@@ -84,10 +90,41 @@ export class ManifestWriter {
       manifestKey: key,
       manifestCrc: manifest.crc,
     }));
-    const replaced = replica.reader.held?.key === replacedKey ? replica.reader.held : undefined;
     replica.reader.held = { key, manifest };
-    if (replaced !== undefined) this.#sweeper.replaced(replaced, manifest);
-    else if (replacedKey !== '') this.#sweeper.sweepSoon();
+    if (replaced !== undefined) this.#sweeper.replaced(replaced, before, manifest);
+    else if (before.manifestKey !== '') this.#sweeper.sweepSoon();
+  }
+
+  /** Whether all partitions have a manifest by now, and this one does not say so yet. */
+  #hasNewsOfPartitions({ topic, lineage }: Manifest): boolean {
+    return lineage.storedPartitions < topic.partitions && this.#storedPartitions() >= topic.partitions;
+  }
+
+  #storedPartitions(): number {
+    const { tier, replica } = this.#context;
+    const { topicId, partition: own } = replica.partition;
+    let count = 0;
+    while (count === own || tier.host.image.remote.pointer(topicId, count)?.manifestKey) count++;
+    return count;
+  }
+
+  #lineageAfter(replaced: StoredManifest | undefined): Lineage {
+    const { replica } = this.#context;
+    const { remoteId, inheritedIds, borrowedIds } = replica.topic;
+    const lineage = { storedPartitions: this.#storedPartitions(), inheritedIds, borrowedIds };
+    if (replaced === undefined) return lineage;
+    const { key, manifest } = replaced;
+    const owner = parseKey(key)!.remoteId;
+    if (owner === remoteId) return { ...manifest.lineage, ...lineage };
+    if (!inheritedIds.includes(owner)) return lineage;
+    // The size in the pointer is that of the segments which the restore has taken.
+    const isWhole = manifest.summary().bytes === this.#pointers.pointer.bytes;
+    const { name, clusterId } = manifest.topic;
+    return {
+      ...lineage,
+      formerClusterId: name === replica.partition.topicName ? clusterId : undefined,
+      inheritedManifest: isWhole ? key : undefined,
+    };
   }
 
   #describeTopic(): TopicDescription {

@@ -37,15 +37,18 @@ const UNWANTED_MS = 10_000;
 const REPOLL_MS = 10;
 
 type Host = Pick<Ports, 'clock' | 'timers' | 'logger'>;
+type StoreHealth = { readonly isFailing: boolean };
 
 /** The downloads of a broker. Readers of the same bytes share one, and it goes on when their requests have ended. */
 export class Downloads {
   readonly cache: RemoteCache;
   readonly #host: Host;
   readonly #lifetime: Lifetime;
+  readonly #store: StoreHealth;
   readonly #misses = new Map<string, Miss>();
 
-  constructor(host: Host, lifetime: Lifetime, cacheBytes: number) {
+  constructor(host: Host, lifetime: Lifetime, cacheBytes: number, store: StoreHealth = { isFailing: false }) {
+    this.#store = store;
     this.#host = host;
     this.#lifetime = lifetime;
     this.cache = new RemoteCache(host, cacheBytes);
@@ -62,8 +65,9 @@ export class Downloads {
       miss.state = 'running';
       begin();
     }
-    // The next attempt may be another 30 s away.
-    if (miss.state === 'pausing' && miss.error === Errors.OFFSET_NOT_AVAILABLE && this.#isOverdue(miss))
+    // The next attempt may be another 30 s away, and the store may be repeating a request that has timed out.
+    const isStuck = miss.state === 'pausing' || this.#store.isFailing;
+    if (isStuck && miss.error === Errors.OFFSET_NOT_AVAILABLE && this.#isOverdue(miss))
       this.#report(miss, Errors.KAFKA_STORAGE_ERROR);
     return miss;
   }

@@ -52,14 +52,13 @@ export class StoreMarker {
     } catch (error) {
       if (!(error instanceof MissingObject)) throw error;
       this.#seenId = undefined;
-      throw this.#store.failed(
-        `${this.#store.url} lacks the object ${error.key}, so it is not the store that this cluster uses; check the URL and the mount`,
+      throw this.#store.requests.failed(
+        `${this.#store.requests.url} lacks the object ${error.key}, so it is not the store that this cluster uses; check the URL and the mount`,
       );
     }
     this.#seenId = storeId;
     const proposedId = this.#proposedId;
-    if (proposedId !== undefined && proposedId !== storeId)
-      await this.#store.delete([markerKey(proposedId)], this.#lifetime);
+    if (proposedId !== undefined && proposedId !== storeId) await this.#store.delete([markerKey(proposedId)]);
     this.#proposedId = undefined;
   }
 

@@ -3,11 +3,19 @@ import type { RemotePointer } from '@moldau/metadata';
 import { crc32c } from '@moldau/records';
 import type { ProducerSeed } from '@moldau/storage';
 import { Manifest, type RemoteSegment } from '../format/manifest.ts';
-import { indexKey, manifestsPrefix, newestManifestsFirst, parseKey, partKey, stateKey } from '../format/object-keys.ts';
+import {
+  indexKey,
+  manifestsPrefix,
+  newestManifestsFirst,
+  parseKey,
+  partKey,
+  stateKey,
+  topicPrefix,
+} from '../format/object-keys.ts';
 import { type Chunk, decodeIndex, type SegmentIndex } from '../format/segment-index.ts';
 import { decodeState } from '../format/segment-state.ts';
 import { CorruptObject, isDamage, MissingObject } from '../remote-error.ts';
-import type { RemoteStore } from './remote-store.ts';
+import { keysOf, type RemoteStore } from './remote-store.ts';
 
 export interface StoredManifest {
   readonly key: string;
@@ -39,13 +47,36 @@ export async function readManifest(store: RemoteStore, pointer: RemotePointer, r
   }
 }
 
+/** The partitions that have a folder below the prefix, in order. */
+export async function storedPartitions(store: RemoteStore, remoteId: Uuid): Promise<number[]> {
+  const names = await store.folders(topicPrefix(remoteId));
+  return names
+    .filter((name) => /^(?:0|[1-9]\d{0,8})$/.test(name))
+    .map(Number)
+    .sort((a, b) => a - b);
+}
+
+/** The keys in the folder of a partition's manifests, which may include those of interrupted writes. */
+export async function manifestKeys(store: RemoteStore, remoteId: Uuid, partition: number): Promise<string[]> {
+  return keysOf(await store.list(manifestsPrefix(remoteId, partition)));
+}
+
+/** The newest manifest of the first partition that has a readable one. */
+export async function anyNewestManifest(store: RemoteStore, remoteId: Uuid): Promise<Manifest | undefined> {
+  for (const partition of await storedPartitions(store, remoteId)) {
+    const manifest = await newestManifest(store, remoteId, partition);
+    if (manifest !== undefined) return manifest;
+  }
+  return undefined;
+}
+
 /** The newest readable manifest of a partition. It may be uncommitted, but then too it has only committed records. */
 export async function newestManifest(
   store: RemoteStore,
   remoteId: Uuid,
   partition: number,
 ): Promise<Manifest | undefined> {
-  const keys = (await store.list(manifestsPrefix(remoteId, partition))).map(({ key }) => key);
+  const keys = await manifestKeys(store, remoteId, partition);
   for await (const { manifest } of readableManifests(store, keys)) return manifest;
   return undefined;
 }

@@ -9,6 +9,10 @@ import { syncDirectory } from '../disk/sync-directory.ts';
 const CALLS_MAX = 2;
 /** How often a write starts again because a deletion has removed its empty directory. */
 const WRITE_ATTEMPTS = 5;
+/** A listing gives its slot to other calls after this many keys. */
+const PAGE_KEYS = 1000;
+/** Another attempt within seconds would fail in the same way. */
+const PERMANENT_CODES = ['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDIR', 'EISDIR', undefined];
 
 /**
  * An object store in a directory that all brokers share. It never creates that directory, because its absence may mean
@@ -39,24 +43,22 @@ export class DirectoryStore implements ObjectStore {
     return this.#run(signal, () => readRange(this.#path(key), range).catch((error) => this.#expectMissing(error)));
   }
 
-  list(prefix: string, { isShallow }: ListOptions, signal: AbortSignal): Promise<ObjectListing> {
+  list(prefix: string, { isShallow = false, after = '' }: ListOptions, signal: AbortSignal): Promise<ObjectListing> {
     return this.#run(signal, async () => {
       const objects: StoredObject[] = [];
-      const directories = [prefix];
-      for (const directory of directories) {
+      const prefixes: string[] = [];
+      let last: string | undefined;
+      for await (const key of this.#keysAfter(prefix, after, isShallow)) {
         signal.throwIfAborted();
-        const found = readdir(this.#path(directory), { withFileTypes: true });
-        for (const entry of (await found.catch((error) => this.#expectMissing(error))) ?? []) {
-          const key = directory + entry.name;
-          if (entry.isDirectory()) directories.push(`${key}/`);
-          else {
-            const file = await stat(this.#path(key)).catch((error) => this.#expectMissing(error));
-            if (file !== undefined) objects.push({ key, bytes: file.size });
-          }
+        if (objects.length + prefixes.length === PAGE_KEYS) return { objects, prefixes, next: last };
+        last = key;
+        if (key.endsWith('/')) prefixes.push(key);
+        else {
+          const file = await stat(this.#path(key)).catch((error) => this.#expectMissing(error));
+          if (file !== undefined) objects.push({ key, bytes: file.size });
         }
-        if (isShallow) return { objects, prefixes: directories.slice(1) };
       }
-      return { objects, prefixes: [] };
+      return { objects, prefixes };
     });
   }
 
@@ -72,6 +74,19 @@ export class DirectoryStore implements ObjectStore {
         if (!isRemoved) return await syncDirectory(this.#path(directory)).catch((error) => this.#expectMissing(error));
       }
     });
+  }
+
+  /** The keys with this prefix, in order. With `isShallow`, a directory is given as its name and a slash. */
+  async *#keysAfter(prefix: string, after: string, isShallow: boolean): AsyncGenerator<string> {
+    const directory = prefix.slice(0, prefix.lastIndexOf('/') + 1);
+    const found = readdir(this.#path(directory), { withFileTypes: true });
+    const entries = (await found.catch((error) => this.#expectMissing(error))) ?? [];
+    const keys = entries.map((entry) => directory + entry.name + (entry.isDirectory() ? '/' : ''));
+    for (const key of keys.filter((each) => each.startsWith(prefix)).sort()) {
+      if (isShallow || !key.endsWith('/')) {
+        if (key > after) yield key;
+      } else if (key > after || after.startsWith(key)) yield* this.#keysAfter(key, after, false);
+    }
   }
 
   async #write(key: string, bytes: Buffer): Promise<void> {
@@ -97,7 +112,9 @@ export class DirectoryStore implements ObjectStore {
   #run<Result>(signal: AbortSignal, work: () => Promise<Result>): Promise<Result> {
     return this.#slots.run(() => {
       signal.throwIfAborted();
-      return work();
+      return work().catch((error) => {
+        throw Object.assign(error, { isPermanent: PERMANENT_CODES.includes(error.code) });
+      });
     });
   }
 

@@ -24,6 +24,7 @@ export function objectStoreOf(configuration: Configuration, undo: (() => unknown
     get: async (...request) => (await store()).get(...request),
     list: async (...request) => (await store()).list(...request),
     delete: async (...request) => (await store()).delete(...request),
+    deleteMany: async (...request) => (await store()).deleteMany(...request),
   };
 }
 

@@ -3,12 +3,13 @@ import type { Readable } from 'node:stream';
 import { setImmediate as nextIteration } from 'node:timers/promises';
 import {
   DeleteObjectCommand,
+  DeleteObjectsCommand,
   GetObjectCommand,
   ListObjectsV2Command,
   PutObjectCommand,
   S3Client,
 } from '@aws-sdk/client-s3';
-import type { ByteRange, ListOptions, ObjectListing, ObjectStore } from '@moldau/core';
+import type { ByteRange, ListOptions, ObjectListing, ObjectStore, StoreFailure } from '@moldau/core';
 
 export interface S3Options {
   readonly bucket: string;
@@ -21,7 +22,7 @@ export interface S3Options {
   readonly credentials: 'aws' | { readonly accessKeyId: string; readonly secretAccessKey: string };
 }
 
-interface S3Error extends Error {
+interface S3Error extends StoreFailure {
   readonly code?: string;
   readonly $metadata?: { readonly httpStatusCode?: number };
 }
@@ -30,6 +31,10 @@ interface S3Error extends Error {
 const HASH_STEP_BYTES = 512 * 1024;
 const PARTIAL_CONTENT = 206;
 const RANGE_NOT_SATISFIABLE = 416;
+/** Below 500, only these can pass by themselves. From 500 on, all can, except "not implemented" and "storage full". */
+const TRANSIENT_STATUSES = [408, 409, 429];
+const TRANSIENT_NAMES = ['RequestTimeout', 'IncompleteBody', 'BadDigest', 'ExpiredToken', 'SlowDown'];
+const PERMANENT_STATUSES = [501, 507];
 
 const WRONG_KEY = 'check remote.log.storage.s3.access.key.id and remote.log.storage.s3.secret.access.key';
 const WRONG_REGION = 'check remote.log.storage.s3.region';
@@ -42,10 +47,11 @@ const remedies: Readonly<Record<string, string>> = {
   AuthorizationHeaderMalformed: WRONG_REGION,
 };
 
-/** Amazon S3, or a server with its API. It uses only requests and headers that the compatible servers understand. */
+/** Amazon S3, or a server with its API. It needs only requests and headers that the compatible servers understand. */
 export class S3Store implements ObjectStore {
   readonly #client: S3Client;
   readonly #options: S3Options;
+  #rejectsBatches = false;
 
   constructor(options: S3Options) {
     const { endpoint, region, isPathStyle, credentials } = options;
@@ -55,7 +61,7 @@ export class S3Store implements ObjectStore {
       ...(endpoint !== undefined && { endpoint }),
       ...(credentials !== 'aws' && { credentials }),
       forcePathStyle: isPathStyle,
-      // The broker retries by itself.
+      // StoreRequests retries for all callers, where the simulator runs it too.
       maxAttempts: 1,
       // With `auto` from the environment, the SDK would look for the metadata service of an instance.
       defaultsMode: 'legacy',
@@ -68,7 +74,10 @@ export class S3Store implements ObjectStore {
     this.#client.middlewareStack.add(
       (next, { commandName }) =>
         (call) => {
-          const { headers } = call.request as { headers: Record<string, string> };
+          const { headers, body } = call.request as { headers: Record<string, string>; body: string };
+          // Older servers accept a batch only with this checksum.
+          if (commandName === 'DeleteObjectsCommand')
+            headers['content-md5'] = createHash('md5').update(body).digest('base64');
           if (commandName === 'PutObjectCommand') headers['x-amz-content-sha256'] = 'UNSIGNED-PAYLOAD';
           return next(call);
         },
@@ -88,7 +97,7 @@ export class S3Store implements ObjectStore {
       const body = response.Body as Readable;
       if (range !== undefined && response.$metadata.httpStatusCode !== PARTIAL_CONTENT) {
         body.destroy();
-        throw new Error('the server does not support requests for a range of an object');
+        throw permanent('the server does not support requests for a range of an object');
       }
       return Buffer.concat(await body.toArray({ signal: abortSignal }));
     } catch (error) {
@@ -105,7 +114,7 @@ export class S3Store implements ObjectStore {
     const command = new ListObjectsV2Command({ Bucket, Prefix, Delimiter, ContinuationToken: after });
     const page = await this.#client.send(command, { abortSignal }).catch(this.#explain);
     // The SDK takes any page with status 200 for an empty listing, even that of a web server.
-    if (page.Name === undefined) return this.#explain(new Error('the response is not the listing of a bucket'));
+    if (page.Name === undefined) return this.#explain(permanent('the response is not the listing of a bucket'));
     const relative = (key = '') => key.slice(this.#options.prefix.length);
     const objects = (page.Contents ?? []).map(({ Key, Size = 0 }) => ({ key: relative(Key), bytes: Size }));
     return {
@@ -119,6 +128,25 @@ export class S3Store implements ObjectStore {
     await this.#client
       .send(new DeleteObjectCommand(this.#object(key)), { abortSignal })
       .catch((error: S3Error) => error.name === 'NoSuchKey' || this.#explain(error));
+  }
+
+  /** Some compatible servers lack this request. Once one has rejected it, all keys are left to `delete`. */
+  async deleteMany(keys: readonly string[], abortSignal: AbortSignal): Promise<readonly string[]> {
+    if (this.#rejectsBatches) return keys;
+    const { bucket: Bucket, prefix } = this.#options;
+    const command = new DeleteObjectsCommand({
+      Bucket,
+      Delete: { Objects: keys.map((key) => ({ Key: prefix + key })) },
+    });
+    try {
+      const { Deleted = [] } = await this.#client.send(command, { abortSignal });
+      const deleted = new Set(Deleted.map(({ Key }) => Key));
+      return keys.filter((key) => !deleted.has(prefix + key));
+    } catch (error) {
+      if (!isPermanent(error as S3Error)) return this.#explain(error);
+      this.#rejectsBatches = true;
+      return keys;
+    }
   }
 
   close(): void {
@@ -138,8 +166,21 @@ export class S3Store implements ObjectStore {
     const isFromS3 = status !== undefined && name !== 'Error' && name !== 'Unknown';
     const remedy =
       remedies[name] ?? (isFromS3 ? undefined : endpoint && `check that ${endpoint} is an S3 server and runs`);
-    throw new Error(remedy ? `${cause}; ${remedy}` : cause);
+    const failure = new Error(remedy ? `${cause}; ${remedy}` : cause);
+    throw Object.assign(failure, { isPermanent: isPermanent(thrown as S3Error) });
   };
+}
+
+function permanent(message: string): StoreFailure {
+  return Object.assign(new Error(message), { isPermanent: true });
+}
+
+/** An error without a status is one of the connection, and one with the status 200 that of a body which broke off. */
+function isPermanent({ name, $metadata, isPermanent = false }: S3Error): boolean {
+  const status = $metadata?.httpStatusCode ?? 0;
+  if (status < 300) return isPermanent;
+  if (status >= 500) return PERMANENT_STATUSES.includes(status);
+  return !TRANSIENT_STATUSES.includes(status) && !TRANSIENT_NAMES.includes(name);
 }
 
 async function md5(bytes: Buffer): Promise<string> {

@@ -1,0 +1,190 @@
+import { QuorumRecovery, recoveryPeers } from '@moldau/server';
+import { beforeAll, expect, test } from 'vitest';
+import { peerAddress } from '../cluster/node-options.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+
+/** What a lost cluster has left: three segments in partition 0, one in partition 1, and no record in partition 2. */
+let lost: { objects: Map<string, Buffer>; remoteId: string };
+
+beforeAll(async () => {
+  lost = await runScenario({ seed: 2 }, async (s) => {
+    await s.create();
+    await s.admin.createPartitions(TOPIC, 3);
+    for (let segment = 0; segment < 3; segment++) await s.writeAndOffload(2);
+    await s.client.produce({ ...WEB, partition: 1 }, Buffer.from(s.history.batches[0]!));
+    await s.sleep(2000);
+    await s.swept();
+    return { objects: s.store.objects, remoteId: s.remoteId };
+  });
+});
+
+const keysWith = (text: string) => [...lost.objects.keys()].filter((key) => key.includes(text));
+const without = (keys: readonly string[]) => new Map([...lost.objects].filter(([key]) => !keys.includes(key)));
+const folderOf = (key: string) => key.slice(0, key.lastIndexOf('/') + 1);
+
+/** Lets two leaders sweep. */
+async function sweepTwice(s: TieredScenario): Promise<void> {
+  await s.sleep(20_000);
+  s.crash(1);
+  s.start(1);
+  await s.atRest();
+  await s.sleep(20_000);
+}
+
+test.each([1, 2])('a restore stops if the folder of partition %i is absent', (partition) =>
+  runScenario({ objects: without(keysWith(`${lost.remoteId}/${partition}/`)) }, async (s) => {
+    await expect(s.admin.storage.restore(lost.remoteId, { takeOver: true })).rejects.toThrow(
+      `partition ${partition} is damaged: its manifest is missing`,
+    );
+  }),
+);
+
+test('a take-over spares the objects of a partition that are put back later, and a check names them', () => {
+  const absent = keysWith(`${lost.remoteId}/1/`);
+  return runScenario({ objects: without(absent) }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true, skipDamaged: true });
+    for (const key of absent) s.store.objects.set(key, lost.objects.get(key)!);
+    await sweepTwice(s);
+    expect(absent.filter((key) => !s.store.objects.has(key))).toEqual([]);
+    const { problems } = (await s.admin.storage.check())[1]!;
+    expect(problems).toMatchObject(
+      absent.toSorted().map((key) => ({ key, detail: expect.stringContaining('the restore did not take') })),
+    );
+    const again = await s.admin.storage.restore(lost.remoteId, { name: 'rest', skipDamaged: true });
+    expect(again.partitions[1]).toMatchObject({ endOffset: 1, damage: '' });
+  });
+});
+
+test('a take-over keeps the segments before a hole and their manifest, while retention deletes those behind it', () => {
+  const [first, hole, last] = ['00', '02', '04'].map((offset) =>
+    keysWith(`${lost.remoteId}/0/`).find((key) => key.endsWith(`${offset}.log`)),
+  );
+  return runScenario({ objects: without([hole!]) }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true, skipDamaged: true });
+    await sweepTwice(s);
+    const kept = [...keysWith(folderOf(first!)), ...keysWith(`${lost.remoteId}/0/manifests/`)];
+    expect(kept.filter((key) => !s.store.objects.has(key))).toEqual([]);
+    await s.client.deleteRecords(WEB, 6);
+    await s.until('the expired segment is deleted', () => !s.store.objects.has(last!));
+    await sweepTwice(s);
+    expect(kept.filter((key) => !s.store.objects.has(key))).toEqual([]);
+  });
+});
+
+test('the next leader deletes the inherited objects that its predecessor has dropped', () =>
+  runScenario({ objects: lost.objects }, async (s) => {
+    const stop = s.store.inject(({ operation }) => (operation === 'delete' ? 'rejected' : undefined));
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true });
+    await s.ledBy(1);
+    await s.client.deleteRecords(WEB, 4);
+    await s.sleep(2000);
+    s.crash(1);
+    stop();
+    s.start(1);
+    await s.atRest();
+    await s.swept();
+    expect(s.keys('.log')).toHaveLength(2);
+  }));
+
+test('a drill does not prevent a take-over, which names it', () =>
+  runScenario({ objects: lost.objects }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { name: 'drill' });
+    const { warnings } = await s.admin.storage.restore(lost.remoteId, { takeOver: true });
+    expect(warnings).toEqual([expect.stringContaining("topic 'drill' borrows")]);
+  }));
+
+test('a prefix cannot be taken from the topic that continues it, or after its topic was deleted', () =>
+  runScenario({ objects: lost.objects }, async (s) => {
+    const { storage } = s.admin;
+    await storage.restore(lost.remoteId);
+    await expect(storage.restore(lost.remoteId, { name: 'other', takeOver: true })).rejects.toThrow(
+      "'web' uses prefix",
+    );
+    await s.sleep(2000);
+    const { remoteId } = s;
+    await storage.restore(remoteId, { name: 'drill' });
+    await s.admin.deleteTopics([TOPIC]);
+    await expect(storage.restore(remoteId, { takeOver: true })).rejects.toThrow('belongs to a deleted topic');
+  }));
+
+test("after a second take-over, the topic's deletion removes the records of both lost clusters", async () => {
+  const second = await runScenario({ objects: lost.objects, seed: 3 }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true });
+    await s.ledBy(1);
+    await s.writeAndOffload(1);
+    await s.swept();
+    return { objects: s.store.objects, remoteId: s.remoteId };
+  });
+  await runScenario({ objects: second.objects, seed: 4 }, async (s) => {
+    await s.admin.storage.restore(second.remoteId, { takeOver: true });
+    expect(await s.client.read(WEB, 0, 7)).toHaveLength(7);
+    await s.admin.deleteTopics([TOPIC]);
+    await s.until('the store is empty', () => s.keys().length === 0);
+  });
+});
+
+test('a take-over of a drill does not inherit what the drill has only borrowed', async () => {
+  const drill = await runScenario({ objects: lost.objects, seed: 3 }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId);
+    await s.sleep(2000);
+    return { objects: s.store.objects, remoteId: s.remoteId };
+  });
+  await runScenario({ objects: drill.objects, seed: 4 }, async (s) => {
+    await s.admin.storage.restore(drill.remoteId, { takeOver: true });
+    await s.admin.deleteTopics([TOPIC]);
+    await s.until('the deletion has ended', () => !s.world.image.remote.isUsed);
+    expect(s.keys()).toEqual(keysWith('topics/').sort());
+  });
+});
+
+test('the old prefix of a topic that was deleted after a recovery of the quorum is listed as deleted', async () => {
+  const membership = { founding: 'voters', spares: 0 } as const;
+  const objects = await runScenario({ nodes: 3, membership }, async (s) => {
+    await s.create({ 'min.insync.replicas': '1' });
+    await s.writeAndOffload(2);
+    const oldId = s.remoteId;
+    await s.sleep(2000);
+    for (const id of [2, 3]) s.crash(id);
+    await s.sleep(5000);
+    const peers = recoveryPeers(s.ports);
+    const addresses = [peerAddress(s.member(1))];
+    await new QuorumRecovery({ addresses, lost: [2, 3], peers, random: s.ports.random }).execute();
+    await s.until('the leader has its own manifest', () => !s.pointer!.manifestKey.includes(oldId));
+    await s.admin.deleteTopics([TOPIC]);
+    await s.until('the deletion has ended', () => !s.world.image.remote.isUsed);
+    return s.store.objects;
+  });
+  await runScenario({ objects, seed: 3 }, async (s) => {
+    const stored = await s.admin.storage.list();
+    expect(stored).toMatchObject([{ name: TOPIC, isDeleted: true }]);
+    await s.admin.storage.purge(stored[0]!.remoteId);
+    expect([...s.store.objects.keys()].filter((key) => !key.startsWith('stores/'))).toEqual([]);
+  });
+});
+
+test('a deleted topic is listed as deleted while a drill keeps its objects', async () => {
+  const objects = await runScenario({}, async (s) => {
+    await s.create();
+    await s.writeAndOffload(1);
+    await s.admin.storage.restore(s.remoteId, { name: 'drill' });
+    await s.admin.deleteTopics([TOPIC]);
+    await s.sleep(2000);
+    return s.store.objects;
+  });
+  await runScenario({ objects, seed: 3 }, async (s) => {
+    expect(await s.admin.storage.list()).toMatchObject([{ isDeleted: false }, { name: TOPIC, isDeleted: true }]);
+  });
+});
+
+test('a listing, a restore, a check and a purge pass a store that rejects one request in three', () =>
+  runScenario({ objects: lost.objects }, async (s) => {
+    const { storage } = s.admin;
+    let requests = 0;
+    s.store.inject(() => (++requests % 3 === 0 ? 'rejected' : undefined));
+    expect(await storage.list()).toMatchObject([{ name: TOPIC, partitions: 3 }]);
+    await storage.restore(lost.remoteId);
+    await s.sleep(3000);
+    expect((await storage.check({ full: true })).map(({ segments }) => segments)).toEqual([3, 1, 0]);
+    await s.admin.deleteTopics([TOPIC]);
+    expect(await storage.purge(lost.remoteId)).toBe(keysWith('topics/').length);
+  }));
