@@ -8,6 +8,11 @@ export const Exit = {
   usage: 64,
 } as const;
 
+/** Whether an error with this name means that the cluster rejected the request as invalid and changed nothing. */
+export function isRejection(error: string): boolean {
+  return /^(?:INVALID_|TOPIC_ALREADY_EXISTS$|UNKNOWN_TOPIC|RESOURCE_NOT_FOUND$|POLICY_VIOLATION$)/.test(error);
+}
+
 /** An expected error, printed without a stack trace. Its message names the cause and the remedy. */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure';

@@ -1,5 +1,5 @@
 import { printable } from '@moldau/operations/terminal';
-import { CommandFailure, Exit } from './command-failure.ts';
+import { CommandFailure, Exit, isRejection } from './command-failure.ts';
 
 /** A `moldau` command line, or a function that does the work itself and may resolve to an exit code. */
 export type Translation = readonly string[] | (() => Promise<unknown>);
@@ -51,15 +51,12 @@ async function showVersion(): Promise<number> {
   return 0;
 }
 
-/** Errors that mean the cluster rejected the request as invalid and changed nothing. */
-const rejections = /^(?:INVALID_|TOPIC_ALREADY_EXISTS$|UNKNOWN_TOPIC|RESOURCE_NOT_FOUND$|POLICY_VIOLATION$)/;
-
 function exitCodeOf(error: unknown): number {
   if (error instanceof SuppressedError) return exitCodeOf(error.suppressed);
   const { exitCode, error: name } = error as { exitCode?: number; error?: string };
   if (exitCode !== undefined) return exitCode;
   if ((error as Error).name === 'HttpError') return Exit.rejected;
-  return name !== undefined && rejections.test(name) ? Exit.rejected : Exit.failed;
+  return name !== undefined && isRejection(name) ? Exit.rejected : Exit.failed;
 }
 
 /** Returns the lines to print for an error. An unexpected error is a bug, so it gets its stack trace. */

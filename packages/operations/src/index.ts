@@ -39,6 +39,14 @@ export { pinInPlace } from './plan/pin-in-place.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';
 export { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from './plan/plan-reset.ts';
 export {
+  type LeftOutTopic,
+  planFullRestore,
+  planTopicRestore,
+  type RestoreOutcome,
+  type RestorePlan,
+  runRestore,
+} from './plan/plan-restore.ts';
+export {
   type AppliedThrottle,
   clearThrottle,
   listsThrottledReplicas,

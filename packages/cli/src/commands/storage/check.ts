@@ -49,9 +49,9 @@ export async function run(args: Arguments<typeof options, { readonly topics?: re
 function printProblems({ topic, partition, problems }: CheckedPartition): void {
   for (const { kind, key, detail } of problems)
     if (kind !== 'orphan') printLine(`${topic}-${partition}: ${key} is ${kind}${detail && `: ${detail}`}`);
-  const orphans = problems.filter(({ kind }) => kind === 'orphan').length;
-  if (orphans > 0)
+  const orphans = problems.filter(({ kind }) => kind === 'orphan');
+  for (const [detail, { length }] of Map.groupBy(orphans, (orphan) => orphan.detail))
     printLine(
-      `${topic}-${partition}: no manifest names ${orphans} of its objects; they belong to an upload, or the leader will delete them`,
+      `${topic}-${partition}: no manifest names ${length} of its objects; ${detail || 'they belong to an upload, or the leader will delete them'}`,
     );
 }

@@ -16,11 +16,21 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const topics = await cluster.admin.storage.list(STORE_CALL);
   if (args.json) return printJson({ topics });
   if (topics.length === 0) return printLine('the store has no topics');
-  const rows = topics.map(({ remoteId, name, clusterId, partitions, bytes, newestTimestamp, use, usedBy }) => {
-    const newest = new Date(newestTimestamp);
-    const time = newestTimestamp < 0 || Number.isNaN(newest.getTime()) ? '-' : newest.toISOString();
-    const here = use === 'borrowed' || use === 'inherited' ? `${use} by ${usedBy}` : use;
-    return [remoteId, name || '-', clusterId || '-', partitions, formatByteSize(bytes), time, here || '-'];
-  });
+  const rows = topics.map(
+    ({ remoteId, name, clusterId, partitions, bytes, newestTimestamp, use, usedBy, isDeleted }) => {
+      const newest = new Date(newestTimestamp);
+      const time = newestTimestamp < 0 || Number.isNaN(newest.getTime()) ? '-' : newest.toISOString();
+      const here = use === 'borrowed' || use === 'inherited' ? `${use} by ${usedBy}` : use;
+      return [
+        remoteId,
+        `${name || '-'}${isDeleted && use !== 'deleting' ? ' (deleted)' : ''}`,
+        clusterId || '-',
+        partitions,
+        formatByteSize(bytes),
+        time,
+        here || '-',
+      ];
+    },
+  );
   printTable([['id', 'topic', 'cluster', 'partitions', 'size', 'newest record', 'in this cluster'], ...rows]);
 }

@@ -1,9 +1,8 @@
 import type { RestoredTopic, RestoreOptions } from '@moldau/client';
-import { formatByteSize } from '@moldau/operations';
+import { formatByteSize, planFullRestore, planTopicRestore, runRestore } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
-import { CommandFailure } from '../../command-failure.ts';
-import { allPrefixes, prefixOf } from '../../storage/choose-prefixes.ts';
+import { CommandFailure, isRejection } from '../../command-failure.ts';
 import { counted } from '../../storage/counted.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
 import { printJson, printLine, printNotice } from '../../terminal/print.ts';
@@ -11,7 +10,11 @@ import { ProgressBar } from '../../terminal/progress-bar.ts';
 
 export const options = {
   ...connectOptions,
-  all: { type: 'boolean', default: false, describe: 'Restore every topic that this cluster does not use' },
+  all: {
+    type: 'boolean',
+    default: false,
+    describe: 'Restore every topic that is not restored yet, and fail if one is left out',
+  },
   'from-cluster': {
     type: 'string',
     describe: 'With --all: the id of the lost cluster, if several have used the store',
@@ -34,7 +37,7 @@ export const options = {
     describe: 'Restore what is left of a partition with missing objects, instead of failing',
   },
   'dry-run': { type: 'boolean', default: false, describe: 'Show what would be restored' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON: { topics }' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON: { topics, leftOut, warnings }' },
 } as const;
 
 export const help: Help = {
@@ -55,28 +58,28 @@ export async function run(args: Given): Promise<void> {
   await using cluster = await connectCluster(args);
   const { storage } = cluster.admin;
   const stored = await storage.list(STORE_CALL);
-  const prefixes = args.all ? allPrefixes(stored, args.fromCluster) : [prefixOf(stored, args.topic!, args.id)];
-  const { as: name, replicationFactor, takeOver, skipDamaged } = args;
-  const request: RestoreOptions = { ...STORE_CALL, name, replicationFactor, takeOver, skipDamaged };
-  // With several topics, a name that is taken or a damaged partition stops the command before it has changed anything.
-  const passes = args.dryRun ? [true] : prefixes.length > 1 ? [true, false] : [false];
+  const plan = args.all ? planFullRestore(stored, args) : planTopicRestore(stored, args.topic!, args);
+  const { as: name, replicationFactor, takeOver, skipDamaged, dryRun: validateOnly } = args;
+  const request: RestoreOptions = { ...STORE_CALL, name, replicationFactor, takeOver, skipDamaged, validateOnly };
   using bar = new ProgressBar();
-  const topics: RestoredTopic[] = [];
-  for (const [pass, validateOnly] of passes.entries())
-    for (const [index, prefix] of prefixes.entries()) {
-      bar.show(
-        (pass + index / prefixes.length) / passes.length,
-        `${validateOnly ? 'checking' : 'restoring'} ${prefix.name}`,
-      );
-      topics[index] = await storage.restore(prefix.remoteId, { ...request, validateOnly });
-      if (args.json || pass < passes.length - 1) continue;
-      bar.end();
-      printRestored(topics[index], args.dryRun);
-    }
+  const outcome = await runRestore(storage, plan, request, (index, restored) => {
+    const verb = validateOnly ? 'checking' : 'restoring';
+    if (restored === undefined) return bar.show(index / plan.prefixes.length, `${verb} ${plan.prefixes[index]!.name}`);
+    bar.end();
+    if (!args.json) printRestored(restored, validateOnly);
+  });
   bar.end();
-  if (args.json) printJson({ topics });
-  else if (topics.length === 0) printLine('the store has no topic that this cluster does not use');
+  const { topics, leftOut, warnings } = outcome;
+  if (args.json) printJson(outcome);
+  else if (topics.length + leftOut.length === 0) printLine('the store has no topic that this cluster does not use');
+  for (const warning of warnings) printNotice(`warning: ${warning}`);
   if (topics.length > 0) printNotice(NOT_RESTORED);
+  if (leftOut.length === 0) return;
+  const isRejected = topics.length === 0 && leftOut.every(({ error }) => isRejection(error));
+  const lines = leftOut.map((topic) =>
+    args.all ? `topic '${topic.name}' is left out: ${topic.reason}` : topic.reason,
+  );
+  throw new CommandFailure(isRejected ? 'rejected' : 'failed', lines);
 }
 
 function checkArguments({ all, fromCluster, topic, id, as, replicationFactor }: Given): void {
@@ -96,10 +99,14 @@ function printRestored({ name, partitions, replacedConfigs }: RestoredTopic, isD
   printLine(
     `${isDryRun ? 'would restore' : 'restored'} ${name}: ${counted(partitions.length, 'partition')}, ${counted(offsets, 'offset')}, ${bytes}`,
   );
-  for (const { partition, startOffset, endOffset, damage } of partitions)
+  for (const { partition, startOffset, endOffset, skippedOffsets, damage } of partitions)
     if (damage !== '') {
       const kept = startOffset === endOffset ? 'no records' : `the offsets ${startOffset} to ${endOffset - 1}`;
-      printLine(`${name}-${partition} keeps ${kept}, because ${damage}`);
+      const skipped =
+        skippedOffsets === 0
+          ? ''
+          : `; the objects of the ${counted(skippedOffsets, 'offset')} before them stay in the store`;
+      printLine(`${name}-${partition} keeps ${kept}, because ${damage}${skipped}`);
     }
   const replaced = Object.entries(replacedConfigs).map(([setting, value]) => `${setting}=${value}`);
   printLine(`${name} has unlimited retention${replaced.length === 0 ? '' : `; it had ${replaced.join(' ')}`}`);
