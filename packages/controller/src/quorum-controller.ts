@@ -351,14 +351,15 @@ function mirrorHandlers(
   gates: FeatureGates,
   partitions: PartitionControl,
 ) {
+  const { wall = () => 0 as Timestamp } = options;
   const mirrors = new MirrorControl(image, options.clusterId, gates[MIRROR_VERSION]);
   const topics = topicControl(image, options, gates, partitions);
   return {
     alterMirror: (request) => mirrors.alter(request),
     syncMirrorTopics: (request) => syncMirrorTopics(request, image, topics.planner()),
     alterMirrorTopics: (request) => mirrorResponse(alterMirrorTopics(request, image)),
-    cutMirrorPartitions: (request) => mirrorResponse(cutMirrorPartitions(request, image)),
-    alterMirrorPartitions: (request) => alterMirrorPartitions(request, image),
+    cutMirrorPartitions: (request) => mirrorResponse(cutMirrorPartitions(request, image, wall())),
+    alterMirrorPartitions: (request) => alterMirrorPartitions(request, image, wall()),
   } satisfies Partial<Handlers>;
 }
 

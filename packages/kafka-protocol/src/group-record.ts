@@ -66,6 +66,8 @@ export const groupRecordTable = {
       isCopied: bool({ from: 4, default: false, tag: 1000, ignorable: true }),
       /** Another extension: the partition's leader epoch in this cluster in which the copy had reached the offset. */
       copiedInEpoch: int32({ from: 4, default: -1, tag: 1001, ignorable: true }),
+      /** A third one, for an offset that was committed here: the leader epoch then, if the partition has had a mirror. */
+      committedInEpoch: int32({ from: 4, default: -1, tag: 1002, ignorable: true }),
     },
   }),
   GroupMetadata: recordKind({

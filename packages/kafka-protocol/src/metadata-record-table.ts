@@ -79,7 +79,7 @@ const mirrorPartitionFields = {
   /** At most one entry. */
   faults: array({ reason: string(), offset: int64(), message: string() }),
   sourceEpochs: array({ leaderEpoch: int32(), startOffset: int64(), sourceEpoch: int32() }),
-  cuts: array({ leaderEpoch: int32(), offset: int64(), isReset: bool() }),
+  cuts: array({ leaderEpoch: int32(), offset: int64(), isReset: bool(), time: int64({ tag: 0 }) }),
 };
 
 const remoteTopicFields = {

@@ -42,6 +42,8 @@ export interface LogCut {
   readonly offset: Offset;
   /** The log is emptied and starts again at `offset`. Otherwise it is truncated there. */
   readonly isReset: boolean;
+  /** When the controller decided it, or 0 if that was an earlier version. */
+  readonly time: Timestamp;
 }
 
 /** The state of a partition that is, or once was, a copy of a partition in another cluster. It is immutable. */

@@ -64,7 +64,9 @@ test.for(kafkaVersions)('the first copy from Kafka %s, and a failback', async (v
   await produceLines(kafka.bootstrap, 'plain', lines('newer ', 1500));
   await mirror.ok(`create back --source ${kafka.bootstrap} --topics .* --adopt --yes`);
   await mirror.untilFault('back', 'plain', 'diverged');
-  const cuts = [{ topic: 'plain', partition: 0, cutOffset: end, endOffset: end! + 1000 }];
+  const cuts = [
+    { topic: 'plain', partition: 0, cutOffset: end, endOffset: end! + 1000, groups: [], groupsProblem: '' },
+  ];
   expect(JSON.parse(await mirror.ok('resync back plain --yes --json'))).toEqual({ isApplied: true, cuts });
   await mirror.untilEnds('back', 'plain', await endOffsets(kafka.bootstrap, 'plain', 6));
   expect(await mirror.ok('promote back --all')).toBe('promoted compacted, plain, transactional\n');

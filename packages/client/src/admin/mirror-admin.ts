@@ -16,6 +16,7 @@ import type {
   MirrorTopicDescription,
   ResumeMirrorOptions,
 } from './mirror-contract.ts';
+import { offsetsOfTopic } from './offsets-of-topic.ts';
 
 const { Mirrors } = methods;
 const [EARLIEST, LATEST] = [-2, -1];
@@ -152,11 +153,18 @@ export async function resyncMirror(
   checkOptions(options, { ...callOptions, validateOnly: true });
   const { validateOnly = false, ...call } = options;
   const [described] = await selectTopics(parts, name, { ...call, topics: [topic] }, () => true);
+  const diverged = described!.partitions.filter(({ fault }) => fault === 'diverged');
+  if (diverged.length === 0) return [];
+  const { offsets, problem: groupsProblem } = await offsetsOfTopic(parts, topic, call);
   const cuts: MirrorCut[] = [];
-  for (const { partition } of described!.partitions.filter(({ fault }) => fault === 'diverged')) {
+  for (const { partition } of diverged) {
     const request = { name, topic, partition, validateOnly };
-    const { cutOffset, endOffset } = await callOperation(parts, Mirrors.ResyncMirrorPartition, request, call);
-    cuts.push({ topic, partition, cutOffset, endOffset });
+    const cut = await callOperation(parts, Mirrors.ResyncMirrorPartition, request, call);
+    const lowered = offsets.filter(
+      (each) => each.partition === partition && each.offset > (cut.startsOver ? 0 : cut.cutOffset),
+    );
+    const groups = lowered.map(({ group }) => group).sort();
+    cuts.push({ topic, partition, cutOffset: cut.cutOffset, endOffset: cut.endOffset, groups, groupsProblem });
   }
   return cuts;
 }

@@ -229,8 +229,10 @@ export interface MirrorVerification extends TopicPartition {
   readonly difference: string;
   /** The offset of that difference, or -1. */
   readonly differenceOffset: number;
-  /** What could not be compared, or empty. */
+  /** What was not compared, such as the records that are not copied yet, or empty. */
   readonly note: string;
+  /** Why the copy falls short of the source by more than a lag, or empty: a fault, a pause, or a missing topic or partition. */
+  readonly incomplete: string;
 }
 
 /** The options of {@link Admin.promoteMirror}. */
@@ -259,4 +261,8 @@ export interface MirrorCut extends TopicPartition {
   readonly cutOffset: number;
   /** The end of the log before the cut. */
   readonly endOffset: number;
+  /** The consumer groups whose offset the cut lowers, so that they get the records that replace the discarded ones. */
+  readonly groups: readonly string[];
+  /** Why `groups` may be incomplete, or empty. The cut lowers the offsets of all groups anyway. */
+  readonly groupsProblem: string;
 }

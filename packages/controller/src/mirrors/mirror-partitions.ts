@@ -12,6 +12,7 @@ import {
   type ClusterImage,
   changeToRecord,
   isReadOnly,
+  type LogCut,
   type MirrorFault,
   type MirrorPartition,
   MirrorStart,
@@ -35,6 +36,7 @@ export function inNewEpoch(partition: PartitionRegistration, mirror: MirrorParti
 export function alterMirrorPartitions(
   request: messages.peer.AlterMirrorPartitionsRequest,
   image: ClusterImage,
+  time: Timestamp,
 ): Decision<messages.peer.AlterMirrorPartitionsResponse> {
   const records: MetadataRecord[] = [];
   const reports: Report[] = [];
@@ -52,7 +54,7 @@ export function alterMirrorPartitions(
     const isReset = update.resetOffset >= 0;
     records.push(
       isReset
-        ? inNewEpoch(partition, withCut(partition, mirror, update.resetOffset as Offset, true))
+        ? inNewEpoch(partition, withCut(partition, mirror, { offset: update.resetOffset as Offset, isReset, time }))
         : changeToRecord(partition, { mirror }),
     );
     if (update.fault !== undefined) {
@@ -86,6 +88,7 @@ function updated(before: MirrorPartition, update: Update): MirrorPartition {
 export function cutMirrorPartitions(
   { mirror: name, cuts }: messages.peer.CutMirrorPartitionsRequest,
   image: ClusterImage,
+  time: Timestamp,
 ): Outcome | ApiError {
   if (!image.mirrors.all.has(name)) return unknownMirror(name);
   const records: MetadataRecord[] = [];
@@ -105,7 +108,9 @@ export function cutMirrorPartitions(
     if (!isReadOnly(mirror)) return apiError(Errors.POLICY_VIOLATION, `${label} is promoted, and cannot be cut`);
     if (partition.leaderEpoch !== cut.leaderEpoch)
       return apiError(Errors.FENCED_LEADER_EPOCH, `${label} has changed since the cut was planned; run resync again`);
-    records.push(inNewEpoch(partition, withCut(partition, mirror, cut.offset as Offset, false)));
+    records.push(
+      inNewEpoch(partition, withCut(partition, mirror, { offset: cut.offset as Offset, isReset: false, time })),
+    );
     reports.push({ type: 'report', level: 'warn', message: 'a resync discards the end of a mirror partition', fields });
   }
   return { records, reports };
@@ -115,8 +120,7 @@ export function cutMirrorPartitions(
 function withCut(
   partition: PartitionRegistration,
   mirror: MirrorPartition,
-  offset: Offset,
-  isReset: boolean,
+  { offset, isReset, time }: Omit<LogCut, 'leaderEpoch'>,
 ): MirrorPartition {
   const leaderEpoch = (partition.leaderEpoch + 1) as LeaderEpoch;
   const kept = isReset ? [] : mirror.cuts.filter((cut) => cut.isReset || cut.offset < offset);
@@ -125,7 +129,7 @@ function withCut(
     fault: undefined,
     syncedAt: -1 as Timestamp,
     sourceEpochs: isReset ? [] : mirror.sourceEpochs.filter(({ startOffset }) => startOffset < offset),
-    cuts: [...kept, { leaderEpoch, offset, isReset }],
+    cuts: [...kept, { leaderEpoch, offset, isReset, time }],
   };
 }
 

@@ -159,7 +159,7 @@ test('a cut needs the leader epoch of its plan, and keeps the earlier cuts that 
   expect(cluster.cut(70, 2).error).toBe(Errors.NONE);
   expect(cluster.cut(60, 2).error).toBe(Errors.FENCED_LEADER_EPOCH);
   cluster.report({ resetOffset: 200 });
-  expect(cluster.partition().mirror!.cuts).toEqual([{ leaderEpoch: 4, offset: 200, isReset: true }]);
+  expect(cluster.partition().mirror!.cuts).toEqual([{ leaderEpoch: 4, offset: 200, isReset: true, time: cluster.now }]);
 });
 
 test('a mirror is deleted only after its topics are promoted, and they keep their promotion', () => {

@@ -91,6 +91,7 @@ function commitRecord(
   { partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata }: Partition,
   { wall }: Moment,
 ): GroupRecord {
+  const { mirror, leaderEpoch } = topic.partitions[partitionIndex]!;
   return groupRecords.make(
     'OffsetCommit',
     { group: groupId, topic: topic.name, partition: partitionIndex },
@@ -101,7 +102,7 @@ function commitRecord(
       commitTimestamp: wall,
       // No version of the OffsetCommit record has both `topicId` and `expireTimestamp`.
       ...(retentionTimeMs === -1
-        ? { topicId: topic.id }
+        ? { topicId: topic.id, ...(mirror && { committedInEpoch: leaderEpoch }) }
         : { expireTimestamp: Math.min(wall + retentionTimeMs, INT64_MAX) }),
     },
   );

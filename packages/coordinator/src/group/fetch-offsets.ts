@@ -42,10 +42,12 @@ function fetchedTopics(request: Request, version: number, offsets: OffsetStore, 
     const committed = offsets.committed(key);
     if (committed === undefined || !belongsToTopic(topic, committed)) return withoutOffset(partition);
     const { leaderEpoch, metadata } = committed;
+    const offset = effectiveOffset(topic, partition, committed);
     return {
       partitionIndex: partition,
-      committedOffset: effectiveOffset(topic, partition, committed),
-      committedLeaderEpoch: leaderEpoch,
+      committedOffset: offset,
+      // The epoch belongs to the record before the committed offset, which a cut has discarded.
+      committedLeaderEpoch: offset === committed.offset ? leaderEpoch : NO_EPOCH,
       metadata,
       errorCode: Errors.NONE,
     };

@@ -52,7 +52,8 @@ export class GroupSurvey {
       const of = (partition: number) => {
         const committed = partitions.get(partition);
         if (committed === undefined || committed.offset < 0 || !belongsToTopic(topic, committed)) return undefined;
-        return committed.isCopied ? { ...committed, offset: effectiveOffset(topic, partition, committed) } : committed;
+        const offset = effectiveOffset(topic, partition, committed);
+        return offset === committed.offset ? committed : { ...committed, offset };
       };
       yield { topic, of };
     }

@@ -38,7 +38,7 @@ export class LeaderChecks {
   /** The controller accepts the cut only in the leader epoch in which it was found (MI3). */
   async resync(
     request: messages.client.ResyncMirrorPartitionRequest,
-  ): Promise<{ readonly cutOffset: number; readonly endOffset: number }> {
+  ): Promise<Omit<messages.client.ResyncMirrorPartitionResponse, 'error' | 'message'>> {
     const { name: mirror, partition, validateOnly } = request;
     const pair = await PartitionPair.open(this.#host, request);
     const { topic, leaderEpoch, replica } = pair;
@@ -55,7 +55,7 @@ export class LeaderChecks {
     const offset = common < replica.log.cleaned.gapsBelow ? 0 : common;
     const cuts = [{ topicId: uuidToBytes(topic.topicId), partition, leaderEpoch, offset }];
     if (!validateOnly) await callController(this.#host, methods.Controller.CutMirrorPartitions, { mirror, cuts });
-    return { cutOffset: Math.max(offset, bounds.start), endOffset };
+    return { cutOffset: Math.max(offset, bounds.start), endOffset, startsOver: offset === 0 };
   }
 
   close(): void {

@@ -2049,6 +2049,10 @@ export interface VerifyMirrorPartitionResponse {
   differenceOffset: number;
   /** what could not be compared */
   note: string;
+  /** why the copy lacks records and does not catch up; empty: it does */
+  incomplete: string;
+  /** the topic's number of partitions on the source; 0: unknown, or the topic is promoted */
+  sourcePartitions: number;
 }
 export const VerifyMirrorPartitionResponse = message<VerifyMirrorPartitionResponse>('VerifyMirrorPartitionResponse', [
   [1, 'error', 'int32'],
@@ -2061,6 +2065,8 @@ export const VerifyMirrorPartitionResponse = message<VerifyMirrorPartitionRespon
   [8, 'difference', 'string'],
   [9, 'differenceOffset', 'int64'],
   [10, 'note', 'string'],
+  [11, 'incomplete', 'string'],
+  [12, 'sourcePartitions', 'int32'],
 ]);
 
 export interface ResyncMirrorPartitionRequest {
@@ -2083,12 +2089,15 @@ export interface ResyncMirrorPartitionResponse {
   cutOffset: number;
   /** the end of the log before the cut */
   endOffset: number;
+  /** the logs have nothing in common, so all of the source's records are copied */
+  startsOver: boolean;
 }
 export const ResyncMirrorPartitionResponse = message<ResyncMirrorPartitionResponse>('ResyncMirrorPartitionResponse', [
   [1, 'error', 'int32'],
   [2, 'message', 'string'],
   [3, 'cutOffset', 'int64'],
   [4, 'endOffset', 'int64'],
+  [5, 'startsOver', 'bool'],
 ]);
 
 export interface DescribeSourceAclsRequest {

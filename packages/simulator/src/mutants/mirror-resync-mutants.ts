@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const test = 'simulator/src/source/mirror-resync.test.ts';
 
-/** Bugs in the cut with which a resync discards the end of a mirror partition. */
+/** Bugs in the cuts of a mirror partition, and in what else keeps two histories apart. */
 export const mirrorResyncMutants: readonly Mutant[] = [
   {
     id: 310,
@@ -23,5 +23,63 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     name: 'a promotion goes by the high watermark, although an in-sync replica has started over',
     edits: [{ file: 'mirror/src/fetch/mirror-fetchers.ts', from: 'copy.isHighWatermarkReplicated ?', to: 'true ?' }],
     test,
+  },
+  {
+    id: 313,
+    name: 'an adopted log without records continues at its own end',
+    edits: [
+      { file: 'mirror/src/fetch/source-check.ts', from: 'if (!copy.hasAdoptedEnd) return', to: 'if (true) return' },
+    ],
+    test,
+  },
+  {
+    id: 314,
+    name: 'a log that the mirror has positioned counts as adopted',
+    edits: [
+      { file: 'mirror/src/fetch/partition-copy.ts', from: 'cuts.at(-1)?.offset !== endOffset', to: 'cuts.length >= 0' },
+    ],
+    test,
+  },
+  {
+    id: 315,
+    name: 'a cut leaves the offsets that were committed here above it',
+    edits: [
+      {
+        file: 'coordinator/src/group/effective-offset.ts',
+        from: 'cut.leaderEpoch > committed.committedInEpoch',
+        to: 'false',
+      },
+    ],
+    test,
+  },
+  {
+    id: 316,
+    name: 'a cut lowers the offsets that were committed after it',
+    edits: [
+      {
+        file: 'coordinator/src/group/effective-offset.ts',
+        from: 'cut.leaderEpoch > committed.committedInEpoch',
+        to: 'true',
+      },
+    ],
+    test,
+  },
+  {
+    id: 317,
+    name: 'every cluster counts its producer ids from 0',
+    edits: [
+      {
+        file: 'controller/src/producer-id-control.ts',
+        from: 'Math.max(image.nextProducerId, lowest)',
+        to: 'image.nextProducerId',
+      },
+    ],
+    test: 'simulator/src/source/mirror-promotion.test.ts',
+  },
+  {
+    id: 318,
+    name: 'a stalled partition holds up the others of its fetcher',
+    edits: [{ file: 'mirror/src/fetch/backlog-limits.ts', from: 'backlog.waitedMs < STALLED_AFTER_MS', to: 'true' }],
+    test: 'simulator/src/source/mirror-copying.test.ts',
   },
 ];

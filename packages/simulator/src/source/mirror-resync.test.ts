@@ -139,3 +139,28 @@ test('a log that is empty because the mirror starts at the latest offset stays t
     await s.caughtUp(PLAIN);
     expect(await s.read(PLAIN)).toEqual(['2:c']);
   }));
+
+test('a resync names the groups that have read discarded records, and lowers only their earlier commits', () =>
+  runScenario('ids', async (s) => {
+    const commit = (group: string, offset: number) =>
+      s.admin.alterGroupOffsets(group, [{ topic: PLAIN, partition: 0, offset }]);
+    const offsetOf = async (group: string) => (await s.admin.groupOffsets(group))[0]!.offset;
+    await splitHistory(s);
+    await adopt(s);
+    await s.faultOf(PLAIN);
+    await commit('ahead', 4);
+    await commit('behind', 2);
+    const cuts = [{ cutOffset: 2, endOffset: 4, groups: ['ahead'] }];
+    const preview = await s.admin.resyncMirror('back', PLAIN, { validateOnly: true });
+    const applied = await s.admin.resyncMirror('back', PLAIN);
+    await s.caughtUp(PLAIN);
+    expect([await offsetOf('ahead'), await offsetOf('behind')]).toEqual([2, 2]);
+    expect([preview, applied]).toMatchObject([cuts, cuts]);
+
+    await commit('behind', 4);
+    await s.admin.failOverMirror('back');
+    await s.produce(PLAIN, 1, 0);
+    await commit('later', 6);
+    await s.powerCycle(s.world.members);
+    expect([await offsetOf('ahead'), await offsetOf('behind'), await offsetOf('later')]).toEqual([2, 4, 6]);
+  }));

@@ -31,6 +31,12 @@ export async function run(
     cutOffset < endOffset ? `${cutOffset} to ${endOffset - 1}` : 'none',
   ]);
   printTable([['topic', 'partition', 'discarded offsets'], ...rows]);
+  for (const { partition, groups } of cuts.filter(({ groups }) => groups.length > 0))
+    printLine(
+      `${topic}-${partition}: these groups go back to the cut, so restart their consumers after it: ${groups.join(', ')}`,
+    );
+  const { groupsProblem } = cuts[0]!;
+  if (groupsProblem !== '') printLine(`other groups may go back too: ${groupsProblem}`);
   printLine(
     yes
       ? 'the records are discarded, and copying continues'
