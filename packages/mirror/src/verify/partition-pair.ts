@@ -20,8 +20,11 @@ export interface Bounds {
   readonly end: number;
   readonly sourceStart: number;
   readonly sourceEnd: number;
+  readonly sourcePartitions: number;
 }
 
+/** The estimate for a log that has all its records in tiered storage. */
+const USUAL_RECORD_BYTES = 1024;
 const DOWNLOAD_WAIT_MS = 25;
 const DOWNLOAD_WAITS_MAX = 400;
 
@@ -54,13 +57,14 @@ export class PartitionPair {
   /** The number of offsets that take about this many bytes here. */
   offsetsIn(bytes: number): number {
     const { log } = this.replica;
-    return Math.ceil(((log.endOffset - log.startOffset) * bytes) / Math.max(1, log.bytes));
+    if (log.bytes === 0) return Math.ceil(bytes / USUAL_RECORD_BYTES);
+    return Math.ceil(((log.endOffset - log.startOffset) * bytes) / log.bytes);
   }
 
   /** Returns a sentence instead if the source's topic is not the one that was copied. */
   async bounds(): Promise<Bounds | string> {
     const { topicId, name, state, sourceName } = this.topic;
-    const { partition, log } = this.replica;
+    const { partition } = this.replica;
     this.#checkLeadership();
     // This end is read first, so that a healthy source's end cannot be lower.
     const latest = this.replica.latestOffset();
@@ -70,10 +74,17 @@ export class PartitionPair {
     const metadata = await this.#client.metadata([sourceName]);
     const problem = sourceTopicProblem(metadata, this.topic);
     if (problem !== undefined) return problem;
-    if (partition >= metadata.topics.get(sourceName)!.partitions.length) return 'the source has no such partition';
+    const sourcePartitions = metadata.topics.get(sourceName)!.partitions.length;
+    if (partition >= sourcePartitions) return 'the source has no such partition';
     const [sourceStart] = await listOffsets(this.#client, [this.#source], EARLIEST);
     const [sourceEnd] = await listOffsets(this.#client, [this.#source], LATEST);
-    return { start: log.startOffset, end, sourceStart: sourceStart!, sourceEnd: sourceEnd! };
+    return {
+      start: this.replica.logStartOffset,
+      end,
+      sourceStart: sourceStart!,
+      sourceEnd: sourceEnd!,
+      sourcePartitions,
+    };
   }
 
   /** Each read returns about `readBytes`. It throws OFFSET_OUT_OF_RANGE if a log no longer has the offset. */
@@ -90,6 +101,7 @@ export class PartitionPair {
   }
 
   async #readLocal(from: number, bytes: number): Promise<Buffer> {
+    if (this.replica.remote !== undefined && from < this.replica.log.startOffset) return this.#readRemote(from, bytes);
     const chunk = await this.replica.log.reader.readFromDisk!(from as Offset, bytes).catch(({ message }: IoError) => {
       throw new InvalidBatchError(from, `the log here cannot be read at offset ${from}: ${message}`);
     });
@@ -97,6 +109,24 @@ export class PartitionPair {
     if (chunk === undefined)
       throw new MirrorError(Errors.OFFSET_OUT_OF_RANGE, `offset ${from} is no longer in the log`);
     return chunk.bytes;
+  }
+
+  /** A promoted topic may have moved its copied records to tiered storage. */
+  async #readRemote(from: number, bytes: number): Promise<Buffer> {
+    for (let waits = 0; ; waits++) {
+      this.#checkLeadership();
+      const { remote, logStartOffset } = this.replica;
+      if (remote === undefined || from < logStartOffset)
+        throw new MirrorError(Errors.OFFSET_OUT_OF_RANGE, `offset ${from} is no longer in the log`);
+      const read = remote.read(from as Offset, bytes, true, false);
+      if (read.kind === 'served' && read.bytes > 0) return Buffer.concat(read.batches);
+      if (waits >= DOWNLOAD_WAITS_MAX)
+        throw new MirrorError(
+          Errors.KAFKA_STORAGE_ERROR,
+          `cannot read offset ${from} of ${this.topic.name} from tiered storage; run moldau storage status`,
+        );
+      await this.#client.sleep(DOWNLOAD_WAIT_MS);
+    }
   }
 
   async #readSource(from: number, bytes: number, isCompacted: boolean): Promise<Buffer> {

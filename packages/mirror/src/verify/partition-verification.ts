@@ -4,6 +4,7 @@ import type { messages } from '@moldau/rpc';
 import { MirrorError } from '../mirror-error.ts';
 import { type Difference, LogComparison } from './log-comparison.ts';
 import type { Bounds, PartitionPair } from './partition-pair.ts';
+import { uncompared } from './uncompared.ts';
 import { UnmatchedKeys } from './unmatched-keys.ts';
 
 export type VerificationProgress = Omit<messages.client.VerifyMirrorPartitionResponse, 'error' | 'message'>;
@@ -20,7 +21,7 @@ export class PartitionVerification {
   #pass: { readonly bounds: Bounds; readonly comparison: LogComparison; readonly keys?: UnmatchedKeys } | undefined;
   #progress: VerificationProgress = {
     ...{ isDone: false, fromOffset: -1, toOffset: -1, position: -1, bytes: 0 },
-    ...{ difference: '', differenceOffset: -1, note: '' },
+    ...{ difference: '', differenceOffset: -1, note: '', incomplete: '', sourcePartitions: 0 },
   };
   #earlierBytes = 0;
   #failures = 0;
@@ -102,6 +103,18 @@ export class PartitionVerification {
   #finish(difference: Difference | undefined, note = ''): VerificationProgress {
     const { message = '', offset = -1 } = difference ?? {};
     this.#progress = { ...this.#progress, isDone: true, difference: message, differenceOffset: offset, note };
+    if (this.#pass === undefined) return this.#progress;
+    const { bounds } = this.#pass;
+    const { state, partitions } = this.#pair.topic;
+    const { notes, incomplete } = uncompared(bounds, state, partitions[this.#pair.replica.partition]?.mirror?.fault);
+    // Like its records, a partition that the source adds after the promotion is not meant to be copied.
+    const sourcePartitions = state === 'promoted' ? 0 : bounds.sourcePartitions;
+    this.#progress = {
+      ...this.#progress,
+      note: [...notes, note].filter(Boolean).join('; '),
+      incomplete,
+      sourcePartitions,
+    };
     return this.#progress;
   }
 }

@@ -311,3 +311,20 @@ test('an adopted log diverges if the source has compacted away the offsets of it
     await s.caughtUp(COMPACTED);
     expect(await s.read(COMPACTED)).toEqual(['0:1', '2:2']);
   }));
+
+test('a comparison names the records before the start and the lag, and only a fault makes the copy incomplete', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['a', 'b']);
+    await s.createMirror({ start: 'latest', maxRate: 10 });
+    await s.caughtUp(PLAIN);
+    s.write(log, ['c']);
+    await s.caughtUp(PLAIN);
+    s.write(log, ['d']); // The rate limit holds it back for several seconds.
+    const verify = async () => (await s.admin.verifyMirror(MIRROR, { full: true }))[0]!;
+    expect(await verify()).toMatchObject({ difference: '', incomplete: '' });
+    expect((await verify()).note).toMatch(/^offsets 0 to 1 .* starts after them; offsets 3 to 3 .* not copied yet$/);
+    log.batches[3]!.stored![16] = 1;
+    await s.faultOf(PLAIN);
+    expect(await verify()).toMatchObject({ difference: '', incomplete: expect.stringContaining('old-format') });
+  }));

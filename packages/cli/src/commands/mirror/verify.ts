@@ -29,13 +29,17 @@ export async function run(args: Arguments<typeof options, SelectionWords>): Prom
   const partitions = await cluster.admin.verifyMirror(args.name, request);
   bar.end();
   const different = partitions.filter(({ difference }) => difference !== '').length;
-  if (args.json) printJson({ isEqual: different === 0, partitions });
+  const incomplete = partitions.filter((result) => result.incomplete !== '').length;
+  const isEqual = different + incomplete === 0;
+  if (args.json) printJson({ isEqual, partitions });
   else {
-    for (const { topic, partition, difference, note } of partitions)
-      if (difference || note) printLine(`${topic}-${partition}: ${difference || note}`);
+    for (const { topic, partition, ...result } of partitions)
+      for (const line of [result.difference, result.incomplete, result.note].filter(Boolean))
+        printLine(`${topic}-${partition}: ${line}`);
     const bytes = formatByteSize(partitions.reduce((sum, { bytes }) => sum + bytes, 0));
-    const outcome = different === 0 ? 'no differences' : `differences in ${different}`;
+    const failure = different > 0 ? `differences in ${different}` : `the copy is incomplete in ${incomplete}`;
+    const outcome = isEqual ? 'no differences' : failure;
     printLine(`compared ${bytes} in ${partitions.length} partitions: ${outcome}`);
   }
-  return different === 0 ? 0 : Exit.failed;
+  return isEqual ? 0 : Exit.failed;
 }
