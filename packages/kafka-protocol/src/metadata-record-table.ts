@@ -32,6 +32,7 @@ const nodeGoalsFields = {
   voterGoal: int8(),
   formerDirectoryIds: array(uuid(), { tag: 0 }),
   acceptedLosses: array({ topicId: uuid(), partitions: array(int32()) }, { tag: 1 }),
+  supersededDirectoryIds: array(uuid(), { tag: 2 }),
 };
 
 const recoveryFields = {

@@ -97,7 +97,7 @@ export class ClusterImage {
   get voters(): readonly QuorumVoter[] | undefined {
     return this.#voters;
   }
-  /** Undefined until the cluster has `operations.version`. */
+  /** Undefined in an upgraded cluster until it has `operations.version`. */
   get quorum(): QuorumIdentity | undefined {
     return this.#quorum;
   }
@@ -241,7 +241,7 @@ export class ClusterImage {
         break;
       case 'UnregisterBrokerRecord':
         this.#setBroker(record.brokerId as NodeId, undefined, delta);
-        this.#retireId(record.brokerId as NodeId);
+        this.#retireId(record.brokerId as NodeId, delta);
         break;
       case 'BrokerRegistrationChangeRecord':
         this.#changeBroker(record.brokerId, record.brokerEpoch, delta, {
@@ -307,7 +307,10 @@ export class ClusterImage {
     this.#remote.replay(record, delta);
   }
 
-  #retireId(id: NodeId): void {
+  #retireId(id: NodeId, delta: ImageDelta | undefined): void {
+    const goals = this.#nodeGoals.get(id);
+    const isFree = !this.#brokers.has(id) && !this.#controllers.has(id);
+    if (isFree && goals?.supersededDirectoryIds.length) this.#setGoals({ ...goals, supersededDirectoryIds: [] }, delta);
     if (hasOperations(this) && !this.#usedNodeIds.has(id)) this.#usedNodeIds.set(id, ZERO_UUID);
   }
 
@@ -378,7 +381,7 @@ export class ClusterImage {
     else this.#controllers.set(id, controllerFromRecord(record));
     const after = this.#controllers.get(id);
     this.#keepFormerDirectories(id, before && [before.directoryId], after && [after.directoryId], delta);
-    if (!this.#controllers.has(id)) this.#retireId(id);
+    if (!this.#controllers.has(id)) this.#retireId(id, delta);
     delta?.noteCluster();
   }
 

@@ -14,6 +14,7 @@ export { type ControllerRegistration, controllerToRecord } from './controller-re
 export { CORDONED_LOG_DIRS, isCordonedPath, isSamePath, unknownLogDir } from './cordoned-log-dirs.ts';
 export { credentialToRecord, type UserCredential } from './credential-image.ts';
 export { drawRemoteId } from './draw-remote-id.ts';
+export { drillClusterId, isDrill } from './drill-cluster-id.ts';
 export {
   cannotRead,
   type Feature,
@@ -81,7 +82,10 @@ export {
   isDecommissioning,
   isDrained,
   isInMaintenance,
+  isSuperseded,
   mayReceiveReplicas,
+  supersede,
+  supersededAdvice,
 } from './node-goal-queries.ts';
 export { goalsToRecord, type Maintenance, type NodeGoals, noGoals } from './node-goals.ts';
 export { nodeSetting } from './node-setting.ts';
@@ -97,7 +101,7 @@ export {
 } from './partition-registration.ts';
 export { peerAddress, peerEndpoint } from './peer-address.ts';
 export { quorumClusterId } from './quorum-cluster-id.ts';
-export { type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
+export { awaitsLateFounders, type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
 export { decodeVotersBatch, encodeVotersBatch, type QuorumVoter } from './quorum-voters.ts';
 export { type RecoveryReport, recoveryRecord } from './recovery-report.ts';
 export {

@@ -6,6 +6,9 @@ import { CORDONED_LOG_DIRS, isCordonedPath } from './cordoned-log-dirs.ts';
 import { hasOperations } from './features.ts';
 import { goalsToRecord, type NodeGoals, noGoals } from './node-goals.ts';
 
+/** A node without a persistent disk has a new directory at each start, so the list needs a limit. */
+const SUPERSEDED_MAX = 32;
+
 export function goalsOf(image: ClusterImage, id: NodeId): NodeGoals {
   return image.nodeGoals.get(id) ?? noGoals(id);
 }
@@ -22,6 +25,23 @@ export function isDecommissioning(image: ClusterImage, id: NodeId): boolean {
 /** Whether the node was decommissioned with this directory (O3). */
 export function isBanned(image: ClusterImage, id: NodeId, directoryId: Uuid): boolean {
   return image.nodeGoals.get(id)?.bannedDirectoryIds.includes(directoryId) ?? false;
+}
+
+/** Whether another directory has taken this one's place as that node (R38). */
+export function isSuperseded(image: ClusterImage, id: NodeId, directoryId: Uuid): boolean {
+  return image.nodeGoals.get(id)?.supersededDirectoryIds.includes(directoryId) ?? false;
+}
+
+/** The record that supersedes these directories, if there are any. It belongs to the registration of their successor. */
+export function supersede(image: ClusterImage, id: NodeId, directoryIds: readonly Uuid[]): MetadataRecord[] {
+  if (directoryIds.length === 0) return [];
+  const all = new Set([...goalsOf(image, id).supersededDirectoryIds, ...directoryIds]);
+  return [changeGoals(image, id, { supersededDirectoryIds: [...all].slice(-SUPERSEDED_MAX) })];
+}
+
+/** Tells an operator how to deal with a superseded directory. */
+export function supersededAdvice(id: number): string {
+  return `if its data is not needed, stop it; to go back to it, stop the other node ${id} and run: moldau node recommission ${id}`;
 }
 
 /** Whether the node holds a grant, and so may stop at any moment. A request that still waits is no grant (O10). */

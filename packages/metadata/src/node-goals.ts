@@ -34,6 +34,8 @@ export interface NodeGoals {
   readonly bannedDirectoryIds: readonly Uuid[];
   /** The directories that lost their registration during the decommission. Its end bans them too (O3). */
   readonly formerDirectoryIds: readonly Uuid[];
+  /** The directories whose place another one has taken, oldest first. They return only with an operator's consent (R38). */
+  readonly supersededDirectoryIds: readonly Uuid[];
   readonly maintenance: Maintenance | undefined;
   /** `reassign drain` emptied the broker, so the balancer moves nothing to it (O7). */
   readonly drained: boolean;
@@ -49,6 +51,7 @@ export function noGoals(id: NodeId): NodeGoals {
     acceptedLosses: new Map(),
     bannedDirectoryIds: [],
     formerDirectoryIds: [],
+    supersededDirectoryIds: [],
     maintenance: undefined,
     drained: false,
     voterGoal: undefined,
@@ -57,11 +60,12 @@ export function noGoals(id: NodeId): NodeGoals {
 
 /** False for goals that equal `noGoals`, which the image does not store. */
 export function hasAnyGoal(goals: NodeGoals): boolean {
-  const { decommissioning, bannedDirectoryIds, maintenance, drained, voterGoal } = goals;
-  return decommissioning || drained || bannedDirectoryIds.length > 0 || (maintenance ?? voterGoal) !== undefined;
+  const { decommissioning, bannedDirectoryIds, supersededDirectoryIds, maintenance, drained, voterGoal } = goals;
+  const excludesDirectories = bannedDirectoryIds.length + supersededDirectoryIds.length > 0;
+  return decommissioning || drained || excludesDirectories || (maintenance ?? voterGoal) !== undefined;
 }
 
-/** The record that replaces all goals of one node. It needs `operations.version` 1. */
+/** The record that replaces all goals of one node. All but the superseded directories need `operations.version` 1. */
 export function goalsToRecord(goals: NodeGoals): MetadataRecordOf<'NoOpRecord'> {
   const { id, maintenance, voterGoal, ...others } = goals;
   const entry = {
@@ -83,6 +87,7 @@ export function goalsFromRecord(entry: GoalsEntry): NodeGoals {
     acceptedLosses: new Map(entry.acceptedLosses.map(({ topicId, partitions }) => [topicId as TopicId, partitions])),
     bannedDirectoryIds: entry.bannedDirectoryIds,
     formerDirectoryIds: entry.formerDirectoryIds,
+    supersededDirectoryIds: entry.supersededDirectoryIds,
     maintenance: maintenance && {
       granted: maintenance.granted,
       requestedAt: maintenance.requestedAt as Offset,

@@ -121,6 +121,7 @@ const goals: NodeGoals = {
   acceptedLosses: new Map([[uuid('t') as TopicId, [0, 2]]]),
   bannedDirectoryIds: [uuid('b')],
   formerDirectoryIds: [uuid('f')],
+  supersededDirectoryIds: [uuid('s')],
   maintenance: {
     granted: true,
     requestedAt: 5 as Offset,

@@ -6,7 +6,13 @@ import { beginQuorumEpoch, pingIfDue } from './membership/ping.ts';
 import { keyText } from './membership/voter-set.ts';
 import { type FetchSnapshotRequest, isSent, type QuorumFetchRequest } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
-import { progressOfNode, progressOfVoter, recordFetch, releaseFetch } from './replica-progress.ts';
+import {
+  forgetReplacedObservers,
+  progressOfNode,
+  progressOfVoter,
+  recordFetch,
+  releaseFetch,
+} from './replica-progress.ts';
 import { resign } from './resigned.ts';
 import { type Leader, NEVER, type ReplicaProgress } from './role.ts';
 
@@ -61,6 +67,7 @@ function announceEpoch(quorum: QuorumState, role: Leader, now: Instant): void {
   for (const [id, address] of registeredObservers(quorum)) {
     if (isSilent(progressOfNode(role, id))) quorum.send(id, beginQuorumEpoch(quorum, undefined), address);
   }
+  forgetReplacedObservers(quorum, role, now);
   for (const [key, { id, directoryId, lastFetch }] of role.replicas) {
     if (!voters.has(id, directoryId) && now - lastFetch > OBSERVER_SESSION_MS) role.replicas.delete(key);
   }

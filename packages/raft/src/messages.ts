@@ -93,6 +93,7 @@ export interface EndQuorumEpochRequest extends BaseMessage {
   readonly clusterId: Uuid;
   readonly epoch: LeaderEpoch;
   readonly leaderId: NodeId;
+  readonly leaderAddress?: string | undefined;
   /** Ordered by log end offset, largest first. */
   readonly preferredSuccessors: readonly NodeId[];
 }
@@ -117,6 +118,8 @@ export interface QuorumFetchRequest extends BaseMessage {
   readonly maxBytes: number;
   /** The replica's peer address, if it can be a voter. */
   readonly replicaAddress?: string | undefined;
+  /** Differs with each start of the replica's process. The transport adds it. */
+  readonly incarnationId?: Uuid | undefined;
   /** No older version can run on the replica's directory any more (R26). */
   readonly acceptsVoterRecords?: boolean | undefined;
 }

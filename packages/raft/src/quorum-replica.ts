@@ -1,5 +1,7 @@
 import { Errors, type IoDone, invariant, type LeaderEpoch, MachineHost, type NodeId, type Offset } from '@moldau/core';
 import { fetchPosition } from './fetch-position.ts';
+import { mayBeDuplicate } from './membership/duplicate-process.ts';
+import { DuplicateWatch } from './membership/duplicate-watch.ts';
 import { ForeignNodes } from './membership/foreign-nodes.ts';
 import {
   checkVoterChange,
@@ -42,6 +44,7 @@ export class QuorumReplica {
   /** Why the last fetched records were rejected. A repeated reason is not logged again. */
   #rejected: string | undefined;
   readonly #foreignNodes: ForeignNodes;
+  readonly #duplicates: DuplicateWatch;
   #closed = false;
 
   constructor(options: QuorumOptions, ports: QuorumPorts) {
@@ -53,6 +56,7 @@ export class QuorumReplica {
     this.#host = new MachineHost<RaftInput, RaftEffect>(this.#node, ports, (effect) => this.#perform(effect));
     this.activity = new QuorumActivity(this.#node.state, ports.clock);
     this.#foreignNodes = new ForeignNodes(this.#node.state, ports.logger);
+    this.#duplicates = new DuplicateWatch(this.#node.state, ports);
     this.#copier = new SnapshotCopier(log);
     log.onFlushed(() => this.#host.handle({ type: 'logAdvanced' }));
     transport.onBroken((node) => this.#host.handle({ type: 'broken', node }));
@@ -135,9 +139,17 @@ export class QuorumReplica {
    */
   handle(request: RaftRequest, reply: Reply): void {
     const call = this.#nextCall++;
-    this.#calls.set(call, reply);
+    this.#calls.set(call, (response) => {
+      if (response.error === Errors.DUPLICATE_VOTER) this.#duplicates.noteRequest(request);
+      reply(response);
+    });
     this.#foreignNodes.noteRequest(request);
     this.#host.handle({ type: 'request', call, request });
+  }
+
+  /** Whether `handle` would reject the request now, because another process may run under its sender's key (R37). */
+  mayBeDuplicate(request: RaftRequest): boolean {
+    return mayBeDuplicate(this.#node.state, request, this.#ports.clock.now());
   }
 
   /**
@@ -236,6 +248,7 @@ export class QuorumReplica {
       request.type === 'fetch' ? { ...request, highWatermark: this.#atMostApplied(request.highWatermark) } : request;
     const done = (response: RaftResponse | undefined) => {
       if (response !== undefined) this.#foreignNodes.noteResponse(to, address, response);
+      if (response !== undefined && !this.#closed) this.#duplicates.noteResponse(response);
       this.#host.handle({ type: 'response', from: to, request, response });
     };
     this.#ports.transport.send(to, stamped, done, address);

@@ -12,6 +12,7 @@ import {
 } from './follower.ts';
 import { handleFetch, handleFetchSnapshot, pollLeader } from './leader.ts';
 import { learnEpoch } from './learn-epoch.ts';
+import { mayBeDuplicate, rejectDuplicate } from './membership/duplicate-process.ts';
 import { handlePingResponse } from './membership/ping.ts';
 import { historyMismatch } from './membership/quorum-id.ts';
 import {
@@ -143,6 +144,7 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
     }
     const mismatch = historyMismatch(state, request.quorumId);
     if (mismatch !== undefined) return baseResponse(state, request, mismatch);
+    if (mayBeDuplicate(state, request, now)) return rejectDuplicate(state, request, now);
     noteSenderAddress(state, request);
     if (request.type === 'vote') return vote(state, request, now);
     if (request.epoch < state.epoch) return baseResponse(state, request, Errors.FENCED_LEADER_EPOCH);

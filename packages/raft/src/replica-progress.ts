@@ -21,6 +21,11 @@ export function progressOfNode({ replicas }: Leader, id: NodeId): ReplicaProgres
   return newest;
 }
 
+/** Whether the replica has fetched within the fetch timeout. */
+export function isFetching({ settings }: QuorumState, { lastFetch }: ReplicaProgress, now: Instant): boolean {
+  return now - lastFetch <= settings.fetchTimeoutMs;
+}
+
 /** Records a fetch. `logEndOffset` is NO_OFFSET unless the replica's log is a prefix of the leader's. */
 export function recordFetch(
   quorum: QuorumState,
@@ -31,6 +36,12 @@ export function recordFetch(
 ): ReplicaProgress {
   const key = keyText(request.replicaId, request.replicaDirectoryId);
   const replica = role.replicas.get(key) ?? addReplica(quorum, role, request, now);
+  if (request.incarnationId !== replica.incarnationId) {
+    const hasReturned = request.incarnationId === replica.formerIncarnationId;
+    replica.hasDuplicate = hasReturned && isFetching(quorum, replica, now);
+    replica.formerIncarnationId = replica.incarnationId;
+    replica.incarnationId = request.incarnationId;
+  }
   const { endOffset } = quorum.log;
   if (logEndOffset >= endOffset) replica.lastCaughtUp = now;
   else if (logEndOffset >= replica.leaderEndOffset) replica.lastCaughtUp = replica.lastFetch;
@@ -47,15 +58,20 @@ export function recordFetch(
   return replica;
 }
 
-/** A new directory id means a new disk. The id's previous replica is forgotten, unless its key is a voter. */
+/**
+ * A new directory id means a new disk, so an observer that has fallen silent is forgotten once its id fetches with another
+ * directory. Two that both fetch are both served, because each would otherwise end the other's long poll.
+ */
+export function forgetReplacedObservers(quorum: QuorumState, role: Leader, now: Instant): void {
+  for (const [key, replica] of role.replicas) {
+    if (isFetching(quorum, replica, now) || replica.directoryId === quorum.voters.get(replica.id)?.directoryId)
+      continue;
+    if (progressOfNode(role, replica.id) !== replica) role.replicas.delete(key);
+  }
+}
+
 function addReplica(quorum: QuorumState, role: Leader, request: QuorumFetchRequest, now: Instant): ReplicaProgress {
   const { replicaId: id, replicaDirectoryId: directoryId } = request;
-  for (const [key, other] of role.replicas) {
-    if (other.id !== id || other.directoryId === quorum.voters.get(id)?.directoryId) continue;
-    role.replicas.delete(key);
-    releaseFetch(quorum, role, key);
-    role.waiting.delete(key);
-  }
   const replica: ReplicaProgress = {
     id,
     directoryId,
@@ -67,11 +83,15 @@ function addReplica(quorum: QuorumState, role: Leader, request: QuorumFetchReque
     sentHighWatermark: 0 as Offset,
     acceptsVoterRecords: false,
     address: undefined,
+    incarnationId: request.incarnationId,
+    formerIncarnationId: undefined,
+    hasDuplicate: false,
     ping: undefined,
     lastPing: undefined,
     lastReached: undefined,
   };
   role.replicas.set(keyText(id, directoryId), replica);
+  forgetReplacedObservers(quorum, role, now);
   return replica;
 }
 

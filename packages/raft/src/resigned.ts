@@ -10,7 +10,7 @@ const SUCCESSOR_STAGGER_MS = 50;
 
 /** Resigns immediately and sends EndQuorumEpoch, which lists the most up-to-date voters first and `avoided` last. */
 export function resign(quorum: QuorumState, role: Leader, now: Instant, avoided: readonly NodeId[] = []): void {
-  const { clusterId, nodeId } = quorum.settings;
+  const { clusterId, nodeId, membership } = quorum.settings;
   const position = (id: NodeId) => progressOfVoter(role, quorum.voters, id)?.logEndOffset ?? -1;
   const penalty = (id: NodeId) => (avoided.includes(id) ? 1 : 0);
   const preferredSuccessors = quorum.otherVoters.sort((a, b) => penalty(a) - penalty(b) || position(b) - position(a));
@@ -19,7 +19,8 @@ export function resign(quorum: QuorumState, role: Leader, now: Instant, avoided:
   becomeResigned(quorum, now, held);
   for (const voter of preferredSuccessors) {
     const { epoch } = quorum;
-    quorum.send(voter, { type: 'endQuorumEpoch', clusterId, epoch, leaderId: nodeId, preferredSuccessors });
+    const leader = { leaderId: nodeId, ...(membership && { leaderAddress: membership.address }) };
+    quorum.send(voter, { type: 'endQuorumEpoch', clusterId, epoch, ...leader, preferredSuccessors });
   }
 }
 

@@ -103,9 +103,14 @@ export interface ReplicaProgress {
   applied: Offset;
   /** The high watermark last sent to the replica. A waiting fetch returns early only for a higher one. */
   sentHighWatermark: Offset;
-  /** These two are from the last fetch. */
+  /** These three are from the last fetch. */
   acceptsVoterRecords: boolean;
   address: string | undefined;
+  incarnationId: Uuid | undefined;
+  /** The process that fetched under this key before the present one. */
+  formerIncarnationId: Uuid | undefined;
+  /** The present process was taken for dead when another one fetched, and has then fetched again (R37). */
+  hasDuplicate: boolean;
   /** The ping in flight to `address`, and when the last one was sent. */
   ping: RaftRequest | undefined;
   lastPing: Instant | undefined;

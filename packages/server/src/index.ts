@@ -9,5 +9,6 @@ export { callPeer } from './peer-call.ts';
 export { QuorumRecovery, type RecoverySummary } from './recovery/quorum-recovery.ts';
 export { nodesText, RecoveryFailure } from './recovery/recovery-failure.ts';
 export { recoveryPeers } from './recovery/recovery-peers.ts';
+export { drillRows, restoredRows } from './recovery/stored-recovery.ts';
 export { type Outlet, RegionSender, RegionTraffic } from './region-sender.ts';
 export { watchedState } from './watch/watched-state.ts';

@@ -29,7 +29,9 @@ export interface NodeIdentity {
 }
 
 /** The parts of an identity that a migration, a recovery or a restore may change. */
-export type IdentityChange = Partial<Pick<NodeIdentity, 'quorumId' | 'operationsVersion' | 'directoryId'>>;
+export type IdentityChange = Partial<
+  Pick<NodeIdentity, 'quorumId' | 'operationsVersion' | 'directoryId' | 'clusterId'>
+>;
 
 export interface ConfiguredIdentity {
   readonly nodeId: NodeId;
@@ -72,6 +74,8 @@ const SHARE_GROUPS = ' with share groups, which need a later version of Moldau';
 const TIERED = ' with tiered topics, which need a later version of Moldau';
 /** Blocks a downgrade to versions that would not enforce the safeguards in the metadata. It has no digits. */
 const SAFEGUARDS = ' with safeguard records, which need a later version of Moldau';
+/** Blocks a downgrade to versions that would connect a restore drill to its original. It has no digits. */
+const DRILL = ' in a restore drill, which needs a later version of Moldau';
 
 /** The marks that wrap the identity, innermost first, by the property that holds what they wrap. */
 const wrappers = {
@@ -80,6 +84,7 @@ const wrappers = {
   withShareGroups: SHARE_GROUPS,
   withTieredTopics: TIERED,
   withSafeguards: SAFEGUARDS,
+  withDrill: DRILL,
 } as const;
 type Wrapper = keyof typeof wrappers;
 const wrapperNames = Object.keys(wrappers) as Wrapper[];
@@ -141,8 +146,9 @@ export function needsOperations(identity: NodeIdentity): boolean {
 }
 
 /** Returns the rows for `StateStore.write` that change the identity, and block a downgrade if the result needs that. */
-export function identityChange(state: StateStore, change: IdentityChange): [string, unknown][] {
-  return changeTo(state, withMarks({ ...storedIdentity(state)!, ...change }, read(state)!.nodeId));
+export function identityChange(state: StateStore, change: IdentityChange, added?: Wrapper): [string, unknown][] {
+  const identity = withMarks({ ...storedIdentity(state)!, ...change }, read(state)!.nodeId);
+  return changeTo(state, identity, hasJournalMark(state), added);
 }
 
 /**
@@ -327,9 +333,10 @@ function changeTo(
   state: StateStore,
   identity: MarkedIdentity,
   hasJournal = hasJournalMark(state),
+  added?: Wrapper,
 ): [string, unknown][] {
   const stored = hasJournal ? withJournalMark(identity) : identity;
-  return [[KEY, wrap(stored, unwrap(state).names)]];
+  return [[KEY, wrap(stored, [...unwrap(state).names, ...(added ? [added] : [])])]];
 }
 
 function withJournalMark(identity: MarkedIdentity): StoredIdentity {

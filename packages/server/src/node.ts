@@ -11,7 +11,7 @@ import {
   type TopicId,
   type Transport,
 } from '@moldau/core';
-import { imageAuthorizer, MetadataLoader, supportsOperations } from '@moldau/metadata';
+import { imageAuthorizer, isDrill, MetadataLoader, supportsOperations } from '@moldau/metadata';
 import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type Log, type LogManager, LogTiering } from '@moldau/storage';
@@ -42,6 +42,7 @@ import {
 import type { NodeOptions } from './node-options.ts';
 import { openLogs } from './open-logs.ts';
 import { NodeOperations } from './operations/node-operations.ts';
+import { checkOriginalIsGone } from './original-process.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
 import { fetchFields, ownAnnouncement } from './quorum/node-announcement.ts';
@@ -52,7 +53,9 @@ import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
 import { SnapshotFiles } from './quorum/snapshot-files.ts';
 import { VoteTable } from './quorum/vote-table.ts';
+import { DrillIsolation } from './recovery/drill-isolation.ts';
 import { HistoryGuard } from './recovery/history-guard.ts';
+import { LogEndImage } from './recovery/log-contents.ts';
 import { type RecoveryStart, startRecovery } from './recovery/recovery-start.ts';
 import { type RepairedNode, type RepairServices, repairServices } from './repair-services.ts';
 import { ClusterStats } from './stats/cluster-stats.ts';
@@ -77,7 +80,7 @@ type Parts = Pick<
   MoldauNode,
   'identity' | 'liveIdentity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader' | 'metadataLog'
 >;
-type PrivateParts = Pick<RepairedNode, 'log' | 'snapshots'> & { readonly follower: MetadataFollower };
+type PrivateParts = Pick<RepairedNode, 'log' | 'snapshots' | 'drill'> & { readonly follower: MetadataFollower };
 type Started = Established & { readonly recovery: RecoveryStart };
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
@@ -141,7 +144,7 @@ export class MoldauNode {
       this.controller?.announced(id, levels),
     );
     const { stoppedReason } = options.recovery;
-    const describe = () => describeMember(this, options);
+    const describe = () => describeMember(this, options, parts.drill);
     const partitionLogs = () => [...this.logs.logs()].filter(isPartition);
     const repaired = { ...parts, describe, partitionLogs, stoppedReason, image: this.loader.image, stats: this.stats };
     const repair = repairServices(repaired, options, ports);
@@ -167,33 +170,37 @@ export class MoldauNode {
    * Opens and recovers the directory, then joins the cluster. Throws if that fails. An empty node that supports
    * `operations.version` waits here until it may found a cluster or has found one to join.
    */
-  static async start(given: NodeOptions, ports: Ports): Promise<MoldauNode> {
-    const stored = await establishIdentity(given, ports);
+  static async start(given: NodeOptions, own: Ports): Promise<MoldauNode> {
+    const stored = await establishIdentity(given, own);
     const { configuration, directory } = stored;
     const settings = resolveTopicConfiguration(configuration, METADATA_LOG_SETTINGS);
-    const { files, state, clock, timers, metrics } = ports;
+    const { files, state, clock, timers, metrics, halt } = own;
     const loader = new MetadataLoader(given.partitionsPerTurn);
     const isVoter = await rememberPossibleVoter(stored, state);
-    const logs = await openLogs(stored, settings, loader, ports);
+    const logs = await openLogs(stored, settings, loader, own);
     const metadata = await openMetadata(logs, settings, { isVoter });
     logs.reserveSpaceFor(metadata);
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
-    const log = new MetadataLog(metadata, snapshots, clock, ports.halt);
-    const settled = await closingOnError(logs, () => settleIdentity(given, stored, log, logs, ports));
+    const log = new MetadataLog(metadata, snapshots, clock, halt);
+    const settled = await closingOnError(logs, () => settleIdentity(given, stored, log, logs, own));
     const { identity } = settled;
     const snapshotBytes = configuration['metadata.log.max.record.bytes.between.snapshots'];
     const checkpoint = () => logs.checkpointLogs([metadata]);
-    const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, checkpoint };
+    const following = { log, snapshots, loader, clock, timers, halt, snapshotBytes, checkpoint };
     const follower = new MetadataFollower(following);
     markSecurityRecords(state, loader);
     markMirrors(state, loader);
     markShareGroups(state, loader);
     markTieredStorage(state, loader);
     markSafeguards(state, loader);
-    const liveIdentity = new LiveIdentity(loader, ports);
+    const liveIdentity = new LiveIdentity(loader, own);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
     if (supportsOperations(configuration)) await log.restoreVoters();
+    const drill = isDrill(identity.clusterId) ? new DrillIsolation(settled, log, loader.image, own) : undefined;
+    const ports = drill?.ports(own) ?? own;
+    const backup = new LogEndImage(log, snapshots);
+    await closingOnError(logs, () => drill?.checkSettings(backup) ?? checkOriginalIsGone(settled, backup, ports));
     const recovery = startRecovery(identity, log, loader, ports);
     const options = { ...settled, recovery, contacts: [...recovery.seeds, ...settled.contacts] };
     const announcement = ownAnnouncement(options, identity, ports.random);
@@ -205,7 +212,7 @@ export class MoldauNode {
     const guarded = new HistoryGuard(identity.quorumId).ports(ports);
     const parts = { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, log, snapshots };
     const roles = openRoles(options, parts, announcement, guarded);
-    const node = new MoldauNode({ ...parts, ...roles, follower }, guarded, options);
+    const node = new MoldauNode({ ...parts, ...roles, follower, drill }, guarded, options);
     metrics.gauge('metadata_lag_records', () => Math.max(0, quorum.status().highWatermark - loader.loadedOffset));
     metrics.gauge('quorum_recovery_timestamp_seconds', () => (loader.image.recovery?.time ?? 0) / 1000);
     metrics.gauge('log_journal_bytes', () => logs.journalBytes);
@@ -229,7 +236,7 @@ export class MoldauNode {
   get isReady(): boolean {
     if (this.#options.recovery.stoppedReason !== undefined) return false;
     if (this.broker !== undefined) return this.broker.state === 'active';
-    return this.quorum.status().leader >= 0 && !this.operations.isDecommissioned;
+    return this.quorum.status().leader >= 0 && !this.operations.isDecommissioned && !this.operations.isSuperseded;
   }
 
   /** Returns the gRPC services of a client listener. */

@@ -17,7 +17,7 @@ export interface RepairServices {
   readonly forClients: readonly Served[];
 }
 
-export interface RepairedNode extends Pick<DiagnosedNode, 'quorum' | 'image' | 'access' | 'stoppedReason'> {
+export interface RepairedNode extends Pick<DiagnosedNode, 'quorum' | 'image' | 'access' | 'stoppedReason' | 'drill'> {
   readonly describe: () => messages.peer.DiscoverResponse;
   readonly log: MetadataLog;
   readonly snapshots: SnapshotFiles;

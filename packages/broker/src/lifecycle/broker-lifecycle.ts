@@ -84,7 +84,7 @@ export type LifecycleState = 'registering' | 'fenced' | 'active' | 'leaving' | '
 
 const REGISTRATION_TIMEOUT_MS = 3000;
 const RETRY_MS = 100;
-/** Only an operator can lift these rejections: a decommissioned node, and one of another cluster or history. */
+/** Only an operator can lift these rejections: a decommissioned or superseded node, and one of another cluster or history. */
 const lastingRejections: readonly number[] = [Errors.POLICY_VIOLATION, Errors.INCONSISTENT_CLUSTER_ID];
 const LASTING_RETRY_MS = 1000;
 /** Kafka logs this text when it is ready. Testcontainers and other tools wait for it, so this broker logs it too. */
@@ -206,7 +206,7 @@ export class BrokerLifecycle {
   }
 
   #register(): void {
-    const { identity, channel, random, replicas, logger } = this.#options;
+    const { identity, channel, random, replicas, logger, clock, sessionTimeoutMs } = this.#options;
     this.#state = 'registering';
     this.#timer?.cancel();
     const lost = this.#lost;
@@ -232,6 +232,8 @@ export class BrokerLifecycle {
       ),
     });
     let loggedError: number | undefined;
+    // The session of a previous process that has ended expires by then.
+    const promptUntil = clock.now() + sessionTimeoutMs;
     const attempt = () => {
       this.#registration = channel.call(
         methods.Controller.RegisterBroker,
@@ -240,12 +242,13 @@ export class BrokerLifecycle {
         (error, response) => {
           if (error !== undefined || response!.error !== Errors.NONE) {
             // The node stays up and keeps trying, so that a recommission needs no restart.
-            const isLasting = response !== undefined && lastingRejections.includes(response.error);
+            const isDuplicate = response?.error === Errors.DUPLICATE_BROKER_REGISTRATION && clock.now() > promptUntil;
+            const isLasting = isDuplicate || (response !== undefined && lastingRejections.includes(response.error));
             if (response && response.error !== loggedError)
               logger.warn(
                 `the controller rejected the broker registration: ${response.message || errorInfo(response.error).meaning}`,
               );
-            if (isLasting) loggedError = response.error;
+            loggedError = response?.error ?? loggedError;
             this.#timer = this.#after(isLasting ? LASTING_RETRY_MS : RETRY_MS, attempt);
             return;
           }

@@ -1,3 +1,4 @@
+import { isDrill, supersededAdvice } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { NodeReport, Survey } from '@moldau/server';
 
@@ -39,6 +40,7 @@ export function quorumFindings(survey: Survey, stalled: number | undefined, now:
             `the quorum does not commit: node ${stalled} leads, but no majority of the voters stores its records; check the logs and disks of the other voters`,
           ]),
       ...staleAddresses(own),
+      ...rivals(own),
       ...deletedKeys(own),
     ],
     warnings: [
@@ -110,6 +112,16 @@ function staleAddresses(members: readonly Member[]): string[] {
   );
 }
 
+function rivals(members: readonly Member[]): string[] {
+  return members
+    .flatMap(({ report }) => report?.rivals ?? [])
+    .map(({ id, address, holderAddress, isSuperseded }) =>
+      isSuperseded
+        ? `node ${id} is registered at ${holderAddress}, but also runs at ${address} with a superseded directory, which is rejected; ${supersededAdvice(id)}`
+        : `node ${id} is registered at ${holderAddress}, but also runs at ${address} with another directory, which takes the id when the first process stops; stop the one that you do not want to keep`,
+    );
+}
+
 function spareVoters(members: readonly Member[], older: readonly string[]): string[] {
   const { voters, quorumId, operationsVersion } =
     members.find(({ report }) => report?.role === 'leader') ?? members[0]!;
@@ -124,7 +136,7 @@ function spareVoters(members: readonly Member[], older: readonly string[]): stri
   const isFoundedByMajority = quorumId.startsWith('found-') && operationsVersion === 0 && silent.length > 0;
   const founders = isFoundedByMajority
     ? [
-        `the cluster was founded by a majority, and ${names} of the founders has not joined or is down; if it has the data of an earlier cluster, this one is a second history`,
+        `the cluster was founded by a majority, and ${names} of the founders has not joined or is down; the cluster does not heal until it has run, and if it has the data of an earlier cluster, this one is a second history`,
       ]
     : [];
   if (voters.length === 0 || responding > majority || members.length + older.length + silent.length === 1)
@@ -166,7 +178,8 @@ function recoveries(members: readonly Member[], now: Date): string[] {
   if (!recovery || now.getTime() - recovery.time > RECOVERY_SHOWN_MS) return [];
   const { time, chosen, lost, suspect, unclean, withoutCopy } = recovery;
   const when = `${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-  const keepOff = lost.length === 0 ? '' : `; the former disks of ${nodes(lost)} must stay off`;
+  const keepOff =
+    lost.length === 0 || isDrill(members[0]!.clusterId) ? '' : `; the former disks of ${nodes(lost)} must stay off`;
   return [
     `the quorum was recovered from node ${chosen} at ${when}: ${suspect + unclean} partitions may lack acknowledged records, and ${withoutCopy} had no copy left${keepOff}`,
   ];

@@ -1,6 +1,12 @@
 import { type Configuration, isGiven } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
-import { type ClusterImage, hasOperations, OPERATIONS_VERSION, ResourceType } from '@moldau/metadata';
+import {
+  awaitsLateFounders,
+  type ClusterImage,
+  hasOperations,
+  OPERATIONS_VERSION,
+  ResourceType,
+} from '@moldau/metadata';
 import type { Decision } from '../decision.ts';
 
 const MODE = 'balancer.mode';
@@ -15,7 +21,7 @@ export function withUpgradedMode<Response>(
   configuration: Configuration,
 ): Decision<Response> {
   if (hasOperations(image) || image.topics.size === 0 || !decision.records.some(raisesLevel)) return decision;
-  if (isGiven(configuration, MODE) || decision.records.some(setsMode)) return decision;
+  if (awaitsLateFounders(image) || isGiven(configuration, MODE) || decision.records.some(setsMode)) return decision;
   const setting = { resourceType: ResourceType.BROKER, resourceName: '', name: MODE, value: 'heal' };
   return { ...decision, records: [...decision.records, metadataRecord('ConfigRecord', setting)] };
 }

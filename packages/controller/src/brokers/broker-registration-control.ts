@@ -1,4 +1,12 @@
-import { type BrokerEpoch, Errors, type Instant, type NodeId, type Uuid, uuidFromBytes } from '@moldau/core';
+import {
+  type BrokerEpoch,
+  type Configuration,
+  Errors,
+  type Instant,
+  type NodeId,
+  type Uuid,
+  uuidFromBytes,
+} from '@moldau/core';
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type BrokerRegistration,
@@ -8,7 +16,12 @@ import {
   changeGoals,
   isBanned,
   isDrained,
+  isSuperseded,
   LOG_DIRS_VERSION,
+  peerAddress,
+  supersede,
+  supersededAdvice,
+  supportsOperations,
   unreadableFeature,
 } from '@moldau/metadata';
 import { isForeignHistory } from '@moldau/raft';
@@ -16,7 +29,7 @@ import { messages } from '@moldau/rpc';
 import { type FeatureGate, levelRecord } from '../configuration/feature-gate.ts';
 import { type Decision, join, respond } from '../decision.ts';
 import type { PartitionControl } from '../partitions/partition-control.ts';
-import type { QuorumView } from '../voters/quorum-view.ts';
+import type { NodeAnnouncement, QuorumView } from '../voters/quorum-view.ts';
 import type { BrokerSessions } from './broker-sessions.ts';
 import { namedPartitions } from './named-partitions.ts';
 
@@ -28,6 +41,9 @@ interface Cluster {
   readonly clusterId: Uuid;
   /** Omitted if this node does not support quorum ids. */
   readonly quorum?: Pick<QuorumView, 'status'> | undefined;
+  /** The node of this controller, if it supports voter changes. */
+  readonly announcement?: Pick<NodeAnnouncement, 'address'> | undefined;
+  readonly configuration: Configuration;
 }
 
 /** Registers and unregisters brokers. */
@@ -83,17 +99,21 @@ export class BrokerRegistrationControl {
     if (previous?.incarnationId === uuidFromBytes(request.incarnationId))
       return respond(Response.create({ brokerEpoch: previous.epoch }));
     const sameDisk = previous?.directoryIds.includes(uuidFromBytes(request.directoryId)) ?? false;
-    // A running broker locks its data directory, so a registration from the same one proves the previous process dead.
-    if (previous !== undefined && !sameDisk && this.#sessions.isConnected(id, previous.epoch, now))
+    // Without `operations.version` no command could give the consent.
+    const replaces = previous !== undefined && !sameDisk && supportsOperations(this.#cluster.configuration);
+    if (replaces && isSuperseded(this.#image, id, uuidFromBytes(request.directoryId)))
       return reject(
-        Errors.DUPLICATE_BROKER_REGISTRATION,
-        `broker ${id} is already running with a different data directory`,
+        Errors.POLICY_VIOLATION,
+        `this directory was superseded by that of node ${id} at ${peerAddress(previous)}, and its data stays untouched; ${supersededAdvice(id)}`,
       );
+    const duplicate = previous && this.#duplicateReason(request, previous, sameDisk, now);
+    if (duplicate !== undefined) return reject(Errors.DUPLICATE_BROKER_REGISTRATION, duplicate);
 
     // The broker places its replicas as soon as it sees its registration, so the level must not wait for a heartbeat.
     const gate = this.#logDirsGate;
     const level = request.logDirs.length > 0 && gate.canOpen ? [levelRecord(LOG_DIRS_VERSION)] : [];
-    const registration = registrationOf(request, this.#image.endOffset + level.length);
+    const superseded = supersede(this.#image, id, replaces ? previous.directoryIds : []);
+    const registration = registrationOf(request, this.#image.endOffset + level.length + superseded.length);
     const [lost, offline] = [namedPartitions(request.lost), namedPartitions(request.offline)];
     const mayMark = gate.isOpen || level.length > 0;
     const stoppedCleanly = request.previousBrokerEpoch === previous?.epoch;
@@ -102,7 +122,7 @@ export class BrokerRegistrationControl {
       if (offline.get(topicId)?.has(partition)) return mayMark ? { offline: id } : { doubtful: id };
       return stoppedCleanly ? { online: id } : { doubtful: id, online: id };
     });
-    const records = [...level, brokerToRecord(registration)];
+    const records = [...level, ...superseded, brokerToRecord(registration)];
     return respond(
       Response.create({ brokerEpoch: registration.epoch }),
       join({ records, reports: [] }, partitionChanges),
@@ -129,6 +149,29 @@ export class BrokerRegistrationControl {
       { throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: null },
       join({ records: [...undrained, record], reports: [] }, partitionChanges),
     );
+  }
+
+  /**
+   * Says why the previous process may still be running. The same directory id does not rule that out, because a
+   * directory can be copied (R37).
+   */
+  #duplicateReason(
+    request: Request,
+    previous: BrokerRegistration,
+    sameDisk: boolean,
+    now: Instant,
+  ): string | undefined {
+    const { id, epoch } = previous;
+    if (!this.#sessions.isConnected(id, epoch, now)) return undefined;
+    if (!sameDisk) return `broker ${id} is already running with a different data directory`;
+    const [running, address] = [peerAddress(previous), peerAddress(request)];
+    // Only the previous process knows its epoch, and the directory that it has closed cleanly.
+    if (running === undefined || request.previousBrokerEpoch === epoch) return undefined;
+    // A session without a stream is only a presumption, which neither a restart in place nor this node itself waits for.
+    const { configuration, announcement } = this.#cluster;
+    const isOwn = id === configuration['node.id'] && address === (announcement?.address ?? address);
+    if ((address === running || isOwn) && !this.#sessions.hasStream(id, epoch, now)) return undefined;
+    return `broker ${id} may still be running at ${running} with the same directory id; if this directory is a copy of that one, stop this node`;
   }
 }
 

@@ -104,6 +104,11 @@ export class BrokerSessions {
     return session?.epoch === epoch && session.deadline > now;
   }
 
+  /** Whether this incarnation has an open heartbeat stream. The end of a process closes it, unless its machine fails. */
+  hasStream(id: NodeId, epoch: BrokerEpoch, now: Instant): boolean {
+    return this.isConnected(id, epoch, now) && this.#sessions.get(id)!.stream !== undefined;
+  }
+
   /**
    * Records how far the broker has applied the metadata log. Its metadata fetch reports this before its next heartbeat.
    */

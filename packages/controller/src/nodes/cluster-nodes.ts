@@ -1,5 +1,11 @@
 import { type Configuration, type Instant, NO_LEADER, type NodeId, type Uuid } from '@moldau/core';
-import { avoidsLeadership, type ClusterImage, type PartitionRegistration, peerAddress } from '@moldau/metadata';
+import {
+  avoidsLeadership,
+  type ClusterImage,
+  isSuperseded,
+  type PartitionRegistration,
+  peerAddress,
+} from '@moldau/metadata';
 import type { QuorumStatus, ReplicaStatus } from '@moldau/raft';
 import type { BrokerSessions } from '../brokers/broker-sessions.ts';
 
@@ -65,7 +71,10 @@ export class ClusterNodes {
     if (broker !== undefined && !broker.fenced) return true;
     if (broker !== undefined && this.#options.sessions.isConnected(id, broker.epoch, this.now)) return true;
     const { voters, observers } = this.quorum;
-    return [...voters, ...observers].some((replica) => replica.id === id && this.#isRecent(replica.lastFetch));
+    return [...voters, ...observers].some(
+      (replica) =>
+        replica.id === id && this.#isRecent(replica.lastFetch) && !isSuperseded(this.image, id, replica.directoryId),
+    );
   }
 
   /** Stricter than the opposite of `isRunning`: a new controller first gives every node the time to find it. */

@@ -113,10 +113,11 @@ export class DecommissionControl {
       return respond(
         RecommissionNodesResponse.create({ error: Errors.RESOURCE_NOT_FOUND, message: nodes.unknown(unknown) }),
       );
-    const changed = ids.filter((id) => {
+    const isOutOfService = (id: NodeId) => {
       const { decommissioning, drained, bannedDirectoryIds } = goalsOf(image, id);
       return decommissioning || drained || bannedDirectoryIds.length > 0;
-    });
+    };
+    const changed = ids.filter((id) => isOutOfService(id) || goalsOf(image, id).supersededDirectoryIds.length > 0);
     const lifted = {
       decommissioning: false,
       dataLossAccepted: false,
@@ -125,7 +126,10 @@ export class DecommissionControl {
       formerDirectoryIds: [],
     };
     return respond(RecommissionNodesResponse.create({ changed }), {
-      records: changed.map((id) => changeGoals(image, id, lifted)),
+      // To cancel a decommission is no consent to the return of a superseded directory (R38).
+      records: changed.map((id) =>
+        changeGoals(image, id, isOutOfService(id) ? lifted : { supersededDirectoryIds: [] }),
+      ),
       reports: changed.map((id) => report('node recommissioned', id)),
     });
   }
@@ -145,8 +149,9 @@ export class DecommissionControl {
     if (id === undefined) return NO_OUTCOME;
     const [broker, controller] = [image.brokers.get(id), image.controllers.get(id)];
     const records: MetadataRecord[] = [];
-    const { bannedDirectoryIds, formerDirectoryIds } = goalsOf(image, id);
-    const banned = new Set<Uuid>([...bannedDirectoryIds, ...formerDirectoryIds, ...(broker?.directoryIds ?? [])]);
+    const { bannedDirectoryIds, formerDirectoryIds, supersededDirectoryIds } = goalsOf(image, id);
+    const earlier = [...bannedDirectoryIds, ...supersededDirectoryIds, ...formerDirectoryIds];
+    const banned = new Set<Uuid>([...earlier, ...(broker?.directoryIds ?? [])]);
     if (broker) records.push(metadataRecord('UnregisterBrokerRecord', { brokerId: id, brokerEpoch: broker.epoch }));
     if (controller) records.push(metadataRecord('UnregisterControllerRecord', { controllerId: id }));
     if (controller) banned.add(controller.directoryId);

@@ -89,6 +89,6 @@ test('a request is rejected if it would give up a partition that its preview did
   const accept = (...partitions: string[]) =>
     harness.operate('DecommissionNodes', { nodeIds: [3], acceptDataLossOf: [3], shown: { partitions } });
   expect(accept('logs-0')).toMatchObject({ error: Errors.POLICY_VIOLATION, message: expect.stringMatching(/web-0/) });
-  expect(harness.image.nodeGoals.size).toBe(0);
+  expect([...harness.image.nodeGoals.keys()]).not.toContain(3);
   expect(accept('logs-0', 'web-0').error).toBe(Errors.NONE);
 });

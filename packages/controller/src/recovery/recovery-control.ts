@@ -1,13 +1,17 @@
-import { type LeaderEpoch, NO_LEADER, type PartitionEpoch, type Uuid } from '@moldau/core';
+import { type LeaderEpoch, NO_LEADER, type NodeId, type PartitionEpoch, type Uuid } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   brokerToRecord,
   type ClusterImage,
+  changeGoals,
+  goalsOf,
   hasOperations,
+  isSuperseded,
   OPERATIONS_VERSION,
   type PartitionRegistration,
   partitionToRecord,
   recoveryRecord,
+  remoteDeletionRecord,
 } from '@moldau/metadata';
 import { levelRecord } from '../configuration/feature-gate.ts';
 import type { Outcome, Report } from '../decision.ts';
@@ -21,6 +25,8 @@ export interface RecoveryPlan {
   readonly chosen: number;
   readonly lost: readonly number[];
   readonly survivors: readonly SurvivorCopies[];
+  /** Set if the survivors are copies for a restore drill, beside which the original may still run. */
+  readonly isDrill?: boolean;
 }
 
 const PRODUCER_IDS_SKIPPED = 1_000_000;
@@ -49,7 +55,9 @@ export function recoveryOutcome(image: ClusterImage, plan: RecoveryPlan | undefi
   const counts = { suspect: suspect.length, unclean: unclean.length, withoutCopy: withoutCopy.length };
   const records = [
     ...(hasOperations(image) ? [] : [levelRecord(OPERATIONS_VERSION)]),
-    ...fencedBrokers(image, plan.survivors),
+    ...admittedSurvivors(image, plan.survivors),
+    ...fencedBrokers(image, plan),
+    ...(plan.isDrill ? detachedFromOriginal(image) : []),
     ...partitions.map((partition) => partitionToRecord(recoveredPartition(partition, seconds))),
     metadataRecord('ProducerIdsRecord', { brokerId: -1, brokerEpoch: -1, nextProducerId }),
     recoveryRecord({ quorumId, time, chosen, lost, ...counts, firstProducerId: nextProducerId }),
@@ -65,12 +73,31 @@ export function recoveryOutcome(image: ClusterImage, plan: RecoveryPlan | undefi
   return { records, reports };
 }
 
+/** A drill forgets the addresses of the original's controllers, and leaves the pending deletions of objects to it (R39). */
+function detachedFromOriginal({ controllers, remote }: ClusterImage): MetadataRecord[] {
+  return [
+    ...Array.from(controllers.keys(), (controllerId) => metadataRecord('UnregisterControllerRecord', { controllerId })),
+    ...Array.from(remote.deletions, (remoteId) => remoteDeletionRecord(remoteId, true)),
+  ];
+}
+
+/** An operator who recovers from a superseded directory consents to its return (R38). */
+function admittedSurvivors(image: ClusterImage, survivors: readonly SurvivorCopies[]): MetadataRecord[] {
+  return survivors.flatMap((survivor) => {
+    const [id, directoryId] = [survivor.id as NodeId, survivor.directoryId as Uuid];
+    if (!isSuperseded(image, id, directoryId)) return [];
+    const supersededDirectoryIds = goalsOf(image, id).supersededDirectoryIds.filter((other) => other !== directoryId);
+    return [changeGoals(image, id, { supersededDirectoryIds })];
+  });
+}
+
 /** A restored survivor is registered with its new directory id. Its next registration then keeps it in the ELRs. */
-function fencedBrokers(image: ClusterImage, survivors: readonly SurvivorCopies[]): MetadataRecord[] {
+function fencedBrokers(image: ClusterImage, { survivors, isDrill }: RecoveryPlan): MetadataRecord[] {
   return Array.from(image.brokers.values(), (broker) => {
     const survivor = survivors.find(({ id }) => id === broker.id);
     const directoryIds = survivor === undefined ? broker.directoryIds : [survivor.directoryId as Uuid];
-    return brokerToRecord({ ...broker, directoryIds, fenced: true, shuttingDown: false });
+    const endpoints = isDrill ? [] : broker.endpoints;
+    return brokerToRecord({ ...broker, directoryIds, endpoints, fenced: true, shuttingDown: false });
   });
 }
 

@@ -5,7 +5,9 @@ import {
   isBanned,
   isDecommissioning,
   isInMaintenance,
+  isSuperseded,
   nodeSetting,
+  peerAddress,
 } from '@moldau/metadata';
 import type { ReplicaStatus } from '@moldau/raft';
 import type { NodeAnnouncement, QuorumView } from './quorum-view.ts';
@@ -27,6 +29,8 @@ export interface Member {
   readonly hasMoved: boolean;
   /** It has been absent for `balancer.node.lost.ms`, or its id now fetches with another directory. */
   readonly isLost: boolean;
+  /** Another directory has registered with its id. It may keep its vote until that one is ready, but gets none (R38). */
+  readonly isSuperseded: boolean;
   readonly isInMaintenance: boolean;
   /** Why it must not vote, or undefined if it may. */
   readonly exclusion: Exclusion | undefined;
@@ -39,7 +43,11 @@ export interface Member {
   readonly silentMs: number;
 }
 
-export type Exclusion = 'it is decommissioned' | 'RemoveRaftVoter named it' | 'it lacks the controller role';
+export type Exclusion =
+  | 'it is superseded'
+  | 'it is decommissioned'
+  | 'RemoveRaftVoter named it'
+  | 'it lacks the controller role';
 
 export interface MemberSources {
   readonly image: ClusterImage;
@@ -59,9 +67,13 @@ export function quorumMembers({ image, configuration, quorum, activeSince }: Mem
     const { id, directoryId, address, recordedAddress } = replica;
     const announcement = quorum.announcementOf(replica);
     const silentMs = now - (replica.lastFetch ?? activeSince);
+    const isFormer = isSuperseded(image, id, directoryId);
+    const isSuccessor = (other: ReplicaStatus) =>
+      other.id === id && other.directoryId !== directoryId && !isSuperseded(image, id, other.directoryId);
     const isReplaced =
       silentMs > configuration['broker.session.timeout.ms'] &&
-      observers.some((other) => other.id === id && other.directoryId !== directoryId && isRecent(other.lastFetch));
+      observers.some((other) => isSuccessor(other) && isRecent(other.lastFetch));
+    const isAbsent = silentMs > lostMs && !isRecent(replica.lastFetch) && !isInMaintenance(image, id);
     return {
       id,
       directoryId,
@@ -71,10 +83,15 @@ export function quorumMembers({ image, configuration, quorum, activeSince }: Mem
       isFetching: isRecent(replica.lastFetch),
       isCaughtUp: isRecent(replica.lastCaughtUp),
       isReachable: replica.isReachable === true,
-      hasMoved: isVoter && Boolean(address && recordedAddress) && address !== recordedAddress,
-      isLost: isReplaced || (silentMs > lostMs && !isRecent(replica.lastFetch) && !isInMaintenance(image, id)),
+      hasMoved:
+        isVoter &&
+        Boolean(address && recordedAddress) &&
+        address !== recordedAddress &&
+        !runsElsewhere(image, id, address),
+      isLost: isReplaced || isAbsent || (isFormer && isRecent(replica.lastFetch)),
+      isSuperseded: isFormer,
       isInMaintenance: isInMaintenance(image, id) && (isVoter || !hasRestarted(image, id)),
-      exclusion: exclusionOf(image, replica, announcement),
+      exclusion: exclusionOf(image, replica, announcement) ?? (isFormer && !isVoter ? 'it is superseded' : undefined),
       isRequested: goalsOf(image, id).voterGoal === 'voter',
       joinsAutomatically: announcement !== undefined && (announcement.autoJoin || !!image.quorum?.awaitsFounders),
       announcement,
@@ -82,6 +99,14 @@ export function quorumMembers({ image, configuration, quorum, activeSince }: Mem
     };
   };
   return [...voters.map((one) => member(one, true)), ...observers.map((one) => member(one, false))];
+}
+
+/** Whether the node's broker still has a session at another address, so that the process at `address` may be a copy (R37). */
+export function runsElsewhere(image: ClusterImage, id: NodeId, address: string | undefined): boolean {
+  const broker = image.brokers.get(id);
+  // The address of a registration has no brackets around an IPv6 host.
+  const bare = (text: string | undefined) => text?.replace(/[[\]]/g, '');
+  return broker?.fenced === false && bare(peerAddress(broker) ?? address) !== bare(address);
 }
 
 /**

@@ -2,12 +2,13 @@ import type { Configuration, Instant, NodeId } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
   avoidsLeadership,
+  awaitsLateFounders,
   type ClusterImage,
   OPERATIONS_VERSION,
   quorumRecord,
   supportsOperations,
 } from '@moldau/metadata';
-import type { VoterChange } from '@moldau/raft';
+import { quorumIdOrigin, type VoterChange } from '@moldau/raft';
 import { type FeatureGate, levelRecord } from '../configuration/feature-gate.ts';
 import type { Decision, Report } from '../decision.ts';
 import type { PeriodicTask } from '../runtime/periodic-work.ts';
@@ -77,11 +78,18 @@ export class VoterControl implements PeriodicTask {
     return status.isVoterSetCommitted === false || status.voters.some((voter) => voter.id === id);
   }
 
-  /** The records that a lone founder adds to the first decision of its cluster. */
+  /** The records that the first decision of a cluster has about its quorum. */
   foundingRecords(): MetadataRecord[] {
     const { founding, quorum } = this.#options;
-    if (typeof founding !== 'object' || quorum === undefined) return [];
-    return [quorumRecord({ id: this.#quorumId(), firstVoters: founding.voters, awaitsFounders: founding.voters > 1 })];
+    if (founding === undefined || quorum === undefined) return [];
+    if (founding !== 'static')
+      return [
+        quorumRecord({ id: this.#quorumId(), firstVoters: founding.voters, awaitsFounders: founding.voters > 1 }),
+      ];
+    // Static voters have an id only if a majority of them has founded the cluster without hearing of an older version.
+    const { quorumId: id, voters } = quorum.status();
+    const isNew = id !== undefined && quorumIdOrigin(id) === 'founding';
+    return isNew ? [quorumRecord({ id, firstVoters: voters.length, awaitsFounders: false })] : [];
   }
 
   /** Starts a round at once, because something that it depends on has changed. */
@@ -108,8 +116,17 @@ export class VoterControl implements PeriodicTask {
     return this.#handOver(members) ?? this.#waitFor(next, now);
   }
 
-  /** An existing cluster rises to `operations.version` 1 when a controller joins it. */
+  /**
+   * An upgraded cluster rises to `operations.version` 1 when a controller joins it. One that a majority of its voters has
+   * founded rises once they all run.
+   */
   #raiseLevel(members: readonly Member[]): Decision | string | undefined {
+    if (awaitsLateFounders(this.#image)) {
+      const reason = this.#gate.unsupportedReason();
+      if (reason !== undefined) return `this new cluster neither heals nor changes its voters yet: ${reason}`;
+      const raised = report('info', `raised ${OPERATIONS_VERSION} to 1, because all founders have joined`);
+      return { records: [levelRecord(OPERATIONS_VERSION)], whenCommitted: [raised] };
+    }
     const isNew = ({ id }: Member) => !members.some((member) => member.isVoter && member.id === id);
     const joiner = members.find((member) => isNew(member) && member.isFetching && member.announcement?.isController);
     if (joiner === undefined) return undefined;
@@ -122,8 +139,9 @@ export class VoterControl implements PeriodicTask {
   /** Returns the next decision, or the reason for a wait, or undefined if there is nothing to do. */
   #reconcile(members: readonly Member[], now: Instant): Decision | string | undefined {
     const { quorum, configuration } = this.#options;
-    const record = this.#identityChange(members) ?? registrationChange(this.#image, members, configuration);
-    if (record !== undefined) return { records: [record], whenCommitted: [] };
+    const identity = this.#identityChange(members);
+    const records = identity ? [identity] : registrationChange(this.#image, members, configuration);
+    if (records !== undefined) return { records, whenCommitted: [] };
     // Raft accepts the first set only after every voter has marked its directory against older versions (R26).
     if (!quorum!.status().hasVoterRecord)
       return this.#change({ type: 'record' }, members, 'the metadata log now decides which nodes vote');

@@ -1,6 +1,6 @@
 import { type Configuration, Errors, type NodeId, type Uuid } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { type ClusterImage, changeGoals, ResourceType } from '@moldau/metadata';
+import { type ClusterImage, changeGoals, ResourceType, supersededAdvice } from '@moldau/metadata';
 import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, errorResult, type Result, respond, SUCCESS } from '../decision.ts';
 import type { Member } from './quorum-members.ts';
@@ -68,6 +68,8 @@ function validateAddition({ voterId, voterDirectoryId }: Request, members: reado
     return invalid(`node ${voterId} lacks the controller role: add it to process.roles, and restart the node`);
   if (member.exclusion === 'it is decommissioned')
     return invalid(`node ${voterId} is decommissioned: first run moldau node recommission ${voterId}`);
+  if (member.isSuperseded)
+    return invalid(`that directory of node ${voterId} is superseded; ${supersededAdvice(voterId)}`);
   return undefined;
 }
 

@@ -17,7 +17,7 @@ export function balanceReport(description: BalancerDescription): BalanceReport {
 
 function summaryOf({ mode, isPlanned, moves, waits, bytesLeft }: BalancerDescription): string {
   if (mode === 'inactive')
-    return 'the balancer is inactive in this upgraded cluster; to start it, run: moldau configs alter broker --set balancer.mode=heal';
+    return 'the balancer is inactive: in a new cluster it starts once all founders have run; to start it in an upgraded cluster, run: moldau configs alter broker --set balancer.mode=heal';
   if (!isPlanned) return `balancer.mode=${mode}: the controller is making its first plan`;
   if (moves.length + waits.length === 0) return `balancer.mode=${mode}: nothing to move`;
   const waiting = waits.reduce((sum, { partitionCount }) => sum + partitionCount, 0);

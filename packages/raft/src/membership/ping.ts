@@ -19,9 +19,27 @@ export function pingIfDue(quorum: QuorumState, replica: ReplicaProgress, now: In
   if (address === undefined || !replica.acceptsVoterRecords || replica.ping !== undefined) return;
   const isRecorded = quorum.voters.has(id, directoryId) && quorum.voters.get(id)?.address === address;
   if (isRecorded || (lastPing !== undefined && now - lastPing < quorum.settings.fetchTimeoutMs / 2)) return;
-  replica.ping = beginQuorumEpoch(quorum, directoryId);
+  ping(quorum, replica, now);
+}
+
+/** Checks, once after each of its fetches, whether a replica's process still runs. */
+export function probe(quorum: QuorumState, replica: ReplicaProgress, now: Instant): void {
+  if (replica.ping === undefined && !isPingedSinceFetch(replica)) ping(quorum, replica, now);
+}
+
+/** Whether the replica's key was not found at its address after its last fetch. */
+export function hasFailedProbe(replica: ReplicaProgress): boolean {
+  return isPingedSinceFetch(replica) && replica.ping === undefined && replica.lastReached === undefined;
+}
+
+function isPingedSinceFetch({ lastPing, lastFetch }: ReplicaProgress): boolean {
+  return lastPing !== undefined && lastPing > lastFetch;
+}
+
+function ping(quorum: QuorumState, replica: ReplicaProgress, now: Instant): void {
+  replica.ping = beginQuorumEpoch(quorum, replica.directoryId);
   replica.lastPing = now;
-  quorum.send(id, replica.ping, address);
+  quorum.send(replica.id, replica.ping, replica.address);
 }
 
 export function handlePingResponse(

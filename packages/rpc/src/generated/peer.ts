@@ -1499,6 +1499,7 @@ export interface EndQuorumEpochRequest {
   leaderId: number;
   /** best first */
   preferredSuccessors: number[];
+  leaderAddress: string;
   quorumId: string;
 }
 export const EndQuorumEpochRequest = message<EndQuorumEpochRequest>('EndQuorumEpochRequest', [
@@ -1506,6 +1507,7 @@ export const EndQuorumEpochRequest = message<EndQuorumEpochRequest>('EndQuorumEp
   [2, 'epoch', 'int32'],
   [3, 'leaderId', 'int32'],
   [4, 'preferredSuccessors', 'int32', 'repeated'],
+  [14, 'leaderAddress', 'string'],
   [15, 'quorumId', 'string'],
 ]);
 

@@ -1,14 +1,15 @@
 import { ANONYMOUS, type Configuration, type DiskSpace, Errors, isLoopback, type StreamAcceptor } from '@moldau/core';
-import type { ClusterImage } from '@moldau/metadata';
+import { type ClusterImage, isSuperseded, peerAddress as peerAddressOf } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
 import { type Access, AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import type { Log } from '@moldau/storage';
 import { nodeListeners } from '../listeners.ts';
 import { type CallPorts, callPeer } from '../peer-call.ts';
+import type { DrillIsolation } from '../recovery/drill-isolation.ts';
 import { knownNodes, type LogEndImage } from '../recovery/log-contents.ts';
 import { ignoredSettings } from './ignored-settings.ts';
-import type { NodeDetails, NodeReport, ProcessDetails } from './node-report.ts';
+import type { NodeDetails, NodeReport, ProcessDetails, Rival } from './node-report.ts';
 import { surveyNodes } from './survey-nodes.ts';
 import { shownImage, shownSettings } from './without-secrets.ts';
 
@@ -20,6 +21,7 @@ export interface DiagnosedNode {
   readonly image: ClusterImage;
   readonly logEndImage: LogEndImage;
   readonly access: Access;
+  readonly drill: DrillIsolation | undefined;
   readonly partitionLogs: () => Iterable<Log>;
   readonly stoppedReason: string | undefined;
   readonly disk: () => Promise<DiskSpace | undefined>;
@@ -89,7 +91,8 @@ export class NodeDiagnostics {
       ...{ role: quorum.status().role, stoppedReason, hasSeeds, unreachedVoters },
       hasLiveLeader: quorum.own().hasLiveLeader,
       isPeerPortOpen: peerSecurity.protocol === 'PLAINTEXT' && !isLoopback(peer.host),
-      knownNodes: knownNodes(image),
+      knownNodes: this.#node.drill?.hide(knownNodes(image)) ?? knownNodes(image),
+      rivals: this.#rivals(),
       recovery: image.recovery ?? null,
       ignoredSettings: ignoredSettings(image, configuration),
       withDeletedKeys: [...this.#node.partitionLogs()]
@@ -98,6 +101,21 @@ export class NodeDiagnostics {
       ...(details && { details }),
       ...(withImage && { image: shownImage(image) }),
     };
+  }
+
+  #rivals(): Rival[] {
+    const { quorum, image, configuration } = this.#node;
+    const { voters, observers } = quorum.status();
+    const recent = this.#ports.clock.now() - configuration['controller.quorum.fetch.timeout.ms'];
+    return [...voters, ...observers].flatMap(({ id, directoryId, address, lastFetch }) => {
+      const [broker, controller] = [image.brokers.get(id), image.controllers.get(id)];
+      const isHolder = broker?.directoryIds.includes(directoryId) ?? controller?.directoryId === directoryId;
+      const holderAddress = peerAddressOf(broker) ?? controller?.address;
+      if (isHolder || !holderAddress || !address || lastFetch === undefined || lastFetch < recent) return [];
+      const rival = { id, address, holderAddress, isSuperseded: isSuperseded(image, id, directoryId) };
+      // A new disk at the same address is about to register.
+      return rival.isSuperseded || address !== holderAddress ? rival : [];
+    });
   }
 
   /** A node that has restarted without a quorum has applied little, but its log has more. */

@@ -17,6 +17,15 @@ export interface NodeDetails extends Partial<ProcessDetails> {
   readonly disk: DiskSpace | null;
 }
 
+/** A running process whose node id is registered with another directory. */
+export interface Rival {
+  readonly id: number;
+  readonly address: string;
+  /** The address of the registered process. */
+  readonly holderAddress: string;
+  readonly isSuperseded: boolean;
+}
+
 /** A node's own view of the quorum. */
 export interface NodeReport {
   /** Its role in Raft. */
@@ -37,6 +46,8 @@ export interface NodeReport {
   readonly ignoredSettings?: readonly string[];
   /** Its replicas in which version 0.1.0 may have brought deleted keys back, as `topic-partition`. */
   readonly withDeletedKeys?: readonly string[];
+  /** Only the quorum leader knows any, and an older version omits the list. */
+  readonly rivals?: readonly Rival[];
   readonly details?: NodeDetails;
   readonly image?: object;
 }

@@ -22,6 +22,11 @@ export interface DescribedNode {
   readonly mayFound?: boolean | undefined;
 }
 
+/** Blanks the addresses that a node must not pass on. */
+export interface AddressFilter {
+  hide<Node extends { readonly address: string }>(nodes: readonly Node[]): Node[];
+}
+
 interface Member {
   readonly loader: { readonly image: ClusterImage };
   readonly liveIdentity: Pick<LiveIdentity, 'current'>;
@@ -84,7 +89,11 @@ export function describeIdentity(identity: NodeIdentity, node: DescribedNode): D
   };
 }
 
-export function describeMember({ liveIdentity, quorum, metadataLog, loader }: Member, node: DescribedNode): Discovered {
+export function describeMember(
+  { liveIdentity, quorum, metadataLog, loader }: Member,
+  node: DescribedNode,
+  drill?: AddressFilter,
+): Discovered {
   const { epoch, leader, leaderAddress, highWatermark } = quorum.status();
   const newest = quorum.voters();
   const own = describeIdentity({ ...liveIdentity.current, voters: newest.ids }, node);
@@ -92,11 +101,12 @@ export function describeMember({ liveIdentity, quorum, metadataLog, loader }: Me
     const { directoryId = '', address = voter.address } = newest.get(voter.id as NodeId)!;
     return { id: voter.id, directoryId, address };
   });
+  const registered = registeredNodes(loader.image).map((registered) => ({ ...registered, directoryId: '' }));
   return {
     ...own,
     epoch,
-    voters,
-    registered: registeredNodes(loader.image).map((registered) => ({ ...registered, directoryId: '' })),
+    voters: drill?.hide(voters) ?? voters,
+    registered: drill?.hide(registered).filter(({ address }) => address !== '') ?? registered,
     leaderId: leader,
     leaderAddress: leaderAddress ?? voters.find(({ id }) => id === leader)?.address ?? '',
     logEndOffset: metadataLog.endOffset,

@@ -1,6 +1,6 @@
 import { type Broker, ControllerChannel, OperationsRelay } from '@moldau/broker';
 import type { Configuration, NodeId, Ports, StreamAcceptor, Uuid } from '@moldau/core';
-import { isBanned, type MetadataLoader } from '@moldau/metadata';
+import { isBanned, isSuperseded, type MetadataLoader, supersededAdvice } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
 import { serveUnary } from '@moldau/rpc';
 import { RestartPermission } from './restart-permission.ts';
@@ -42,11 +42,19 @@ export class NodeOperations {
     this.#restart = new RestartPermission({ nodeId: identity.nodeId, brokerEpoch, controller }, ports);
     this.#rollout = new RolloutReadiness(loader.image, identity);
     loader.listen(() => this.#rollout.observe());
+    // A broker learns it from the rejection of its registration.
+    if (broker === undefined) this.#warnWhenSuperseded(ports.logger);
   }
 
   get isDecommissioned(): boolean {
     const { loader, identity } = this.#node;
     return isBanned(loader.image, identity.nodeId, identity.directoryId);
+  }
+
+  /** Whether another directory has taken this one's place. The node's id then stands for that one (R38). */
+  get isSuperseded(): boolean {
+    const { loader, identity } = this.#node;
+    return isSuperseded(loader.image, identity.nodeId, identity.directoryId);
   }
 
   /** Serves the `Operations` service on the peer port. Its callers have a node's credentials, so no ACL applies (W9). */
@@ -65,7 +73,7 @@ export class NodeOperations {
    * node keeps serving meanwhile.
    */
   async waitUntilSafeToStop(): Promise<boolean> {
-    if (this.isDecommissioned) return true;
+    if (this.isDecommissioned || this.isSuperseded) return true;
     return this.#safeWaitMs > 0 && this.#restart.wait(this.#safeWaitMs);
   }
 
@@ -75,15 +83,27 @@ export class NodeOperations {
   }
 
   async readinessForRestart(): Promise<Readiness> {
-    if (this.isDecommissioned) return { isReady: true, notes: [] };
+    if (this.isDecommissioned || this.isSuperseded) return { isReady: true, notes: [] };
     const { mayStop, blockers, warnings } = await this.#restart.check();
     return { isReady: mayStop, notes: [...blockers, ...warnings.map((warning) => `warning: ${warning}`)] };
   }
 
   readinessForRollout(): Readiness {
     if (this.isDecommissioned) return { isReady: false, notes: ['the node is decommissioned'] };
+    if (this.isSuperseded) return { isReady: false, notes: ['the directory of this node is superseded'] };
     const obstacle = this.#rollout.obstacle(this.#isCurrent());
     return { isReady: obstacle === undefined, notes: obstacle === undefined ? [] : [obstacle] };
+  }
+
+  #warnWhenSuperseded(logger: Ports['logger']): void {
+    const { loader, identity } = this.#node;
+    const stop = loader.listen(() => {
+      if (!this.isSuperseded) return;
+      stop();
+      logger.warn(
+        `this directory was superseded by another one of node ${identity.nodeId}; ${supersededAdvice(identity.nodeId)}`,
+      );
+    });
   }
 
   #isCurrent(): boolean {

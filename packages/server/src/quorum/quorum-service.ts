@@ -17,12 +17,13 @@ export function quorumService(
   return quorumRequests.map((type) => {
     const method = quorumMethod(type);
     const acceptor = serveUnary(method, (message, _peer, reply) => {
-      // A lost machine may have the id of its replacement. Its version must not be taken for that node's.
-      const isChecked = type === 'fetch' && !history.excludes(message.quorumId);
-      if (isChecked && !versions.admits(message.replicaId, message)) return reply(rejectedFetch(quorum));
-      quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
       const announcement = type === 'fetch' ? announcementIn(message) : undefined;
-      if (announcement !== undefined) controller?.nodeAnnounced(announcement);
+      const request = requestFromWire(type, { ...message, incarnationId: announcement?.incarnationId });
+      // A lost machine may have the id of its replacement, and a copy that of its original. Neither describes that node.
+      const isChecked = type === 'fetch' && !history.excludes(message.quorumId) && !quorum.mayBeDuplicate(request);
+      if (isChecked && !versions.admits(message.replicaId, message)) return reply(rejectedFetch(quorum));
+      quorum.handle(request, (response) => reply(responseToWire(response)));
+      if (isChecked && announcement !== undefined) controller?.nodeAnnounced(announcement);
     });
     return [method.path, acceptor];
   });

@@ -26,6 +26,8 @@ export interface RecoverySummary {
   /** The id of the new history. A preview has none. */
   readonly quorumId: string | null;
   readonly chosen: number;
+  /** The peer address of the chosen node, through which empty nodes join. */
+  readonly joinAddress: string;
   readonly survivors: readonly number[];
   readonly lost: readonly number[];
   /** What happens to the partitions. It is null if an earlier run has passed the commit point. */
@@ -179,12 +181,21 @@ export class QuorumRecovery {
 
   async #summary(survivors: readonly Survivor[], quorumId: string | null): Promise<RecoverySummary> {
     const { peers, lost } = this.#options;
-    const { nodeId: chosen, clusterId, address } = chooseLog(survivors);
+    const { nodeId: chosen, clusterId, address, peerAddress: joinAddress } = chooseLog(survivors);
     const topics = await peers.retry(() => peers.preview(address, copiesOf(survivors)));
     if (topics === undefined) throw this.#noResponse(chosen);
     const offline = survivors.flatMap((one) => one.offlineDirectories.map((path) => ({ node: one.nodeId, path })));
     const ids = survivors.map(({ nodeId }) => nodeId);
-    return { clusterId, quorumId, chosen, survivors: ids, lost, topics, ...(offline.length > 0 && { offline }) };
+    return {
+      clusterId,
+      quorumId,
+      chosen,
+      joinAddress,
+      survivors: ids,
+      lost,
+      topics,
+      ...(offline.length > 0 && { offline }),
+    };
   }
 
   async #advance({ id, address }: Target, fields: Partial<Step>): Promise<void> {
@@ -215,9 +226,12 @@ function unfinishedDecision({ all }: Responders): Decision | undefined {
   return decisions.find(({ attempt }) => frozenFor.includes(attempt!.quorumId));
 }
 
-function decidedSummary({ clusterId }: Survivor, { attempt, chosen }: Decision): RecoverySummary {
+function decidedSummary(
+  { clusterId }: Survivor,
+  { attempt, chosen, chosenAddress: joinAddress }: Decision,
+): RecoverySummary {
   const { quorumId, survivors, lost } = attempt!;
-  return { clusterId, quorumId, chosen, survivors: survivors.map(({ id }) => id), lost, topics: null };
+  return { clusterId, quorumId, chosen, joinAddress, survivors: survivors.map(({ id }) => id), lost, topics: null };
 }
 
 function copiesOf(survivors: readonly Survivor[]): messages.peer.SurvivorCopies[] {

@@ -1,10 +1,11 @@
 import { type PartitionFate, survivingPartitions } from '@moldau/controller';
 import type { Ports, StreamAcceptor, Uuid } from '@moldau/core';
-import { type ClusterImage, OPERATIONS_SETTING } from '@moldau/metadata';
+import { type ClusterImage, isDrill, OPERATIONS_SETTING } from '@moldau/metadata';
 import type { QuorumReplica, RaftLogView } from '@moldau/raft';
 import { type Method, messages, methods, type Sendable, serveUnary } from '@moldau/rpc';
 import type { Log } from '@moldau/storage';
 import { identityChange, storedIdentity } from '../node-identity.ts';
+import type { DrillIsolation } from './drill-isolation.ts';
 import { knownNodes, type LogEndImage, metadataPosition, topicCopies } from './log-contents.ts';
 import { type Progress, type Step, takeStep } from './recovery-steps.ts';
 import { planRow, type Row, recoveryRow, storedRecovery } from './stored-recovery.ts';
@@ -23,6 +24,7 @@ export interface RecoveringNode {
   /** The paths of the log directories that have offline replicas. */
   readonly offlineDirectories: () => string[];
   readonly isStopped: boolean;
+  readonly drill?: DrillIsolation | undefined;
   readonly restart: (() => void) | undefined;
 }
 
@@ -69,10 +71,11 @@ export class RecoveryService {
   }
 
   async #inspect(withContents: boolean): Promise<messages.peer.Survivor> {
-    const { describe, quorum, image, log, partitionLogs, isStopped } = this.#node;
+    const { describe, quorum, image, log, partitionLogs, isStopped, drill } = this.#node;
     const atEnd = withContents ? await this.#node.logEndImage.read() : undefined;
     const { nodeId, directoryId, clusterId, quorumId, peerAddress, roles, supportsOperations, voters } = describe();
     const { epoch, highWatermark } = quorum.status();
+    const known = knownNodes(atEnd ?? image);
     return {
       ...{ nodeId, directoryId, clusterId, quorumId, peerAddress, supportsOperations, voters },
       isController: roles.includes('controller'),
@@ -81,7 +84,7 @@ export class RecoveryService {
       position: metadataPosition(log, highWatermark, Math.max(epoch, this.#durable.decided?.epoch ?? 0)),
       progress: this.#durable,
       appliedRecovery: image.recovery?.quorumId ?? '',
-      knownNodes: knownNodes(atEnd ?? image),
+      knownNodes: drill?.hide(known) ?? known,
       topics: withContents ? topicCopies(partitionLogs()) : [],
       offlineDirectories: this.#node.offlineDirectories(),
     };
@@ -141,7 +144,8 @@ export class RecoveryService {
     const stored = storedRecovery(state);
     if (progress.decided !== before.decided) {
       const { quorumId, lost } = decision!.attempt!;
-      const plan = { quorumId, time: clock.wall(), chosen: nodeId, lost, survivors: copies };
+      const drill = isDrill(storedIdentity(state)!.clusterId) && { isDrill: true };
+      const plan = { quorumId, time: clock.wall(), chosen: nodeId, lost, survivors: copies, ...drill };
       return [
         ...identityChange(state, { quorumId: quorumId as Uuid, operationsVersion: 1 }),
         recoveryRow({ progress }),

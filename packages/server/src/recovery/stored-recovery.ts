@@ -1,6 +1,7 @@
 import type { RecoveryPlan } from '@moldau/controller';
 import type { Random, StateStore } from '@moldau/core';
-import { identityChange } from '../node-identity.ts';
+import { drillClusterId } from '@moldau/metadata';
+import { identityChange, storedIdentity } from '../node-identity.ts';
 import { NO_PROGRESS, type Progress } from './recovery-steps.ts';
 
 const KEY = 'recovery/state';
@@ -44,5 +45,18 @@ export function restoredRows(state: StateStore, random: Pick<Random, 'uuid'>): R
   return [
     ...identityChange(state, { directoryId: random.uuid(), operationsVersion: 1 }),
     recoveryRow({ progress: { ...stored.progress, frozen: undefined, isCanceling: false }, isRestored: true }),
+  ];
+}
+
+/**
+ * Like `restoredRows`, for a copy that is to run beside its original. It gets another cluster id, and forgets an earlier
+ * recovery, whose survivors are the original's nodes (R39).
+ */
+export function drillRows(state: StateStore, random: Pick<Random, 'uuid'>): Row[] {
+  const clusterId = drillClusterId(storedIdentity(state)!.clusterId);
+  return [
+    ...identityChange(state, { clusterId, directoryId: random.uuid(), operationsVersion: 1 }, 'withDrill'),
+    recoveryRow({ progress: NO_PROGRESS, isRestored: true }),
+    planRow(undefined),
   ];
 }

@@ -1,6 +1,6 @@
 import type { Instant } from '@moldau/core';
 import { hasOperations } from '@moldau/metadata';
-import { QuorumRecovery, recoveryPeers } from '@moldau/server';
+import { QuorumRecovery, recoveryPeers, restoredRows } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { PEER_PORT } from './node-options.ts';
@@ -141,4 +141,44 @@ test('a voter that has lost its metadata log does not start, even without the co
   await nodes.ready('d');
   expect(nodes.node('c')?.identity).toBeUndefined();
   expect(nodes.logged).toContainEqual(expect.stringMatching(/^c: .*__cluster_metadata-0 cannot be used/));
+});
+
+test('a cluster whose third founder starts late rises to level 1, with a balancer that evens out', async () => {
+  const nodes = new ScriptedNodes();
+  for (const name of ['a', 'b']) nodes.start(name, listed(name));
+  await nodes.ready('a', 'b');
+  await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: 'orders', replicationFactor: 2 }));
+  await nodes.pass(6000);
+  const { image } = nodes.node('a')!.loader;
+  expect(hasOperations(image)).toBe(false);
+  expect(nodes.logged).toContainEqual(expect.stringMatching(/neither heals .* has not heard from node 3/));
+  nodes.start('c', listed('c'));
+  await nodes.until('the voters are recorded', () => image.voters?.length === 3);
+  expect((await nodes.asClient('a', ({ admin }) => admin.describeBalancer())).mode).toBe('full');
+});
+
+test('an upgraded cluster stays at level 0 when all its voters run', async () => {
+  const nodes = await formerCluster(THREE);
+  for (const name of THREE) nodes.start(name, listed(name));
+  await nodes.ready(...THREE);
+  await nodes.pass(2000);
+  expect(hasOperations(nodes.node('a')!.loader.image)).toBe(false);
+});
+
+test('a marked copy of a single node says that it waits for a recovery, at each start', async () => {
+  const nodes = new ScriptedNodes();
+  nodes.start('a');
+  await nodes.ready('a');
+  await nodes.pass(500);
+  nodes.machine('a').crash('process');
+  await nodes.onMachine(
+    'a',
+    ({ state, random }) => new Promise((done) => state.write(restoredRows(state, random), done)),
+  );
+  for (const starts of [1, 2]) {
+    nodes.start('a');
+    await nodes.pass(500);
+    expect(nodes.logged.filter((line) => line.includes('run moldau quorum recover'))).toHaveLength(starts);
+    nodes.machine('a').crash('process');
+  }
 });

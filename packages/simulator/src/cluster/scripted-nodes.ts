@@ -21,22 +21,25 @@ export class ScriptedNodes {
   readonly scheduler = new Scheduler();
   /** What the nodes have logged, and why they failed to start, each line after the name of its machine. */
   readonly logged: string[] = [];
+  readonly network: SimulatedNetwork;
+  /** The machines whose nodes may halt. The halt of any other node fails the test. */
+  readonly mayHalt = new Set<string>();
   readonly #random: SeededRandom;
-  readonly #network: SimulatedNetwork;
   readonly #machines = new Map<string, SimulatedMachine>();
   readonly #nodes = new Map<string, MoldauNode>();
 
   constructor(seed = 1) {
     this.#random = new SeededRandom(seed);
-    this.#network = new SimulatedNetwork(this.scheduler, this.#random.fork('network'));
+    this.network = new SimulatedNetwork(this.scheduler, this.#random.fork('network'));
   }
 
   machine(name: string): SimulatedMachine {
     const { scheduler } = this;
     const onHalted = (_: unknown, reason: string) => {
-      throw new Error(`${name} halted: ${reason}`);
+      if (!this.mayHalt.has(name)) throw new Error(`${name} halted: ${reason}`);
+      this.logged.push(`${name}: halted: ${reason}`);
     };
-    const options = { scheduler, network: this.#network, random: this.#random, onHalted };
+    const options = { scheduler, network: this.network, random: this.#random, onHalted };
     if (!this.#machines.has(name)) this.#machines.set(name, new SimulatedMachine(name, options));
     return this.#machines.get(name)!;
   }
@@ -46,31 +49,46 @@ export class ScriptedNodes {
     return this.machine(name).incarnation && this.#nodes.get(name);
   }
 
-  start(name: string, settings: Settings = {}): void {
+  /** Copies all data of a machine to an empty one, as a snapshot of its disk would. */
+  async copyDisk(from: string, to: string): Promise<void> {
+    const source = this.machine(from);
+    const contents = Array.from(source.disk.files(), ([path, file]) => [path, Buffer.from(file.contents())] as const);
+    const rows = [...source.state.entries('')];
+    await this.onMachine(to, async ({ files, state }) => {
+      for (const [path, bytes] of contents) {
+        await files.makeDirectory(path.slice(0, path.lastIndexOf('/')));
+        await files.replaceFile(path, bytes);
+      }
+      await new Promise((resolve) => state.write(rows, resolve));
+    });
+  }
+
+  /** `host` is the name that the node advertises. */
+  start(name: string, settings: Settings = {}, host = name): void {
     const machine = this.machine(name);
     const log = (message: string) => void this.logged.push(`${name}: ${message}`);
     const logger: Logger = { debug() {}, info: log, warn: log, error: log, child: () => logger };
     this.#nodes.delete(name);
     machine.start((ports, incarnation) => {
       const serveWhileFounding: NodeOptions['serveWhileFounding'] = (services) =>
-        this.#network.listen(incarnation, PEER_PORT, services);
+        this.network.listen(incarnation, PEER_PORT, services);
       const reopen = async () => {
         await this.#nodes.get(name)!.close();
         machine.crash('process');
-        this.start(name, settings);
+        this.start(name, settings, host);
       };
       const restart = () => void this.scheduler.after(0, incarnation, 'restart in place', () => void reopen());
       const serve = (node: MoldauNode) => {
         serveWhileFounding(node.peerServices);
         const services = clientServices(node, `${name}:${CLIENT_PORT}`, new RegionTraffic());
-        this.#network.listen(incarnation, CLIENT_PORT, services);
+        this.network.listen(incarnation, CLIENT_PORT, services);
         this.#nodes.set(name, node);
       };
       const fail = (error: Error) => {
         log(error.message);
         machine.crash('process');
       };
-      const options = { ...optionsOf(name, settings), serveWhileFounding, restart };
+      const options = { ...optionsOf(host, settings), serveWhileFounding, restart };
       MoldauNode.start(options, { ...ports, logger }).then(serve, fail);
     });
   }
@@ -95,15 +113,21 @@ export class ScriptedNodes {
   }
 
   /** Runs `work` to its end, with a client of the node on the machine `server`. */
-  async asClient<Result>(server: string, work: (cluster: Cluster, ports: Ports) => Promise<Result>): Promise<Result> {
+  asClient<Result>(server: string, work: (cluster: Cluster, ports: Ports) => Promise<Result>): Promise<Result> {
+    const bootstrap = [`${server}:${CLIENT_PORT}`];
+    return this.onMachine('client', (ports) => work(new Cluster({ bootstrap }, ports), ports));
+  }
+
+  /** Runs `work` to its end, as the process of a machine on which no node runs. */
+  async onMachine<Result>(name: string, work: (ports: Ports) => Promise<Result>): Promise<Result> {
     let ended: Promise<Result> | undefined;
-    this.startClient('client', [server], async (cluster, ports) => {
-      const result = work(cluster, ports);
+    this.machine(name).start(async (ports) => {
+      const result = work(ports);
       await Promise.allSettled([result]);
       ended = result;
     });
-    await this.until('the client is done', () => ended !== undefined);
-    this.machine('client').crash('process');
+    await this.until(`the process on ${name} is done`, () => ended !== undefined);
+    this.machine(name).crash('process');
     return await ended!;
   }
 }

@@ -30,7 +30,7 @@ export class SimulatedState {
   mount(incarnation: Incarnation): StateStore {
     return {
       get: (key) => copy(this.#values.get(key)),
-      entries: (prefix) => this.#entries(prefix),
+      entries: (prefix) => this.entries(prefix),
       write: (changes, flushed) => this.#write(incarnation, changes, flushed),
       close: () => new Promise((resolve) => void this.#scheduler.after(1, incarnation, 'close state', resolve)),
     };
@@ -86,7 +86,7 @@ export class SimulatedState {
     }
   }
 
-  *#entries(prefix: string): Generator<[string, unknown]> {
+  *entries(prefix: string): Generator<[string, unknown]> {
     this.#sorted ??= [...this.#values.keys()].sort();
     for (const key of this.#sorted)
       if (key.startsWith(prefix) && this.#values.has(key)) yield [key, copy(this.#values.get(key))];

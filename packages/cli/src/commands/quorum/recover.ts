@@ -1,3 +1,4 @@
+import { isDrill } from '@moldau/metadata';
 import { nodesText, QuorumRecovery, RecoveryFailure, type RecoverySummary, recoveryPeers } from '@moldau/server';
 import { openAsNode } from '../../client/as-node.ts';
 import type { Arguments, Help } from '../../command.ts';
@@ -67,7 +68,7 @@ export async function run(args: Arguments<typeof options, { readonly file: strin
 }
 
 function* summaryLines(
-  { clusterId, chosen, survivors, lost, topics, offline = [] }: RecoverySummary,
+  { clusterId, chosen, joinAddress, survivors, lost, topics, offline = [] }: RecoverySummary,
   isDone: boolean,
 ): Generator<string> {
   yield `cluster ${clusterId}: surviving ${nodesText(survivors)}${lost.length === 0 ? '' : `, lost ${nodesText(lost)}`}`;
@@ -85,10 +86,15 @@ function* summaryLines(
   for (const { node, path } of offline)
     yield `warning: ${path} of node ${node} is offline, so its replicas do not count; ${advice}`;
   yield 'warning: the latest changes to topics, settings, ACLs and passwords may be undone';
-  yield 'warning: the former disks must stay off, because together they can still serve clients; empty them before reuse';
-  yield isDone
-    ? 'the quorum is recovered; start empty nodes with the node.id of the lost ones, and the quorum and the replicas grow back; if the new nodes have other ids, run moldau node decommission for the lost ones'
-    : 'nothing has changed; to recover, repeat the command with --execute';
+  yield isDrill(clusterId)
+    ? 'this is a restore drill: the original cluster is not affected, and may keep running'
+    : 'warning: the former disks must stay off, because together they can still serve clients; empty them before reuse';
+  if (!isDone) yield 'nothing has changed; to recover, repeat the command with --execute';
+  else if (lost.length === 0) yield 'the quorum is recovered';
+  else {
+    yield `the quorum is recovered; start empty nodes with the node.id of the lost ones and with --join ${joinAddress}, and the quorum and the replicas grow back; if the new nodes have other ids, run moldau node decommission for the lost ones`;
+    yield 'warning: an empty node whose settings name no survivor founds a second cluster, so list the survivors in its controller.quorum.bootstrap.servers';
+  }
 }
 
 /** Formats ascending numbers as `0-3, 7`. */

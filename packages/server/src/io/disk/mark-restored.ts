@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Configuration, StartRefused } from '@moldau/core';
-import { OPERATIONS_SETTING, supportsOperations } from '@moldau/metadata';
+import { drillClusterId, OPERATIONS_SETTING, supportsOperations } from '@moldau/metadata';
 import { type NodeIdentity, storedIdentity } from '../../node-identity.ts';
-import { restoredRows } from '../../recovery/stored-recovery.ts';
+import { drillRows, restoredRows } from '../../recovery/stored-recovery.ts';
 import { systemRandom } from '../process/random.ts';
 import { nodeDirectories } from './node-directories.ts';
 import { STATE_FILE } from './state-directory.ts';
@@ -12,6 +12,7 @@ import { LmdbStateStore } from './state-store.ts';
 /** Marks a node's directory as a copy from a backup. Throws StartRefused if it has no data, or the node is running. */
 export async function markRestored(
   configuration: Configuration,
+  { isForDrill = false }: { readonly isForDrill?: boolean } = {},
 ): Promise<NodeIdentity & { readonly directory: string }> {
   if (!supportsOperations(configuration))
     throw new StartRefused(
@@ -23,9 +24,17 @@ export async function markRestored(
   if (!existsSync(join(directory, STATE_FILE))) throw empty;
   const state = await LmdbStateStore.open(directory);
   try {
-    if (storedIdentity(state) === undefined) throw empty;
+    const identity = storedIdentity(state);
+    if (identity === undefined) throw empty;
+    const drillId = drillClusterId(identity.clusterId);
+    if (isForDrill && (configuration['cluster.id'] ?? drillId) !== drillId)
+      throw new StartRefused(
+        'a drill has a cluster id of its own, but the settings name another one',
+        `remove cluster.id, or set cluster.id=${drillId}`,
+      );
+    const rows = (isForDrill ? drillRows : restoredRows)(state, systemRandom);
     await new Promise<void>((done, fail) => {
-      state.write(restoredRows(state, systemRandom), (error) => (error ? fail(error) : done()));
+      state.write(rows, (error) => (error ? fail(error) : done()));
     });
     return { ...storedIdentity(state)!, directory };
   } finally {

@@ -1,0 +1,74 @@
+import { Errors, type Instant } from '@moldau/core';
+import type { RaftRequest, RaftResponse } from '../messages.ts';
+import type { QuorumPorts } from '../quorum-ports.ts';
+import type { QuorumState } from '../quorum-state.ts';
+import { senderOf } from './duplicate-process.ts';
+
+/** Events that follow each other within the fetch timeout. */
+interface Series {
+  readonly since: Instant;
+  readonly last: Instant;
+}
+
+/** After a restart the rejections end within one fetch timeout. These many timeouts prove a second process. */
+const TIMEOUTS_TO_WARN = 2;
+const TIMEOUTS_TO_HALT = 3;
+/** The senders choose their names, so the number that is remembered needs a limit. */
+const REMEMBERED_MAX = 100;
+
+/** Acts on lasting rejections of a duplicate process: the rejecting node logs it, and the duplicate halts (R37). */
+export class DuplicateWatch {
+  readonly #quorum: QuorumState;
+  readonly #ports: Pick<QuorumPorts, 'clock' | 'logger' | 'halt'>;
+  readonly #others = new Map<string, Series>();
+  #rejected: Series | undefined;
+  #accepted: Series | undefined;
+  /** A process that has been a member for a while is the original, even if a copy has displaced it. */
+  #isEstablished = false;
+
+  constructor(quorum: QuorumState, ports: Pick<QuorumPorts, 'clock' | 'logger' | 'halt'>) {
+    this.#quorum = quorum;
+    this.#ports = ports;
+  }
+
+  /** Called for each request that this node rejects as a duplicate's. */
+  noteRequest(request: RaftRequest): void {
+    const { id, address } = senderOf(request);
+    const name = `node ${id}, with the address ${address}`;
+    if (!this.#others.has(name) && this.#others.size >= REMEMBERED_MAX) this.#others.clear();
+    const before = this.#others.get(name);
+    const after = this.#extended(before);
+    this.#others.set(name, after);
+    if (this.#lasts(after, TIMEOUTS_TO_WARN) && !this.#lasts(before, TIMEOUTS_TO_WARN))
+      this.#ports.logger.warn(
+        `a second process with a copy of the directory runs as ${name}; it is rejected, so stop it`,
+      );
+  }
+
+  /** A duplicate halts, because it would take the original's place, with older data, at that one's next restart. */
+  noteResponse({ type, error }: RaftResponse): void {
+    if (this.#isEstablished || type !== 'fetch') return;
+    if (error === Errors.NONE) {
+      this.#rejected = undefined;
+      this.#accepted = this.#extended(this.#accepted);
+      this.#isEstablished = this.#lasts(this.#accepted, TIMEOUTS_TO_HALT);
+    } else if (error === Errors.DUPLICATE_VOTER) {
+      this.#rejected = this.#extended(this.#rejected);
+      if (this.#lasts(this.#rejected, TIMEOUTS_TO_HALT))
+        this.#ports.halt(
+          `another process runs as node ${this.#quorum.settings.nodeId}, and this directory is a copy of its directory; ` +
+            'empty this one, or for a restore drill mark it with moldau storage mark-restored --drill',
+        );
+    }
+  }
+
+  #extended(series: Series | undefined): Series {
+    const now = this.#ports.clock.now();
+    const continues = series !== undefined && now - series.last <= this.#quorum.settings.fetchTimeoutMs;
+    return { since: continues ? series.since : now, last: now };
+  }
+
+  #lasts(series: Series | undefined, timeouts: number): boolean {
+    return series !== undefined && series.last - series.since >= timeouts * this.#quorum.settings.fetchTimeoutMs;
+  }
+}

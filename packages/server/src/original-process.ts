@@ -1,0 +1,50 @@
+import { type Ports, StartRefused } from '@moldau/core';
+import { messages, methods } from '@moldau/rpc';
+import { describeSettings } from './founding/discovery-service.ts';
+import type { Established } from './founding/establish-identity.ts';
+import { type CallPorts, callPeer } from './peer-call.ts';
+import { knownNodes, type LogEndImage } from './recovery/log-contents.ts';
+import { storedRecovery } from './recovery/stored-recovery.ts';
+
+const KEY = 'node/peer-address';
+/** A machine that is gone may drop all packets, and the start of the node that has moved from it waits this long. */
+const TIMEOUT_MS = 1000;
+
+/**
+ * Throws if the directory is a copy, and its original still runs at the peer address of the directory's last start
+ * (R37). The response names a directory, so another node that has inherited the address does not count.
+ */
+export async function checkOriginalIsGone(
+  node: Established,
+  logEndImage: LogEndImage,
+  ports: CallPorts & Pick<Ports, 'state'>,
+): Promise<void> {
+  const { state } = ports;
+  const { peerAddress } = describeSettings(node);
+  const stored = state.get(KEY) as string | undefined;
+  if (stored === peerAddress) return;
+  const former = stored ?? (node.isNew ? undefined : await registeredAddress(node, logEndImage));
+  if (former && former !== peerAddress && (await runsAt(former, node, ports)))
+    throw new StartRefused(
+      `${node.directory} is a copy of node ${node.identity.nodeId}, which runs at ${former}`,
+      'to move or restore that node, stop it first; for a restore drill, first run: moldau storage mark-restored FILE --drill',
+    );
+  state.write([[KEY, peerAddress]]);
+}
+
+/** An older version has stored no address. A log that cannot be read is reported when the node loads it. */
+async function registeredAddress({ identity }: Established, logEndImage: LogEndImage): Promise<string | undefined> {
+  const image = await logEndImage.read().catch(() => undefined);
+  return image && knownNodes(image).find(({ id }) => id === identity.nodeId)?.address;
+}
+
+async function runsAt(
+  address: string,
+  { identity }: Established,
+  ports: CallPorts & Pick<Ports, 'state'>,
+): Promise<boolean> {
+  const request = messages.peer.DiscoverRequest.create({});
+  const { response } = await callPeer(ports, address, methods.Discovery.Discover, request, TIMEOUT_MS);
+  if (response?.clusterId !== identity.clusterId || response.nodeId !== identity.nodeId) return false;
+  return response.directoryId === identity.directoryId || storedRecovery(ports.state).isRestored === true;
+}

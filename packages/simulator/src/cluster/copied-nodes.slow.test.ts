@@ -1,0 +1,118 @@
+import type { Instant } from '@moldau/core';
+import { expect, test, vi } from 'vitest';
+import { PEER_PORT } from './node-options.ts';
+import { ScriptedNodes } from './scripted-nodes.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const ORIGINALS = ['a', 'b', 'c'];
+const COPIES = ['x', 'y', 'z'];
+
+function listed(name: string, names: readonly string[] = ORIGINALS) {
+  const voters = names.map((voter, index) => `${index + 1}@${voter}:${PEER_PORT}`);
+  return { 'node.id': names.indexOf(name) + 1, 'controller.quorum.voters': voters.join() };
+}
+
+/** A running cluster under load, and a cold copy of it on the machines COPIES. */
+async function copiedCluster(): Promise<{ nodes: ScriptedNodes; slowestSendMs: () => number }> {
+  const nodes = new ScriptedNodes();
+  for (const name of ORIGINALS) nodes.start(name, listed(name));
+  await nodes.ready(...ORIGINALS);
+  await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: 'orders', partitions: 3, replicationFactor: 1 }));
+  await nodes.pass(500);
+  for (const name of ORIGINALS) nodes.machine(name).crash('process');
+  for (const [index, name] of ORIGINALS.entries()) await nodes.copyDisk(name, COPIES[index]!);
+  for (const name of ORIGINALS) nodes.start(name, listed(name));
+  await nodes.ready(...ORIGINALS);
+  await nodes.pass(1000);
+  let slowestMs = 0;
+  nodes.startClient('application', ORIGINALS, async (cluster, { clock, timers }) => {
+    const producer = cluster.producer();
+    for (let sent = 0; ; sent++) {
+      const [sentAt, before] = [clock.now(), slowestMs];
+      slowestMs = Number.POSITIVE_INFINITY;
+      await producer.send({ topic: 'orders', partition: sent % 3, value: 'order' });
+      slowestMs = Math.max(before, clock.now() - sentAt);
+      await new Promise<void>((resolve) => timers.at((clock.now() + 200) as Instant, resolve));
+    }
+  });
+  for (const name of COPIES) nodes.mayHalt.add(name);
+  return { nodes, slowestSendMs: () => slowestMs };
+}
+
+/** Changes with every election, broker registration and change of the voters. */
+function controlState(nodes: ScriptedNodes) {
+  return ORIGINALS.map((name) => {
+    const { quorum, loader } = nodes.node(name)!;
+    const { brokers, voters } = loader.image;
+    const partitions = [...loader.image.topicNamed('orders')!.partitions];
+    return { epoch: quorum.status().epoch, brokers: [...brokers.values()], voters, partitions };
+  });
+}
+
+async function expectNoHarm(startCopies: (nodes: ScriptedNodes) => unknown): Promise<ScriptedNodes> {
+  const { nodes, slowestSendMs } = await copiedCluster();
+  await nodes.pass(1000);
+  const before = controlState(nodes);
+  await startCopies(nodes);
+  await nodes.pass(6000);
+  expect(controlState(nodes)).toEqual(before);
+  await nodes.until('no send is in flight', () => Number.isFinite(slowestSendMs()));
+  expect(slowestSendMs()).toBeLessThan(500);
+  return nodes;
+}
+
+test('copies do not start while their originals run', async () => {
+  const nodes = await expectNoHarm((nodes) => {
+    for (const name of COPIES) nodes.start(name, listed(name, COPIES));
+  });
+  expect(COPIES.filter((name) => nodes.machine(name).incarnation)).toEqual([]);
+  expect(nodes.logged).toContainEqual(expect.stringMatching(/^y: .* is a copy of node 2, which runs at b:.*--drill/));
+});
+
+test('copies that reach their originals only after their start are rejected', async () => {
+  await expectNoHarm(async (nodes) => {
+    for (const copy of COPIES) for (const other of [...ORIGINALS, ...COPIES]) nodes.network.cut(copy, other);
+    for (const name of COPIES) nodes.start(name, listed(name, COPIES));
+    await nodes.until('the copies run', () => COPIES.every((name) => nodes.node(name)));
+    nodes.network.heal();
+  });
+});
+
+test.each([0, 1, 2])(
+  'the clone of machine %i, which advertises the same address, is rejected and halts',
+  async (at) => {
+    const [original, copy] = [ORIGINALS[at]!, COPIES[at]!];
+    const nodes = await expectNoHarm((nodes) => nodes.start(copy, listed(original), original));
+    expect(nodes.logged).toContainEqual(expect.stringMatching(`^${copy}: halted: another process runs as node`));
+  },
+);
+
+test.each([
+  ['process', 'b', 1000],
+  ['process', 'moved', 1000],
+  ['power', 'b', 4000],
+  ['power', 'moved', 4000],
+] as const)('after a %s failure, a node that restarts at once as %s returns within %i ms', async (how, host, ms) => {
+  const { nodes } = await copiedCluster();
+  nodes.machine('b').crash(how);
+  const crashedAt = nodes.scheduler.now;
+  if (host !== 'b') await nodes.copyDisk('b', host);
+  nodes.start(host, listed('b'));
+  await nodes.ready(host);
+  expect(nodes.scheduler.now - crashedAt).toBeLessThan(ms);
+  const recorded = () => nodes.node('a')!.loader.image.voters![1]!.address;
+  await nodes.until('the voter has its address', () => recorded() === `${host}:${PEER_PORT}`);
+});
+
+test('a single node that was killed does not wait for its own session at a new address', async () => {
+  const nodes = new ScriptedNodes();
+  nodes.start('a');
+  await nodes.ready('a');
+  nodes.machine('a').crash('process');
+  await nodes.copyDisk('a', 'moved');
+  const startedAt = nodes.scheduler.now;
+  nodes.start('moved');
+  await nodes.ready('moved');
+  expect(nodes.scheduler.now - startedAt).toBeLessThan(1000);
+});
