@@ -22,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 test('consume accepts exactly the records that it prints, and a reset brings them back', async () => {
-  await create('mail', ' --max-attempts 3 --lock 20s');
+  await create('mail', ' --max-attempts 3 --lock 20s --jitter 0.1');
   expect(await json('queues describe mail')).toMatchObject({ maxAttempts: 3, lockMs: 20_000, lag: 3, isStalled: true });
   expect((await run('queues describe mail')).stdout).toMatch(/no workers.*\nmail +0 +0 +3 +3 +0 +0 +0 /s);
   expect(await run('consume mail --queue mail --max-messages 2')).toMatchObject({ code: 0, stdout: 'a\nb\n' });
@@ -110,6 +110,7 @@ test('each mistake is named with its remedy', async () => {
     ['queues create new --topic missing', /moldau topics create missing/],
     ['queues create new --topic wrong --dead-letter-topic failed', /must begin with 'dlq.'/],
     ['queues create new --topic wrong --lock soon', /--lock soon: expected a duration/],
+    ['queues create new --topic wrong --jitter 20%', /--jitter 20%: expected a number from 0 to 1/],
     ['queues create billing --topic wrong', /'billing' is a consumer group/],
     ['queues describe billing', /'billing' is a consumer group/],
     ['queues inflight new', /no queue 'new'/],

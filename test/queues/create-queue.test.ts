@@ -103,3 +103,20 @@ test('it rejects a compacted dead-letter topic, and only warns if the queue alre
   await admin.createQueue(queue);
   expect(warnings).toEqual([expect.stringContaining('is compacted')]);
 });
+
+test("a worker uses the queue's jitter, unless its run has its own", async () => {
+  await newQueue({ client }, 'steady', 1, { backoff: { initialMs: 30_000, jitter: 0 } });
+  const delays = async (backoff: { jitter?: number }) => {
+    await fill({ client }, 'steady', 3);
+    await using queue = client.queue({ group: 'steady', topics: ['steady'] });
+    const found: number[] = [];
+    queue.on('retry', ({ delayMs }) => found.push(delayMs));
+    void queue.run({ backoff, handle: () => Promise.reject(new Error('not now')) });
+    await until('the jobs have failed', () => found.length >= 3);
+    return found;
+  };
+  expect(await delays({})).toEqual([30_000, 30_000, 30_000]);
+  expect(await delays({ jitter: 0.5 })).not.toEqual([30_000, 30_000, 30_000]);
+  const wrong = { group: 'steady', topics: ['steady'], backoff: { jitter: 20 } };
+  await expect(client.admin.createQueue(wrong)).rejects.toThrow(/backoff.jitter=20.*from 0 to 1/);
+});

@@ -1,3 +1,4 @@
+export { backoffDelay } from './backoff-delay.ts';
 export * from './configuration/index.ts';
 export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
 export { errorFields } from './error-fields.ts';

@@ -29,6 +29,8 @@ export interface ShareGroupSettings {
   readonly copiesRecord: boolean;
   readonly backoffMs: number;
   readonly backoffMaxMs: number;
+  /** Null if the group sets none. */
+  readonly backoffJitter: number | null;
 }
 
 export function shareGroupSettings(image: Image, configuration: Configuration, groupId: string): ShareGroupSettings {
@@ -51,6 +53,7 @@ export function shareGroupSettings(image: Image, configuration: Configuration, g
     copiesRecord: own(COPIES_RECORD) === true,
     backoffMs: Number(own('share.retry.backoff.ms')),
     backoffMaxMs: Number(own('share.retry.backoff.max.ms')),
+    backoffJitter: own('share.retry.backoff.jitter') as number | null,
   };
 }
 

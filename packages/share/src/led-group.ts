@@ -1,5 +1,5 @@
 import type { ShareOperation, ShareResult } from '@moldau/coordinator';
-import { type Clock, type DeadlineScheduler, Errors, type Logger } from '@moldau/core';
+import { type Clock, type DeadlineScheduler, Errors, type Logger, type Random } from '@moldau/core';
 import { type ShareGroupSettings, shareGroupSettings, sharesDisabledReason } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import type { DeadLetterSink } from './dead-letters/dead-letter-writer.ts';
@@ -14,7 +14,7 @@ import { StateWriter } from './state/state-writer.ts';
 export interface LedGroupOwner {
   readonly host: Pick<
     ShareHost,
-    'image' | 'configuration' | 'scheduler' | 'clock' | 'logger' | 'whenMetadataIsCurrent'
+    'image' | 'configuration' | 'scheduler' | 'clock' | 'random' | 'logger' | 'whenMetadataIsCurrent'
   > & {
     readonly replicas: Pick<ShareHost['replicas'], 'partition' | 'confirmEnd'>;
   };
@@ -36,6 +36,7 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
   readonly deadLetters: DeadLetterSink;
   readonly scheduler: DeadlineScheduler;
   readonly clock: Clock;
+  readonly random: Random;
   readonly logger: Logger;
   readonly commitTimeoutMs: number;
   settings: ShareGroupSettings;
@@ -49,6 +50,7 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
     this.deadLetters = owner.deadLetters;
     this.scheduler = scheduler;
     this.clock = clock;
+    this.random = owner.host.random;
     this.logger = logger;
     this.commitTimeoutMs = configuration['offsets.commit.timeout.ms'];
     this.settings = shareGroupSettings(image, configuration, groupId);

@@ -6,6 +6,7 @@ import type {
   ErrorCode,
   Logger,
   NodeId,
+  Random,
   Timers,
   TopicId,
   Transport,
@@ -23,6 +24,7 @@ export interface ShareHost {
   readonly groups: ShareCoordinators;
   readonly scheduler: DeadlineScheduler;
   readonly clock: Clock;
+  readonly random: Random;
   readonly timers: Timers;
   readonly transport: Transport;
   readonly logger: Logger;

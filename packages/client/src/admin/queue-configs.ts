@@ -20,7 +20,12 @@ export function checkNewQueue(queue: NewQueue): void {
     throw invalid('deadLetterTopic', "pass a name such as 'dlq.mail', or null to discard failed records");
   for (const option of ['maxAttempts', 'lockMs'] as const)
     if (queue[option] !== undefined && !Number.isSafeInteger(queue[option])) throw invalid(option, 'use an integer');
-  checkOptions(backoff, { initialMs: true, maxMs: true });
+  checkOptions(backoff, { initialMs: true, maxMs: true, jitter: true });
+  const { jitter = 0 } = backoff;
+  if (!(Number.isFinite(jitter) && jitter >= 0 && jitter <= 1))
+    throw new MoldauError('INVALID_CONFIG', `createQueue() with backoff.jitter=${jitter}`, {
+      hint: 'use a number from 0 to 1',
+    });
   checkDelay(backoff.initialMs, 'createQueue() with backoff.initialMs');
   checkDelay(backoff.maxMs, 'createQueue() with backoff.maxMs');
 }
@@ -42,6 +47,7 @@ export function queueConfigs(queue: NewQueue, own: ReadonlyMap<string, string>):
     'share.record.lock.duration.ms': lockMs,
     'share.retry.backoff.ms': backoff?.initialMs,
     'share.retry.backoff.max.ms': backoff?.maxMs,
+    'share.retry.backoff.jitter': backoff?.jitter,
   };
   return Object.fromEntries([
     ...Object.entries(defaults).map(([name, value]) => [name, own.get(name) ?? value]),

@@ -16,8 +16,11 @@ export interface NewQueue {
   readonly maxAttempts?: number;
   /** How long a lock lasts without a renewal. The brokers default to 30,000, and allow 15,000 to 60,000. */
   readonly lockMs?: number;
-  /** The delay of a release that names none, also for Kafka's clients. It doubles with each attempt, up to `maxMs`. */
-  readonly backoff?: { readonly initialMs?: number; readonly maxMs?: number };
+  /**
+   * The delay of a release that names none, also for Kafka's clients. It doubles with each attempt, up to `maxMs`, and
+   * varies at random by the fraction `jitter`.
+   */
+  readonly backoff?: { readonly initialMs?: number; readonly maxMs?: number; readonly jitter?: number };
   /**
    * The topic for the records that fail for good. Its name must begin with `dlq.`, and defaults to `dlq.` and the group.
    * It is created if it is missing, and must not be compacted. With null, such records are discarded.

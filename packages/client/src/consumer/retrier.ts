@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type Instant, MoldauError, type Random, type Timer } from '@moldau/core';
+import { backoffDelay, type Instant, MoldauError, type Timer } from '@moldau/core';
 import type { ClientParts } from '../client-parts.ts';
 import { identityOf, processChannel, traceWrapped } from '../diagnostics.ts';
 import { NonRetriableError } from '../non-retriable-error.ts';
@@ -10,14 +10,11 @@ import { Attempt } from './attempt.ts';
 import type { ConsumerReporter, RecordFailure } from './consumer-reporter.ts';
 import { isDeadLetter } from './dead-letters.ts';
 import type { GroupSession } from './group/group-session.ts';
-import type { Backoff, FailureOptions, HandlerContext } from './run-options.ts';
+import type { FailureOptions, HandlerContext } from './run-options.ts';
 
 /** The longest wait for a handler to end after its timeout. */
 const TIMEOUT_GRACE_MAX_MS = 5000;
 const BACKOFF_MAX_MS = 60_000;
-const JITTER = 0.2;
-/** Keeps the factor of a delay finite. */
-const DOUBLINGS_MAX = 60;
 
 /** The parts of the consumer that `Retrier` uses. */
 export interface RetrierHost extends Pick<ClientParts, 'configuration' | 'ports'> {
@@ -200,18 +197,6 @@ export class Retrier<Work> {
     const { clock, timers } = this.#host.ports;
     return timers.at((clock.now() + ms) as Instant, work);
   }
-}
-
-/** Returns the delay after this many failed attempts. */
-export function backoffDelay(
-  { initialMs, maxMs, jitter = JITTER }: Backoff & { readonly initialMs: number; readonly maxMs: number },
-  attempts: number,
-  random: Random,
-): number {
-  const ms = Math.min(initialMs * 2 ** Math.min(attempts - 1, DOUBLINGS_MAX), maxMs);
-  if (jitter === 0) return ms;
-  const [least, most] = [ms * (1 - jitter), Math.min(ms * (1 + jitter), maxMs)];
-  return Math.round(least + random.next() * (most - least));
 }
 
 /** The name also identifies the error of another copy of the SDK. */

@@ -1,8 +1,8 @@
-import { type Instant, MoldauError, type Timer } from '@moldau/core';
+import { backoffDelay, type Instant, MoldauError, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import { describeFailure } from '../consumer/describe-failure.ts';
-import { backoffDelay, isRetriable } from '../consumer/retrier.ts';
+import { isRetriable } from '../consumer/retrier.ts';
 import type { Backoff } from '../consumer/run-options.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
@@ -107,10 +107,11 @@ export class ActiveJob {
   /** Releases the record for another attempt, or rejects it if none can succeed. */
   fail(error: unknown, backoff: Backoff = {}): void {
     const { ports, reporter, settings } = this.#host;
-    const { deliveryCountLimit, deadLetterTopic, backoffMs, backoffMaxMs } = settings();
+    const { deliveryCountLimit, deadLetterTopic, backoffMs, backoffMaxMs, backoffJitter } = settings();
     const failure = { record: this.record, error, attempts: this.attempt };
     const { initialMs = backoffMs || INITIAL_BACKOFF_MS, maxMs = Math.max(backoffMaxMs, initialMs) } = backoff;
-    const delayMs = backoffDelay({ ...backoff, initialMs, maxMs }, this.attempt, ports.random);
+    const jitter = backoff.jitter ?? (backoffJitter ? Number(backoffJitter) : undefined);
+    const delayMs = backoffDelay({ initialMs, maxMs, jitter }, this.attempt, ports.random);
     const type = isRetriable(error) ? AckType.release : AckType.reject;
     this.settle({ type, delayMs, reason: describeFailure(error) }, (rejection) => {
       if (rejection !== undefined) return;

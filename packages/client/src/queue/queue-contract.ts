@@ -48,7 +48,7 @@ export interface QueueRunOptions<Received = ConsumerRecord> {
   readonly timeoutMs?: number;
   /**
    * The delays before a failed record is delivered again. `initialMs` defaults to the group's `share.retry.backoff.ms`,
-   * or to 1,000 if that is 0, and `maxMs` to its `share.retry.backoff.max.ms`.
+   * or to 1,000 if that is 0, `maxMs` to its `share.retry.backoff.max.ms`, and `jitter` to its `share.retry.backoff.jitter`, or to 0.2.
    */
   readonly backoff?: Backoff;
   /** Allows a group without a dead-letter topic, which discards a record after its last attempt. */

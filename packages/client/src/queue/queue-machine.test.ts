@@ -17,6 +17,7 @@ const SETTINGS = {
   deadLetterTopic: 'dlq.mail',
   backoffMs: 0,
   backoffMaxMs: 0,
+  backoffJitter: '',
 };
 const BATCH = encodeBatch({
   records: Array.from({ length: 10 }, (_, index) => ({ timestamp: 0 as Timestamp, value: Buffer.from(`${index}`) })),

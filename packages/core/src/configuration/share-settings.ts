@@ -77,6 +77,8 @@ export const shareGroupOnlySettings = {
     meaning: 'Delay before a released record of a share group is delivered again, unless the release names its own. It doubles with each delivery.' },
   'share.retry.backoff.max.ms': { type: 'int', default: MINUTE, min: 0, max: SHARE_DELAY_MS_MAX, moldauOnly: true,
     meaning: 'Limit up to which share.retry.backoff.ms doubles.' },
+  'share.retry.backoff.jitter': { type: 'double', default: null, min: 0, max: 1, moldauOnly: true,
+    meaning: "Fraction by which a share group's retry delay is lengthened or shortened at random. If it is not set, the SDK's `run` uses 0.2, and the broker none." },
   'errors.deadletterqueue.topic.name': { type: 'string', default: '',
     meaning: 'Topic that receives a dead letter for each record that a share group rejects or fails to process. It needs errors.deadletterqueue.group.enable=true. Without it, such records are dropped.' },
   'errors.deadletterqueue.copy.record.enable': { type: 'boolean', default: false,

@@ -2592,6 +2592,8 @@ export interface QueueSettings {
   deadLetterTopic: string;
   backoffMs: number;
   backoffMaxMs: number;
+  /** a decimal number; empty: not set */
+  backoffJitter: string;
 }
 export const QueueSettings = message<QueueSettings>('QueueSettings', [
   [1, 'lockMs', 'int32'],
@@ -2600,6 +2602,7 @@ export const QueueSettings = message<QueueSettings>('QueueSettings', [
   [4, 'deadLetterTopic', 'string'],
   [5, 'backoffMs', 'int32'],
   [6, 'backoffMaxMs', 'int32'],
+  [7, 'backoffJitter', 'string'],
 ]);
 
 export interface DroppedPartition {

@@ -5,7 +5,11 @@ import { expect, test } from 'vitest';
 import { RecordStates } from './record-states.ts';
 
 const settings = { lockDurationMs: 30_000, deliveryLimit: 5, lockLimit: 2000, waitingLimit: 10_000 };
-const host = { settings: { ...settings, deadLetterTopic: '' } as ShareGroupSettings, count() {} };
+const host = {
+  settings: { ...settings, deadLetterTopic: '' } as ShareGroupSettings,
+  random: { next: () => 0 },
+  count() {},
+};
 const NOW = 1000 as Instant;
 const WALL = 1_800_000_000_000 as Timestamp;
 const HOUR = 3_600_000;

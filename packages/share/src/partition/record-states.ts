@@ -7,7 +7,7 @@ import {
   type StoredRange,
   suspectThreshold,
 } from '@moldau/coordinator';
-import { Errors, type Instant, SHARE_DELAY_MS_MAX, type Timestamp } from '@moldau/core';
+import { backoffDelay, Errors, type Instant, type Random, SHARE_DELAY_MS_MAX, type Timestamp } from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import type { Acknowledgement, HeldRange, ShareError, ShareEvent } from '../share-interface.ts';
 
@@ -35,6 +35,7 @@ export interface Unfinished {
 
 export interface RecordStatesHost {
   readonly settings: ShareGroupSettings;
+  readonly random: Pick<Random, 'next'>;
   count(event: ShareEvent, records: number): void;
 }
 
@@ -353,8 +354,9 @@ export class RecordStates {
   }
 
   #backoffMs({ deliveryCount }: Unfinished): number {
-    const { backoffMs, backoffMaxMs } = this.#host.settings;
-    return Math.min(backoffMs * 2 ** Math.min(deliveryCount - 1, 30), Math.max(backoffMs, backoffMaxMs));
+    const { backoffMs, backoffMaxMs, backoffJitter } = this.#host.settings;
+    const backoff = { initialMs: backoffMs, maxMs: Math.max(backoffMs, backoffMaxMs), jitter: backoffJitter ?? 0 };
+    return backoffDelay(backoff, deliveryCount, this.#host.random);
   }
 
   /** Ends a delivery that has not succeeded. */

@@ -8,6 +8,7 @@ import {
   type IterationTask,
   type LeaderEpoch,
   type Logger,
+  type Random,
   releaseAll,
   type Timestamp,
   type WheelEntry,
@@ -41,6 +42,7 @@ export interface SharePartitionOwner {
   readonly deadLetters: DeadLetterSink;
   readonly scheduler: StateWriterOptions['scheduler'];
   readonly clock: Pick<Clock, 'wall'>;
+  readonly random: Pick<Random, 'next'>;
   readonly logger: Logger;
   nextNumber(floor?: number): number;
   count(topicName: string, event: ShareEvent, records: number): void;
@@ -340,6 +342,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
       get settings() {
         return owner.settings;
       },
+      random: owner.random,
       count: (event: ShareEvent, records: number) => owner.count(this.partition.topicName, event, records),
     };
     const states = new RecordStates(progress, host, owner.scheduler.now(), owner.clock.wall());

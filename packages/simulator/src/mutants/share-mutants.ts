@@ -6,6 +6,7 @@ const acquisition = 'share/src/partition/acquisition.ts';
 const log = 'share/src/partition/shared-log.ts';
 const lease = 'share/src/state/state-lease.ts';
 const letters = 'share/src/dead-letters/dead-letter-writer.ts';
+const partitionLog = 'coordinator/src/group/share/share-partition-log.ts';
 const store = 'coordinator/src/group/share/store-share-state.ts';
 
 const model = { model: 'shares' } as const;
@@ -16,6 +17,7 @@ const accessTest = { test: 'broker/src/api/share/share-access.test.ts' };
 const lettersTest = { test: 'broker/src/api/share/dead-letters.test.ts' };
 const groupsTest = { test: 'coordinator/src/group/share/share-groups.test.ts' };
 const tieredTest = { test: 'simulator/src/store/tiered-queue.test.ts' };
+const logTest = { test: 'coordinator/src/group/share/share-partition-log.test.ts' };
 const statesTest = { test: 'share/src/partition/record-states.test.ts' };
 
 function mutant(id: number, name: string, by: Partial<Mutant>, file: string, from: string, to: string): Mutant {
@@ -79,8 +81,8 @@ export const shareMutants: readonly Mutant[] = [
     'coordinator/src/group/offset-expiry.ts', "if (group.type === 'share') return [];", ''),
   mutant(346, 'a consumer group takes over an empty share group', groupsTest,
     'coordinator/src/group/group-shard.ts', "group?.type === 'share' ?", "group?.type === 'share' && group.hasMembers ?"),
-  mutant(347, "a share-partition's updates reuse a slot without a snapshot", { test: 'coordinator/src/group/share/share-partition-log.test.ts' },
-    'coordinator/src/group/share/share-partition-log.ts', 'this.#nextSlot = key.slot + 1;', 'this.#nextSlot = (key.slot + 1) % SLOTS;'),
+  mutant(347, "a share-partition's updates reuse a slot without a snapshot", logTest,
+    partitionLog, 'this.#nextSlot = key.slot + 1;', 'this.#nextSlot = (key.slot + 1) % SLOTS;'),
   mutant(348, 'a waiting share fetch keeps a permission that was revoked', accessTest,
     'broker/src/api/share/share-fetch.ts', 'name !== undefined && authorizer.permissions.may(READ, AclResource.TOPIC, name)', 'name !== undefined'),
   mutant(349, "a leader serves a share group before it has applied the group's configs", failoverTest,
@@ -99,4 +101,12 @@ export const shareMutants: readonly Mutant[] = [
     'coordinator/src/group/share/share-offsets.ts', 'owedDeadLetters(log?.state, endOffset)', '[]'),
   mutant(382, 'createQueue moves the start of a partition that was added later', groupsTest,
     'coordinator/src/group/share/share-group.ts', 'partitions.includes(partition) === false', 'partitions.length === -1'),
+  mutant(383, 'a group is deleted although dead letters wait', lettersTest,
+    'coordinator/src/group/share/waiting-dead-letters.ts', 'if (records === 0 || ', 'if (records >= 0 || '),
+  mutant(384, 'the crash of a set of suspects takes all of them to the delivery limit', failoverTest,
+    states, ' && !isExcused)', ')'),
+  mutant(385, "a share-partition's update replaces the one in its slot without including it", logTest,
+    partitionLog, 'if (key.slot !== this.#nextSlot - 1) this.#lastChanged.clear();', 'this.#lastChanged.clear();'),
+  mutant(386, "a group's dead letters are directed without Read on its topics", { test: 'broker/src/api/share/authorize-dead-letters.test.ts' },
+    'broker/src/api/share/authorize-dead-letters.ts', '(topicId) => auth.image.topics.has(topicId)', '() => false'),
 ];

@@ -21,7 +21,8 @@ export function queueSettings(
 ): messages.client.QueueSettings {
   const settings = shareGroupSettings(image, configuration, group);
   const { lockDurationMs: lockMs, allowsRenewal: mayRenew, deadLetterTopic, backoffMs, backoffMaxMs } = settings;
-  return { lockMs, mayRenew, deliveryCountLimit: settings.deliveryLimit, deadLetterTopic, backoffMs, backoffMaxMs };
+  const backoff = { backoffMs, backoffMaxMs, backoffJitter: String(settings.backoffJitter ?? '') };
+  return { lockMs, mayRenew, deliveryCountLimit: settings.deliveryLimit, deadLetterTopic, ...backoff };
 }
 
 /** Reports the stored progress of a group, in the topics that the client may describe. */

@@ -1,6 +1,6 @@
 import { Errors, type Offset, type Timestamp } from '@moldau/core';
 import { type Compression, encodeBatch } from '@moldau/records';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { Ack, acquiredIn, GROUP, JOBS, OFFSETS, offsetsIn, ShareCluster } from '../../testing/share-cluster.ts';
 
 const { ACCEPT, RELEASE, REJECT, RENEW, GAP } = Ack;
@@ -164,6 +164,23 @@ describe('a record that fails', () => {
     expect([a.fetch({ maxWaitMs: 1900 }, [[0, 0, RELEASE]]), a.fetch()]).toEqual([[], ['0-0#3']]);
     expect(a.fetch({ maxWaitMs: 10_000 }, [[0, 0, RELEASE]])).toEqual([]);
     expect(cluster.progress()).toEqual([1, 0]);
+  });
+
+  test("waits for a time that varies by the group's jitter", () => {
+    const cluster = new ShareCluster({ 'share.retry.backoff.ms': '10000', 'share.retry.backoff.jitter': '0.5' });
+    cluster.produce(20);
+    const a = cluster.consumer('a');
+    a.fetch();
+    const random = vi.spyOn(cluster.broker(1).broker.random, 'next');
+    for (let offset = 0; offset < 20; offset++) {
+      random.mockReturnValue(offset % 2 === 0 ? 0 : 0.99);
+      a.acknowledge([offset, offset, RELEASE]);
+    }
+    const delayedAfter = (ms: number) => {
+      cluster.run(ms);
+      return [...cluster.broker(1).broker.shares.statuses()][0]!.records.delayed;
+    };
+    expect([4000, 2000, 8000, 1200].map(delayedAfter)).toEqual([20, 10, 10, 0]);
   });
 
   test('is delivered alone after two lost deliveries, and one at a time', () => {

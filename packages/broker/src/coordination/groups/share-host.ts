@@ -10,9 +10,9 @@ const CREATION_TIMEOUT_MS = 5000;
 
 /** Connects the share groups of a broker to its replicas, its group coordinator and the controller. */
 export function shareHost(broker: ApiBroker, transport: Transport): ShareHost {
-  const { nodeId, image, configuration, replicas, groups, scheduler, clock, timers, logger } = broker;
+  const { nodeId, image, configuration, replicas, groups, scheduler, clock, timers, random, logger } = broker;
   return {
-    ...{ nodeId, image, configuration, replicas, scheduler, clock, timers, transport, logger },
+    ...{ nodeId, image, configuration, replicas, scheduler, clock, timers, random, transport, logger },
     groups: {
       exist: () => image.topicNamed(OFFSETS_TOPIC) !== undefined,
       topicsOf: (groupId, done) =>

@@ -30,6 +30,7 @@ export const options = {
     describe: 'The first delay after a release that names none, such as 1s; it doubles with each attempt',
   },
   'max-backoff': { type: 'string', describe: 'The longest of these delays', defaultDescription: '1m' },
+  jitter: { type: 'string', describe: 'The fraction by which these delays vary at random, such as 0.2' },
   'dead-letter-topic': {
     type: 'string',
     describe: 'The topic for records that fail for good; it is created if it is missing',
@@ -76,6 +77,9 @@ function newQueue(args: Create): NewQueue & { readonly topics: readonly string[]
     throw new CommandFailure('usage', '--dead-letter-topic must not be empty; use --discard-failed');
   if (discardFailed && deadLetterTopic !== undefined)
     throw new CommandFailure('usage', '--discard-failed cannot be combined with --dead-letter-topic');
+  const { jitter } = args;
+  if (jitter !== undefined && !(/^[\d.]+$/.test(jitter) && Number(jitter) <= 1))
+    throw new CommandFailure('usage', `--jitter ${jitter}: expected a number from 0 to 1, such as 0.2`);
   const ms = (option: string, text: string) => Math.round(parseDuration(option, text));
   return {
     group,
@@ -88,6 +92,7 @@ function newQueue(args: Create): NewQueue & { readonly topics: readonly string[]
     backoff: {
       ...(backoff !== undefined && { initialMs: ms('backoff', backoff) }),
       ...(maxBackoff !== undefined && { maxMs: ms('max-backoff', maxBackoff) }),
+      ...(jitter !== undefined && { jitter: Number(jitter) }),
     },
   };
 }

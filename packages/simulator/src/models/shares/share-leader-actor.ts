@@ -35,7 +35,7 @@ export interface LeaderView extends LeaderStart {
 const settings: ShareGroupSettings = {
   ...{ lockDurationMs: 1000, deliveryLimit: DELIVERY_LIMIT, lockLimit: RECORDS, waitingLimit: RECORDS },
   ...{ allowsRenewal: true, offsetReset: 'earliest', isReadCommitted: false, backoffMs: 0, backoffMaxMs: 0 },
-  ...{ deadLetterTopic: 'dlq.workers', copiesRecord: false },
+  ...{ deadLetterTopic: 'dlq.workers', copiesRecord: false, backoffJitter: null },
 };
 const batch = encodeBatch({ records: Array(RECORDS).fill({ timestamp: 0 as Timestamp, value: null }) });
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
@@ -181,6 +181,7 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
       scheduler: { now, atIterationEnd, at: (_, target) => ({ target }) as WheelEntry, cancel() {} },
       clock: { wall: () => 0 as Timestamp },
       nextNumber: (floor) => (floor === undefined ? this.#start.writerEpoch : floor + 1),
+      random: { next: () => 0 },
       hasCurrentSettings: true,
       count() {},
       confirmEnd: (_, done) => done(true),
