@@ -70,8 +70,11 @@ export class PrefixDeletions {
   async #markPredecessors(manifest: Manifest | undefined): Promise<void> {
     const { host, store } = this.#tier;
     for (const remoteId of manifest?.lineage.borrowedIds ?? []) {
-      const { name, clusterId } = (await anyNewestManifest(store, remoteId))?.topic ?? {};
-      if (name !== manifest!.topic.name || clusterId !== host.clusterId) continue;
+      const earlier = await anyNewestManifest(store, remoteId);
+      // A drill borrows from a topic that lives on, and its cluster may have been given the same id.
+      const isSameTopic = earlier?.lineage.restoredEpoch === manifest!.lineage.restoredEpoch;
+      if (!isSameTopic || earlier.topic.name !== manifest!.topic.name || earlier.topic.clusterId !== host.clusterId)
+        continue;
       // A full store must still be emptied.
       await markDeleted(store, remoteId, host.clock.wall()).catch((error) =>
         host.logger.warn(

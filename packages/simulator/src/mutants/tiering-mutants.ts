@@ -4,6 +4,8 @@ const READS_TEST = 'simulator/src/store/tiered-reads.test.ts';
 const REPLICAS_TEST = 'simulator/src/store/tiered-replicas.test.ts';
 const DELETION_TEST = 'simulator/src/store/tiered-deletion.test.ts';
 const RESTORE_TEST = 'simulator/src/store/tiered-restore.test.ts';
+const TAKE_OVER_TEST = 'simulator/src/store/tiered-take-over.test.ts';
+const SWEEPS_TEST = 'simulator/src/store/tiered-sweeps.test.ts';
 const UPLOADS_TEST = 'simulator/src/store/tiered-uploads.test.ts';
 const CONTROLLER_TEST = 'controller/src/remote/remote-control.test.ts';
 const CACHE_TEST = 'tiering/src/read/remote-cache.test.ts';
@@ -402,7 +404,9 @@ export const tieringMutants: readonly Mutant[] = [
   {
     id: 439,
     name: 'a prefix supersedes one that has later records',
-    edits: [{ file: 'tiering/src/admin/list-stored-topics.ts', from: ' && hasAll)', to: ')' }],
+    edits: [
+      { file: 'tiering/src/admin/list-stored-topics.ts', from: 'return reached.every(Boolean);', to: 'return true;' },
+    ],
     test: RESTORE_TEST,
   },
   {
@@ -447,5 +451,61 @@ export const tieringMutants: readonly Mutant[] = [
     name: 'retention waits for an upload that hangs',
     edits: [{ file: 'tiering/src/leader/leader-task.ts', from: 'return this.#retainDuringOutage();', to: 'return;' }],
     test: UPLOADS_TEST,
+  },
+  {
+    id: 445,
+    name: 'a restore takes an absent partition for an empty one',
+    edits: [{ file: 'tiering/src/admin/restore-topic.ts', from: 'partition < stored;', to: 'false;' }],
+    test: TAKE_OVER_TEST,
+  },
+  {
+    id: 446,
+    name: 'a take-over deletes the segments that its restore has skipped',
+    edits: [{ file: 'tiering/src/leader/sweeper.ts', from: 'manifest.startOfLast(pointer.bytes)', to: '0' }],
+    test: TAKE_OVER_TEST,
+  },
+  {
+    id: 447,
+    name: 'a take-over inherits what its source has only borrowed',
+    edits: [
+      {
+        file: 'tiering/src/admin/restore-topic.ts',
+        from: '=> lineage.inheritedIds',
+        to: '=> [...lineage.inheritedIds, ...lineage.borrowedIds]',
+      },
+    ],
+    test: TAKE_OVER_TEST,
+  },
+  {
+    id: 448,
+    name: "a sweep runs without the pointer's manifest",
+    edits: [
+      {
+        file: 'tiering/src/leader/sweeper.ts',
+        from: "(committed?.key ?? '') !== (replica.pointer?.manifestKey ?? '')",
+        to: 'false',
+      },
+    ],
+    test: SWEEPS_TEST,
+  },
+  {
+    id: 449,
+    name: 'a sweep deletes the parts of a running upload',
+    edits: [{ file: 'tiering/src/leader/sweeper.ts', from: '...this.#written.map(folderOrKey), ', to: '' }],
+    test: SWEEPS_TEST,
+  },
+  {
+    id: 450,
+    name: 'expired segments wait for a manifest that a full store rejects',
+    edits: [{ file: 'tiering/src/leader/sweeper.ts', from: 'if (isStalled && ', to: 'if (false && ' }],
+    test: SWEEPS_TEST,
+  },
+  {
+    id: 451,
+    name: "a predecessor's manifest is deleted before its epoch is swept",
+    edits: [
+      { file: 'tiering/src/leader/sweeper.ts', from: 'const mustWait = isOwn &&', to: 'const mustWait = false &&' },
+    ],
+    test: SWEEPS_TEST,
   },
 ];

@@ -176,6 +176,17 @@ test('a deleted topic is listed as deleted while a drill keeps its objects', asy
   });
 });
 
+test('the deletion of a drill does not mark its source, even if their clusters have the same id', () =>
+  runScenario({ objects: lost.objects }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId);
+    await s.sleep(2000);
+    const [first, second] = await s.admin.storage.list();
+    expect(first!.clusterId).toBe(second!.clusterId);
+    await s.admin.deleteTopics([TOPIC]);
+    await s.until('the deletion has ended', () => !s.world.image.remote.isUsed);
+    expect(await s.admin.storage.list()).toMatchObject([{ remoteId: lost.remoteId, isDeleted: false }]);
+  }));
+
 test('a listing, a restore, a check and a purge pass a store that rejects one request in three', () =>
   runScenario({ objects: lost.objects }, async (s) => {
     const { storage } = s.admin;

@@ -35,13 +35,15 @@ export interface Lineage {
   /** The prefixes that the topic has taken over, which the next take-over inherits. */
   readonly inheritedIds: readonly Uuid[];
   readonly borrowedIds: readonly Uuid[];
+  /** The topic's first leader epoch after a restore, or NO_EPOCH. A recovery of the quorum keeps it, and a drill does not. */
+  readonly restoredEpoch: number;
   /** The cluster from which the topic was taken over under its name. */
   readonly formerClusterId?: string | undefined;
   /** The inherited manifest with which the partition began, unless the restore has skipped some of its segments. */
   readonly inheritedManifest?: string | undefined;
 }
 
-const NO_LINEAGE: Lineage = { storedPartitions: 0, inheritedIds: [], borrowedIds: [] };
+const NO_LINEAGE: Lineage = { storedPartitions: 0, inheritedIds: [], borrowedIds: [], restoredEpoch: NO_EPOCH };
 
 export interface ManifestContents {
   readonly topic: TopicDescription;
@@ -290,7 +292,8 @@ function isLineage(lineage: unknown): boolean {
   if (!isRecord(lineage)) return false;
   const { storedPartitions, inheritedIds, borrowedIds, formerClusterId = '', inheritedManifest = '' } = lineage;
   const hasTexts = typeof formerClusterId === 'string' && typeof inheritedManifest === 'string';
-  return hasTexts && isCount(storedPartitions) && isIdList(inheritedIds) && isIdList(borrowedIds);
+  const hasNumbers = isCount(storedPartitions) && typeof lineage.restoredEpoch === 'number';
+  return hasTexts && hasNumbers && isIdList(inheritedIds) && isIdList(borrowedIds);
 }
 
 function isIdList(ids: unknown): boolean {

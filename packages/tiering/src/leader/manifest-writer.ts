@@ -110,8 +110,8 @@ export class ManifestWriter {
 
   #lineageAfter(replaced: StoredManifest | undefined): Lineage {
     const { replica } = this.#context;
-    const { remoteId, inheritedIds, borrowedIds } = replica.topic;
-    const lineage = { storedPartitions: this.#storedPartitions(), inheritedIds, borrowedIds };
+    const { remoteId, inheritedIds, borrowedIds, restoredEpoch } = replica.topic;
+    const lineage = { storedPartitions: this.#storedPartitions(), inheritedIds, borrowedIds, restoredEpoch };
     if (replaced === undefined) return lineage;
     const { key, manifest } = replaced;
     const owner = parseKey(key)!.remoteId;

@@ -1,7 +1,7 @@
 import type { Instant, Offset } from '@moldau/core';
 import type { RemotePointer } from '@moldau/metadata';
 import type { Manifest } from '../format/manifest.ts';
-import { parseKey } from '../format/object-keys.ts';
+import { deletionMarksPrefix, parseKey } from '../format/object-keys.ts';
 import { expected } from '../remote-error.ts';
 import type { StoredManifest } from '../store/stored-objects.ts';
 import { droppedFolders, findGarbage, type Garbage } from './find-garbage.ts';
@@ -139,7 +139,7 @@ export class Sweeper {
   }
 
   async #sweep(): Promise<void> {
-    const { tier, replica, lifetime } = this.#context;
+    const { tier, replica, store, lifetime } = this.#context;
     lifetime.check();
     const committed = replica.reader.held;
     // Without the pointer's manifest, live objects would look like orphans. The uploads read it, or replace it.
@@ -157,7 +157,10 @@ export class Sweeper {
     }
     this.#unswept = undefined;
     this.#sweepAt = startedAt < this.#settledAt ? this.#settledAt : Number.POSITIVE_INFINITY;
-    if (isFull) this.#fullSweepAt = startedAt + tier.limits.sweepIntervalMs;
+    if (!isFull) return;
+    this.#fullSweepAt = startedAt + tier.limits.sweepIntervalMs;
+    // A recovered copy of this cluster may have deleted its copy of the topic, which lives on here.
+    if (replica.partition.partition === 0) await store.deleteBelow(deletionMarksPrefix(replica.topic.remoteId));
   }
 
   #add(garbage: Garbage): void {

@@ -1,0 +1,69 @@
+import type { StoredTopic } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { planFullRestore, planTopicRestore, type RestorePlan } from './plan-restore.ts';
+
+function stored(remoteId: string, name: string, fields: Partial<StoredTopic> = {}): StoredTopic {
+  const sizes = { partitions: 1, bytes: 1, newestTimestamp: 1 };
+  const relations = { continues: [], supersededBy: '', borrowedBy: [], isDeleted: false, hasLaterRecords: false };
+  return {
+    remoteId,
+    name,
+    ...sizes,
+    use: '',
+    usedBy: '',
+    clusterId: 'lost',
+    formerClusterId: '',
+    ...relations,
+    ...fields,
+  };
+}
+
+const own = (name: string, fields: Partial<StoredTopic> = {}) =>
+  stored(`own-${name}`, name, { use: 'tiered', usedBy: name, clusterId: 'here', ...fields });
+const summary = ({ prefixes, leftOut }: RestorePlan) => [
+  prefixes.map(({ remoteId }) => remoteId),
+  leftOut.map(({ name }) => name),
+];
+const TAKE_OVER = { fromCluster: 'lost', takeOver: true };
+
+test('owners come before their drills, and before the drills of those', () => {
+  const topics = [
+    stored('3', 'a', { continues: ['1', '2'] }),
+    stored('2', 'b', { continues: ['1'] }),
+    stored('1', 'c'),
+  ];
+  expect(summary(planFullRestore(topics, TAKE_OVER))).toEqual([['1', '2', '3'], []]);
+});
+
+test('namesakes are left out until one of them is restored', () => {
+  const others = [stored('2', 'web'), stored('3', 'zones')];
+  expect(summary(planFullRestore([stored('1', 'web'), ...others], TAKE_OVER))).toEqual([['3'], ['web']]);
+  const later = planFullRestore([own('web', { formerClusterId: 'lost' }), ...others], TAKE_OVER);
+  expect([summary(later), later.warnings]).toEqual([[['3'], []], [expect.stringContaining('its namesake 2')]]);
+});
+
+test('an interrupted take-over goes on without --from-cluster, but the cluster has to be chosen beside own topics', () => {
+  const rest = stored('1', 'zones');
+  expect(summary(planFullRestore([own('web', { formerClusterId: 'lost' }), rest], {}))).toEqual([['1'], []]);
+  expect(() => planFullRestore([own('web'), rest], {})).toThrow('--from-cluster');
+});
+
+test('a drill of the prefix that a topic had before a recovery does not stand for the topic', () => {
+  const before = stored('1', 'web', { use: 'borrowed', usedBy: 'web', borrowedBy: ['web'], supersededBy: '2' });
+  expect(summary(planFullRestore([before, stored('2', 'web'), own('web')], TAKE_OVER))).toEqual([[], ['web']]);
+});
+
+test('a topic that another cluster has taken over is restored from that cluster only', () => {
+  const topics = [stored('1', 'web', { supersededBy: '2' }), stored('2', 'web', { clusterId: 'second' })];
+  expect(summary(planFullRestore(topics, TAKE_OVER))).toEqual([[], ['web']]);
+  expect(summary(planFullRestore(topics, {}))).toEqual([['2'], []]);
+});
+
+test('a deleted topic and a prefix without manifests are named, and only the former can be restored on request', () => {
+  const topics = [stored('1', 'web', { isDeleted: true }), stored('2', '', { clusterId: '' })];
+  const plan = planFullRestore(topics, TAKE_OVER);
+  expect(summary(plan)).toEqual([[], []]);
+  expect(plan.warnings).toEqual([expect.stringContaining("'web' was deleted"), expect.stringContaining('prefix 2')]);
+  expect(summary(planTopicRestore(topics, 'web', { id: '1' }))).toEqual([['1'], []]);
+  expect(summary(planTopicRestore([...topics, stored('3', 'web')], 'web', {}))).toEqual([['3'], []]);
+});
