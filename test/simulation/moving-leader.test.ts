@@ -7,12 +7,12 @@ import { expect, test } from 'vitest';
 
 const PAUSE_MS = 10;
 const RECORDS = 400;
-/** The records that followers had not fetched when leadership moved, plus those sent before the producer noticed. */
+/** The records that were sent during the handover, or before the producer noticed it. */
 const IN_FLIGHT_MAX = 50;
 
 test.each([
   ['0', IN_FLIGHT_MAX],
-  ['1', IN_FLIGHT_MAX],
+  ['1', 0],
   ['all', 0],
 ] as const)('with acks=%s two leader changes lose at most %i records', async (acks, lostMax) => {
   const world = new ClusterWorld(new SeededRandom(1), { nodes: 3, voters: 3, settings: {} });

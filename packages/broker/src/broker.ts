@@ -306,6 +306,7 @@ export class Broker implements ApiBroker {
     return [
       [methods.Replication.Fetch.path, this.replicas.acceptFollower],
       [methods.Broker.Ping.path, serveUnary(methods.Broker.Ping, (_request, _peer, reply) => reply({}))],
+      [methods.Broker.HandOver.path, this.replicas.handovers.accept],
       [methods.Broker.Forward.path, acceptForwarded(() => this.#forwardedServices())],
       [
         methods.Broker.Clients.path,

@@ -1,5 +1,7 @@
 import { type ErrorCode, Errors, type LogFields, type NodeId } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
+import type { PartitionRegistration } from '@moldau/metadata';
+import type { messages } from '@moldau/rpc';
 import type { VoterChangeEntry } from './voters/quorum-view.ts';
 
 /** A response to send or a line to log, once the decision's records and all earlier ones are committed. */
@@ -11,7 +13,21 @@ export type ControllerEffect<Response> =
   | { readonly type: 'reply'; readonly response: Response; readonly everywhere?: boolean }
   /** Gives up the leadership of the metadata quorum, and names the `avoided` voters last as successors. */
   | { readonly type: 'resign'; readonly avoided: readonly NodeId[] }
+  | HandOverEffect
+  /** Takes the place of a response. The request is decided again when these leaders have changed, or at the timeout. */
+  | {
+      readonly type: 'await-handovers';
+      readonly partitions: readonly PartitionRegistration[];
+      readonly timeoutMs: number;
+    }
   | Report;
+
+/** Asks a broker to hand over leaderships. */
+export interface HandOverEffect {
+  readonly type: 'hand-over';
+  readonly leader: NodeId;
+  readonly request: messages.peer.HandOverRequest;
+}
 
 /** A line for the active controller's application log. */
 export interface Report {

@@ -45,6 +45,7 @@ import { MutationQuotas } from './partitions/mutation-quotas.ts';
 import { PartitionControl } from './partitions/partition-control.ts';
 import { alterPartitionReassignments, listPartitionReassignments } from './partitions/reassignment-control.ts';
 import { TopicControl } from './partitions/topic-control.ts';
+import type { WantedHandovers } from './partitions/wanted-handovers.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
 import { type RecoveryPlan, recoveryOutcome } from './recovery/recovery-control.ts';
 import {
@@ -92,6 +93,7 @@ type Handlers = {
     request: ControllerCalls[Name]['request'],
     now: Instant,
     requester: Requester | undefined,
+    awaited: ControllerInput<Name>['awaited'],
   ) => Decision<ControllerCalls[Name]['response']>;
 };
 
@@ -109,6 +111,7 @@ export class QuorumController {
   readonly #configuration: Configuration;
   readonly #sessions: BrokerSessions;
   readonly #leaderless: LeaderlessPartitions;
+  readonly #handovers: WantedHandovers;
   readonly #work: PeriodicWork;
   /** Periodically retries elections for leaderless partitions. */
   readonly #electionRetry: RepeatingTask;
@@ -131,6 +134,7 @@ export class QuorumController {
     const gates = featureGates(image, configuration, options.voterFeatures ?? (() => new Map()));
     this.voters = new VoterControl(image, options, gates[OPERATIONS_VERSION], now);
     const partitions = new PartitionControl(image, configuration, this.#leaderless);
+    this.#handovers = partitions.handovers;
     const logDirs = gates[LOG_DIRS_VERSION];
     const registrations = new BrokerRegistrationControl(image, options, this.#sessions, partitions, logDirs);
     this.balancer = new Balancer(image, configuration, partitions, now);
@@ -149,6 +153,7 @@ export class QuorumController {
       { due: () => this.#sessions.nextDeadline(), run: (at) => brokers.fenceExpired(at) },
       { due: () => this.#leaderless.nextDeadline(), run: retryExpired },
       this.#electionRetry,
+      partitions.handoverTask,
       this.nodes,
       this.voters,
       ...(configuration['auto.leader.rebalance.enable'] ? [rebalance] : []),
@@ -184,11 +189,11 @@ export class QuorumController {
 
   /** Makes one atomic decision. Before the next call, replay its records or discard this controller. */
   decide<Name extends CallName>(
-    { type, request, requestId, requester }: ControllerInput<Name>,
+    { type, request, requestId, requester, awaited }: ControllerInput<Name>,
     now: Instant,
   ): Decision<ControllerCalls[Name]['response']> {
     this.#now = now;
-    const decideOn = (allowed: typeof request) => this.#handlers[type](allowed, now, requester);
+    const decideOn = (allowed: typeof request) => this.#handlers[type](allowed, now, requester, awaited);
     // A retried request is not authorized again, because its first attempt may have deleted the ACL that allowed it.
     const decide = () =>
       requester === undefined || type === 'operate'
@@ -202,7 +207,10 @@ export class QuorumController {
   replay(record: MetadataRecord, at: LogPosition): void {
     const delta = new ImageDelta();
     this.image.replay(record, at, delta);
-    for (const change of delta.partitions()) this.#leaderless.observe(change, this.image.endOffset, this.#now);
+    for (const change of delta.partitions()) {
+      this.#leaderless.observe(change, this.image.endOffset, this.#now);
+      this.#handovers.observe(change, this.#now);
+    }
     for (const [id, { after }] of delta.brokers) if (after === undefined) this.#sessions.end(id);
     this.balancer.observe(delta, this.#now);
     if (record.type === 'ConfigRecord') this.#electionRetry.advanceTo(this.#now);
@@ -231,6 +239,7 @@ export class QuorumController {
       if (!fenced) this.#sessions.expect(id, epoch, this.#now);
     for (const { partitions } of image.topics.values()) {
       for (const after of partitions) {
+        this.#handovers.observe({ before: undefined, after }, this.#now);
         if (after.leader === NO_LEADER)
           this.#leaderless.observe({ before: undefined, after }, image.endOffset, this.#now);
       }
@@ -310,8 +319,9 @@ function voterHandlers(
 function partitionHandlers(image: ClusterImage, partitions: PartitionControl) {
   return {
     alterPartition: (request, at) => alterPartition(request, image, partitions, at),
-    electLeaders: (request, at) => electLeaders(request, image, partitions, at),
-    alterPartitionReassignments: (request, at) => alterPartitionReassignments(request, image, partitions, at),
+    electLeaders: (request, at, _, awaited) => electLeaders(request, image, partitions, at, awaited),
+    alterPartitionReassignments: (request, at, _, awaited) =>
+      alterPartitionReassignments(request, image, partitions, at, awaited !== undefined),
     listPartitionReassignments: (request) => listPartitionReassignments(request, image),
   } satisfies Partial<Handlers>;
 }

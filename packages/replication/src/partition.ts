@@ -23,6 +23,7 @@ import { type Acks, type AppendWaiter, ParkedAppends } from './leader/parked-app
 import { isOutOfRange, type PartitionFetch, type PartitionRead, readPartition } from './leader/read-partition.ts';
 import { rejectedAppend } from './leader/rejected-append.ts';
 import type { FollowerReport } from './leader/replica-progress.ts';
+import type { WriteHold } from './leader/write-hold.ts';
 import type { MirrorReplica } from './mirror/mirror-replica.ts';
 import type { HostOf } from './partition-host.ts';
 import { type PartitionEvent, PartitionWatchers, type Watcher } from './partition-watchers.ts';
@@ -62,6 +63,8 @@ export class Partition {
   mirror: MirrorReplica | undefined;
   /** Set if the topic has tiered storage. */
   remote: RemoteLog | undefined;
+  /** Set while this broker hands the leadership over. */
+  handover: WriteHold | undefined;
   #settings: TopicConfiguration | undefined;
   /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
   #leaderNeedsFlush = false;
@@ -156,7 +159,9 @@ export class Partition {
     rejectedBatches.accepted(batches, this);
     if (!append.duplicate) this.producedBytes += batches.length;
     if (acks === 1 && append.nextOffset > this.#acksOneEnd) this.#acksOneEnd = append.nextOffset;
-    if (acks !== 0 && waiter !== undefined) this.#parked.park(append.nextOffset, acks, waiter, slot, append.error);
+    const awaited = acks === 1 && this.handover?.guardsAcknowledgments ? -1 : acks;
+    if (awaited !== 0 && waiter !== undefined)
+      this.#parked.park(append.nextOffset, awaited, waiter, slot, append.error);
     if (append.duplicate) this.#completeAppends();
     else this.#notifyWatchers('log-end');
     return append;
@@ -297,6 +302,7 @@ export class Partition {
     if (report.logStartOffset > previousStart) this.#notifyWatchers('log-start');
     this.#updateHighWatermark();
     this.#expandIsr(now);
+    this.handover?.partitionChanged();
     return Errors.NONE;
   }
 
@@ -410,6 +416,7 @@ export class Partition {
     this.mirror?.abortSourceTransactions(); // The log may have rejected the first attempt.
     role.shrink(this.log.endOffset, this.#host.lagMaxMs, this.#host.peers, now);
     this.#expandIsr(now);
+    if (this.handover === undefined) role.remindOfRemoval(now);
     if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);
   }
 

@@ -39,6 +39,7 @@ import { awaitAcknowledged } from './leader/await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './leader/delayed-append.ts';
 import { DelayedFetch, type FetchRequest, type PartitionFetchResult } from './leader/delayed-fetch.ts';
 import { FinalRejections } from './leader/final-rejections.ts';
+import { Handovers } from './leader/handovers.ts';
 import { type IsrController, IsrProposals } from './leader/isr-proposals.ts';
 import type { Leadership } from './leader/leadership.ts';
 import { LeadershipChecks } from './leader/leadership-checks.ts';
@@ -108,6 +109,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   #lostReplicas: PartitionId[] = [];
   readonly offline: OfflineReplicas;
   readonly peers: PeerBrokers;
+  readonly handovers: Handovers;
   readonly sessions = new Map<NodeId, FollowerStream>();
   readonly rejectedBatches: RejectedBatches;
   readonly finalRejections = new FinalRejections();
@@ -135,6 +137,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.throttle = new ReplicationThrottle(options.nodeId, configuration);
     this.#proposals = new IsrProposals(this, controller, scheduler, (partition, now) => partition.reviewIsr(now));
     this.#leadershipChecks = new LeadershipChecks(this, controller, scheduler);
+    this.handovers = new Handovers(options, this);
     this.#fetchers = new ReplicaFetchers({
       broker: this,
       transport,
@@ -207,6 +210,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** Called after `delta` has been applied to the image. */
   imageChanged(delta: ImageDelta): void {
     this.#settingsByTopic.clear();
+    this.handovers.wake();
     const { image, nodeId, scheduler } = this.#options;
     if (!this.#isCurrent || image.brokers.get(nodeId)?.epoch !== this.#brokerEpoch) {
       this.#applyRoles();
@@ -279,6 +283,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#mirrors.close();
     this.#fetchers.close();
     for (const partition of this.#partitions) partition.stop(partition.leaderEpoch);
+    this.handovers.close();
   }
 
   // --- callbacks for partitions and fetch sessions

@@ -22,8 +22,8 @@ type Acks = (typeof acks)[number];
 type Send = (topic: string, values: readonly string[]) => Promise<readonly string[]>;
 
 /**
- * Leadership moves between live brokers while both protocols produce with each `acks` setting. `acks=all` must lose no
- * acknowledged record, and the others only those in flight during a move.
+ * Leadership moves between live brokers while both protocols produce with each `acks` setting. `acks=all` and `acks=1`
+ * must lose no acknowledged record, and `acks=0` only those in flight during a move.
  */
 export const leadersMoved: Scenario = {
   name: 'leaders-moved',
@@ -132,7 +132,7 @@ class PacedLoad {
     let first = -1;
     let previous = -2;
     for (const number of lost) {
-      if (this.#acks === 'all') throw new Error(`${this.topic} lost record ${number}, which was acknowledged`);
+      if (this.#acks !== '0') throw new Error(`${this.topic} lost record ${number}, which was acknowledged`);
       if (number !== previous + 1) first = number;
       const stretch = this.#sentAt[number]! - this.#sentAt[first]!;
       if (stretch > LOSS_WINDOW_MS) throw new Error(`${this.topic} lost every record for ${Math.round(stretch)} ms`);

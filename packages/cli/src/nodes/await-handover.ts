@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
+import { printNotice } from '../terminal/print.ts';
 import { currentNodes } from './watch-nodes.ts';
 
 const HANDOVER_MS = 3_000;
@@ -11,4 +12,5 @@ export async function awaitHandover(cluster: Cluster, id: number): Promise<void>
     const nodes = await currentNodes(cluster).catch(() => undefined);
     if (nodes !== undefined && nodes.get(id)?.maintenance?.hasHandedOver !== false) return;
   }
+  printNotice(`warning: node ${id} may still have leaderships; stop it with SIGTERM, so that it hands them over`);
 }

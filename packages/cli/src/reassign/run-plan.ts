@@ -110,8 +110,14 @@ export async function finish(
   removal?: ThrottleRemoval,
 ): Promise<void> {
   const partitions = moves.map(({ topic, partition }) => ({ topic, partition }));
-  if (partitions.length > 0) await cluster.admin.electLeaders({ partitions });
+  const elections = partitions.length > 0 ? await cluster.admin.electLeaders({ partitions }) : [];
   await removeThrottle(cluster, removal);
+  const late = elections.flatMap(({ error }) => (error?.error === 'REQUEST_TIMED_OUT' ? error.message : []));
+  if (late.length > 0)
+    throw new CommandFailure('failed', [
+      ...late,
+      'the replicas have moved; run moldau elect-leaders to move their leaders',
+    ]);
 }
 
 /** Returns the reassignments that the controller accepted, and reports the others on stderr. */

@@ -35,7 +35,7 @@ export function carryOut(
     if (action.kind === 'reassign') return reassign(partition, image, control, now);
     if (action.kind === 'recreate') return control.recreate(state, action.on, now);
     if (action.kind === 'give-up') return control.knowsLogEnds(state) ? control.forceLeader(state) : NO_OUTCOME;
-    return control.resolve(state, { election: { kind: 'handover', to: action.to } }, control.available, now);
+    return control.moveLeader(state, action.to, now) ?? NO_OUTCOME;
   });
 }
 
@@ -43,6 +43,7 @@ function reassign(partition: PlannedPartition, image: ClusterImage, control: Par
   const { state, topic, reason } = partition;
   const assignment = { ...startedReassignment(state, partition.replicas as NodeId[]), moveReason: reason };
   if (validateRemainingReplicas(state, assignment, image) !== undefined) return NO_OUTCOME;
+  if (control.awaitsHandover(state, assignment, now)) return NO_OUTCOME;
   const outcome = control.resolve(state, { assignment }, control.available, now);
   if (reason === 'none') return outcome;
   const { adding, removing } = assignment;

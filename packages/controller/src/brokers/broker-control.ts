@@ -123,10 +123,7 @@ export class BrokerControl {
     }
     if (!broker.fenced && request.wantShutDown && !broker.shuttingDown) {
       const records = [registrationChange(broker, { inControlledShutdown: 1 })];
-      const outcome = join(
-        { records, reports: [] },
-        partitions.withdraw(broker.id, now, () => ({ planned: true })),
-      );
+      const outcome = join({ records, reports: [] }, partitions.shutDown(broker.id, now));
       return { broker: { ...broker, shuttingDown: true }, outcome };
     }
     const stalled = request.stalled.length === 0 ? undefined : this.#named(request.stalled);
@@ -172,6 +169,7 @@ export class BrokerControl {
    */
   #canShutDown(broker: BrokerRegistration): boolean {
     if (broker.fenced) return true;
+    if (this.#image.partitionsOn(broker.id).some(({ leader }) => leader === broker.id)) return false;
     const from = this.#sessions.shutdownOffset(broker.id, this.#image.endOffset);
     for (const other of this.#image.brokers.values()) {
       const stays = other.id !== broker.id && !other.fenced && !other.shuttingDown;

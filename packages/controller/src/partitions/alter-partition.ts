@@ -30,6 +30,8 @@ type ProposalResult = messages.peer.ProposalResult;
  * rejected. Every accepted proposal bumps the partition epoch, even if the ISR is unchanged, so that the leader can be
  * sure that none of its earlier proposals will take effect later (P10).
  *
+ * A proposal with a successor ends a handover (P29). It is rejected unless this controller wants that leader change.
+ *
  * A leader sends a proposal without a partition epoch to check that it still leads; INVALID_UPDATE_VERSION then means
  * that it does. That response waits until a NoOpRecord is committed, so a deposed controller cannot send it.
  */
@@ -50,7 +52,7 @@ export function alterPartition(
     const partition = partitionOf(image, proposal);
     const error = seen.has(partition!)
       ? Errors.INVALID_REQUEST
-      : validateProposal(proposal, partition, broker.id, image, control);
+      : validateProposal(proposal, partition, broker.id, image, control, now);
     if (partition === undefined || error !== Errors.NONE) return messages.peer.ProposalResult.create({ error });
     seen.add(partition);
     const outcome = accept(proposal, partition, control, now);
@@ -72,6 +74,7 @@ function validateProposal(
   leader: NodeId,
   image: ClusterImage,
   control: PartitionControl,
+  now: Instant,
 ): ErrorCode {
   if (partition === undefined) return Errors.UNKNOWN_TOPIC_ID;
   if (proposal.leaderEpoch < partition.leaderEpoch) return Errors.FENCED_LEADER_EPOCH;
@@ -87,9 +90,14 @@ function validateProposal(
     return Errors.INVALID_REQUEST;
   if (partition.leaderRecoveryState === 'recovering' && !proposal.recovered && members.length > 1)
     return Errors.INVALID_REQUEST;
-  const eligible = proposal.isr.every(({ brokerId, brokerEpoch }) => {
+  const { successor } = proposal;
+  if (successor && !control.handovers.successorsOf(partition, now).includes(successor.brokerId as NodeId))
+    return Errors.INELIGIBLE_REPLICA;
+  const eligible = [...proposal.isr, ...(successor ? [successor] : [])].every(({ brokerId, brokerEpoch }) => {
     const isCurrent = image.brokers.get(brokerId as NodeId)?.epoch === (brokerEpoch as BrokerEpoch);
-    return isCurrent && control.available(brokerId as NodeId) && !partition.offline.includes(brokerId as NodeId);
+    const mayStay =
+      control.available(brokerId as NodeId) || (brokerId === leader && control.handovers.isLeaving(partition));
+    return isCurrent && mayStay && !partition.offline.includes(brokerId as NodeId);
   });
   return eligible ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
 }
@@ -100,6 +108,7 @@ function accept(
   control: PartitionControl,
   now: Instant,
 ): Outcome {
+  if (proposal.successor) return control.electSuccessor(partition, proposal.successor.brokerId as NodeId, now);
   const isr = proposal.isr.map(({ brokerId }) => brokerId as NodeId);
   const outcome = control.resolve(partition, { isr, recovered: proposal.recovered }, control.available, now);
   return outcome === NO_OUTCOME ? { records: [changeToRecord(partition, {})], reports: [] } : outcome;

@@ -134,6 +134,6 @@ export function allInDoubt({ isr, elr, inDoubt }: PartitionRegistration): boolea
   return isr.length === 0 && elr.length > 0 && elr.every((id) => inDoubt.includes(id));
 }
 
-function keyOf({ topicId, partition }: Pick<PartitionRegistration, 'topicId' | 'partition'>): string {
+export function keyOf({ topicId, partition }: Pick<PartitionRegistration, 'topicId' | 'partition'>): string {
   return `${topicId}-${partition}`;
 }

@@ -6,8 +6,6 @@ import { type Assignment, isReassigning } from './reassignment.ts';
 export type Election =
   /** Elects from the ISR, then from ELR members that did not shut down uncleanly, in assignment order. */
   | { readonly kind: 'regular' }
-  /** Elects the first replica of the assignment if it is in sync. */
-  | { readonly kind: 'preferred' }
   /** Moves leadership from this broker, whose disk is stalled, to another ISR member if there is one. */
   | { readonly kind: 'relief'; readonly of: NodeId }
   /** Elects this replica: all ELR members are in doubt, and it has the longest flushed log (P14). */
@@ -42,6 +40,8 @@ export interface PartitionUpdate {
    * held.
    */
   readonly planned?: boolean;
+  /** This broker leaves the ISR, even if it is a leader that has not handed over yet. */
+  readonly withdrawn?: NodeId;
 }
 
 export interface PartitionRules {
@@ -147,7 +147,7 @@ function elect(
 ): Elected {
   const ranked = inElectionOrder(replicas, rules);
   const inSync = ranked.filter((id) => isr.includes(id));
-  if (inSync.length > 0) return { leader: leaderInSync(leader, replicas, inSync, election), isr };
+  if (inSync.length > 0) return { leader: leaderInSync(leader, inSync, election), isr };
   const ready = ranked.filter(rules.available);
   const eligible = ready.find((id) => trusted.includes(id));
   if (eligible !== undefined) return { leader: eligible, isr: [eligible] };
@@ -164,19 +164,15 @@ function elect(
   return { leader: fallback, isr: [fallback], unclean: true };
 }
 
-function inElectionOrder(replicas: readonly NodeId[], { avoidsLeadership }: PartitionRules): readonly NodeId[] {
+export function inElectionOrder(
+  replicas: readonly NodeId[],
+  { avoidsLeadership }: Pick<PartitionRules, 'avoidsLeadership'>,
+): readonly NodeId[] {
   if (avoidsLeadership === undefined || !replicas.some(avoidsLeadership)) return replicas;
   return [...replicas.filter((id) => !avoidsLeadership(id)), ...replicas.filter(avoidsLeadership)];
 }
 
-function leaderInSync(
-  leader: NodeId,
-  replicas: readonly NodeId[],
-  inSync: readonly NodeId[],
-  election: Election,
-): NodeId {
-  const preferred = replicas[0]!;
-  if (election.kind === 'preferred' && inSync.includes(preferred)) return preferred;
+function leaderInSync(leader: NodeId, inSync: readonly NodeId[], election: Election): NodeId {
   if (election.kind === 'handover' && inSync.includes(election.to)) return election.to;
   if (election.kind === 'relief' && leader === election.of) return inSync.find((id) => id !== leader) ?? leader;
   return inSync.includes(leader) ? leader : inSync[0]!;

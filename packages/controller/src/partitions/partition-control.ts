@@ -9,7 +9,8 @@ import {
   type PartitionRegistration,
   ResourceType,
 } from '@moldau/metadata';
-import { join, joinAll, NO_OUTCOME, type Outcome, type Report } from '../decision.ts';
+import { type Decision, join, joinAll, NO_OUTCOME, type Outcome, type Report } from '../decision.ts';
+import type { PeriodicTask } from '../runtime/periodic-work.ts';
 import { allInDoubt, type LeaderlessPartitions, type ReplicaEnd } from './leaderless-partitions.ts';
 import {
   type Election,
@@ -18,7 +19,8 @@ import {
   partitionChange,
   withoutOffline,
 } from './partition-change.ts';
-import { completedReassignment } from './reassignment.ts';
+import { type Assignment, completedReassignment } from './reassignment.ts';
+import { WantedHandovers } from './wanted-handovers.ts';
 
 /** Whether a broker may lead and be in the ISR once the current decision is applied. */
 export type Available = (id: NodeId) => boolean;
@@ -28,6 +30,7 @@ const REBALANCE_MAX = 1_000;
 
 /** Adjusts leaders and ISRs as brokers come and go. It only produces records; replaying them changes the image. */
 export class PartitionControl {
+  readonly handovers: WantedHandovers;
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
   readonly #leaderless: LeaderlessPartitions;
@@ -36,6 +39,7 @@ export class PartitionControl {
     this.#image = image;
     this.#configuration = configuration;
     this.#leaderless = leaderless;
+    this.handovers = new WantedHandovers(image, configuration, this.available);
   }
 
   readonly available: Available = (id) => {
@@ -53,9 +57,53 @@ export class PartitionControl {
   withdraw(id: NodeId, now: Instant, evidence?: (partition: PartitionRegistration) => PartitionUpdate): Outcome {
     const available: Available = (other) => other !== id && this.available(other);
     return this.#each(this.#image.partitionsOn(id), (partition) =>
-      this.resolve(partition, evidence?.(partition) ?? {}, available, now),
+      this.resolve(partition, { ...evidence?.(partition), withdrawn: id }, available, now),
     );
   }
+
+  /** Starts a controlled shutdown. The broker leaves the ISRs, but keeps the leaderships that it can hand over. */
+  shutDown(id: NodeId, now: Instant): Outcome {
+    const available: Available = (other) => other !== id && this.available(other);
+    const handsOver = this.handovers.isUsedBy(id);
+    return this.#each(this.#image.partitionsOn(id), (partition) => {
+      if (!handsOver || partition.leader !== id || !partition.isr.some(available))
+        return this.resolve(partition, { planned: true }, available, now);
+      this.handovers.hurry(partition, now);
+      return NO_OUTCOME;
+    });
+  }
+
+  /** Moves the leadership to this in-sync replica. Returns undefined if the leader must hand over first (P29). */
+  moveLeader(partition: PartitionRegistration, to: NodeId, now: Instant): Outcome | undefined {
+    if (!this.handovers.isUsedBy(partition.leader)) return this.electSuccessor(partition, to, now);
+    this.handovers.wish(partition, { to }, now);
+    return undefined;
+  }
+
+  /** Whether this assignment must wait, because it drops a leader that must hand over first. It is then asked to. */
+  awaitsHandover(partition: PartitionRegistration, { replicas }: Assignment, now: Instant): boolean {
+    if (replicas.includes(partition.leader) || !this.handovers.isUsedBy(partition.leader)) return false;
+    this.handovers.wish(partition, { staying: replicas }, now);
+    return true;
+  }
+
+  /** Makes a planned leader change, together with the shutdown or the reassignment that has waited for it. */
+  electSuccessor(partition: PartitionRegistration, to: NodeId | undefined, now: Instant): Outcome {
+    const assignment = completedReassignment(partition);
+    const update: PartitionUpdate = {
+      planned: true,
+      ...(to !== undefined && { election: { kind: 'handover', to } }),
+      ...(assignment !== undefined && { assignment }),
+      ...(this.handovers.isLeaving(partition) && { withdrawn: partition.leader }),
+    };
+    return this.resolve(partition, update, this.available, now);
+  }
+
+  /** Asks leaders to hand over, and replaces those that cannot. */
+  readonly handoverTask: PeriodicTask = {
+    due: () => this.handovers.due(),
+    run: (now): Decision => this.handovers.run(now, (partition) => this.electSuccessor(partition, undefined, now)),
+  };
 
   /** Runs elections for the leaderless partitions of a broker that is being unfenced. */
   admit(id: NodeId, now: Instant): Outcome {
@@ -126,7 +174,7 @@ export class PartitionControl {
         const preferred = partition.replicas[0]!;
         if (partition.leader === preferred || !partition.isr.includes(preferred)) continue;
         if (this.avoidsLeadership(preferred)) continue;
-        outcomes.push(this.resolve(partition, { election: { kind: 'preferred' } }, this.available, now));
+        outcomes.push(this.moveLeader(partition, preferred, now) ?? NO_OUTCOME);
         if (outcomes.length === REBALANCE_MAX) return joinAll(outcomes);
       }
     }
@@ -136,14 +184,19 @@ export class PartitionControl {
   /**
    * Changes one partition, runs an election if it would have no leader, and completes its reassignment if possible. The
    * completion is a separate record with its own partition epoch, which the AlterPartition response does not carry. So
-   * the leader cannot change the ISR again until its metadata has the new replicas and their minimum ISR.
+   * the leader cannot change the ISR again until its metadata has the new replicas and their minimum ISR. A
+   * completion that removes the leader waits for its handover.
    */
   resolve(partition: PartitionRegistration, update: PartitionUpdate, available: Available, now: Instant): Outcome {
-    const { outcome, after } = this.#change(partition, update, available, now);
+    const { leader } = partition;
+    const staysLeader = leader !== update.withdrawn && this.handovers.isLeaving(partition);
+    const mayStay: Available = staysLeader ? (id) => id === leader || available(id) : available;
+    const { outcome, after } = this.#change(partition, update, mayStay, now);
     const assignment = completedReassignment(after);
-    return assignment === undefined
-      ? outcome
-      : join(outcome, this.#change(after, { assignment }, available, now).outcome);
+    if (assignment === undefined) return outcome;
+    const isRemoved = after.leader === leader && !assignment.replicas.includes(leader);
+    if (isRemoved && this.handovers.isUsedBy(leader)) return outcome;
+    return join(outcome, this.#change(after, { assignment }, mayStay, now).outcome);
   }
 
   #change(

@@ -17,19 +17,23 @@ import {
   originalReplicas,
   startedReassignment,
 } from './reassignment.ts';
+import { afterHandovers, notHandedOver } from './wanted-handovers.ts';
 
 type AlterRequest = RequestOf<'alterPartitionReassignments'>;
 
 /**
  * Starts or cancels partition reassignments (KIP-455). The response only confirms the start; a reassignment completes
- * once the new replicas are in sync. A new target replaces the one in progress.
+ * once the new replicas are in sync. A new target replaces the one in progress. If that or a cancellation drops a
+ * leader, the whole request waits for the handover, and is then decided again with `hasWaited`.
  */
 export function alterPartitionReassignments(
   request: AlterRequest,
   image: ClusterImage,
   control: PartitionControl,
   now: Instant,
+  hasWaited: boolean,
 ): Decision<ResponseInputOf<'alterPartitionReassignments'>> {
+  const waiting: PartitionRegistration[] = [];
   const outcomes: Outcome[] = [];
   const seen = new Set<PartitionRegistration>();
   const { allowReplicationFactorChange } = request;
@@ -42,12 +46,18 @@ export function alterPartitionReassignments(
         : assignmentFor(partition, replicas as readonly NodeId[] | null, allowReplicationFactorChange, image);
       if ('error' in wanted) return { partitionIndex, errorCode: wanted.error, errorMessage: wanted.message };
       seen.add(partition!);
+      if (control.awaitsHandover(partition!, wanted, now)) {
+        waiting.push(partition!);
+        return { partitionIndex, errorCode: Errors.REQUEST_TIMED_OUT, errorMessage: notHandedOver(partition!) };
+      }
       const pins = replicas !== null && !request.withoutPin && hasOperations(image);
       const update = { assignment: wanted, ...(pins && { pinned: true }) };
       outcomes.push(control.resolve(partition!, update, control.available, now));
       return { partitionIndex, errorCode: Errors.NONE, errorMessage: null };
     }),
   }));
+  if (waiting.length > 0 && !hasWaited) return afterHandovers(waiting, request);
+  for (const partition of waiting) control.handovers.dropWish(partition);
   const header = { throttleTimeMs: 0, allowReplicationFactorChange, errorCode: Errors.NONE, errorMessage: null };
   return respond({ ...header, responses }, joinAll(outcomes), { everywhere: true });
 }

@@ -8,14 +8,17 @@ import {
   type ReplicatedLog,
   ReplicatedMachineHost,
   type Timers,
+  type Transport,
 } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
-import { type ClusterImage, encodeMetadataBatch, type QuorumVoter } from '@moldau/metadata';
+import { type ClusterImage, encodeMetadataBatch, peerAddress, type QuorumVoter } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
-import type { ControllerEffect, Decision } from '../decision.ts';
+import { call, methods } from '@moldau/rpc';
+import type { ControllerEffect, Decision, HandOverEffect } from '../decision.ts';
 import type { QuorumController } from '../quorum-controller.ts';
 import type { VoterChangeEntry } from '../voters/quorum-view.ts';
 import type { CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
+import { HandoverWaits } from './handover-waits.ts';
 import { splitDecision } from './split-decision.ts';
 
 /** Why a request gets no response: this node is no longer the controller, or the handler hit an internal error. */
@@ -33,12 +36,14 @@ export interface ActiveControllerPorts {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
+  readonly transport: Transport;
 }
 
 type Entry = MetadataRecord | VoterChangeEntry;
 
 /** How long a response waits, after the commit, for all unfenced brokers to apply the change. */
 const PROPAGATION_TIMEOUT_MS = 1_000;
+const HAND_OVER_TIMEOUT_MS = 2_000;
 
 /**
  * Runs the controller for one epoch of the metadata quorum. It appends the records of each decision, applies them to
@@ -50,6 +55,7 @@ export class ActiveController {
   readonly #ports: ActiveControllerPorts;
   readonly #host: ReplicatedMachineHost<Entry, ControllerEffect<unknown>>;
   readonly #unapplied = new Set<{ readonly endOffset: Offset; send(): void }>();
+  readonly #handoverWaits: HandoverWaits;
 
   /** `lost` is called when a write shows that this node is no longer the leader of `epoch`. */
   constructor(
@@ -61,6 +67,7 @@ export class ActiveController {
   ) {
     this.#machine = machine;
     this.#ports = ports;
+    this.#handoverWaits = new HandoverWaits(machine.image, ports);
     this.#host = new ReplicatedMachineHost({
       log: new ControllerLog(epoch, machine, ports),
       committed,
@@ -98,7 +105,7 @@ export class ActiveController {
         return { records: voterChange === undefined ? records : [voterChange], whenCommitted };
       },
       committed: (effects, endOffset) =>
-        this.#perform(effects as ControllerEffect<ControllerCalls[Name]['response']>[], endOffset, reply),
+        this.#perform(effects as ControllerEffect<ControllerCalls[Name]['response']>[], endOffset, input, reply),
       abandoned: (why) => reply(undefined, why === 'uncertain' ? why : 'deposed'),
     });
   }
@@ -106,6 +113,7 @@ export class ActiveController {
   /** Reports that all records below `offset` are committed. */
   committed(offset: Offset): void {
     this.#host.committed(offset);
+    this.#handoverWaits.check();
   }
 
   /** Reports that a broker has applied all records below `offset`. */
@@ -117,6 +125,7 @@ export class ActiveController {
   /** Fails the pending requests, because this node is no longer the controller. */
   close(): void {
     this.#host.close();
+    this.#handoverWaits.close();
     for (const waiting of this.#unapplied) waiting.send(); // These are committed, so the responses remain valid.
   }
 
@@ -141,14 +150,32 @@ export class ActiveController {
     }
   }
 
-  #perform<Response>(effects: readonly ControllerEffect<Response>[], endOffset: Offset, reply: Reply<Response>): void {
+  #perform<Name extends CallName>(
+    effects: readonly ControllerEffect<ControllerCalls[Name]['response']>[],
+    endOffset: Offset,
+    input: ControllerInput<Name>,
+    reply: Reply<ControllerCalls[Name]['response']>,
+  ): void {
     for (const effect of effects) {
       if (effect.type === 'report' && effect.isUnclean) this.uncleanElections++;
       if (effect.type === 'report') this.#ports.logger[effect.level](effect.message, effect.fields);
       else if (effect.type === 'resign') this.#ports.replica.resign(effect.avoided);
+      else if (effect.type === 'hand-over') this.#requestHandovers(effect);
+      else if (effect.type === 'await-handovers')
+        this.#handoverWaits.add(effect.partitions, effect.timeoutMs, () =>
+          this.submit({ ...input, awaited: effect.partitions }, reply),
+        );
       else if (effect.everywhere) this.#replyAfterPropagation(endOffset, () => reply(effect.response));
       else reply(effect.response);
     }
+  }
+
+  /** The result does not matter, because the controller repeats the request until the leader has changed. */
+  #requestHandovers({ leader, request }: HandOverEffect): void {
+    const { transport, clock, timers } = this.#ports;
+    const address = peerAddress(this.image.brokers.get(leader));
+    const options = { timeoutMs: HAND_OVER_TIMEOUT_MS, clock, timers };
+    if (address !== undefined) call(transport, address, methods.Broker.HandOver, request, options, () => {});
   }
 
   #replyAfterPropagation(endOffset: Offset, reply: () => void): void {

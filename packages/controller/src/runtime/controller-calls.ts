@@ -1,5 +1,6 @@
 import type { BrokerEpoch, NodeId, Offset, Uuid } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import type { PartitionRegistration } from '@moldau/metadata';
 import type { messages, methods } from '@moldau/rpc';
 import type { AccessSubject, AuthorizerOptions } from '@moldau/security';
 
@@ -102,4 +103,6 @@ export interface ControllerInput<Name extends CallName> {
   readonly requestId?: Uuid | undefined;
   /** Absent for the cluster's internal requests. */
   readonly requester?: Requester;
+  /** Set when a request is decided again: the partitions for whose handovers it has waited, as they were before. */
+  readonly awaited?: readonly PartitionRegistration[];
 }

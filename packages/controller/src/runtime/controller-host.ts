@@ -1,4 +1,4 @@
-import type { Configuration, LeaderEpoch, Metrics, NodeId, Random, Transport, Uuid } from '@moldau/core';
+import type { Configuration, LeaderEpoch, Metrics, NodeId, Random, Uuid } from '@moldau/core';
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { encodeMetadataBatch, type FeatureLevels, type MetadataLoader, type UserCredential } from '@moldau/metadata';
 import { newQuorumId, type QuorumReplica } from '@moldau/raft';
@@ -34,7 +34,6 @@ export interface ControllerHostPorts extends ActiveControllerPorts {
   readonly replica: ActiveControllerPorts['replica'] & Pick<QuorumReplica, 'checkVoterChange' | 'status' | 'subscribe'>;
   /** Builds the committed metadata image. The caller must pass it every record that `replica` commits. */
   readonly loader: MetadataLoader;
-  readonly transport: Transport;
   readonly random: Random;
   readonly metrics: Metrics;
   readonly audit: AuditLog;

@@ -1,5 +1,6 @@
 import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, errorInfo, type Instant, type Timestamp, type TopicId } from '@moldau/core';
+import { HEADER_BYTES, isTransactional } from '@moldau/records';
 import type { BatchInspection } from '@moldau/storage';
 import type { Partition } from '../partition.ts';
 import type { LeaderAppend } from '../replica-log.ts';
@@ -7,6 +8,7 @@ import type { FinalRejections } from './final-rejections.ts';
 import type { Acks, AppendWaiter } from './parked-appends.ts';
 import { rejectedAppend } from './rejected-append.ts';
 import { isIdempotent, type RejectedBatches, type TopicIdPartition } from './rejected-batches.ts';
+import type { WriteHold } from './write-hold.ts';
 
 /** The batches of a Produce request, one per partition. */
 export interface AppendRequest {
@@ -60,31 +62,64 @@ export class DelayedAppend implements AppendWaiter, Expiring {
   }
 
   start(request: AppendRequest, target: AppendTarget, wall: Timestamp): void {
-    const { acks, partitions, timeoutMs, transactionVersion } = request;
-    const finalRejections = request.rejectionsAreFinal ? target.finalRejections : undefined;
+    const { partitions, timeoutMs } = request;
     this.#open += partitions.length;
     for (const [slot, entry] of partitions.entries()) {
       const partition = target.partition(entry.topicId, entry.partition);
-      // The client may learn of a new partition before this broker does. Remember the rejection, so that the producer's
-      // later batches cannot overtake this one.
-      if (partition === undefined) target.rejectedBatches.add(entry.batches, entry);
-      // If an identical batch was rejected before, pass that error to the log as a failed validation. The log still
-      // reports a duplicate if it has the batch.
-      const inspection = finalRejections?.rejectionOf(entry.batches, entry) ?? entry.inspection;
-      const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, inspection);
-      this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-      const { error } = this.#results[slot];
-      finalRejections?.add(entry.batches, entry, this.#results[slot]);
-      // An idempotent producer takes a non-retriable error as proof that the batch is not in the log, and may resend
-      // its records in a new epoch. A deposed leader cannot prove that, because its successor may have the batch (I1).
-      // Nor can a new leader while its predecessor may be elected again with the batch. So check both first.
-      if (acks !== 0 && isFinalRejection(error) && isIdempotent(entry.batches))
-        target.confirmLeadership(partition!, (leads) =>
-          this.settled(slot, leads && hasConverged(partition!) ? error : Errors.NOT_LEADER_OR_FOLLOWER),
-        );
-      else if (acks === 0 || error !== Errors.NONE) this.settled(slot, error);
+      if (partition?.handover === undefined || !this.#hold(partition.handover, request, slot, target, wall))
+        this.#append(partition, request, slot, target, wall);
     }
     if (this.#open > 1) this.#timeout = this.#scheduler.at((this.#scheduler.now() + timeoutMs) as Instant, this);
+    this.#close();
+  }
+
+  /**
+   * Leaves the append to the end of the handover's hold, and returns true. A transactional batch cannot wait, because
+   * its marker could overtake it. The partition acknowledges it only at the high watermark.
+   */
+  #hold(handover: WriteHold, request: AppendRequest, slot: number, target: AppendTarget, wall: Timestamp): boolean {
+    const entry = request.partitions[slot]!;
+    if (isIdempotent(entry.batches) && isTransactional(entry.batches)) return false;
+    const heldAt = this.#scheduler.now();
+    // After a timeout the request's memory is reused, so the header is copied for the producer's later batches.
+    const header = Buffer.from(entry.batches.subarray(0, HEADER_BYTES));
+    this.#results[slot] = rejectedAppend(Errors.REQUEST_TIMED_OUT);
+    return handover.hold(() => {
+      if (this.#outcomes[slot] !== undefined) return target.rejectedBatches.add(header, entry);
+      const later = (wall + Math.floor(this.#scheduler.now() - heldAt)) as Timestamp;
+      this.#append(target.partition(entry.topicId, entry.partition), request, slot, target, later);
+    });
+  }
+
+  #append(
+    partition: Partition | undefined,
+    request: AppendRequest,
+    slot: number,
+    target: AppendTarget,
+    wall: Timestamp,
+  ): void {
+    const { acks, transactionVersion } = request;
+    const entry = request.partitions[slot]!;
+    const finalRejections = request.rejectionsAreFinal ? target.finalRejections : undefined;
+    // The client may learn of a new partition before this broker does. Remember the rejection, so that the producer's
+    // later batches cannot overtake this one.
+    if (partition === undefined) target.rejectedBatches.add(entry.batches, entry);
+    // If an identical batch was rejected before, pass that error to the log as a failed validation. The log still
+    // reports a duplicate if it has the batch.
+    const inspection = finalRejections?.rejectionOf(entry.batches, entry) ?? entry.inspection;
+    this.#open++; // The partition may settle the append before it returns the result.
+    const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, inspection);
+    this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    const { error } = this.#results[slot];
+    finalRejections?.add(entry.batches, entry, this.#results[slot]);
+    // An idempotent producer takes a non-retriable error as proof that the batch is not in the log, and may resend
+    // its records in a new epoch. A deposed leader cannot prove that, because its successor may have the batch (I1).
+    // Nor can a new leader while its predecessor may be elected again with the batch. So check both first.
+    if (acks !== 0 && isFinalRejection(error) && isIdempotent(entry.batches))
+      target.confirmLeadership(partition!, (leads) =>
+        this.settled(slot, leads && hasConverged(partition!) ? error : Errors.NOT_LEADER_OR_FOLLOWER),
+      );
+    else if (acks === 0 || error !== Errors.NONE) this.settled(slot, error);
     this.#close();
   }
 

@@ -124,5 +124,6 @@ function encode([partition, proposal]: SentProposal): messages.peer.PartitionPro
     partitionEpoch: proposal.partitionEpoch,
     isr: [...proposal.isr],
     recovered: true, // A leader accepts writes immediately, so it has nothing left to recover.
+    successor: proposal.successor,
   };
 }

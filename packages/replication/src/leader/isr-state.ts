@@ -4,7 +4,8 @@ import type { BrokerEpoch, NodeId, PartitionEpoch } from '@moldau/core';
  * The ISR as the leader knows it (KIP-497). Only the controller changes the committed `isr`. While a proposal is
  * pending, the leader must be correct whether or not it was accepted.
  */
-export type IsrState = CommittedIsr | PendingExpand | PendingShrink;
+export type IsrState = CommittedIsr | Pending;
+type Pending = PendingExpand | PendingShrink | PendingHandover;
 
 interface KnownIsr {
   /** The ISR that the controller has committed. It is compared with `min.insync.replicas`. */
@@ -41,6 +42,12 @@ export interface PendingShrink extends PendingIsr {
   readonly removed: readonly NodeId[];
 }
 
+/** A pending leader change, which keeps the ISR (P29). */
+export interface PendingHandover extends PendingIsr {
+  readonly kind: 'pending-handover';
+  readonly successor: IsrMember;
+}
+
 export interface IsrMember {
   readonly brokerId: NodeId;
   /** The broker epoch in which the replica was in sync. After a restart the broker may have lost records. */
@@ -61,20 +68,32 @@ export function shrinkIsr({ isr, partitionEpoch }: CommittedIsr, removed: readon
   return { kind: 'pending-shrink', isr, maximalIsr: isr, partitionEpoch, removed, unconfirmed: 0, withdrawn: false };
 }
 
+export function handOver({ isr, partitionEpoch }: CommittedIsr, successor: IsrMember): PendingHandover {
+  return {
+    kind: 'pending-handover',
+    isr,
+    maximalIsr: isr,
+    partitionEpoch,
+    successor,
+    unconfirmed: 0,
+    withdrawn: false,
+  };
+}
+
 /**
  * The ISR to send to the controller. An added replica keeps the broker epoch in which it caught up, even on retries.
  * Existing members get their registered epoch from `epochOf`, because the controller removes a broker from the ISR when
  * it registers again.
  */
-export function proposedIsr(state: PendingExpand | PendingShrink, epochOf: (id: NodeId) => BrokerEpoch): IsrMember[] {
+export function proposedIsr(state: Pending, epochOf: (id: NodeId) => BrokerEpoch): IsrMember[] {
   const { isr, withdrawn } = state;
-  const kept = withdrawn || state.kind === 'pending-expand' ? isr : isr.filter((id) => !state.removed.includes(id));
+  const kept = withdrawn || state.kind !== 'pending-shrink' ? isr : isr.filter((id) => !state.removed.includes(id));
   const members = kept.map((brokerId) => ({ brokerId, brokerEpoch: epochOf(brokerId) }));
-  return withdrawn || state.kind === 'pending-shrink' ? members : [...members, ...state.added];
+  return withdrawn || state.kind !== 'pending-expand' ? members : [...members, ...state.added];
 }
 
 /** Counts an attempt as sent. It stays counted if no response arrives. */
-export function attempted<State extends PendingExpand | PendingShrink>(state: State): State {
+export function attempted<State extends Pending>(state: State): State {
   return { ...state, unconfirmed: state.unconfirmed + 1 };
 }
 
@@ -84,7 +103,7 @@ export function attempted<State extends PendingExpand | PendingShrink>(state: St
  * committed ISR is proposed again. That either bumps the partition epoch, which fences the lost attempt, or fails
  * because the lost attempt succeeded (P10).
  */
-export function rejected(state: PendingExpand | PendingShrink): IsrState {
+export function rejected(state: Pending): IsrState {
   if (state.unconfirmed <= 1) return committedIsr(state.isr, state.partitionEpoch);
   return { ...state, unconfirmed: state.unconfirmed - 1, withdrawn: true };
 }

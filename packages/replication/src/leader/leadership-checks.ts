@@ -102,5 +102,6 @@ function leadershipQuery({ partition, role }: Check): messages.peer.PartitionPro
     partitionEpoch: NO_EPOCH,
     isr: [],
     recovered: false,
+    successor: undefined,
   };
 }

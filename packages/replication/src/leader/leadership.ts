@@ -6,6 +6,7 @@ import {
   attempted,
   committedIsr,
   expandIsr,
+  handOver,
   type IsrMember,
   type IsrState,
   learned,
@@ -37,6 +38,8 @@ export interface IsrProposal {
   readonly isr: readonly IsrMember[];
   /** The change in ISR size, which is negative for a shrink. */
   readonly growth: number;
+  /** The replica that should lead instead of this one. */
+  readonly successor?: IsrMember;
 }
 
 /** The controller's response to one proposal. */
@@ -199,6 +202,25 @@ export class Leadership {
     return removed.length > 0;
   }
 
+  /** Proposes a new leader. Returns false while another proposal is pending. */
+  handOver(brokerId: NodeId): boolean {
+    if (this.#isr.kind !== 'committed') return false;
+    this.#isr = handOver(this.#isr, { brokerId, brokerEpoch: this.replica(brokerId)!.brokerEpoch });
+    return true;
+  }
+
+  /**
+   * Proposes the unchanged ISR if a reassignment waits only for this leader to hand over. An older controller that has
+   * taken over requests no handover, and completes a reassignment only when the partition changes.
+   */
+  remindOfRemoval(now: Instant): void {
+    const state = this.#isr;
+    const { replicas, removing, partitionEpoch } = this.#registration;
+    if (state.kind !== 'committed' || now < this.#holdUntil || state.partitionEpoch !== partitionEpoch) return;
+    if (removing.includes(this.#self) && replicas.every((id) => removing.includes(id) || state.isr.includes(id)))
+      this.#isr = expandIsr(state, []);
+  }
+
   /** Returns the pending proposal and counts it as sent. */
   propose(peers: ReplicaPeers): IsrProposal | undefined {
     if (this.#isr.kind === 'committed') return undefined;
@@ -206,7 +228,11 @@ export class Leadership {
     this.#isr = attempted(this.#isr);
     const { leaderEpoch } = this;
     const { partitionEpoch } = this.#isr;
-    return { leaderEpoch, partitionEpoch, isr, growth: isr.length - this.#isr.isr.length };
+    const proposal = { leaderEpoch, partitionEpoch, isr, growth: isr.length - this.#isr.isr.length };
+    const state = this.#isr;
+    return state.kind === 'pending-handover' && !state.withdrawn
+      ? { ...proposal, successor: state.successor }
+      : proposal;
   }
 
   /**

@@ -2,6 +2,41 @@
 import { message } from '../codec.ts';
 import { method } from '../method.ts';
 
+export interface WantedHandover {
+  topicId: Buffer;
+  partition: number;
+  leaderEpoch: number;
+  /** the leader starts once it knows this state */
+  partitionEpoch: number;
+  /** in order of preference */
+  successors: number[];
+  /** the leader is shutting down, so the change cannot be put off */
+  isLeaving: boolean;
+}
+export const WantedHandover = message<WantedHandover>('WantedHandover', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'leaderEpoch', 'int32'],
+  [4, 'partitionEpoch', 'int32'],
+  [5, 'successors', 'int32', 'repeated'],
+  [6, 'isLeaving', 'bool'],
+]);
+
+export interface HandOverRequest {
+  partitions: WantedHandover[];
+  /** leader.handover.timeout.ms */
+  timeoutMs: number;
+}
+export const HandOverRequest = message<HandOverRequest>('HandOverRequest', [
+  [1, 'partitions', WantedHandover, 'repeated'],
+  [2, 'timeoutMs', 'int32'],
+]);
+
+export interface HandOverResponse {
+}
+export const HandOverResponse = message<HandOverResponse>('HandOverResponse', [
+]);
+
 export interface Forwarded {
   /** the path: /moldau.client.v1.Admin/Metadata */
   method: string;
@@ -414,6 +449,8 @@ export interface PartitionProposal {
   isr: IsrMember[];
   /** an uncleanly elected leader has finished its recovery (KIP-704) */
   recovered: boolean;
+  /** this replica has reached the log end and should lead (P29); an older controller ignores it */
+  successor?: IsrMember | undefined;
 }
 export const PartitionProposal = message<PartitionProposal>('PartitionProposal', [
   [1, 'topicId', 'bytes'],
@@ -422,6 +459,7 @@ export const PartitionProposal = message<PartitionProposal>('PartitionProposal',
   [4, 'partitionEpoch', 'int32'],
   [5, 'isr', IsrMember, 'repeated'],
   [6, 'recovered', 'bool'],
+  [7, 'successor', IsrMember],
 ]);
 
 export interface AlterPartitionRequest {
@@ -2313,6 +2351,11 @@ export const WriteMarkersResponse = message<WriteMarkersResponse>('WriteMarkersR
 export const Broker = {
   /** A response proves that other nodes can reach the broker, and not only the reverse. */
   Ping: method('/moldau.peer.v1.Broker/Ping', 'unary', PingRequest, PingResponse),
+  /**
+   * The controller asks a leader to give up leaderships. The leader proposes each successor with AlterPartition, once
+   * that has reached the log end (P29). Only a broker that announces safeguards.version is asked.
+   */
+  HandOver: method('/moldau.peer.v1.Broker/HandOver', 'unary', HandOverRequest, HandOverResponse),
   /**
    * Streams the replication state of this node, which may be a dedicated controller. It responds immediately, after
    * each change, and four times a second as a heartbeat. A later request replaces the previous one.

@@ -1,8 +1,17 @@
 // Each scenario violates one invariant, and exactly one check must report it. This shows that no check is redundant.
-import type { LeaderEpoch, NodeId, Offset, PartitionEpoch, ProducerId, Timestamp } from '@moldau/core';
+import {
+  Errors,
+  type LeaderEpoch,
+  type NodeId,
+  type Offset,
+  type PartitionEpoch,
+  type ProducerId,
+  type Timestamp,
+} from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import { VoterSet } from '@moldau/raft';
 import { encodeBatch } from '@moldau/records';
+import type { AppendWaiter, LeaderAppend } from '@moldau/replication';
 import { expect, test } from 'vitest';
 import type { Commit } from './partition/commit.ts';
 import type { PartitionCheck, Replica, Replicas } from './partition/partition-check.ts';
@@ -191,7 +200,8 @@ function replica(node: NodeId, batches: readonly Batch[], changes: ReplicaChange
   const role = { kind: 'leader', leaderEpoch: 1, isr, replicas: [{ id: TWO, brokerEpoch: counted }] };
   const image = { brokers: new Map([[TWO, { epoch: 7 }]]) };
   const positions = { ...log.log, cleaned: { goneTo: 0 }, highWatermark: Math.min(highWatermark, batches.length) };
-  const partition = { topicName: 'web', partition: 0, role, leaderEpoch, log: positions };
+  const append = () => ({ nextOffset: batches.length });
+  const partition = { topicName: 'web', partition: 0, role, leaderEpoch, log: positions, append };
   const machine = { disk: { tree: { root: { entries: new Map() } } }, state: { durable: () => undefined } };
   const running = { incarnation, node: { loader: { image }, broker: { replicas: { brokerEpoch: 7 } } } };
   return { node, machine, running, partition, log, memory, commits: [], highWatermark } as unknown as Replica;
@@ -225,6 +235,21 @@ const partitionScenarios: Readonly<Record<string, (notify: Notify<PartitionCheck
   'P1 P11 who leads or may lead has everything committed'(notify) {
     agreedOn(notify);
     notify((check) => check.elected?.(replica(THREE, [A]), epoch(2), []));
+  },
+  'P29 a successor has everything acknowledged'(notify) {
+    const [leader, successor] = [replica(ONE, [A, B], { leaderEpoch: 1 }), replica(TWO, [A], { leaderEpoch: 1 })];
+    let waiter!: AppendWaiter;
+    leader.partition.append = (_batches, _acks, _wall, parked) => {
+      waiter = parked!;
+      return { nextOffset: 2 } as LeaderAppend;
+    };
+    notify((check) => check.elected?.(leader, epoch(1), []));
+    leader.partition.append(keyed, 1, 9 as Timestamp, { isCompleted: false, settled() {} });
+    waiter.settled(0, Errors.NONE);
+    Object.assign(leader.partition.role, {
+      isr: { kind: 'pending-handover', successor: { brokerId: TWO, brokerEpoch: 7 } },
+    });
+    notify((check) => check.leading?.(leader, new Map([[TWO, successor]])));
   },
   'I3 leaders know the producers of their logs': (notify) =>
     notify((check) => check.elected?.(replica(ONE, [A], { lastSequence: 2 }), epoch(2), stored)),

@@ -7,6 +7,7 @@ import { exactlyOnceMutants } from './exactly-once-mutants.ts';
 import { foundingMutants } from './founding-mutants.ts';
 import { frameMutants } from './frame-mutants.ts';
 import { groupMutants } from './group-mutants.ts';
+import { handoverMutants } from './handover-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
 import { journalMutants } from './journal-mutants.ts';
 import { logDirMutants } from './log-dir-mutants.ts';
@@ -38,6 +39,7 @@ export const mutants: readonly Mutant[] = [
   ...voterMutants,
   ...replicationMutants,
   ...electionMutants,
+  ...handoverMutants,
   ...storageMutants,
   ...journalMutants,
   ...logDirMutants,

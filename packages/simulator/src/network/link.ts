@@ -22,6 +22,7 @@ export class Link {
   cuts = 0;
   /** While this is true the link stays cut, even when another fault that also cut it ends. */
   staysCut = false;
+  lossRate = LOSS_RATE;
   /**
    * The normal latency, followed by one for each active slowdown. The last applies, and slowdowns may end in any order.
    */
@@ -41,7 +42,7 @@ export class Link {
   }
 
   delay(): number {
-    const lost = this.#random.chance(LOSS_RATE) ? this.#random.between(...RETRANSMISSION_MS) : 0;
+    const lost = this.#random.chance(this.lossRate) ? this.#random.between(...RETRANSMISSION_MS) : 0;
     return lost + this.#random.skewed(...this.#latencies.at(-1)!); // bounded: a pair
   }
 

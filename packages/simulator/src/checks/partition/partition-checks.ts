@@ -12,6 +12,7 @@ import { NewestValuesStay } from './newest-values-stay.ts';
 import { OneLeaderPerEpoch } from './one-leader-per-epoch.ts';
 import type { PartitionCheck } from './partition-check.ts';
 import { ProducersAsLogged } from './producers-as-logged.ts';
+import { SuccessorHasAcknowledged } from './successor-has-acknowledged.ts';
 import { TimesAsLogged } from './times-as-logged.ts';
 
 /** Creates the checks that run on the replicas of one partition after every event. */
@@ -27,6 +28,7 @@ export function partitionChecks(agreed: () => PartitionRegistration | undefined)
     new LeaderHasCommitted(agreed),
     new InSyncMeansFlushed(agreed),
     new IsrIsCounted(agreed),
+    new SuccessorHasAcknowledged(),
     new ProducersAsLogged(),
     new EpochsAsLogged(),
     new TimesAsLogged(),

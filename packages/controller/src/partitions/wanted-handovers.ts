@@ -1,0 +1,190 @@
+import { type Configuration, type Instant, type NodeId, SECOND, uuidToBytes } from '@moldau/core';
+import {
+  avoidsLeadership,
+  type Changed,
+  type ClusterImage,
+  nodeSetting,
+  type PartitionRegistration,
+  SAFEGUARDS_VERSION,
+  supportedLevel,
+} from '@moldau/metadata';
+import type { messages } from '@moldau/rpc';
+import { type Decision, type HandOverEffect, joinAll, type Outcome } from '../decision.ts';
+import { keyOf } from './leaderless-partitions.ts';
+import { inElectionOrder } from './partition-change.ts';
+import { completedReassignment } from './reassignment.ts';
+
+/** How long a wish is pursued. The balancer renews its wishes, and an operator's request fails by then. */
+const WISH_MS = 10 * SECOND;
+/** After this time, the remaining leaderships of a broker that shuts down move without a handover. */
+const SHUTDOWN_MS = 2 * SECOND;
+/** The time between two requests for one partition, as a multiple of the time for which one may hold its writes. */
+const RETRY_FACTOR = 4;
+/** The most partitions that one decision covers. */
+const DECISION_MAX = 1_000;
+
+/** A leader change that the image does not show, so that a controller failover forgets it. */
+export type Wish =
+  /** This replica should lead, unless it avoids leadership by then. */
+  | { readonly to: NodeId }
+  /** The leader is about to lose its replica, and one of these should lead. */
+  | { readonly staying: readonly NodeId[] };
+
+interface Wanted {
+  partition: PartitionRegistration;
+  wish: (Wish & { readonly until: Instant }) | undefined;
+  /** When the leader is asked next. */
+  due: Instant;
+  /** Set once the leader is known to shut down. */
+  deadline: Instant | undefined;
+}
+
+/** The share of a request's timeout that it waits for handovers, so that the results still reach the client. */
+const TIMEOUT_SHARE = 0.8;
+
+/** Puts off the decision of an operator's request until these partitions have other leaders. */
+export function afterHandovers<Response>(
+  partitions: readonly PartitionRegistration[],
+  request: { readonly timeoutMs: number },
+): Decision<Response> {
+  const timeoutMs = request.timeoutMs > 0 ? Math.min(request.timeoutMs * TIMEOUT_SHARE, WISH_MS) : WISH_MS;
+  return { records: [], whenCommitted: [{ type: 'await-handovers', partitions, timeoutMs }] };
+}
+
+/** The error message for a request whose wait has ended without a new leader. */
+export function notHandedOver({ leader }: PartitionRegistration): string {
+  return `broker ${leader} still leads, because its successor did not reach the log end in time; try again, or raise leader.handover.timeout.ms`;
+}
+
+/**
+ * The planned leader changes that wait for their leaders (P29). The controller asks each leader to hand over, until that
+ * proposes its successor with AlterPartition. This is soft state. Shutdowns and reassignments follow from the image, so
+ * a new controller continues them.
+ */
+export class WantedHandovers {
+  readonly #image: ClusterImage;
+  readonly #configuration: Configuration;
+  readonly #available: (id: NodeId) => boolean;
+  readonly #wanted = new Map<string, Wanted>();
+  #due: Instant | undefined;
+
+  constructor(image: ClusterImage, configuration: Configuration, available: (id: NodeId) => boolean) {
+    this.#image = image;
+    this.#configuration = configuration;
+    this.#available = available;
+  }
+
+  get #timeoutMs(): number {
+    return nodeSetting(this.#image.configs, this.#configuration, 'leader.handover.timeout.ms');
+  }
+
+  /** Whether this broker hands over its leaderships. If not, they move at once. */
+  isUsedBy(id: NodeId): boolean {
+    const broker = this.#image.brokers.get(id);
+    return broker?.fenced === false && supportedLevel(broker.features, SAFEGUARDS_VERSION) > 0 && this.#timeoutMs > 0;
+  }
+
+  /** Whether the leader is shutting down. It stays in the ISR, although unavailable, until it has handed over. */
+  isLeaving({ leader }: PartitionRegistration): boolean {
+    const broker = this.#image.brokers.get(leader);
+    return broker?.shuttingDown === true && !broker.fenced;
+  }
+
+  /** Adds a wish, or renews it. */
+  wish(partition: PartitionRegistration, wish: Wish, now: Instant): void {
+    this.#track(partition, now).wish = { ...wish, until: (now + WISH_MS) as Instant };
+  }
+
+  /** Drops the partition's wish. A proposal for it is then rejected. */
+  dropWish(partition: PartitionRegistration): void {
+    const wanted = this.#wanted.get(keyOf(partition));
+    if (wanted !== undefined) wanted.wish = undefined;
+  }
+
+  /** Looks at this partition in the next run, unless its leader was asked recently. */
+  #track(partition: PartitionRegistration, now: Instant): Wanted {
+    const wanted = this.#wanted.get(keyOf(partition)) ?? { partition, wish: undefined, due: now, deadline: undefined };
+    this.#wanted.set(keyOf(partition), wanted);
+    this.#wakeAt(wanted.due);
+    return wanted;
+  }
+
+  /** Has the leader asked in the next run. */
+  hurry(partition: PartitionRegistration, now: Instant): void {
+    this.#track(partition, now).due = now;
+    this.#wakeAt(now);
+  }
+
+  /** Applies a partition change. It has invalidated the leader's proposal, if there was one. */
+  observe({ before, after }: Changed<PartitionRegistration>, now: Instant): void {
+    const key = this.#wanted.size === 0 ? '' : keyOf((after ?? before)!);
+    const known = this.#wanted.get(key);
+    const isSame = known !== undefined && known.partition.leaderEpoch === after?.leaderEpoch;
+    if (isSame && String(known.partition.replicas) !== String(after.replicas)) known.wish = undefined;
+    if (isSame) known.partition = after;
+    else this.#wanted.delete(key);
+    if (after !== undefined && (isSame || this.#isRequired(after))) this.hurry(after, now);
+  }
+
+  /** The replicas to which the leader should hand over, in order of preference. Empty if it should stay. */
+  successorsOf(partition: PartitionRegistration, now: Instant): readonly NodeId[] {
+    const avoids = (id: NodeId) => avoidsLeadership(this.#image, id);
+    const among = (replicas: readonly NodeId[]) =>
+      inElectionOrder(replicas, { avoidsLeadership: avoids }).filter(
+        (id) => id !== partition.leader && partition.isr.includes(id) && this.#available(id),
+      );
+    if (this.#isRequired(partition)) return among((completedReassignment(partition) ?? partition).replicas);
+    const wish = this.#wanted.get(keyOf(partition))?.wish;
+    if (wish === undefined || now >= wish.until) return [];
+    return among('staying' in wish ? wish.staying : [wish.to].filter((id) => !avoids(id)));
+  }
+
+  due(): Instant | undefined {
+    return this.#due;
+  }
+
+  /** Asks the leaders that are due. `moveAtOnce` makes a required change for which no handover is possible. */
+  run(now: Instant, moveAtOnce: (partition: PartitionRegistration) => Outcome): Decision {
+    const outcomes: Outcome[] = [];
+    const requests = new Map<NodeId, messages.peer.WantedHandover[]>();
+    const timeoutMs = this.#timeoutMs;
+    let left = DECISION_MAX;
+    this.#due = undefined;
+    for (const [key, wanted] of this.#wanted) {
+      if (wanted.due > now || left-- <= 0) {
+        this.#wakeAt(wanted.due);
+        continue;
+      }
+      const { topicId, partition: index, leader, leaderEpoch, partitionEpoch } = wanted.partition;
+      const successors = [...this.successorsOf(wanted.partition, now)];
+      const isLeaving = this.isLeaving(wanted.partition);
+      if (isLeaving) wanted.deadline ??= (now + SHUTDOWN_MS) as Instant;
+      const { deadline = Number.POSITIVE_INFINITY } = wanted;
+      if (successors.length === 0 || !this.isUsedBy(leader) || now >= deadline) {
+        this.#wanted.delete(key);
+        if (this.#isRequired(wanted.partition)) outcomes.push(moveAtOnce(wanted.partition));
+        continue;
+      }
+      if (!requests.has(leader)) requests.set(leader, []);
+      const epochs = { leaderEpoch, partitionEpoch };
+      requests.get(leader)!.push({ topicId: uuidToBytes(topicId), partition: index, ...epochs, successors, isLeaving });
+      wanted.due = Math.min(now + (isLeaving ? 1 : RETRY_FACTOR) * timeoutMs, deadline) as Instant;
+      this.#wakeAt(wanted.due);
+    }
+    const { records, reports } = joinAll(outcomes);
+    const calls = Array.from(requests, ([leader, partitions]): HandOverEffect => {
+      return { type: 'hand-over', leader, request: { partitions, timeoutMs } };
+    });
+    return { records, whenCommitted: [...reports, ...calls] };
+  }
+
+  /** Whether the image alone calls for another leader: this one shuts down, or a reassignment waits to remove it. */
+  #isRequired(partition: PartitionRegistration): boolean {
+    const isRemoved = partition.removing.includes(partition.leader) && completedReassignment(partition) !== undefined;
+    return isRemoved || this.isLeaving(partition);
+  }
+
+  #wakeAt(at: Instant): void {
+    if (this.#due === undefined || at < this.#due) this.#due = at;
+  }
+}
