@@ -215,6 +215,15 @@ describe('BrokerLifecycle', () => {
     expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.NONE);
   });
 
+  test('has left for good, although a second heartbeat was under way', () => {
+    const cluster = new BrokerCluster();
+    const { broker } = cluster.broker();
+    broker.leave(() => {});
+    broker.lifecycle.sendHeartbeat();
+    cluster.run(50);
+    expect(broker.state).toBe('left');
+  });
+
   test('leaves at once when it is not registered', () => {
     const cluster = new BrokerCluster({ brokers: 0 });
     cluster.hasController = false;

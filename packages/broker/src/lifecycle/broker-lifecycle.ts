@@ -320,7 +320,7 @@ export class BrokerLifecycle {
   }
 
   #onHeartbeatResponse(response: HeartbeatResponse): void {
-    if (this.#closed) return;
+    if (this.#closed || this.#state === 'left') return;
     if (response.error === Errors.NOT_CONTROLLER) return this.#dropStream();
     if (response.error === Errors.STALE_BROKER_EPOCH || response.error === Errors.BROKER_ID_NOT_REGISTERED) {
       this.#options.logger.warn('the controller no longer knows this broker process; registering again');
