@@ -22,8 +22,21 @@ export function commitsOffsets({ protocolType }: ListedGroup): boolean {
   return protocolType !== 'connect' && protocolType !== 'share';
 }
 
+export function isShareGroup({ protocolType }: ListedGroup): boolean {
+  return protocolType === 'share';
+}
+
+/** Whether the group has members. It sends a request only if the broker is too old to list the state. */
+export async function hasMembers(client: KafkaClient, { groupId, state }: ListedGroup): Promise<boolean> {
+  return state === '' ? (await groupMemberCount(client, groupId)) > 0 : !/^(?:Empty|Dead)$/i.test(state);
+}
+
 /** Lists the groups of all brokers that the principal may describe. */
-export async function listGroups(client: KafkaClient): Promise<ListedGroup[]> {
+export function listGroups(client: KafkaClient): Promise<ListedGroup[]> {
+  return client.retried(() => listOnEachBroker(client));
+}
+
+async function listOnEachBroker(client: KafkaClient): Promise<ListedGroup[]> {
   const { brokers } = await client.metadata([]);
   const lists = [...brokers.values()].map(async (address) => {
     const { errorCode, groups } = await (await client.shared(address)).request('listGroups', {});
@@ -41,12 +54,12 @@ export async function groupMemberCount(client: KafkaClient, group: string): Prom
     found?.errorCode === Errors.GROUP_ID_NOT_FOUND || found?.errorCode === Errors.UNSUPPORTED_VERSION
       ? Errors.NONE
       : (found?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR);
-  const classic = await client.toCoordinator('group', group, 'describeGroups', { groups: [group] }, errorCodeOf);
+  const classic = await client.toGroup(group, 'describeGroups', { groups: [group] }, errorCodeOf);
   const count = classic.groups[0]!.members.length;
   if (count > 0 || (await client.coordinator('group', group)).versionOf('consumerGroupDescribe') === undefined)
     return count;
   const request = { groupIds: [group], includeAuthorizedOperations: false };
-  const { groups } = await client.toCoordinator('group', group, 'consumerGroupDescribe', request, errorCodeOf);
+  const { groups } = await client.toGroup(group, 'consumerGroupDescribe', request, errorCodeOf);
   return groups[0]!.members.length;
 }
 
@@ -58,8 +71,7 @@ export async function committedOffsets(client: KafkaClient, group: string): Prom
     const codes = topics.flatMap(({ partitions }) => partitions.map((partition) => partition.errorCode));
     return errorCode === Errors.GROUP_ID_NOT_FOUND ? Errors.NONE : errorCode || (codes.find(Boolean) ?? Errors.NONE);
   };
-  const response = await client.toCoordinator(
-    'group',
+  const response = await client.toGroup(
     group,
     'offsetFetch',
     (version) => (version >= 8 ? { groups: [{ groupId: group, topics: null }] } : { groupId: group, topics: null }),

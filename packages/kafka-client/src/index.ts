@@ -5,6 +5,8 @@ export {
   commitsOffsets,
   committedOffsets,
   groupMemberCount,
+  hasMembers,
+  isShareGroup,
   type ListedGroup,
   listGroups,
 } from './groups.ts';
@@ -14,4 +16,14 @@ export { KafkaConnection, type RequestFor, type RequestOptions } from './kafka-c
 export { EARLIEST, LATEST, listOffsets } from './list-offsets.ts';
 export { byLeader, byTopic, type TopicPartition } from './partition-lists.ts';
 export type { KafkaClientPorts, KafkaClientSettings, SaslSettings } from './settings.ts';
-export { portableConfigs, topicConfigs } from './topic-configs.ts';
+export {
+  DEAD_LETTER_TOPIC,
+  readShareGroup,
+  type ShareGroupState,
+  setGroupConfig,
+  setShareStarts,
+  shareGroupConfigs,
+  shareStarts,
+  unknownStartMessage,
+} from './share-groups.ts';
+export { ACCEPTS_DEAD_LETTERS, portableConfigs, portableValue, topicConfigs } from './topic-configs.ts';

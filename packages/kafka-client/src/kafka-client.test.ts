@@ -1,7 +1,7 @@
 import { Errors, Secret } from '@moldau/core';
 import { apis, responseFrame } from '@moldau/kafka-protocol';
 import { describe, expect, it } from 'vitest';
-import { committedOffsets, groupMemberCount } from './groups.ts';
+import { committedOffsets, groupMemberCount, listGroups } from './groups.ts';
 import { KafkaClient } from './kafka-client.ts';
 import { LATEST, listOffsets } from './list-offsets.ts';
 import type { KafkaClientSettings } from './settings.ts';
@@ -213,6 +213,16 @@ describe('the client', () => {
     });
     const offsets = await brokers.run(client.retrying(1000, () => committedOffsets(client, 'billing')));
     expect(offsets).toEqual([{ topic: 'orders', partition: 0, offset: 5, metadata: '' }]);
+  });
+
+  it('retries a read by itself for retryMs', async () => {
+    let attempts = 0;
+    const listed = () =>
+      ++attempts % 3 === 0 ? noGroups : { ...noGroups, errorCode: Errors.COORDINATOR_LOAD_IN_PROGRESS };
+    const patient = setUp({ listGroups: () => (attempts < 3 ? listed() : noGroups) }, { retryMs: 2000 });
+    expect(await patient.brokers.run(listGroups(patient.client))).toEqual([]);
+    const { client, failure } = setUp({ listGroups: listed });
+    expect(await failure(listGroups(client))).toMatchObject({ error: 'COORDINATOR_LOAD_IN_PROGRESS' });
   });
 
   it('counts no members in a group that neither protocol knows', async () => {

@@ -19,7 +19,10 @@ const JITTER = 0.2;
 
 /**
  * A client of any cluster that speaks the Kafka protocol. It finds brokers, leaders and coordinators, and keeps
- * connections to them. It has no timer while no call is in progress. A call makes one attempt: see `retrying`.
+ * connections to them. It has no timer while no call is in progress.
+ *
+ * `request`, `metadata` and this package's functions retry for the setting `retryMs`. A caller wraps work of several
+ * steps, and requests on a connection, in `retrying`.
  */
 export class KafkaClient {
   readonly #ports: KafkaClientPorts;
@@ -75,8 +78,16 @@ export class KafkaClient {
     return opening;
   }
 
-  /** Sends a request that any broker can handle. It tries each known address once, so it must be safe to repeat. */
-  async request<Name extends ApiName>(
+  /** Sends a request that any broker can handle. It tries each known address, so it must be safe to repeat. */
+  request<Name extends ApiName>(
+    name: Name,
+    request: RequestFor<Name>,
+    options?: RequestOptions,
+  ): Promise<ResponseOf<Name>> {
+    return this.retried(() => this.#requestAny(name, request, options));
+  }
+
+  async #requestAny<Name extends ApiName>(
     name: Name,
     request: RequestFor<Name>,
     options?: RequestOptions,
@@ -102,8 +113,12 @@ export class KafkaClient {
   }
 
   /** Describes the brokers and these topics, or all topics for null. It never creates a topic. */
-  async metadata(topics: readonly string[] | null): Promise<ClusterMetadata> {
-    const response = await this.request('metadata', { topics: topics?.map((name) => ({ name })) ?? null });
+  metadata(topics: readonly string[] | null): Promise<ClusterMetadata> {
+    return this.retried(() => this.#describe(topics));
+  }
+
+  async #describe(topics: readonly string[] | null): Promise<ClusterMetadata> {
+    const response = await this.#requestAny('metadata', { topics: topics?.map((name) => ({ name })) ?? null });
     if (response.errorCode !== Errors.NONE || response.brokers.length === 0) {
       // A broker that is starting or shutting down. The next attempt should begin with another one.
       const address = this.#preferred;
@@ -164,6 +179,22 @@ export class KafkaClient {
       if (code === Errors.NOT_COORDINATOR || code === Errors.COORDINATOR_NOT_AVAILABLE)
         this.#coordinators.delete(`${type} ${key}`);
     }
+  }
+
+  /** Like `toCoordinator`, for a group and a request that is safe to repeat. */
+  toGroup<Name extends ApiName>(
+    group: string,
+    name: Name,
+    request: RequestFor<Name>,
+    errorCodeOf: (response: ResponseOf<Name>) => number,
+    options?: RequestOptions,
+  ): Promise<ResponseOf<Name>> {
+    return this.retried(() => this.toCoordinator('group', group, name, request, errorCodeOf, options));
+  }
+
+  /** Like `retrying`, for the setting `retryMs`. */
+  retried<Result>(attempt: () => Promise<Result>): Promise<Result> {
+    return this.retrying(this.#settings.retryMs ?? 0, attempt);
   }
 
   /** Repeats `attempt` with backoff while it throws a retriable error. After `timeoutMs` it throws the last one. */

@@ -12,11 +12,20 @@ export const LATEST = -1;
  * Refreshes the leaders and returns each partition's offset for a timestamp, in the given order. It is -1 if no record
  * is that recent.
  */
-export async function listOffsets(
+export function listOffsets(
   client: KafkaClient,
   partitions: readonly TopicPartition[],
   timestamp: number,
   isolation: 'read_uncommitted' | 'read_committed' = 'read_uncommitted',
+): Promise<number[]> {
+  return client.retried(() => queryLeaders(client, partitions, timestamp, isolation));
+}
+
+async function queryLeaders(
+  client: KafkaClient,
+  partitions: readonly TopicPartition[],
+  timestamp: number,
+  isolation: string,
 ): Promise<number[]> {
   if (partitions.length === 0) return [];
   const { topics } = await client.metadata(byTopic(partitions).map(([topic]) => topic));

@@ -21,6 +21,8 @@ export interface KafkaClientSettings {
   readonly requestTimeoutMs?: number | undefined;
   /** Limits each step of a connection's setup. The first step includes the DNS lookup and the TLS handshake. */
   readonly connectionSetupTimeoutMs?: number | undefined;
+  /** How long a call that is safe to repeat is retried after a retriable error. By default it makes one attempt. */
+  readonly retryMs?: number | undefined;
   readonly maxResponseBytes?: number | undefined;
 }
 

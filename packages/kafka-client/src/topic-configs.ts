@@ -2,6 +2,9 @@ import { Errors } from '@moldau/core';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError, KafkaClientError } from './kafka-client-error.ts';
 
+/** The topic config that allows share groups to write their dead letters to it. */
+export const ACCEPTS_DEAD_LETTERS = 'errors.deadletterqueue.group.enable';
+
 const TOPIC_RESOURCE = 2;
 const TOPICS_PER_REQUEST = 500;
 
@@ -45,7 +48,17 @@ export async function topicConfigs(
 
 /** Keeps the configs that a copy of the topic in another cluster should have too. */
 export function portableConfigs(configs: ReadonlyMap<string, string>): Map<string, string> {
-  return new Map([...configs].filter(([name]) => portable.has(name)));
+  const kept = [...configs]
+    .filter(([name]) => portable.has(name))
+    .map(([name, value]) => [name, portableValue(name, value)] as const);
+  // Only clusters with dead letters know this config, so its default is left out.
+  const acceptsDeadLetters = configs.get(ACCEPTS_DEAD_LETTERS)?.toLowerCase() === 'true';
+  return new Map(acceptsDeadLetters ? [...kept, [ACCEPTS_DEAD_LETTERS, 'true']] : kept);
+}
+
+/** Kafka takes any negative `retention.bytes` for no limit, and Moldau only -1. */
+export function portableValue(name: string, value: string): string {
+  return name === 'retention.bytes' && Number(value) < 0 ? '-1' : value;
 }
 
 function failure(topic: string): string {
