@@ -54,7 +54,7 @@ test('a mirror that cannot work is rejected in one line, and nothing is created'
 test('a name conflict and a pattern without a match are reported, and the other topics are copied', async () => {
   const create = `create some --source ${source.bootstrap} --topics orders,taken,web-*`;
   const { code, stderr } = await mirror.run(`${create} --wait`);
-  expect(code).toBe(0);
+  expect(code).toBe(1);
   expect(stderr).toMatch(/^warning: taken is not copied: .*\nwarning: no topic matches 'web-\*' so far/);
   expect((await mirror.describe('some')).topics.map(({ name }) => name)).toEqual(['orders']);
   expect(await mirror.rejected(create)).toContain('exists already');

@@ -1,6 +1,7 @@
 export type { Group, GroupProtocol, OffsetClient } from './group/group.ts';
 export type {
   CopiedOffset,
+  CopyResponse,
   GroupCallName,
   GroupCalls,
   GroupClient,

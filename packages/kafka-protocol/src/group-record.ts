@@ -205,7 +205,14 @@ export const groupRecordTable = {
     version: 0,
     flexibleFrom: 0,
     key: sharePartition,
-    value: { stateId: uuid(), leaderEpoch: int32(), writerEpoch: int64(), ...shareProgress },
+    value: {
+      stateId: uuid(),
+      leaderEpoch: int32(),
+      writerEpoch: int64(),
+      ...shareProgress,
+      /** Unless it is -1, the state began at a start offset that a mirror copied in this leader epoch of the partition. */
+      copiedInEpoch: int32({ default: -1, tag: 0 }),
+    },
   }),
   /** A change since the last snapshot. Each has a slot of its own, so that compaction keeps them all. */
   ShareUpdate: recordKind({

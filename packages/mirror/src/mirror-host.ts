@@ -1,6 +1,13 @@
-import type { CopiedOffset } from '@moldau/coordinator';
+import type { CopiedOffset, CopyResponse } from '@moldau/coordinator';
 import { type Configuration, type ErrorCode, Errors, type NodeId, type Ports, type TopicId } from '@moldau/core';
-import { type ClusterImage, type Mirror, type MirrorTopic, peerAddress, type TopicImage } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  type ConfigResource,
+  type Mirror,
+  type MirrorTopic,
+  peerAddress,
+  type TopicImage,
+} from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import { call, type Method, type Sendable } from '@moldau/rpc';
 import type { MirrorStatus } from './fetch/mirror-status.ts';
@@ -22,11 +29,15 @@ export interface MirrorGroups {
   shardOf(groupId: string): number | undefined;
   createOffsetsTopic(): Promise<void>;
   /** Resolves to whether each offset is now the group's offset here, or to an error. */
-  copyOffsets(
+  copyOffsets(groupId: string, offsets: readonly CopiedOffset[], isProven: boolean): Promise<CopyResponse | ErrorCode>;
+  /** The same for a share group. It rejects with a MirrorError if this cluster cannot have share groups. */
+  copyShareOffsets(
     groupId: string,
     offsets: readonly CopiedOffset[],
     isProven: boolean,
-  ): Promise<readonly boolean[] | ErrorCode>;
+  ): Promise<(CopyResponse & { readonly isInUse: boolean }) | ErrorCode>;
+  /** Resolves to the controller's reason if it rejects the value. It rejects with a MirrorError if that may pass. */
+  setConfig(resource: ConfigResource, name: string, value: string): Promise<string | undefined>;
 }
 
 /** What the management of mirrors needs from its broker. */

@@ -4,8 +4,13 @@ import { shellWord } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 
-/** The partitions in which each group has an offset. */
-export type LocalOffsets = ReadonlyMap<string, readonly TopicPartition[]>;
+/** The partitions in which each group has an offset, or a share group has state. */
+export type LocalOffsets = ReadonlyMap<string, GroupPartitions>;
+
+interface GroupPartitions {
+  readonly isShareGroup: boolean;
+  readonly all: readonly TopicPartition[];
+}
 
 const PARTITIONS_SHOWN = 5;
 
@@ -15,19 +20,20 @@ const PARTITIONS_SHOWN = 5;
  */
 export async function confirmAdoption(cluster: Cluster, plan: MirrorPlan, isConfirmed: boolean): Promise<LocalOffsets> {
   const adopted = adoptedTopics(plan);
-  const local = new Map<string, TopicPartition[]>();
-  for (const { group, state } of adopted.size === 0 ? [] : await cluster.admin.listGroups()) {
-    const offsets = (await cluster.admin.groupOffsets(group)).filter(({ topic }) => adopted.has(topic));
+  const local = new Map<string, GroupPartitions>();
+  for (const { group, state, type } of adopted.size === 0 ? [] : await cluster.admin.listGroups()) {
+    const isShareGroup = type === 'share';
+    const stored = isShareGroup
+      ? (await cluster.admin.describeQueue(group, { ages: false })).partitions
+      : await cluster.admin.groupOffsets(group);
+    const offsets = stored.filter(({ topic }) => adopted.has(topic));
     if (offsets.length === 0) continue;
     if (state !== 'Empty')
       throw new CommandFailure(
         'rejected',
         `group ${group} has members and offsets for ${offsets[0]!.topic}; stop its consumers before you adopt the topic`,
       );
-    local.set(
-      group,
-      offsets.map(({ topic, partition }) => ({ topic, partition })),
-    );
+    local.set(group, { isShareGroup, all: offsets.map(({ topic, partition }) => ({ topic, partition })) });
   }
   const groups = `--adopt deletes the offsets that these groups have for the adopted topics: ${[...local.keys()].join(', ')}`;
   const records = await deletedRecords(cluster, plan);
@@ -68,16 +74,22 @@ export async function deletedRecords({ admin }: Cluster, { topics }: MirrorPlan)
 export async function deleteLocalOffsets(cluster: Cluster, local: LocalOffsets, plan: MirrorPlan): Promise<boolean> {
   const adopted = adoptedTopics(plan);
   let isComplete = true;
-  for (const [group, all] of local) {
+  for (const [group, { isShareGroup, all }] of local) {
     const partitions = all.filter(({ topic }) => adopted.has(topic));
     if (partitions.length === 0) continue;
-    const failure = await cluster.admin.deleteGroupOffsets(group, partitions).then(
+    const names = [...new Set(partitions.map(({ topic }) => topic))];
+    const deletion = isShareGroup
+      ? cluster.admin.deleteQueueOffsets(group, names).then(() => [])
+      : cluster.admin.deleteGroupOffsets(group, partitions);
+    const failure = await deletion.then(
       (results) => results.find(({ error }) => error !== undefined)?.error,
       (error: Error) => error,
     );
     if (failure === undefined) continue;
-    const topics = [...new Set(partitions.map(({ topic }) => `--topic ${topic}`))].join(' ');
-    printNotice(`moldau: ${failure.message}; run moldau groups delete-offsets ${shellWord(group)} ${topics}`);
+    const topics = names.map((topic) => `--topic ${topic}`).join(' ');
+    printNotice(
+      `moldau: ${failure.message}; run moldau ${isShareGroup ? 'queues' : 'groups'} delete-offsets ${shellWord(group)} ${topics}`,
+    );
     isComplete = false;
   }
   return isComplete;

@@ -20,14 +20,16 @@ export async function applyMirrorChange(args: MirrorArguments, done: string, cha
   const plan = await send(dryRun);
   if (json) printJson(plan);
   else printPlan(plan, dryRun ? 'nothing has changed; omit --dry-run to apply this' : `${done} mirror ${name}`);
-  for (const { name, reason } of plan.topics.filter(({ action }) => action === 'skip'))
-    printNotice(`warning: ${name} is not copied: ${reason}`);
+  const skipped = plan.topics.filter(({ action }) => action === 'skip');
+  for (const { name, reason } of skipped) printNotice(`warning: ${name} is not copied: ${reason}`);
   for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
   const deleted = dryRun ? await deletedRecords(cluster, plan) : undefined;
   if (deleted !== undefined) printNotice(`warning: ${deleted}`);
   const isComplete = await deleteLocalOffsets(cluster, local, plan);
   if (args.wait) await awaitCopy(cluster, name);
-  return isComplete ? 0 : Exit.failed;
+  // A change of the rate or the credentials does not ask for the topics again.
+  const selectsTopics = args.topics !== undefined || args.exclude !== undefined || adopt || args.wait;
+  return isComplete && !(selectsTopics && skipped.length > 0) ? 0 : Exit.failed;
 }
 
 function printPlan({ sourceClusterId, topics, groups }: MirrorPlan, closingLine: string): void {

@@ -24,3 +24,12 @@ test('a log gets a plain line every five seconds', () => {
   bar.end();
   expect(written).toEqual([' 50%  copied\n', '100%  copied\n']);
 });
+
+test('a closing line follows only a bar that was shown', () => {
+  const { bar, written, clock } = barOn({});
+  bar.finish('quick');
+  clock.mockReturnValue(5000);
+  bar.show(0.5, 'copied');
+  bar.finish('done');
+  expect(written).toEqual([' 50%  copied\n', 'done\n']);
+});

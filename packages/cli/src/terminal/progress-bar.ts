@@ -11,6 +11,7 @@ export class ProgressBar implements Disposable {
   readonly #output: Output;
   #shownAt: number;
   #isOnScreen = false;
+  #hasShown = false;
 
   constructor(output: Output = process.stderr) {
     this.#output = output;
@@ -22,6 +23,7 @@ export class ProgressBar implements Disposable {
     const { isTTY, columns } = this.#output;
     if (performance.now() - this.#shownAt < (isTTY ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS)) return;
     this.#shownAt = performance.now();
+    this.#hasShown = true;
     const share = Math.min(1, Math.max(0, fraction));
     const line = `${String(Math.floor(share * 100)).padStart(3)}%  ${printable(text)}`;
     if (!isTTY) return void this.#output.write(`${line}\n`);
@@ -35,6 +37,12 @@ export class ProgressBar implements Disposable {
   end(): void {
     if (this.#isOnScreen) this.#output.write('\r\x1b[K');
     this.#isOnScreen = false;
+  }
+
+  /** Replaces the bar with a closing line, unless the work ended before any progress was shown. */
+  finish(text: string): void {
+    this.end();
+    if (this.#hasShown) this.#output.write(`${printable(text)}\n`);
   }
 
   [Symbol.dispose](): void {

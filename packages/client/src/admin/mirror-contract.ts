@@ -135,6 +135,8 @@ export interface MirrorPartitionDescription {
   readonly message: string;
   /** The end of the copied records, or -1 until the topic is promoted. */
   readonly promotedOffset: number;
+  /** A time at which the copy was complete, in milliseconds since 1970. It is kept recent only for a compacted topic. */
+  readonly syncedAt: number;
   /** How many offsets the source has beyond `promotedOffset`. Their records are not in this cluster. */
   readonly lateRecords: number;
   /** The transactions of the source that are open here. A failover aborts them. */
@@ -169,6 +171,10 @@ export interface MirrorGroupDescription {
   readonly local: number;
   /** Whether the group has members on the source. */
   readonly hasSourceMembers: boolean;
+  /** Whether it is a share group, whose offsets are its start offsets. */
+  readonly isShareGroup: boolean;
+  /** Why the group would skip records here, or would have other configs than on the source. */
+  readonly problems: readonly string[];
 }
 
 /** A mirror and its progress. It never includes credentials. */
@@ -239,6 +245,10 @@ export interface MirrorVerification extends TopicPartition {
 export interface PromoteMirrorOptions extends MirrorTopicsOptions {
   /** How long to wait for the conditions. Defaults to one minute. */
   readonly timeoutMs?: number;
+  /** Makes all checks, but promotes nothing. `promoted` then lists the topics that would become writable. */
+  readonly validateOnly?: boolean;
+  /** Turns the obstacles that concern only a group, or a topic that is left behind, into warnings. */
+  readonly force?: boolean;
   /** Receives what the promotion waits for. */
   readonly onWait?: (obstacles: readonly string[]) => void;
   /** Receives the progress of the comparison with the source. */
@@ -251,7 +261,7 @@ export interface MirrorPromotion {
   readonly promoted: readonly string[];
   /** The conditions that were not met. If there are any, no topic was promoted. */
   readonly obstacles: readonly string[];
-  /** Groups that need attention, such as those that still have members on the source. */
+  /** The groups that have already moved here, and the obstacles that `force` has overridden. */
   readonly warnings: readonly string[];
 }
 

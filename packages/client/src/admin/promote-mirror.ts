@@ -28,15 +28,29 @@ export async function promoteMirror(
   name: string,
   options: PromoteMirrorOptions,
 ): Promise<MirrorPromotion> {
-  checkOptions(options, { ...callOptions, topics: true, onWait: true, onProgress: true });
-  const { timeoutMs = TIMEOUT_MS, signal, onWait, onProgress } = options;
+  checkOptions(options, {
+    ...callOptions,
+    topics: true,
+    validateOnly: true,
+    force: true,
+    onWait: true,
+    onProgress: true,
+  });
+  const {
+    timeoutMs = TIMEOUT_MS,
+    signal,
+    onWait,
+    onProgress,
+    validateOnly: isPreview = false,
+    force = false,
+  } = options;
   const { clock, timers } = parts.ports;
   const topics = topicsToSend(options.topics);
   const call = { timeoutMs: Math.max(parts.timeoutMs, CALL_TIMEOUT_MS), ...(signal && { signal }) };
   const deadline = clock.now() + timeoutMs;
   const waitUntil = (at: number) => new Promise<void>((resolve) => timers.at(at as Instant, resolve));
   const request = (expected: Ends, validateOnly: boolean) =>
-    callOperation(parts, methods.Mirrors.PromoteMirrorTopics, { name, topics, expected, validateOnly }, call);
+    callOperation(parts, methods.Mirrors.PromoteMirrorTopics, { name, topics, expected, validateOnly, force }, call);
   for (;;) {
     let response = await request([], true);
     const { ends } = response;
@@ -45,7 +59,7 @@ export async function promoteMirror(
       const differences = await findDifferences(parts, name, ends, { ...call, ...(onProgress && { onProgress }) });
       if (differences.length > 0) return { promoted: [], obstacles: differences, warnings: response.warnings };
       await waitUntil(quietAt);
-      response = await request(ends, false);
+      response = await request(ends, isPreview);
     }
     const { obstacles, warnings, isBlocked } = response;
     if (obstacles.length === 0) return { promoted: ends.map(({ topic }) => topic), obstacles, warnings };

@@ -1,4 +1,4 @@
-import { Errors, NO_EPOCH } from '@moldau/core';
+import { Errors, NO_EPOCH, NO_OFFSET } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { Moment } from '../runtime/coordinator-shard.ts';
 import { effectiveOffset } from './effective-offset.ts';
@@ -23,12 +23,14 @@ export function copyOffsets(
 ): GroupDecision {
   const records: GroupRecord[] = [];
   const renewalMs = (configuration['offsets.retention.minutes'] * MINUTE) / 2;
-  const stored = request.offsets.map(({ topicId, partition, offset, metadata, copiedInEpoch }) => {
+  const positions: number[] = request.offsets.map(() => NO_OFFSET);
+  const stored = request.offsets.map(({ topicId, partition, offset, metadata, copiedInEpoch }, index) => {
     const topic = image.topics.get(topicId);
     if (topic?.partitions[partition] === undefined) return false;
     const key = { group: request.groupId, topic: topic.name, partition };
     const found = store.committed(key);
     const committed = found !== undefined && belongsToTopic(topic, found) ? found : undefined;
+    if (committed !== undefined) positions[index] = effectiveOffset(topic, partition, committed);
     if (store.isPending(key) || committed?.isCopied === false) return false;
     const isEqual = committed?.metadata === metadata && effectiveOffset(topic, partition, committed) === offset;
     if (group?.hasMembers) return isEqual;
@@ -38,6 +40,6 @@ export function copyOffsets(
     records.push(groupRecords.make('OffsetCommit', key, { ...value, isCopied: true, copiedInEpoch }));
     return true;
   });
-  const reply = { errorCode: Errors.NONE, stored };
+  const reply = { errorCode: Errors.NONE, stored, positions };
   return { records, whenCommitted: [{ type: 'response', caller, reply, proven: request.isProven }] };
 }

@@ -20,6 +20,13 @@ export interface CopiedOffset {
   readonly copiedInEpoch: number;
 }
 
+export interface CopyResponse {
+  readonly errorCode: ErrorCode;
+  readonly stored: readonly boolean[];
+  /** For each offset that is not stored, where the group stands here. It is -1 if that says nothing about the source. */
+  readonly positions: readonly number[];
+}
+
 /**
  * The requests that a group shard (the coordinator for one partition of `__consumer_offsets`) handles. Each concerns
  * one group or the whole shard: the broker splits requests for several groups and converts older versions first.
@@ -47,7 +54,13 @@ export interface GroupCalls {
       /** Confirms that this broker is still the coordinator, even if nothing has to be written. */
       readonly isProven: boolean;
     };
-    readonly response: { readonly errorCode: ErrorCode; readonly stored: readonly boolean[] };
+    readonly response: CopyResponse;
+  };
+  /** The same for the start offsets of a share group. */
+  readonly copyShareOffsets: {
+    readonly request: GroupCalls['copyOffsets']['request'];
+    /** `isInUse` is true if the group has members, or state that is not the mirror's to replace. */
+    readonly response: CopyResponse & { readonly isInUse: boolean };
   };
   /** Without `discardsDeadLetters`, a share group whose records wait for their dead letters gets POLICY_VIOLATION. */
   readonly deleteGroup: {

@@ -82,6 +82,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
       case 'shareGroupStates':
       case 'alterShareGroupOffsets':
       case 'deleteShareGroupOffsets':
+      case 'copyShareOffsets':
       case 'shareState':
         return this.#share.decide(input, at);
     }

@@ -1,6 +1,15 @@
 // Creates and alters mirrors. Nothing is stored before this broker has reached every broker of the source.
 import { Errors, type Secret, type Uuid, uuidToBytes } from '@moldau/core';
-import { EARLIEST, type KafkaClient, KafkaClientError, listOffsets } from '@moldau/kafka-client';
+import {
+  EARLIEST,
+  isShareGroup,
+  type KafkaClient,
+  KafkaClientError,
+  type ListedGroup,
+  listOffsets,
+  readShareGroup,
+  unknownStartMessage,
+} from '@moldau/kafka-client';
 import { type Mirror, MirrorStart } from '@moldau/metadata';
 import { magicOf } from '@moldau/records';
 import { type messages, methods } from '@moldau/rpc';
@@ -11,6 +20,7 @@ import { fetchOnce } from '../source/source-partitions.ts';
 import { splitSecurity } from '../source/stored-security.ts';
 import { matchingGroups } from '../sync/group-sync.ts';
 import { NameFilter } from '../sync/name-filter.ts';
+import { unreadConfigs } from '../sync/share-configs.ts';
 import { applyTopics, type PlannedTopic, planTopics, topicProblem } from '../sync/topic-sync.ts';
 
 type Request = messages.client.MirrorChangeRequest;
@@ -134,11 +144,24 @@ async function surveySource(
   const added = planned.filter(({ action }) => action === 'create' || action === 'adopt').slice(0, PROBES_MAX);
   const warnings = [...unmatched('topic', mirror.topics, names), ...(await probeTopics(client, mirror, added))];
   try {
-    const groups = (await matchingGroups(client, mirror)).map(({ groupId }) => groupId);
-    return { groups, warnings: [...warnings, ...unmatched('group', mirror.groups, groups)] };
+    const listed = await matchingGroups(client, mirror);
+    const groups = listed.map(({ groupId }) => groupId);
+    const ofShares = await probeShareGroups(client, listed.filter(isShareGroup), new Set(names));
+    return { groups, warnings: [...warnings, ...unmatched('group', mirror.groups, groups), ...ofShares] };
   } catch (error) {
     return { groups: [], warnings: [...warnings, `cannot list the groups: ${expected(error).message}`] };
   }
+}
+
+async function probeShareGroups(client: KafkaClient, groups: readonly ListedGroup[], topics: ReadonlySet<string>) {
+  const warnings = await mapConcurrently(groups.slice(0, PROBES_MAX), PROBES_AT_ONCE, async ({ groupId }) => {
+    const state = await readShareGroup(client, groupId, (name) => topics.has(name)).catch(expected);
+    if (state instanceof MirrorError) return `share group '${groupId}' is not copied: ${state.message}`;
+    if (state === undefined) return [];
+    const unknown = state.unknown.slice(0, 1).map((partition) => unknownStartMessage(groupId, partition));
+    return state.configs instanceof KafkaClientError ? [...unknown, unreadConfigs(groupId, state.configs)] : unknown;
+  });
+  return warnings.flat();
 }
 
 /** Returns a warning for each pattern that matches none of the names. */

@@ -4,16 +4,15 @@ import { type messages, methods } from '@moldau/rpc';
 import { expected } from '../mirror-error.ts';
 import { callController, findMirror, findTopic, type LocalTopic, type MirrorHost, topicsOf } from '../mirror-host.ts';
 import { collectReports, leaderReports, type OwnReport } from '../sync/collect-reports.ts';
-import { prepareGroups } from '../sync/group-sync.ts';
 import { readSourceEnds } from '../sync/source-ends.ts';
 import { syncTopics, topicProblem } from '../sync/topic-sync.ts';
+import { checkGroups, type Findings } from './promotion-groups.ts';
 
 type Request = messages.client.PromoteMirrorTopicsRequest;
 type Result = Omit<messages.client.PromoteMirrorTopicsResponse, 'error' | 'message'>;
 type Ends = readonly messages.client.MirrorTopicEnds[];
 
 const LEADERS_TIMEOUT_MS = 3_000;
-const GROUPS_TIMEOUT_MS = 20_000;
 
 /** The named topics of a mirror, or all of them, without those that are promoted. */
 export function unpromotedTopics({ image }: MirrorHost, mirror: string, names: readonly string[]): LocalTopic[] {
@@ -25,13 +24,22 @@ export function unpromotedTopics({ image }: MirrorHost, mirror: string, names: r
 export async function promoteTopics(host: MirrorHost, own: OwnReport, request: Request): Promise<Result> {
   const mirror = findMirror(host.image, request.name);
   const result: Result = { obstacles: [], isBlocked: false, ends: [], warnings: [] };
-  if (unpromotedTopics(host, mirror.name, request.topics).length === 0) return result;
+  const isDone = unpromotedTopics(host, mirror.name, request.topics).length === 0;
+  if (isDone && request.topics.length + request.expected.length > 0) return result;
+  const findings: Findings = { obstacles: result.obstacles, warnings: result.warnings, passing: [], lasting: [] };
   try {
-    await checkPromotion(host, own, mirror, request, result);
+    await checkPromotion(host, own, mirror, request, result, findings);
   } catch (error) {
-    result.obstacles.push(expected(error).message);
+    // After the last promotion, the source may be shut down.
+    result[isDone ? 'warnings' : 'obstacles'].push(expected(error).message);
+    if (isDone) return { ...result, ends: [] };
   }
-  if (result.obstacles.length > 0 || request.validateOnly) return result;
+  // The operator must see all that `force` overrides, so these end the wait only after every other check has passed.
+  if (!request.force && result.obstacles.length === 0 && findings.lasting.length > 0) result.isBlocked = true;
+  for (const finding of new Set([...findings.lasting, ...findings.passing]))
+    if (request.force) result.warnings.push(finding);
+    else result.obstacles.push(`${finding}, or add --force`);
+  if (result.obstacles.length > 0 || request.validateOnly || result.ends.length === 0) return result;
   const topics = result.ends.map(({ topic }) => topic);
   const promotion = { mirror: mirror.name, action: 'promote', topics, force: false };
   await callController(host, methods.Controller.AlterMirrorTopics, promotion);
@@ -39,17 +47,29 @@ export async function promoteTopics(host: MirrorHost, own: OwnReport, request: R
 }
 
 /** Adds its findings to `result`. The source's ends are read again last, so that they hold for all other checks. */
-async function checkPromotion(host: MirrorHost, own: OwnReport, mirror: Mirror, request: Request, result: Result) {
+async function checkPromotion(
+  host: MirrorHost,
+  own: OwnReport,
+  mirror: Mirror,
+  request: Request,
+  result: Result,
+  findings: Findings,
+) {
   const stale = (await syncTopics(host, mirror)).filter(({ reason }) => reason !== '');
   const topics = unpromotedTopics(host, mirror.name, request.topics);
   const names = new Set(topics.map(({ name }) => name));
   for (const topic of stale)
-    if (names.has(topic.name) || request.topics.length === 0) result.warnings.push(topicProblem(topic));
+    if (names.has(topic.name) || request.topics.length === 0)
+      findings.lasting.push(
+        `${topicProblem(topic)}; resolve that${topic.action === 'skip' ? ', or exclude it with moldau mirror alter' : ''}`,
+      );
+  if (topics.length === 0) return;
   result.ends = await readEnds(host, mirror, topics, result);
   if (result.obstacles.length > 0) return;
   if (request.expected.length > 0) checkUnchanged(request.expected, result.ends, result);
   if (result.obstacles.length === 0) await checkLeaders(host, own, mirror, topics, result);
-  if (result.obstacles.length === 0) await checkGroups(host, own, mirror, names, result);
+  if (result.obstacles.length === 0)
+    await checkGroups(host, own, mirror, { ends: result.ends, expected: request.expected }, findings);
   if (result.obstacles.length > 0 || request.validateOnly) return;
   checkUnchanged(result.ends, await readEnds(host, mirror, topics, result), result);
 }
@@ -67,7 +87,7 @@ async function readEnds(host: MirrorHost, mirror: Mirror, topics: readonly Local
       result.obstacles.push(`${name} has ${endOffsets.length} partitions on the source, and ${partitions.length} here`);
     else if (endOffsets.includes(-1))
       result.obstacles.push(`${name}-${endOffsets.indexOf(-1)} has no leader on the source`);
-    else return { topic: name, endOffsets };
+    else return { topic: name, endOffsets, groups: [] };
     return [];
   });
 }
@@ -118,26 +138,4 @@ function leaderObstacle(
   if (missing > 0) return `lacks ${missing} offsets of the source${cause || '; stop its producers, or wait longer'}`;
   if (missing < 0) return 'ends after the source; stop its producers, or wait longer';
   return openTransactions > 0 ? 'has an open transaction; let its producer end it, or wait for its timeout' : undefined;
-}
-
-async function checkGroups(
-  host: MirrorHost,
-  own: OwnReport,
-  mirror: Mirror,
-  topics: ReadonlySet<string>,
-  { obstacles, warnings }: Result,
-): Promise<void> {
-  if (!(await prepareGroups(host, mirror))) return;
-  const reports = await collectReports(host, own, { mirror: mirror.name, copiesGroups: true }, GROUPS_TIMEOUT_MS);
-  const covered = new Set(reports.flatMap(({ groupShards }) => groupShards));
-  for (const problem of new Set(reports.flatMap(({ problems }) => problems))) obstacles.push(problem);
-  if (obstacles.length === 0 && covered.size < Math.max(1, host.groups.shardCount()))
-    obstacles.push('not all group coordinators of this cluster are ready');
-  const rows = reports.flatMap(({ groups }) => groups).filter(({ topic }) => topics.has(topic));
-  for (const { group, topic, behind, local } of rows) {
-    if (behind > 0) obstacles.push(`the offsets of group '${group}' for ${topic} are not copied yet`);
-    if (local > 0) warnings.push(`group '${group}' is in use here, so its offsets for ${topic} were not copied`);
-  }
-  for (const group of new Set(rows.filter((row) => row.hasSourceMembers).map((row) => row.group)))
-    warnings.push(`group '${group}' still has members on the source; what they commit from now on is not copied`);
 }

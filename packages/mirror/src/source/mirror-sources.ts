@@ -22,7 +22,7 @@ export interface MirrorSourcesOptions extends KafkaClientPorts {
 }
 
 /** Shorter than the defaults, because an operator may be waiting for the result. */
-export const PROMPT_TIMEOUTS = { requestTimeoutMs: 10_000, connectionSetupTimeoutMs: 5_000 };
+export const PROMPT_TIMEOUTS = { requestTimeoutMs: 10_000, connectionSetupTimeoutMs: 5_000, retryMs: 2_000 };
 
 /** Opens clients for the sources of mirrors. The key file is read at each use, so that keys can change without a restart. */
 export class MirrorSources {

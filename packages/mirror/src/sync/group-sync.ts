@@ -1,18 +1,29 @@
-// Copies the offsets of the source's groups. Each broker copies those of the groups that it coordinates.
-import { Errors, errorInfo } from '@moldau/core';
+// Copies the offsets of the source's consumer groups and share groups.
+// Each broker copies those of the groups that it coordinates.
+import type { CopiedOffset, CopyResponse } from '@moldau/coordinator';
+import { type ErrorCode, Errors, errorInfo, pushAll } from '@moldau/core';
 import {
   commitsOffsets,
   committedOffsets,
-  groupMemberCount,
+  EARLIEST,
+  hasMembers,
+  isShareGroup,
   type KafkaClient,
   type ListedGroup,
   listGroups,
+  listOffsets,
+  readShareGroup,
+  type ShareGroupState,
+  unknownStartMessage,
 } from '@moldau/kafka-client';
 import type { Mirror } from '@moldau/metadata';
-import type { messages } from '@moldau/rpc';
+import { messages } from '@moldau/rpc';
 import { expected, MirrorError } from '../mirror-error.ts';
 import { type LocalTopic, type MirrorHost, mapConcurrently, topicsOf } from '../mirror-host.ts';
 import { NameFilter } from './name-filter.ts';
+import { copyShareConfigs } from './share-configs.ts';
+
+type GroupReport = messages.peer.MirrorGroupReport;
 
 export type GroupRound = Pick<messages.peer.MirrorReport, 'groups' | 'groupShards' | 'problems'>;
 export type LeaderReports = (topicId: string, partition: number) => messages.peer.MirrorLeaderReport | undefined;
@@ -26,19 +37,45 @@ export interface GroupRoundOptions {
 interface SourceGroup {
   readonly groupId: string;
   readonly hasMembers: boolean;
-  readonly offsets: readonly { topic: LocalTopic; partition: number; offset: number; metadata: string }[];
+  readonly offsets: readonly SourceOffset[];
+  /** Undefined for a consumer group. */
+  readonly share: ShareGroupState | undefined;
+}
+
+interface SourceOffset {
+  readonly topic: LocalTopic;
+  readonly partition: number;
+  readonly offset: number;
+  readonly metadata: string;
+}
+
+/** An offset that the group would continue at, although the log here starts later. */
+interface OffsetBelowStart extends SourceOffset {
+  readonly localStart: number;
+  readonly report: GroupReport;
+}
+
+interface Round {
+  readonly host: MirrorHost;
+  readonly mirror: Mirror;
+  /** By their names on the source. */
+  readonly topics: ReadonlyMap<string, LocalTopic>;
+  readonly leaders: LeaderReports;
+  readonly isDecisive: boolean;
+  readonly belowStart: OffsetBelowStart[];
 }
 
 export const EMPTY_ROUND: GroupRound = { groups: [], groupShards: [], problems: [] };
 
 const GROUPS_AT_ONCE = 8;
-const RETRY_MS = 2000;
+/** Keeps a sum of offsets exact. It only has to reveal a change. */
+const SUM_MODULUS = 2 ** 52;
 
 export async function matchingGroups(client: KafkaClient, mirror: Mirror): Promise<ListedGroup[]> {
   if (mirror.groups.length === 0) return [];
   const filter = new NameFilter(mirror.groups, mirror.excludedGroups);
-  return (await client.retrying(RETRY_MS, () => listGroups(client)))
-    .filter((group) => commitsOffsets(group) && filter.accepts(group.groupId))
+  return (await listGroups(client))
+    .filter((group) => (commitsOffsets(group) || isShareGroup(group)) && filter.accepts(group.groupId))
     .sort((one, other) => (one.groupId < other.groupId ? -1 : 1));
 }
 
@@ -65,61 +102,106 @@ export async function syncGroups(host: MirrorHost, mirror: Mirror, options: Grou
     return [];
   };
   const read = await mapConcurrently(own, GROUPS_AT_ONCE, (group) =>
-    client.retrying(RETRY_MS, () => readGroup(client, group, topics)).catch(failed(group.groupId)),
+    readGroup(client, group, topics).catch(failed(group.groupId)),
   );
   const groups = read.flat();
   const leaders = groups.length === 0 ? () => undefined : await options.leaders();
+  const round: Round = { host, mirror, topics, leaders, isDecisive: options.isDecisive, belowStart: [] };
   const reports = await mapConcurrently(groups, GROUPS_AT_ONCE, (group) =>
-    storeGroup(host, group, leaders, options.isDecisive).catch(failed(group.groupId)),
+    storeGroup(round, group).catch(failed(group.groupId)),
+  );
+  await reportSkippedRecords(client, round.belowStart).catch((error) =>
+    problems.push(`cannot check whether groups would skip records: ${expected(error).message}`),
   );
   return { groups: reports.flat(), groupShards: [...served] as number[], problems };
 }
 
-/** Returns no group if it has no offset in the mirror's topics. */
-async function readGroup(
-  client: KafkaClient,
-  { groupId, state }: ListedGroup,
-  topics: ReadonlyMap<string, LocalTopic>,
-): Promise<SourceGroup[]> {
-  const offsets = (await committedOffsets(client, groupId)).flatMap((committed) => {
-    const topic = topics.get(committed.topic);
-    return topic === undefined ? [] : { ...committed, topic };
+/** Returns no group if it reads none of the mirror's topics. */
+async function readGroup(client: KafkaClient, listed: ListedGroup, topics: Round['topics']): Promise<SourceGroup[]> {
+  const { groupId } = listed;
+  const share = isShareGroup(listed) ? await readShareGroup(client, groupId, (name) => topics.has(name)) : undefined;
+  const all = isShareGroup(listed) ? (share?.starts ?? []) : await committedOffsets(client, groupId);
+  const offsets = all.flatMap((each) => {
+    const topic = topics.get(each.topic);
+    return topic === undefined ? [] : { metadata: '', ...each, topic };
   });
-  if (offsets.length === 0) return [];
-  const hasMembers = state === '' ? (await groupMemberCount(client, groupId)) > 0 : !/^(?:Empty|Dead)$/i.test(state);
-  return [{ groupId, hasMembers, offsets }];
+  if (offsets.length === 0 && share === undefined) return [];
+  return [{ groupId, hasMembers: await hasMembers(client, listed), offsets, share }];
 }
 
 /** Lowers each offset to the end that all in-sync replicas have, so that it is never above the copied data (MI7). */
-async function storeGroup(
-  { image, groups }: MirrorHost,
-  { groupId, hasMembers, offsets }: SourceGroup,
-  leaders: LeaderReports,
-  isDecisive: boolean,
-): Promise<messages.peer.MirrorGroupReport[]> {
-  const reports = new Map<string, messages.peer.MirrorGroupReport>();
-  const sent = offsets.flatMap(({ topic: { topicId, name }, partition, offset, metadata }) => {
-    if (image.mirrors.topic(topicId)?.state !== 'mirroring') return [];
-    if (!reports.has(name))
-      reports.set(name, { group: groupId, topic: name, copied: 0, behind: 0, local: 0, hasSourceMembers: hasMembers });
-    const report = reports.get(name)!;
+async function storeGroup(round: Round, group: SourceGroup): Promise<GroupReport[]> {
+  const { host, topics, leaders, isDecisive } = round;
+  const { groupId, hasMembers: hasSourceMembers, offsets, share } = group;
+  const reports = new Map<string, GroupReport>();
+  const reportOf = ({ name: topic }: LocalTopic): GroupReport => {
+    const fields = { group: groupId, topic, hasSourceMembers, isShareGroup: share !== undefined, problems: [] };
+    if (!reports.has(topic)) reports.set(topic, messages.peer.MirrorGroupReport.create(fields));
+    return reports.get(topic)!;
+  };
+  const sent = offsets.flatMap((source) => {
+    const { topic, partition, offset, metadata } = source;
+    const { topicId } = topic;
+    if (host.image.mirrors.topic(topicId)?.state !== 'mirroring') return [];
+    const report = reportOf(topic);
     const {
       replicatedOffset = -1,
+      startOffset: localStart = -1,
       sourceEndOffset,
       leaderEpoch: copiedInEpoch = -1,
     } = leaders(topicId, partition) ?? {};
+    report.sourceOffsetSum = (report.sourceOffsetSum + (offset % SUM_MODULUS)) % SUM_MODULUS;
     if (replicatedOffset < 0) report.behind++;
     // A group may have committed an offset beyond the end of the source's log, which no copy will reach.
     const isComplete = offset <= replicatedOffset || (isDecisive && replicatedOffset === sourceEndOffset);
     const clamped = { topicId, partition, offset: Math.min(offset, replicatedOffset), metadata, copiedInEpoch };
+    if (offset < localStart) round.belowStart.push({ ...source, localStart, report });
     return replicatedOffset < 0 ? [] : { clamped, report, isComplete };
   });
   const clamped = sent.map((each) => each.clamped);
-  const stored = clamped.length === 0 ? [] : await groups.copyOffsets(groupId, clamped, isDecisive);
-  if (typeof stored === 'number')
-    throw new MirrorError(Errors.COORDINATOR_NOT_AVAILABLE, `its coordinator here reports ${errorInfo(stored).name}`);
+  const { stored, positions, problems } = await storeOffsets(round, group, clamped);
   for (const [index, { report, isComplete }] of sent.entries())
     if (stored[index]) report[isComplete ? 'copied' : 'behind']++;
-    else report.local++;
+    else {
+      report.local++;
+      if (positions[index]! < clamped[index]!.offset) report.localBehind++;
+    }
+  for (const [name, [first]] of Map.groupBy(share?.unknown ?? [], ({ topic }) => topic))
+    reportOf(topics.get(name)!).problems.push(unknownStartMessage(groupId, first!));
+  for (const report of reports.values()) pushAll(report.problems, problems);
   return [...reports.values()];
+}
+
+/** `problems` are those of a share group's configs. */
+async function storeOffsets(
+  { host, mirror, isDecisive }: Round,
+  { groupId, share }: SourceGroup,
+  offsets: CopiedOffset[],
+) {
+  if (share === undefined && offsets.length === 0) return { stored: [], positions: [], problems: [] };
+  if (share === undefined)
+    return { ...accepted(await host.groups.copyOffsets(groupId, offsets, isDecisive)), problems: [] };
+  const response = accepted(await host.groups.copyShareOffsets(groupId, offsets, isDecisive));
+  return { ...response, problems: await copyShareConfigs(host, mirror, groupId, share.configs, response.isInUse) };
+}
+
+function accepted<Response extends CopyResponse>(response: Response | ErrorCode): Response {
+  const code = typeof response === 'number' ? response : response.errorCode;
+  if (code === Errors.NONE) return response as Response;
+  throw new MirrorError(Errors.COORDINATOR_NOT_AVAILABLE, `its coordinator here reports ${errorInfo(code).name}`);
+}
+
+/** The source's log starts are read after the local ones, so a copy that merely follows them is never reported. */
+async function reportSkippedRecords(client: KafkaClient, offsets: readonly OffsetBelowStart[]): Promise<void> {
+  const partitions = offsets.map(({ topic, partition }) => ({ topic: topic.sourceName, partition }));
+  const sourceStarts = await listOffsets(client, partitions, EARLIEST);
+  const reported = new Set<GroupReport>();
+  for (const [index, { topic, partition, offset, localStart, report }] of offsets.entries()) {
+    const first = Math.max(offset, sourceStarts[index]!);
+    if (first >= localStart || reported.has(report)) continue;
+    reported.add(report);
+    report.problems.push(
+      `group '${report.group}' has yet to read offsets ${first} to ${localStart - 1} of ${topic.name}-${partition}, which only the source has; let it read them there`,
+    );
+  }
 }

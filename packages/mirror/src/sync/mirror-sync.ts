@@ -49,7 +49,7 @@ export class MirrorSync {
         ...EMPTY_ROUND,
         problems: [expected(error).message],
       }));
-      return { ...round, partitions: [] };
+      return { ...round, partitions: [], copiesShareGroups: true };
     }
     const topics = request.withPartitions ? topicsOf(image, this.#name) : [];
     return {
@@ -58,6 +58,7 @@ export class MirrorSync {
       ),
       groups: request.withGroups ? this.#groups.groups : [],
       groupShards: [],
+      copiesShareGroups: true,
       problems: [...this.#problems.values()].flat(),
     };
   }

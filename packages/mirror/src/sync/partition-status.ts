@@ -1,4 +1,4 @@
-import type { PartitionRegistration } from '@moldau/metadata';
+import { GAPS_ACCEPTED, type PartitionRegistration } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 
 /** Combines the metadata of a partition with the report of its leader, if there is one. */
@@ -16,6 +16,7 @@ export function partitionStatus(
     ...{ partition, leader, startOffset, endOffset, sourceEndOffset, promotedOffset },
     lagRecords: isPromoted ? -1 : beyond(endOffset),
     lagMs: isPromoted ? -1 : lagMs,
+    syncedAt: mirror === undefined || mirror.syncedAt === GAPS_ACCEPTED ? -1 : mirror.syncedAt,
     lateRecords: beyond(promotedOffset),
     fault: mirror?.fault?.reason ?? report?.fault ?? '',
     message: isPromoted ? '' : (mirror?.fault?.message ?? failure),

@@ -1,8 +1,22 @@
 // Finds the topics that a mirror copies, and has the controller create them, add partitions and copy their configs.
 import { Errors, uuidToBytes } from '@moldau/core';
-import { brokerError, COPY_CHECKPOINT_TOPIC, type KafkaClient, type TopicMetadata } from '@moldau/kafka-client';
-import { type ClusterImage, isInternalTopic, isMirroredConfig, type Mirror, ResourceType } from '@moldau/metadata';
+import {
+  brokerError,
+  COPY_CHECKPOINT_TOPIC,
+  type KafkaClient,
+  portableValue,
+  type TopicMetadata,
+} from '@moldau/kafka-client';
+import {
+  ACCEPTS_DEAD_LETTERS,
+  type ClusterImage,
+  isInternalTopic,
+  isMirroredConfig,
+  type Mirror,
+  ResourceType,
+} from '@moldau/metadata';
 import { type messages, methods } from '@moldau/rpc';
+import { expected } from '../mirror-error.ts';
 import { callController, type MirrorHost } from '../mirror-host.ts';
 import { sourceTopicProblem } from '../source/source-partitions.ts';
 import { NameFilter } from './name-filter.ts';
@@ -10,6 +24,8 @@ import { NameFilter } from './name-filter.ts';
 export type PlannedTopic = messages.client.PlannedMirrorTopic & {
   /** What the controller must apply, or undefined if the topic is skipped or up to date. */
   readonly change?: messages.peer.SourceTopic | undefined;
+  /** Whether the source's topic accepts dead letters. An older controller would reject that config in `change`. */
+  readonly acceptsDeadLetters?: boolean;
 };
 
 export interface PlanOptions {
@@ -18,7 +34,11 @@ export interface PlanOptions {
   readonly previous: Mirror | undefined;
 }
 
-type SourceConfigs = { readonly copied: messages.peer.MirrorSetting[]; readonly omitted: string[] };
+type SourceConfigs = {
+  readonly copied: messages.peer.MirrorSetting[];
+  readonly omitted: string[];
+  readonly acceptsDeadLetters: boolean;
+};
 
 const TOPICS_PER_REQUEST = 100;
 /** The `configSource` of a value that is set on the topic itself. */
@@ -69,7 +89,12 @@ export async function planTopics(
       ...{ sourceName: source.name, sourceTopicId: uuidToBytes(source.topicId) },
       ...{ partitions: topic.partitions, configs: found.copied, adopt, isDiscovered: earlier.accepts(source.name) },
     };
-    const described = { ...topic, reason: '', omittedConfigs: found.omitted };
+    const described = {
+      ...topic,
+      reason: '',
+      omittedConfigs: found.omitted,
+      acceptsDeadLetters: found.acceptsDeadLetters,
+    };
     if (own === undefined) return { ...described, action: image.topicNamed(name) ? 'adopt' : 'create', change };
     return { ...described, action: 'keep', change: isCurrent(image, name, change) ? undefined : change };
   });
@@ -87,6 +112,12 @@ export async function applyTopics(
     const request = { mirror: mirror.name, topics: changes.slice(at, at + TOPICS_PER_REQUEST), validateOnly: false };
     const { topics } = await callController(host, methods.Controller.SyncMirrorTopics, request);
     for (const { name, error, message } of topics) if (error !== Errors.NONE) rejected.set(name, message);
+  }
+  for (const { name, acceptsDeadLetters } of plan) {
+    const isSet = host.image.configs.of(ResourceType.TOPIC, name).has(ACCEPTS_DEAD_LETTERS);
+    if (!acceptsDeadLetters || isSet || rejected.has(name)) continue;
+    // A group that needs the topic reports it if this cluster rejects the config.
+    await host.groups.setConfig({ type: ResourceType.TOPIC, name }, ACCEPTS_DEAD_LETTERS, 'true').catch(expected);
   }
   return plan.map((topic) => {
     const reason = rejected.get(topic.name);
@@ -150,10 +181,18 @@ async function readConfigs(
       .map(({ name }) => ({ resourceType: ResourceType.TOPIC, resourceName: name, configurationKeys: null }));
     for (const { resourceName, errorCode, configs } of (await client.request('describeConfigs', { resources }))
       .results) {
-      const copied = configs.flatMap(({ name, value }) => (isCopied(name) && value !== null ? { name, value } : []));
+      const copied = configs.flatMap(({ name, value }) =>
+        isCopied(name) && value !== null ? { name, value: portableValue(name, value) } : [],
+      );
       const own = configs.filter(({ name, configSource }) => configSource === DYNAMIC_TOPIC_CONFIG && !isCopied(name));
-      const omitted = own.map(({ name }) => name).sort();
-      found.set(resourceName, errorCode === Errors.NONE ? { copied, omitted } : configsProblem(errorCode));
+      const acceptsDeadLetters = own.some(
+        ({ name, value }) => name === ACCEPTS_DEAD_LETTERS && /^true$/i.test(value ?? ''),
+      );
+      const omitted = own.flatMap(({ name }) => (name === ACCEPTS_DEAD_LETTERS ? [] : name)).sort();
+      found.set(
+        resourceName,
+        errorCode === Errors.NONE ? { copied, omitted, acceptsDeadLetters } : configsProblem(errorCode),
+      );
     }
   }
   return found;

@@ -1857,6 +1857,8 @@ export interface MirrorPartitionStatus {
   openTransactions: number;
   /** a quota of the source has lately held the copying back */
   isThrottled: boolean;
+  /** a time at which the copy was complete; it is kept recent only for a compacted topic */
+  syncedAt: number;
 }
 export const MirrorPartitionStatus = message<MirrorPartitionStatus>('MirrorPartitionStatus', [
   [1, 'partition', 'int32'],
@@ -1872,6 +1874,7 @@ export const MirrorPartitionStatus = message<MirrorPartitionStatus>('MirrorParti
   [11, 'lateRecords', 'int64'],
   [12, 'openTransactions', 'int32'],
   [13, 'isThrottled', 'bool'],
+  [14, 'syncedAt', 'int64'],
 ]);
 
 export interface MirrorTopicStatus {
@@ -1899,6 +1902,10 @@ export interface MirrorGroupStatus {
   /** not copied, because the group has members here or has committed here */
   local: number;
   hasSourceMembers: boolean;
+  /** its offsets are start offsets */
+  isShareGroup: boolean;
+  /** why the group would skip records here, or would have other configs */
+  problems: string[];
 }
 export const MirrorGroupStatus = message<MirrorGroupStatus>('MirrorGroupStatus', [
   [1, 'group', 'string'],
@@ -1907,6 +1914,8 @@ export const MirrorGroupStatus = message<MirrorGroupStatus>('MirrorGroupStatus',
   [4, 'behind', 'int32'],
   [5, 'local', 'int32'],
   [6, 'hasSourceMembers', 'bool'],
+  [7, 'isShareGroup', 'bool'],
+  [8, 'problems', 'string', 'repeated'],
 ]);
 
 export interface MirrorStatus {
@@ -1971,14 +1980,26 @@ export const AlterMirrorTopicsResponse = message<AlterMirrorTopicsResponse>('Alt
   [3, 'topics', 'string', 'repeated'],
 ]);
 
+export interface MirrorGroupOffsets {
+  group: string;
+  /** of its offsets for the topic on the source */
+  offsetSum: number;
+}
+export const MirrorGroupOffsets = message<MirrorGroupOffsets>('MirrorGroupOffsets', [
+  [1, 'group', 'string'],
+  [2, 'offsetSum', 'int64'],
+]);
+
 export interface MirrorTopicEnds {
   topic: string;
   /** the source's, by partition */
   endOffsets: number[];
+  groups: MirrorGroupOffsets[];
 }
 export const MirrorTopicEnds = message<MirrorTopicEnds>('MirrorTopicEnds', [
   [1, 'topic', 'string'],
   [2, 'endOffsets', 'int64', 'repeated'],
+  [3, 'groups', MirrorGroupOffsets, 'repeated'],
 ]);
 
 export interface PromoteMirrorTopicsRequest {
@@ -1988,12 +2009,15 @@ export interface PromoteMirrorTopicsRequest {
   validateOnly: boolean;
   /** from an earlier response; if not empty, any other end is an obstacle */
   expected: MirrorTopicEnds[];
+  /** what concerns only a group, or a topic that is left behind, is a warning instead of an obstacle */
+  force: boolean;
 }
 export const PromoteMirrorTopicsRequest = message<PromoteMirrorTopicsRequest>('PromoteMirrorTopicsRequest', [
   [1, 'name', 'string'],
   [2, 'topics', 'string', 'repeated'],
   [3, 'validateOnly', 'bool'],
   [4, 'expected', MirrorTopicEnds, 'repeated'],
+  [5, 'force', 'bool'],
 ]);
 
 export interface PromoteMirrorTopicsResponse {

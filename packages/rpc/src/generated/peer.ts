@@ -1425,6 +1425,11 @@ export interface MirrorGroupReport {
   behind: number;
   local: number;
   hasSourceMembers: boolean;
+  isShareGroup: boolean;
+  problems: string[];
+  /** the local partitions in which the group has not reached its offset on the source */
+  localBehind: number;
+  sourceOffsetSum: number;
 }
 export const MirrorGroupReport = message<MirrorGroupReport>('MirrorGroupReport', [
   [1, 'group', 'string'],
@@ -1433,6 +1438,10 @@ export const MirrorGroupReport = message<MirrorGroupReport>('MirrorGroupReport',
   [4, 'behind', 'int32'],
   [5, 'local', 'int32'],
   [6, 'hasSourceMembers', 'bool'],
+  [7, 'isShareGroup', 'bool'],
+  [8, 'problems', 'string', 'repeated'],
+  [9, 'localBehind', 'int32'],
+  [10, 'sourceOffsetSum', 'int64'],
 ]);
 
 export interface MirrorReport {
@@ -1442,12 +1451,15 @@ export interface MirrorReport {
   /** the partitions of __consumer_offsets whose groups were all copied in that round */
   groupShards: number[];
   problems: string[];
+  /** false on a version that leaves them out */
+  copiesShareGroups: boolean;
 }
 export const MirrorReport = message<MirrorReport>('MirrorReport', [
   [1, 'partitions', MirrorLeaderReport, 'repeated'],
   [2, 'groups', MirrorGroupReport, 'repeated'],
   [3, 'groupShards', 'int32', 'repeated'],
   [4, 'problems', 'string', 'repeated'],
+  [5, 'copiesShareGroups', 'bool'],
 ]);
 
 export interface VoteRequest {

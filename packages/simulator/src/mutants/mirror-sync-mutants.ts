@@ -72,7 +72,13 @@ export const mirrorSyncMutants: readonly Mutant[] = [
   {
     id: 308,
     name: 'a promotion does not copy the last group offsets',
-    edits: [{ file: PROMOTE_TOPICS, from: 'if (!(await prepareGroups(host, mirror))) return;', to: 'return;' }],
+    edits: [
+      {
+        file: 'mirror/src/admin/promotion-groups.ts',
+        from: 'if (!(await prepareGroups(host, mirror))) return;',
+        to: 'return;',
+      },
+    ],
     test: FOLLOWING_TEST,
   },
   {

@@ -20,10 +20,10 @@ const changes: {
     validateOnly ? undefined : `alter mirror ${name}: ${[...given, ...(security ? ['security'] : [])].join(', ')}`,
   DeleteMirror: ({ name }) => `delete mirror ${name}`,
   AlterMirrorTopics: ({ name, action }, { topics }) => `${action} in mirror ${name}: ${topics.join(', ')}`,
-  PromoteMirrorTopics: ({ name, validateOnly }, { obstacles, ends }) =>
+  PromoteMirrorTopics: ({ name, validateOnly, force }, { obstacles, ends }) =>
     validateOnly || obstacles.length > 0
       ? undefined
-      : `promote in mirror ${name}: ${ends.map(({ topic }) => topic).join(', ')}`,
+      : `promote${force ? ' with force' : ''} in mirror ${name}: ${ends.map(({ topic }) => topic).join(', ')}`,
   ResyncMirrorPartition: ({ name, topic, partition, validateOnly }, { cutOffset }) =>
     validateOnly ? undefined : `resync in mirror ${name}: ${topic}-${partition} at offset ${cutOffset}`,
 };

@@ -37,11 +37,16 @@ export function submitToShareGroup<Call extends Name>(
     if (result.errorCode !== Errors.UNSUPPORTED_VERSION) return reply(result);
     const raised = (error: ShareError | undefined) =>
       error ? fail(error) : submitToShareGroup(broker, type, request, context, reply, fail);
-    raiseFeature(broker, context, context.guard(raised));
+    enableShareGroups(broker, context, context.guard(raised));
   });
 }
 
-function raiseFeature(broker: ApiBroker, { requester }: RequestContext, done: (error?: ShareError) => void): void {
+/** Raises `share.state.version`, unless that is done. */
+export function enableShareGroups(
+  broker: ApiBroker,
+  { requester }: Pick<RequestContext, 'requester'>,
+  done: (error?: ShareError) => void,
+): void {
   if (broker.image.features.has(SHARE_STATE_VERSION)) return done();
   const featureUpdates = [{ feature: SHARE_STATE_VERSION, maxVersionLevel: 1, upgradeType: UPGRADE }];
   forwardToController(

@@ -20,7 +20,7 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options, SelectionWords>): Promise<void> {
   const selected = selectedTopics(args);
   await using cluster = await connectCluster(args);
-  const [before] = await cluster.admin.describeMirrors({ names: [args.name] });
+  const [before] = await cluster.admin.describeMirrors({ names: [args.name], groups: true });
   const changed = await cluster.admin.failOverMirror(args.name, { topics: selected });
   const isChanged = new Set(changed);
   const topics = before!.topics
@@ -39,6 +39,9 @@ export async function run(args: Arguments<typeof options, SelectionWords>): Prom
     if (rows.length > 0) printTable([['topic', 'last known lag', 'behind', 'aborted transactions'], ...rows]);
     printLine(changedLine('promoted', changed));
   }
+  const groups = before!.groups.filter(({ topic }) => isChanged.has(topic));
+  for (const problem of new Set([...before!.problems, ...groups.flatMap(({ problems }) => problems)]))
+    printNotice(`warning: ${problem}`);
   if (topics.some(({ abortedTransactions }) => abortedTransactions > 0))
     printNotice('warning: a transaction that was aborted in one partition may be committed in another');
 }

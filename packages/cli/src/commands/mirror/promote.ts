@@ -16,6 +16,12 @@ import { ProgressBar } from '../../terminal/progress-bar.ts';
 export const options = {
   ...selectionOptions,
   timeout: { type: 'string', default: '1m', describe: 'How long to wait for the copy to be complete' },
+  'dry-run': { type: 'boolean', default: false, describe: 'Make all checks, but promote nothing' },
+  force: {
+    type: 'boolean',
+    default: false,
+    describe: 'Promote although a group would repeat or skip records, or a topic is left behind',
+  },
 } as const;
 
 export const help: Help = {
@@ -32,6 +38,8 @@ export async function run(args: Arguments<typeof options, SelectionWords>): Prom
   const result = await cluster.admin.promoteMirror(args.name, {
     topics,
     timeoutMs,
+    validateOnly: args.dryRun,
+    force: args.force,
     onWait: ([first]) => bar.show(0, `waiting: ${first}`),
     onProgress: (fraction, bytes) => bar.show(fraction, `${formatByteSize(bytes)} compared with the source`),
   });
@@ -47,5 +55,5 @@ export async function run(args: Arguments<typeof options, SelectionWords>): Prom
       ...lines,
     ]);
   }
-  if (!args.json) printLine(changedLine('promoted', promoted));
+  if (!args.json) printLine(changedLine(args.dryRun ? 'would promote' : 'promoted', promoted));
 }

@@ -2,6 +2,7 @@ import { Errors } from '@moldau/core';
 import { only, rejectJoin } from '../classic/replies.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import { respond } from '../respond.ts';
+import { notStored } from './copy-share-offsets.ts';
 
 /**
  * Rejects the requests that would turn a share group into a group of another type, which happens to other groups when
@@ -25,7 +26,7 @@ export function rejectOtherProtocol(input: GroupInput): GroupDecision | undefine
     case 'offsetDelete':
       return respond(input.caller, { errorCode, topics: [] });
     case 'copyOffsets':
-      return respond(input.caller, { errorCode: Errors.NONE, stored: input.request.offsets.map(() => false) });
+      return respond(input.caller, notStored(input));
     default:
       return undefined;
   }

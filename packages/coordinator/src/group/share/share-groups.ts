@@ -12,6 +12,7 @@ import type { GroupDecision, GroupEffect, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
 import { NOTHING, respond } from '../respond.ts';
 import { type AssignedTopic, assignShares, metadataHash, subscriptions } from './assign-shares.ts';
+import { copyShareOffsets, effectiveState, notStored } from './copy-share-offsets.ts';
 import { isShareRecord, ShareGroup } from './share-group.ts';
 import { checkShareHeartbeat, checkShareMember, isAssignedAlike, memberAfter, nextEpoch } from './share-heartbeat.ts';
 import { alterShareOffsets, deleteShareOffsets } from './share-offsets.ts';
@@ -25,7 +26,13 @@ const GROUPS_MAX = 100;
 const REMINDER_MS = 5000;
 
 type OffsetsCall = 'alterShareGroupOffsets' | 'deleteShareGroupOffsets';
-type ShareCallName = 'shareGroupHeartbeat' | 'describeShareGroup' | 'shareGroupStates' | 'shareState' | OffsetsCall;
+type ShareCallName =
+  | 'shareGroupHeartbeat'
+  | 'describeShareGroup'
+  | 'shareGroupStates'
+  | 'shareState'
+  | 'copyShareOffsets'
+  | OffsetsCall;
 type Heartbeat = GroupInput<'shareGroupHeartbeat'>;
 
 /** A group, and what the coordinator keeps of it only in memory. */
@@ -71,8 +78,12 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
         return this.#heartbeat(input);
       case 'describeShareGroup':
         return this.#describe(input);
-      case 'shareGroupStates':
-        return respond(input.caller, { states: group?.states() ?? [], topics: [...(group?.topics.keys() ?? [])] });
+      case 'shareGroupStates': {
+        const states = (group?.states() ?? []).map((state) => effectiveState(this.#ports.image, state));
+        return respond(input.caller, { states, topics: [...(group?.topics.keys() ?? [])] });
+      }
+      case 'copyShareOffsets':
+        return this.#copyOffsets(input);
       case 'shareState':
         return storeShareState(input, group, this.#ports);
       default:
@@ -313,6 +324,13 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
       return reject(heartbeatError(Errors.NON_EMPTY_GROUP, `Group '${groupId}' has members; stop them first.`));
     if (input.type === 'alterShareGroupOffsets') return alterShareOffsets(input, group, this.#ports);
     return deleteShareOffsets(input, group, this.#ports);
+  }
+
+  #copyOffsets(input: GroupInput<'copyShareOffsets'>): GroupDecision {
+    const group = this.#find(input.request.groupId, true);
+    if (!('errorCode' in group)) return copyShareOffsets(input, group, this.#ports);
+    const errorCode = group.errorCode === Errors.GROUP_ID_NOT_FOUND ? Errors.NONE : group.errorCode;
+    return respond(input.caller, { ...notStored(input), errorCode, isInUse: true });
   }
 
   #assignmentOf(entry: Entry): ReadonlyMap<string, AssignedTopic[]> {

@@ -59,6 +59,8 @@ export interface StoredShareState extends ShareProgress {
   /** Random, and new after each reset, so that no late write can match a state that was created again. */
   readonly stateId: Uuid;
   readonly leaderEpoch: number;
+  /** The leader epoch in which a mirror copied the start offset that this state began with, or -1. */
+  readonly copiedInEpoch: number;
   /** The first unfinished offset. */
   readonly startOffset: number;
 }

@@ -1,7 +1,8 @@
-import { Errors } from '@moldau/core';
+import { Errors, NO_EPOCH } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
+import { effectiveState } from './copy-share-offsets.ts';
 import type { ShareGroup } from './share-group.ts';
 import type { ShareOpening, ShareOperation, ShareResult } from './share-state.ts';
 
@@ -52,10 +53,12 @@ function open(
   const start = topic.partitions.includes(partition)
     ? { endOffset: resetOffset, endEpoch: resetEpoch }
     : { endOffset: logStartOffset, endEpoch: -1 };
-  const { stateId, endOffset, endEpoch, ranges } = log?.state ?? { ...start, stateId: random.uuid(), ranges: [] };
+  const stored = log?.state && effectiveState(image, log.state);
+  const { stateId, endOffset, endEpoch, ranges } = stored ?? { ...start, stateId: random.uuid(), ranges: [] };
   const progress = { sequence: 0, endOffset, endEpoch, ranges };
   const key = { groupId: group.id, topicId, partition };
-  const record = groupRecords.make('ShareSnapshot', key, { ...progress, stateId, leaderEpoch, writerEpoch });
+  const epochs = { leaderEpoch, writerEpoch, copiedInEpoch: stored?.copiedInEpoch ?? NO_EPOCH };
+  const record = groupRecords.make('ShareSnapshot', key, { ...progress, stateId, ...epochs });
   return { ...DONE, stateId, progress, record };
 }
 

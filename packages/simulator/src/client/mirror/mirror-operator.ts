@@ -108,11 +108,13 @@ export class MirrorOperator {
 
   /** Stops the source's producers, as the manual says, and promotes the topic. */
   async promote({ mirror, name, topicId, partitions }: MirroredTopic): Promise<void> {
-    const { admin, script, checks, world } = this.#parts;
+    const { admin, script, checks, world, random } = this.#parts;
     const ends = script.quiesce(name);
     for (const { partition } of this.#failedOver.has(topicId) ? [] : partitions)
       checks.historyOf(topicId, partition)!.quietEnd = ends[partition];
-    const result = await attempt(admin.promoteMirror(mirror, { topics: [name], timeoutMs: PROMOTE_MS }));
+    // A group that was reset here is behind the source for good, which only `force` gets past.
+    const force = random.chance(0.7);
+    const result = await attempt(admin.promoteMirror(mirror, { topics: [name], timeoutMs: PROMOTE_MS, force }));
     if (result?.promoted.length) world.observed('mirror promoted');
   }
 

@@ -1,0 +1,67 @@
+import { Errors, NO_EPOCH, NO_OFFSET } from '@moldau/core';
+import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
+import type { ClusterImage } from '@moldau/metadata';
+import { effectiveOffset } from '../effective-offset.ts';
+import type { CopyResponse, GroupDecision, GroupInput } from '../group-calls.ts';
+import type { GroupPorts } from '../group-ports.ts';
+import type { ShareGroup } from './share-group.ts';
+import type { StoredShareState } from './share-state.ts';
+
+/**
+ * Stores start offsets that a mirror has read from its source. They replace only absent states, and copied ones that no
+ * leader has opened, so that a group that has moved here is never rewound (MI7).
+ */
+export function copyShareOffsets(
+  { request, caller }: GroupInput<'copyShareOffsets'>,
+  group: ShareGroup,
+  { image, random }: GroupPorts,
+): GroupDecision {
+  const { groupId } = request;
+  const topics = new Map(group.topics);
+  const snapshots: GroupRecord[] = [];
+  const positions: number[] = request.offsets.map(() => NO_OFFSET);
+  const stored = request.offsets.map(({ topicId, partition, offset, copiedInEpoch }, index) => {
+    const topic = image.topics.get(topicId);
+    if (topic?.partitions[partition] === undefined) return false;
+    const found = group.partition(topicId, partition)?.state;
+    if (found !== undefined && effectiveState(image, found).startOffset === offset) return true;
+    if (found !== undefined && !isUntouchedCopy(found)) {
+      // A group that began here by itself, as at the latest offset, may never have seen the records below its start.
+      if (found.copiedInEpoch !== NO_EPOCH || found.startOffset < offset) positions[index] = found.startOffset;
+      return false;
+    }
+    if (!topics.has(topicId))
+      topics.set(topicId, { topicId, topicName: topic.name, partitions: [...topic.partitions.keys()] });
+    const header = { stateId: random.uuid(), leaderEpoch: NO_EPOCH, writerEpoch: 0, copiedInEpoch };
+    const progress = { sequence: 0, endOffset: offset, endEpoch: NO_EPOCH, ranges: [] };
+    snapshots.push(groupRecords.make('ShareSnapshot', { groupId, topicId, partition }, { ...header, ...progress }));
+    return true;
+  });
+  const createsGroup = group.isGone && snapshots.length > 0;
+  const records = [
+    ...(createsGroup ? [groupRecords.make('ShareGroupMetadata', { groupId }, { epoch: 1, metadataHash: 0 })] : []),
+    ...(topics.size > group.topics.size ? [group.topicsRecord(topics.values())] : []),
+    ...snapshots,
+  ];
+  const isInUse = group.hasMembers || !group.states().every(isUntouchedCopy);
+  const reply = { errorCode: Errors.NONE, stored, positions, isInUse };
+  return { records, whenCommitted: [{ type: 'response', caller, reply, proven: request.isProven }] };
+}
+
+/** The response for a group that has another type here than on the source. */
+export function notStored({ request: { offsets } }: GroupInput<'copyOffsets' | 'copyShareOffsets'>): CopyResponse {
+  return { errorCode: Errors.NONE, stored: offsets.map(() => false), positions: offsets.map(() => NO_OFFSET) };
+}
+
+/** A copied start is lowered like a copied offset, until a leader opens it. From then on its `endEpoch` reveals a cut. */
+export function effectiveState(image: ClusterImage, state: StoredShareState): StoredShareState {
+  const topic = image.topics.get(state.topicId);
+  if (topic === undefined || !isUntouchedCopy(state)) return state;
+  const copied = { offset: state.endOffset, isCopied: true, copiedInEpoch: state.copiedInEpoch };
+  const offset = effectiveOffset(topic, state.partition, { ...copied, committedInEpoch: NO_EPOCH, commitTimestamp: 0 });
+  return { ...state, startOffset: offset, endOffset: offset };
+}
+
+function isUntouchedCopy({ copiedInEpoch, leaderEpoch }: StoredShareState): boolean {
+  return copiedInEpoch !== NO_EPOCH && leaderEpoch === NO_EPOCH;
+}
