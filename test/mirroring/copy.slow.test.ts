@@ -232,13 +232,17 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
     expect(await to.admin.groupOffsets('moves.ahead')).toMatchObject([{ offset: 8 }]);
   });
 
-  it('stops translating offsets when another producer writes to the partition', async () => {
+  it('stops at the records of another producer, and with --append translates no offsets', async () => {
     await createWith('shared', ['a']);
     await copy('shared', '--topics', 'shared');
     await write(to, 'shared', ['from elsewhere']);
     await write(from, 'shared', ['b']);
     await from.admin.alterGroupOffsets('shared', [{ topic: 'shared', partition: 0, offset: 2 }]);
-    const { code, report } = await copy('shared', '--topics', 'shared', '--groups', 'shared');
+    expect(await copy('shared', '--topics', 'shared')).toMatchObject({
+      code: 1,
+      report: { faults: [expect.stringMatching(/^shared-0 stops at offset 1: another producer.*--append/)] },
+    });
+    const { code, report } = await copy('shared', '--topics', 'shared', '--groups', 'shared', '--append');
     expect([code, report.groups[0].problem]).toEqual([1, 'another producer writes to shared-0 on the target']);
     expect(await to.admin.groupOffsets('shared')).toEqual([]);
     expect(await copy('shared-too', '--topics', 'shared', '--append')).toMatchObject({ code: 0 });
@@ -326,8 +330,9 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
 
   it('reports a pattern that selects no group', async () => {
     await createWith('typo', ['a']);
-    const { stderr } = await copy('typo', '--topics', 'typo', '--groups', 'biling');
+    const { code, stderr } = await copy('typo', '--topics', 'typo', '--groups', 'biling');
     expect(stderr).toContain("'biling' selects no group of the source");
+    expect([code, (await copy('typo', '--topics', 'typo', '--groups', 'bil.*')).code]).toEqual([1, 0]);
   });
 
   it('reports the offsets that the source deleted before they were copied', async () => {
@@ -338,7 +343,7 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
     const topics = [{ name: 'expired', partitions: [{ partitionIndex: 0, offset: 7 }] }];
     await client.request('deleteRecords', { topics, timeoutMs: 25_000 }).finally(() => client.close());
     expect(await copy('expired', '--topics', 'expired')).toMatchObject({
-      code: 0,
+      code: 1,
       stderr: expect.stringContaining('expired-0: the source deleted offsets 3 to 6 before they were copied'),
       report: { skippedOffsets: 4 },
     });

@@ -30,6 +30,8 @@ export interface Position extends Checkpoint {
   readonly isShared: boolean;
   /** Below this offset both logs are the same, because the source was a mirror of the target. Otherwise 0. */
   readonly promotionOffset: number;
+  /** The source received its records from `sourceOffset` on after this time, or the target had none before them. */
+  readonly syncedAt: number;
 }
 
 export interface StoredPartition {
@@ -79,13 +81,13 @@ export async function loadCheckpoints(target: KafkaClient, copyId: string): Prom
   const ownKeys = JSON.stringify([copyId]).slice(0, -1);
   for await (const { bytes, isVisible } of scanLog(target, CHECKPOINT_PARTITION, 0, end!, 'read_committed')) {
     if (!isVisible) continue;
-    for (const { key, value, offset } of decodeBatch(bytes))
-      if (key?.toString().startsWith(ownKeys)) apply(stored, key, value, offset);
+    for (const { key, value, offset, timestamp } of decodeBatch(bytes))
+      if (key?.toString().startsWith(ownKeys)) apply(stored, key, value, offset, timestamp);
   }
   return stored;
 }
 
-function apply(stored: StoredCopy, key: Buffer, value: Buffer | null, offset: number): void {
+function apply(stored: StoredCopy, key: Buffer, value: Buffer | null, offset: number, timestamp: number): void {
   const [, topic, partition, sourceOffset] = parse(key, offset);
   const { format, ...fields } = value === null ? { format: FORMAT } : parse(value, offset);
   if (format !== FORMAT) throw unreadable(offset);
@@ -96,7 +98,8 @@ function apply(stored: StoredCopy, key: Buffer, value: Buffer | null, offset: nu
   const name = partitionName(topic, partition);
   const found = stored.partitions.get(name) ?? { position: undefined, history: new Map() };
   stored.partitions.set(name, found);
-  if (sourceOffset === undefined) found.position = value === null ? undefined : fields;
+  // An earlier version did not store `syncedAt`.
+  if (sourceOffset === undefined) found.position = value === null ? undefined : { syncedAt: timestamp, ...fields };
   else if (value === null) found.history.delete(sourceOffset);
   else found.history.set(sourceOffset, fields.targetOffset);
 }

@@ -104,14 +104,20 @@ export class ClusterCopy {
 
   async #checkPatterns(): Promise<void> {
     const names = (await selectedTopics(this.#options)).map(({ name }) => name);
-    const unmatched = this.#options.topics.unmatched(names).map((pattern) => `'${pattern}'`);
-    const message = `${unmatched.join(' or ')} selects no topic of the source; a pattern must match the whole name of a topic that is not excluded`;
-    if (names.length === 0) throw new CopyError('rejected', message);
-    if (unmatched.length > 0) this.#options.notify(message);
-    const { source, groups, notify } = this.#options;
+    const { source, topics, groups, untilEnd, notify } = this.#options;
+    const noTopic = (patterns: readonly string[]) =>
+      `${patterns.map((pattern) => `'${pattern}'`).join(' or ')} selects no topic of the source; a pattern must match the whole name of a topic that is not excluded`;
+    if (names.length === 0) throw new CopyError('rejected', noTopic(topics.unmatched(names)));
+    // A pattern may select nothing, but a copy that ends without a topic or group that was named is incomplete.
+    const report = (pattern: string, message: string) =>
+      untilEnd !== undefined && /^(?:[\w-]|\\?\.)+$/.test(pattern) ? this.#state.noteFault(message) : notify(message);
+    for (const pattern of topics.unmatched(names)) report(pattern, noTopic([pattern]));
     const groupIds = groups === undefined ? [] : (await listGroups(source)).map(({ groupId }) => groupId);
     for (const pattern of groups?.unmatched(groupIds) ?? [])
-      notify(`'${pattern}' selects no group of the source so far; the source hides those for which it denies Describe`);
+      report(
+        pattern,
+        `'${pattern}' selects no group of the source so far; the source hides those for which it denies Describe`,
+      );
   }
 
   async #provideCheckpointTopic(): Promise<void> {
@@ -142,28 +148,33 @@ export class ClusterCopy {
   async #runSessions(copyId: string): Promise<GroupResult[]> {
     const { target, clock, untilEnd } = this.#options;
     const state = this.#state;
-    for (let wasFenced = false; ; ) {
+    for (let fencing: string | undefined; ; ) {
       let writer: TransactionalWriter | undefined;
+      let session: CopySession | undefined;
       try {
         // A new epoch would fence the other process in turn, so look for one first.
-        if (wasFenced) await this.#load(copyId);
-        wasFenced = false;
+        if (fencing !== undefined) {
+          await this.#load(copyId);
+          state.warn('session', fencing);
+        }
+        fencing = undefined;
         writer = await TransactionalWriter.open(target, copyId);
         const stored = await this.#load(copyId);
-        this.#session = new CopySession({ options: this.#options, state, copyId, owner: this.#owner, writer, stored });
-        return await this.#session.run();
+        session = new CopySession({ options: this.#options, state, copyId, owner: this.#owner, writer, stored });
+        this.#session = session;
+        return await session.run();
       } catch (error) {
         const code = error instanceof KafkaClientError ? error.error : undefined;
         const mayRetry =
           error instanceof SessionLost || (error as KafkaClientError).retriable || sessionErrors.has(code);
         const isLate = untilEnd !== undefined && clock.now() - state.progressAt > untilEnd.timeoutMs;
-        const { message } = error as Error;
+        const message = (sessionErrors.has(code) && session?.noteTimeout()) || (error as Error).message;
         if (!mayRetry || ((isLate || state.isStopping) && message !== '')) {
           await writer?.abort();
           throw mayRetry ? new CopyError('failed', message) : error;
         }
-        wasFenced ||= fencingErrors.has(code);
-        if (message !== '' && !fencingErrors.has(code)) state.warn('session', message);
+        if (fencingErrors.has(code)) fencing = message;
+        else if (message !== '') state.warn('session', message);
         await target.sleep(fencingErrors.has(code) ? FENCED_DELAY_MS : RESTART_DELAY_MS);
       }
     }

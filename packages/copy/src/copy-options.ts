@@ -8,6 +8,8 @@ export interface PromotedTopic {
   readonly targetTopic: string;
   /** The log end of each partition at its promotion. Undefined while the topic is not promoted. */
   readonly offsets: ReadonlyMap<number, number> | undefined;
+  /** For each partition, a time that is not later than its promotion. */
+  readonly syncedAt: ReadonlyMap<number, number>;
 }
 
 export interface CopyOptions {
@@ -26,6 +28,8 @@ export interface CopyOptions {
   readonly replicationFactor: number | undefined;
   /** Whether the copy may write to a partition that holds records from elsewhere. */
   readonly mayAppend: boolean;
+  /** Whether the copy of a compacted topic continues although it may have missed tombstones. */
+  readonly mayMissDeletions?: boolean | undefined;
   /** Returns the topics that are copied from their promotion offsets on, by their names on the source. */
   readonly findPromoted?: ((targetClusterId: string) => Promise<ReadonlyMap<string, PromotedTopic>>) | undefined;
   /** If set, the copy ends at the offsets where the source ended at the start, or after this long without progress. */

@@ -17,6 +17,7 @@ import {
   surveyTopics,
   type TopicSurvey,
 } from './survey-topics.ts';
+import { TRANSACTION_TIMEOUT_MS } from './transaction-size.ts';
 import { BatchRejected, type TransactionalWriter } from './transactional-writer.ts';
 
 const COMMIT_INTERVAL_MS = 1000;
@@ -48,6 +49,8 @@ export class CopySession {
   readonly #groups: GroupSync;
   /** What the open transaction holds, by source topic. */
   readonly #uncommitted = new Map<string, { records: number; bytes: number }>();
+  /** The records that the open transaction has sent, and when it began. */
+  #open: { bytes: number; readonly since: number } | undefined;
   #groupRound: Promise<void> | undefined;
   /** An error of the work in the background, which ends the session. */
   #failure: { readonly error: unknown } | undefined;
@@ -74,6 +77,14 @@ export class CopySession {
     }
     await this.#checkTargetTopics();
     return await this.#groups.run({ retryMs: RETRY_MS, isLast: true });
+  }
+
+  /** Makes the next transactions smaller if the open one has outlasted its timeout. Returns a message in that case. */
+  noteTimeout(): string | undefined {
+    const now = this.#options.clock.now();
+    if (this.#open === undefined || now - this.#open.since < TRANSACTION_TIMEOUT_MS) return undefined;
+    this.#state.size.timedOut(this.#open.bytes, now);
+    return `the target did not take a transaction of ${this.#open.bytes} bytes within ${TRANSACTION_TIMEOUT_MS / 1000} s, so the next one is smaller; check its quotas`;
   }
 
   /** Returns the partitions that have neither reached their end nor a fault. */
@@ -160,6 +171,8 @@ export class CopySession {
   async #write(read: readonly ReadBatch[]): Promise<void> {
     if (read.length === 0) return;
     const batches = read.map((batch) => ({ ...batch, ...batch.copy.plan.target }));
+    this.#open ??= { bytes: 0, since: this.#options.clock.now() };
+    for (const { bytes } of batches) this.#open.bytes += bytes.length;
     const offsets = await this.#session.writer.send(batches).catch((error) => {
       if (!(error instanceof BatchRejected)) throw error;
       const { copy, ranges } = error.batch as (typeof batches)[number];
@@ -180,7 +193,7 @@ export class CopySession {
 
   /** Finds out why the target gave a batch another offset than expected: an aborted transaction, or another producer. */
   async #explainOffset(copy: PartitionCopy, offset: number): Promise<void> {
-    const { target, groups, notify } = this.#options;
+    const { target, groups, notify, mayAppend } = this.#options;
     const { targetOffset, isShared, producerId } = copy.position;
     if (offset < copy.expectedOffset) {
       await this.#checkTargetTopics();
@@ -189,14 +202,35 @@ export class CopySession {
     }
     if (isShared) return;
     const own = [producerId, this.#session.writer.producerId];
-    for await (const { bytes } of scanLog(target, copy.plan.target, targetOffset, offset, 'read_uncommitted')) {
+    const name = partitionName(copy.plan.target.topic, copy.plan.target.partition);
+    const from = Math.max(targetOffset, this.#state.abortedBelow.get(name) ?? 0);
+    for await (const { bytes } of scanLog(target, copy.plan.target, from, offset, 'read_uncommitted')) {
       if (isControl(bytes) || recordCountOf(bytes) === 0 || own.includes(producerIdOf(bytes))) continue;
+      if (!mayAppend) return await this.#yieldPartition(copy, from, offset);
       copy.update({ isShared: true });
-      const name = partitionName(copy.plan.target.topic, copy.plan.target.partition);
       if (groups !== undefined)
         notify(`another producer writes to ${name} on the target, so group offsets are no longer translated for it`);
       return;
     }
+  }
+
+  /**
+   * Ends the session, because another producer has written between these offsets. The partition stops unless that
+   * producer aborts too, as a second copy does when it notices this one.
+   */
+  async #yieldPartition(copy: PartitionCopy, from: number, end: number): Promise<never> {
+    const { source, target } = copy.plan;
+    const name = partitionName(target.topic, target.partition);
+    await this.#session.writer.abort();
+    for await (const { bytes, isVisible } of scanLog(this.#options.target, target, from, end, 'read_committed')) {
+      if (!isVisible || recordCountOf(bytes) === 0) continue;
+      const { sourceOffset } = copy.committed!;
+      const message = `${copy.name} stops at offset ${sourceOffset}: another producer, such as a second copy, writes to ${name} on the target; stop it, and add --append to copy behind its records`;
+      this.#state.stopPartition(source, sourceOffset, message);
+      throw new SessionLost();
+    }
+    this.#state.abortedBelow.set(name, end);
+    throw new SessionLost();
   }
 
   async #commit(more: readonly RecordContent[] = []): Promise<void> {
@@ -214,6 +248,9 @@ export class CopySession {
     for (const record of [...more, ...prepared.flatMap(({ records }) => records)]) encoder.add(record, 0, now, 'none');
     await writer.send(encoder.finish().map(({ bytes }) => ({ ...CHECKPOINT_PARTITION, bytes })));
     await writer.commit();
+    const { clock } = this.#options;
+    if (this.#open !== undefined) state.size.committed(this.#open.bytes, clock.now() - this.#open.since, clock.now());
+    this.#open = undefined;
     for (const { onCommitted } of prepared) onCommitted();
     for (const [topic, amount] of this.#uncommitted) addTo(state.totals, topic, amount);
     this.#uncommitted.clear();

@@ -2,6 +2,7 @@ import type { TopicPartition } from '@moldau/kafka-client';
 import { partitionName } from './checkpoints.ts';
 import type { CopyOptions } from './copy-options.ts';
 import type { GroupResult } from './group-sync.ts';
+import { TransactionSize } from './transaction-size.ts';
 
 const WARNING_INTERVAL_MS = 60_000;
 
@@ -13,6 +14,9 @@ export class CopyState {
   readonly totals = new Map<string, { records: number; bytes: number }>();
   /** With `untilEnd`, the high watermark of each partition at the start. */
   readonly ends = new Map<string, number>();
+  /** By target partition, an offset below which the transactions of other producers are known to be aborted. */
+  readonly abortedBelow = new Map<string, number>();
+  readonly size = new TransactionSize();
   /** The offsets that retention removed from the source before they were copied. */
   skippedOffsets = 0;
   /** The offsets of the source that this process has passed, including markers and aborted records. */
@@ -79,6 +83,11 @@ export class CopyState {
     if (now - (this.#warnedAt.get(work) ?? Number.NEGATIVE_INFINITY) < WARNING_INTERVAL_MS) return;
     this.#warnedAt.set(work, now);
     this.#options.notify(`${message}; retrying`);
+  }
+
+  /** Reports a requested topic or group that the copy has left out. */
+  noteFault(message: string): void {
+    if (!this.faults.includes(message)) this.#report(message);
   }
 
   /** Reports once that the offsets of a group cannot be committed. */

@@ -1,5 +1,11 @@
 import { Errors } from '@moldau/core';
-import { brokerError, type KafkaClientError, type KafkaConnection, portableConfigs } from '@moldau/kafka-client';
+import {
+  ACCEPTS_DEAD_LETTERS,
+  brokerError,
+  type KafkaClientError,
+  type KafkaConnection,
+  portableConfigs,
+} from '@moldau/kafka-client';
 import type { CopyOptions } from './copy-options.ts';
 
 /** A topic that the target lacks, or that has too few partitions there. */
@@ -15,8 +21,8 @@ const TIMEOUT_MS = 20_000;
 const DEFAULTS_VERSION = 4;
 /** A limit on the age of produced records would reject the history that is to be copied. */
 const AGE_LIMIT = 'message.timestamp.before.max.ms';
-/** Brokers before Kafka 3.6 do not know it. */
-const FUTURE_LIMIT = 'message.timestamp.after.max.ms';
+/** Older brokers do not know these. */
+const NEWER_CONFIGS = ['message.timestamp.after.max.ms', ACCEPTS_DEAD_LETTERS];
 
 /** Returns the configs for the copy of a topic that has these effective configs. */
 export function configsOfCopy(configs: ReadonlyMap<string, string>): Map<string, string> {
@@ -54,10 +60,14 @@ async function create(controller: KafkaConnection, topic: MissingTopic, replicat
     };
     return (await controller.request('createTopics', { topics: [request], timeoutMs: TIMEOUT_MS })).topics[0];
   };
-  const configs = [...(topic.configs ?? [])];
-  const result = await attempt(configs);
-  const isUnknown = result?.errorCode === Errors.INVALID_CONFIG && result.errorMessage?.includes(FUTURE_LIMIT);
-  return isUnknown ? await attempt(configs.filter(([name]) => name !== FUTURE_LIMIT)) : result;
+  const configs = new Map(topic.configs);
+  for (;;) {
+    const result = await attempt([...configs]);
+    const message = result?.errorCode === Errors.INVALID_CONFIG ? (result.errorMessage ?? '') : '';
+    const unknown = NEWER_CONFIGS.find((name) => configs.has(name) && message.includes(name));
+    if (unknown === undefined) return result;
+    configs.delete(unknown);
+  }
 }
 
 async function grow(controller: KafkaConnection, { name, partitions }: MissingTopic) {

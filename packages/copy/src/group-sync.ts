@@ -4,8 +4,14 @@ import {
   type CommittedOffset,
   commitsOffsets,
   committedOffsets,
+  isShareGroup,
   KafkaClientError,
+  type ListedGroup,
   listGroups,
+  readShareGroup,
+  setShareStarts,
+  shareStarts,
+  unknownStartMessage,
 } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { recordCountOf } from '@moldau/records';
@@ -13,6 +19,7 @@ import { partitionName } from './checkpoints.ts';
 import type { CopyOptions } from './copy-options.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 import { scanLog } from './scan-log.ts';
+import { copyShareConfigs } from './share-configs.ts';
 import { translateOffset } from './translate-offset.ts';
 
 export interface GroupResult {
@@ -35,6 +42,14 @@ interface Translation extends CommittedOffset {
   readonly sourceOffset: number;
 }
 
+/** A group's committed offsets on the target, or the start offsets of a share group. */
+interface OffsetStore {
+  read(): Promise<readonly Omit<CommittedOffset, 'metadata'>[]>;
+  write(offsets: readonly CommittedOffset[]): Promise<void>;
+}
+
+type Translations = Map<string, Promise<number>>;
+
 const CONCURRENT_GROUPS = 8;
 /** The last version of OffsetCommit that names topics. */
 const COMMIT_BY_NAME = 9;
@@ -44,6 +59,7 @@ const memberErrors: ReadonlySet<unknown> = new Set([
   'ILLEGAL_GENERATION',
   'REBALANCE_IN_PROGRESS',
   'STALE_MEMBER_EPOCH',
+  'NON_EMPTY_GROUP',
 ]);
 
 /** Translates the offsets of the selected groups and commits them on the target: only forward, and only without members. */
@@ -64,9 +80,9 @@ export class GroupSync {
     const { source, groups } = this.#options;
     if (groups === undefined) return [];
     const listed = await source.retrying(round.retryMs, () => listGroups(source));
-    const waiting = listed
-      .filter((group) => groups.includes(group.groupId) && commitsOffsets(group))
-      .map(({ groupId }) => groupId);
+    const waiting = listed.filter(
+      (group) => groups.includes(group.groupId) && (commitsOffsets(group) || isShareGroup(group)),
+    );
     const previous = this.#translated;
     this.#translated = new Map();
     const results: GroupResult[] = [];
@@ -80,9 +96,14 @@ export class GroupSync {
     return results.sort((a, b) => (a.group < b.group ? -1 : 1));
   }
 
-  async #syncOrExplain(group: string, previous: Map<string, Promise<number>>, round: Round): Promise<GroupResult> {
+  async #syncOrExplain(listed: ListedGroup, previous: Translations, round: Round): Promise<GroupResult> {
+    const group = listed.groupId;
     try {
-      return await this.#options.target.retrying(round.retryMs, () => this.#sync(group, previous, round));
+      const sync = () =>
+        isShareGroup(listed)
+          ? this.#syncShareGroup(group, previous, round)
+          : this.#syncConsumerGroup(group, previous, round);
+      return await this.#options.target.retrying(round.retryMs, sync);
     } catch (error) {
       if (!(error instanceof KafkaClientError) || error.kind === 'closed') throw error;
       const problem = memberErrors.has(error.error) ? 'it has members on the target' : error.message;
@@ -90,11 +111,43 @@ export class GroupSync {
     }
   }
 
-  async #sync(group: string, previous: Map<string, Promise<number>>, { isLast }: Round): Promise<GroupResult> {
+  async #syncConsumerGroup(group: string, previous: Translations, round: Round): Promise<GroupResult> {
     const { source, target } = this.#options;
+    const store = {
+      read: () => committedOffsets(target, group),
+      write: (offsets) => this.#commit(group, offsets),
+    } satisfies OffsetStore;
+    return await this.#sync(group, await committedOffsets(source, group), store, previous, round);
+  }
+
+  async #syncShareGroup(group: string, previous: Translations, round: Round): Promise<GroupResult> {
+    const { source, target } = this.#options;
+    const targetTopicOf = (topic: string) => this.#copies.get(partitionName(topic, 0))?.plan.target.topic;
+    const state = await readShareGroup(source, group, (topic) => targetTopicOf(topic) !== undefined);
+    if (state === undefined) return { group, partitions: 0, problem: null };
+    if ((await target.coordinator('group', group)).versionOf('alterShareGroupOffsets') === undefined)
+      return { group, partitions: 0, problem: 'it is a share group, and the target has none' };
+    const store = {
+      read: () => shareStarts(target, group),
+      write: (starts) => setShareStarts(target, group, starts),
+    } satisfies OffsetStore;
+    const offsets = state.starts.map((start) => ({ ...start, metadata: '' }));
+    const result = await this.#sync(group, offsets, store, previous, round);
+    const ofConfigs = await copyShareConfigs(target, group, state.configs, targetTopicOf);
+    const [unknown] = state.unknown;
+    return { ...result, problem: result.problem ?? (unknown && unknownStartMessage(group, unknown)) ?? ofConfigs };
+  }
+
+  async #sync(
+    group: string,
+    offsets: readonly CommittedOffset[],
+    store: OffsetStore,
+    previous: Translations,
+    { isLast }: Round,
+  ): Promise<GroupResult> {
     const wanted: Translation[] = [];
     let problem: string | null = null;
-    for (const { topic, partition, offset, metadata } of await committedOffsets(source, group)) {
+    for (const { topic, partition, offset, metadata } of offsets) {
       const copy = this.#copies.get(partitionName(topic, partition));
       if (copy?.committed === undefined) continue;
       if (copy.committed.isShared) {
@@ -108,11 +161,11 @@ export class GroupSync {
     }
     if (wanted.length === 0) return { group, partitions: 0, problem };
     const present = new Map(
-      (await committedOffsets(target, group)).map((each) => [partitionName(each.topic, each.partition), each.offset]),
+      (await store.read()).map((each) => [partitionName(each.topic, each.partition), each.offset]),
     );
     const presentOf = ({ topic, partition }: Translation) => present.get(partitionName(topic, partition)) ?? -1;
     const forward = wanted.filter((each) => each.offset > presentOf(each));
-    if (forward.length > 0) await this.#commit(group, forward);
+    if (forward.length > 0) await store.write(forward);
     for (const each of isLast ? wanted : []) problem ??= await this.#explainSkip(each, presentOf(each));
     return { group, partitions: wanted.length, problem };
   }
@@ -130,7 +183,7 @@ export class GroupSync {
     return null;
   }
 
-  #translate(copy: PartitionCopy, offset: number, previous: Map<string, Promise<number>>): Promise<number> {
+  #translate(copy: PartitionCopy, offset: number, previous: Translations): Promise<number> {
     const located = copy.locate(offset);
     if (typeof located === 'number') return Promise.resolve(located);
     const key = `${copy.name} ${offset}`;

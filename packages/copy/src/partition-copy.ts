@@ -9,6 +9,8 @@ const CHECKPOINT_BYTES = 4 * 1024 * 1024;
 const CHECKPOINT_MS = 60 * 60_000;
 const RECENT_RUNS_MAX = 128;
 const IDLE_FETCHES = 3;
+/** An idle partition of a compacted topic stores its `syncedAt` at most this often. */
+const SYNCED_INTERVAL_MS = 60_000;
 
 /** Records that have consecutive offsets on both sides. */
 interface Run extends Checkpoint {
@@ -19,6 +21,8 @@ export interface PartitionPlan {
   readonly source: TopicPartition;
   readonly target: TopicPartition;
   readonly isSourceCompacted: boolean;
+  /** The source topic's `delete.retention.ms`. */
+  readonly deleteRetentionMs: number;
   /** The target topic's `max.message.bytes`. */
   readonly maxBatchBytes: number;
   readonly position: Position;
@@ -28,6 +32,8 @@ export interface PartitionPlan {
   readonly history: ReadonlyMap<number, number>;
   /** The source's high watermark. */
   readonly sourceEnd: number;
+  /** A time before `sourceEnd` was read. */
+  readonly plannedAt: number;
 }
 
 /** The progress of one partition within a session: what is committed, and what the open transaction adds. */
@@ -49,6 +55,10 @@ export class PartitionCopy {
   #obsolete: number[] = [];
   #bytesSinceCheckpoint = 0;
   #checkpointAt = Number.NEGATIVE_INFINITY;
+  /** Newer than that of the position while the partition is idle. */
+  #syncedAt = Number.NEGATIVE_INFINITY;
+  /** An end that the source had at this time or later, and that the copy has yet to reach. */
+  #awaited: { readonly end: number; readonly at: number } | undefined;
 
   constructor(plan: PartitionPlan) {
     const { source, position, history, isStored } = plan;
@@ -65,6 +75,9 @@ export class PartitionCopy {
       this.#obsolete = [...history.keys()];
       this.#openCheckpoints = [{ sourceOffset: position.sourceOffset, targetOffset: position.targetOffset }];
     }
+    const isEmpty = !position.hasRecords && position.promotionOffset === 0;
+    if (isEmpty && plan.isSourceCompacted) this.update({ syncedAt: plan.plannedAt });
+    this.noteSourceEnd(plan.sourceEnd, plan.plannedAt);
   }
 
   /** Whether compaction has removed every record between the position and `sourceEnd`. */
@@ -84,6 +97,31 @@ export class PartitionCopy {
 
   update(changes: Partial<Position>): void {
     this.position = { ...this.position, ...changes };
+  }
+
+  /** Advances `syncedAt`. The source had this end at the time `at` or later. */
+  noteSourceEnd(end: number, at: number): void {
+    const { sourceOffset, syncedAt } = this.position;
+    const isComplete = sourceOffset >= end || this.isDrained;
+    if (isComplete || this.#awaited === undefined) this.#awaited = { end, at };
+    if (!isComplete && sourceOffset < this.#awaited.end) return;
+    const intervalMs = Math.max(SYNCED_INTERVAL_MS, this.plan.deleteRetentionMs / 10);
+    const isDue = this.plan.isSourceCompacted && this.#awaited.at - syncedAt >= intervalMs;
+    this.#syncedAt = this.#awaited.at;
+    if (this.hasChanges || isDue) this.update({ syncedAt: this.#awaited.at });
+    this.#awaited = isComplete ? undefined : { end, at };
+  }
+
+  /**
+   * Whether compaction may have removed a tombstone beyond the position. What this session has established holds for a
+   * minute in any case, or a topic with a tiny `delete.retention.ms` could never be copied.
+   */
+  mayMissDeletions(now: number): boolean {
+    const { isSourceCompacted, deleteRetentionMs, plannedAt } = this.plan;
+    const syncedAt = Math.max(this.#syncedAt, this.position.syncedAt);
+    return (
+      isSourceCompacted && now - syncedAt > Math.max(deleteRetentionMs, syncedAt >= plannedAt ? SYNCED_INTERVAL_MS : 0)
+    );
   }
 
   /** Continues at the source's log start. A checkpoint follows, because records cannot be counted across the gap. */

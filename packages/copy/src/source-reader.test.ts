@@ -4,15 +4,21 @@ import { expect, it } from 'vitest';
 import type { Position } from './checkpoints.ts';
 import type { CopyOptions } from './copy-options.ts';
 import { CopyState } from './copy-state.ts';
+import type { PartitionPlan } from './partition-copy.ts';
 import { SourceReader } from './source-reader.ts';
 import { recordsAt, resumedCopy, scriptedLogs } from './testing/scripted-logs.ts';
 
 const LOG = [recordsAt({ 0: 'a', 1: 'b', 2: 'c' }), recordsAt({ 3: 'd', 4: 'e' })];
 
-async function read(log: Buffer[], position: Partial<Position>, script: Script = {}) {
+async function read(
+  log: Buffer[],
+  position: Partial<Position>,
+  script: Script = {},
+  plan: Partial<PartitionPlan> = {},
+) {
   const { brokers, client } = scriptedLogs([log], script);
   const options = { source: client, clock: brokers.time, notify() {} } as unknown as CopyOptions;
-  const [state, copy] = [new CopyState(options), resumedCopy(position)];
+  const [state, copy] = [new CopyState(options), resumedCopy(position, plan)];
   const reader = new SourceReader(options, state, new Map([[copy.name, copy]]));
   const ranges = [];
   for (let polls = 0; polls < 10; polls++)
@@ -59,4 +65,15 @@ it.each([
     faults: [expect.stringMatching(new RegExp(`^orders-0 stops at offset 3: .*${cause}`))],
     position: 3,
   });
+});
+
+it.for([
+  ['stops at a gap if it is behind by more than delete.retention.ms', [recordsAt({ 4: 'e' })], -2000, 3],
+  ['passes a gap if it is not', [recordsAt({ 4: 'e' })], 0, 5],
+  ['continues without a gap, however old its position is', LOG, -2000, 5],
+] as const)('the copy of a compacted topic %s', async ([, log, sinceMs, position]) => {
+  const now = scriptedLogs([[]]).brokers.time.wall();
+  const plan = { isSourceCompacted: true, deleteRetentionMs: 1000, plannedAt: now + 1 };
+  const result = await read([...log], { sourceOffset: 3, syncedAt: now + sinceMs }, {}, plan);
+  expect([result.position, result.faults.length]).toEqual([position, position === 3 ? 1 : 0]);
 });

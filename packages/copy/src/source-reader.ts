@@ -10,12 +10,12 @@ import {
   listOffsets,
 } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
-import { baseOffset, leaderEpochOf, nextOffset } from '@moldau/records';
+import { baseOffset, leaderEpochOf, nextOffset, recordCountOf } from '@moldau/records';
 import { partitionName } from './checkpoints.ts';
 import { type ConvertedBatch, convertBatches } from './convert-batches.ts';
 import type { CopyOptions } from './copy-options.ts';
 import type { CopyState } from './copy-state.ts';
-import { type FetchedPartition, fetchedBatches } from './fetched-batches.ts';
+import { type FetchedBatch, type FetchedPartition, fetchedBatches } from './fetched-batches.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 import { FETCH_BY_NAME } from './scan-log.ts';
 import { recreatedMessage } from './survey-topics.ts';
@@ -71,11 +71,16 @@ export class SourceReader {
     this.#copies = copies;
   }
 
-  /** Returns the next batches, or none after a short wait. The position of each partition moves past them. */
+  /** Returns about `size.bytes` of the next batches, or none after a short wait. The position of each partition moves past them. */
   async poll(): Promise<ReadBatch[]> {
     this.#startTasks();
     if (this.#finished.length === 0) await Promise.race([...this.#tasks.values(), this.#client.sleep(POLL_MS)]);
-    const batches = this.#finished.splice(0).flatMap((apply) => apply());
+    const batches: ReadBatch[] = [];
+    for (let left = this.#state.size.bytes; left > 0 && this.#finished.length > 0; )
+      for (const batch of this.#finished.shift()!()) {
+        batches.push(batch);
+        left -= batch.bytes.length;
+      }
     this.#startTasks();
     return batches;
   }
@@ -145,7 +150,8 @@ export class SourceReader {
     if (unchecked.length > 0) return await this.#checkEpochs(connection, unchecked);
     // A full response favors the partitions at the start of the request, so each comes first in turn.
     const first = this.#round++ % led.length;
-    const { request, options } = fetchRequest([...led.slice(first), ...led.slice(0, first)]);
+    const { request, options } = fetchRequest([...led.slice(first), ...led.slice(0, first)], this.#state.size.bytes);
+    const requestedAt = this.#options.clock.wall();
     const response = await connection.request('fetch', request, options);
     if (response.errorCode !== Errors.NONE) throw brokerError(response.errorCode, `cannot fetch from ${address}`);
     const results = matchPartitions(led, response);
@@ -156,7 +162,11 @@ export class SourceReader {
     const isIdle = response.throttleTimeMs === 0 && results.every(([, { records }]) => !records?.length);
     return () => {
       for (const [index, [copy]] of outOfRange.entries()) this.#onOutOfRange(copy, starts[index]!, ends[index]!);
-      return results.flatMap(([copy, fetched]) => this.#take(copy, fetched, isIdle));
+      return results.flatMap(([copy, fetched]) => {
+        const batches = this.#take(copy, fetched, isIdle);
+        if (fetched.errorCode === Errors.NONE) copy.noteSourceEnd(fetched.highWatermark, requestedAt);
+        return batches;
+      });
     };
   }
 
@@ -222,7 +232,10 @@ export class SourceReader {
     const { batches: all, problem } = fetchedBatches(fetched, from);
     const batches = all.filter(({ bytes }) => baseOffset(bytes) < limit);
     if (all.length === 0 && problem !== undefined) this.#stop(copy, `cannot read a batch of the source: ${problem}`);
-    if (all.length > 0 && batches.length === 0) copy.update({ sourceOffset: limit, sourceEpoch: -1 }); // A gap spans the limit.
+    const spansLimit = all.length > 0 && batches.length === 0;
+    const endsInGap = spansLimit || (copy.isDrained && from < copy.sourceEnd);
+    if ((endsInGap || hasGaps(batches, from)) && this.#stopsAtGap(copy)) return [];
+    if (spansLimit) copy.update({ sourceOffset: limit, sourceEpoch: -1 }); // A gap spans the limit.
     const last = batches.at(-1)?.bytes;
     if (last === undefined) return [];
     try {
@@ -237,9 +250,22 @@ export class SourceReader {
     }
   }
 
+  /** A key whose tombstone is gone would keep its old value on the target. */
+  #stopsAtGap(copy: PartitionCopy): boolean {
+    if (this.#options.mayMissDeletions || !copy.mayMissDeletions(this.#options.clock.wall())) return false;
+    const remedy = `delete '${copy.plan.target.topic}' on the target and copy it whole, or add --accept-missed-deletions`;
+    this.#stop(
+      copy,
+      `the source has compacted records that are older than its delete.retention.ms, so deleted keys may keep their values on the target; ${remedy}`,
+    );
+    copy.idleFetches = 0;
+    return true;
+  }
+
   #onOutOfRange(copy: PartitionCopy, logStart: number, logEnd: number): void {
     const { sourceOffset } = copy.position;
     if (logStart > sourceOffset) {
+      if (this.#stopsAtGap(copy)) return;
       this.#state.skippedOffsets += logStart - sourceOffset;
       this.#options.notify(
         `${copy.name}: the source deleted offsets ${sourceOffset} to ${logStart - 1} before they were copied`,
@@ -277,8 +303,18 @@ export class SourceReader {
   }
 }
 
+/** Whether an offset from `from` up to the end of the batches has no record. */
+function hasGaps(batches: readonly FetchedBatch[], from: number): boolean {
+  let next = from;
+  for (const { bytes } of batches) {
+    if (baseOffset(bytes) > next || recordCountOf(bytes) < nextOffset(bytes) - baseOffset(bytes)) return true;
+    next = nextOffset(bytes);
+  }
+  return false;
+}
+
 /** Names the topics by id where possible, because a topic of the same name may be another one. */
-function fetchRequest(led: readonly Reading[]) {
+function fetchRequest(led: readonly Reading[], bytes: number) {
   const hasIds = led.every(({ copy }) => copy.position.sourceTopicId !== ZERO_UUID);
   const topics = byTopic(led).map(([topic, own]) => ({
     topic,
@@ -291,7 +327,13 @@ function fetchRequest(led: readonly Reading[]) {
     })),
   }));
   return {
-    request: { maxWaitMs: MAX_WAIT_MS, minBytes: 1, maxBytes: RESPONSE_BYTES, isolationLevel: READ_COMMITTED, topics },
+    request: {
+      maxWaitMs: MAX_WAIT_MS,
+      minBytes: 1,
+      maxBytes: Math.min(bytes, RESPONSE_BYTES),
+      isolationLevel: READ_COMMITTED,
+      topics,
+    },
     options: hasIds ? {} : { maxVersion: FETCH_BY_NAME },
   };
 }

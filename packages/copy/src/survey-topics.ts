@@ -37,6 +37,8 @@ interface TopicState {
   readonly metadata: TopicMetadata;
   readonly configs: ReadonlyMap<string, string>;
   readonly ranges: readonly LogRange[];
+  /** A time before the ranges were read. */
+  readonly readAt: number;
 }
 
 /** Returns the topics of the source that the copy selects. */
@@ -63,7 +65,11 @@ export async function surveyTopics(
   const names = topics.map(({ name }) => targetTopicOf(options, name));
   const described = [...(await options.target.metadata(names)).topics.values()];
   const existing = described.filter(({ errorCode }) => errorCode !== Errors.UNKNOWN_TOPIC_OR_PARTITION);
-  const [sources, targets] = await Promise.all([statesOf(options.source, topics), statesOf(options.target, existing)]);
+  const now = options.clock.wall();
+  const [sources, targets] = await Promise.all([
+    statesOf(options.source, topics, now),
+    statesOf(options.target, existing, now),
+  ]);
   const users = Map.groupBy(names, (name) => name);
   return topics.map(({ name: topic }, index): TopicSurvey => {
     const name = names[index]!;
@@ -123,11 +129,13 @@ function planPartition(
     source: { topic: source.metadata.name, partition },
     target: { topic: target.metadata.name, partition },
     isSourceCompacted: source.configs.get('cleanup.policy')?.includes('compact') ?? false,
+    deleteRetentionMs: Number(source.configs.get('delete.retention.ms') ?? 0),
     maxBatchBytes: Number(target.configs.get('max.message.bytes') ?? Number.POSITIVE_INFINITY),
     position,
     isStored: last !== undefined,
     history: found?.history ?? new Map(),
     sourceEnd: source.ranges[partition]!.end,
+    plannedAt: source.readAt,
   };
 }
 
@@ -166,11 +174,12 @@ function firstPosition(
     hasRecords: false,
     isShared,
     promotionOffset: promotionOffset ?? 0,
+    syncedAt: options.promoted.get(source.metadata.name)?.syncedAt.get(partition) ?? source.readAt,
   };
 }
 
 /** Returns the state of each topic, or the error that a retry cannot fix. Other errors are thrown. */
-async function statesOf(client: KafkaClient, topics: readonly TopicMetadata[]) {
+async function statesOf(client: KafkaClient, topics: readonly TopicMetadata[], readAt: number) {
   const states = new Map<string, TopicState | KafkaClientError>();
   const configs = await topicConfigs(
     client,
@@ -191,7 +200,7 @@ async function statesOf(client: KafkaClient, topics: readonly TopicMetadata[]) {
   let next = 0;
   for (const metadata of usable) {
     const ranges = metadata.partitions.map(() => ({ start: starts[next]!, end: ends[next++]! }));
-    states.set(metadata.name, { metadata, configs: configs.get(metadata.name) as Map<string, string>, ranges });
+    states.set(metadata.name, { metadata, configs: configs.get(metadata.name) as Map<string, string>, ranges, readAt });
   }
   return states;
 }

@@ -11,6 +11,7 @@ import type { ResponseOf } from '@moldau/kafka-protocol';
 import { recordCountOf, stampTransactional } from '@moldau/records';
 import { partitionName } from './checkpoints.ts';
 import { SessionLost } from './copy-error.ts';
+import { TRANSACTION_TIMEOUT_MS } from './transaction-size.ts';
 
 export interface OutgoingBatch extends TopicPartition {
   readonly bytes: Buffer;
@@ -31,8 +32,6 @@ interface Queue extends TopicPartition {
   readonly batches: OutgoingBatch[];
 }
 
-/** How long readers of the target wait at most for the transaction of a copy that was killed. */
-const TRANSACTION_TIMEOUT_MS = 60_000;
 const RETRY_MS = 20_000;
 const PRODUCE_TIMEOUT_MS = 20_000;
 /** A broker recognizes a retry of a producer's last five batches. */
@@ -116,6 +115,7 @@ export class TransactionalWriter {
   /** Tries once to abort the open transaction, so that readers need not wait for its timeout. */
   async abort(): Promise<void> {
     if (this.#added.size > 0) await this.#end(false).catch(() => {});
+    this.#added.clear();
   }
 
   async #end(committed: boolean): Promise<void> {

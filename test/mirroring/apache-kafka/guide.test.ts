@@ -1,16 +1,12 @@
 // Runs the commands of docs/operations/migrating.md in a shell, while a transactional Java application moves to Moldau and back.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
-import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
-import { codeOf } from '../../package/pages.ts';
+import { guideSteps } from '../kit/guide-steps.ts';
 import { committedValues, createTopics, WORKLOAD } from '../kit/kafka-source.ts';
 import { startScenario } from '../kit/scenario.ts';
-
-const root = join(import.meta.dirname, '../../..');
 
 function startApplication(classPath: string, bootstrap: string) {
   const words = ['-XX:TieredStopAtLevel=1', '-cp', classPath, WORKLOAD, 'process', bootstrap, 'input', 'output'];
@@ -31,16 +27,7 @@ function startApplication(classPath: string, bootstrap: string) {
 
 test('an application moves by the guide, and back, and processes each record once', async () => {
   const { kafka, cluster } = await startScenario();
-  const [setUp, ...blocks] = codeOf(join(root, 'docs/operations/migrating.md'), 'sh');
-  const env = { PATH: `${join(root, 'node_modules/.bin')}${delimiter}${process.env.PATH}` };
-  const step = async (expected: string) => {
-    const block = blocks.shift()!;
-    expect(block).toContain(expected);
-    const script = `${setUp}${block}`
-      .replaceAll('kafka:9092', kafka.bootstrap)
-      .replaceAll('moldau:9092', cluster.bootstrap);
-    return String(await runProgram('bash', ['-e', '-c', script], { env, timeoutMs: 300_000 }));
-  };
+  const { step, blocks } = guideSteps(kafka, cluster);
   const feed = ({ bootstrap }: { bootstrap: string }, from: number, to: number) =>
     kafka.java([WORKLOAD, 'number', bootstrap, 'input', String(from), String(to)]);
   await createTopics(

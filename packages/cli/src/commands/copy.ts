@@ -30,6 +30,11 @@ export const options = {
     defaultDescription: "the target's default",
   },
   append: { type: 'boolean', default: false, describe: 'Also write to topics that hold records from elsewhere' },
+  'accept-missed-deletions': {
+    type: 'boolean',
+    default: false,
+    describe: 'Continue a compacted topic that is behind by more than delete.retention.ms; deleted keys may remain',
+  },
   'after-promotion': {
     type: 'boolean',
     default: false,
@@ -84,6 +89,7 @@ export async function run(args: Copy): Promise<number> {
       topics: new NameSelection(parsePatterns(args.topics ?? []), parsePatterns(args.exclude ?? ['__.*'])),
       groups: args.groups && new NameSelection(parsePatterns(args.groups), parsePatterns(args.excludeGroups ?? [])),
       mayAppend: args.append,
+      mayMissDeletions: args.acceptMissedDeletions,
       findPromoted: args.afterPromotion ? (clusterId) => promotedTopics(from, clusterId) : undefined,
       notify(message) {
         bar.end();
@@ -140,9 +146,9 @@ async function clusterSettings(side: string, servers?: string, path?: string): P
 }
 
 /** A copy that follows its source can only be stopped, and its groups may be ahead of it. Neither is a failure. */
-function exitCodeOf({ faults, groups }: CopyReport, untilEnd: boolean, isInterrupted: boolean): number {
+function exitCodeOf({ faults, groups, skippedOffsets }: CopyReport, untilEnd: boolean, isInterrupted: boolean): number {
   if (faults.length > 0) return Exit.failed;
   if (!untilEnd) return 0;
   if (isInterrupted) return EXIT_INTERRUPTED;
-  return groups.some(({ problem }) => problem !== null) ? Exit.failed : 0;
+  return skippedOffsets > 0 || groups.some(({ problem }) => problem !== null) ? Exit.failed : 0;
 }

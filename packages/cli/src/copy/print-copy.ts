@@ -2,11 +2,13 @@ import type { ClusterCopy, CopyReport } from '@moldau/copy';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printLine, printTable } from '../terminal/print.ts';
 import type { ProgressBar } from '../terminal/progress-bar.ts';
+import { RecordRate } from '../terminal/record-rate.ts';
 
 /** Returns the function that updates the bar. A log gets no lines while the copy has nothing to do. */
 export function showProgress(bar: ProgressBar, copy: ClusterCopy): () => void {
   let shown = '';
   let changedAt = 0;
+  const rate = new RecordRate();
   return () => {
     const progress = copy.progress();
     if (progress === undefined) return;
@@ -14,7 +16,7 @@ export function showProgress(bar: ProgressBar, copy: ClusterCopy): () => void {
     const text = `${records} records copied (${formatByteSize(bytes)}), lag ${lag}`;
     if (text !== shown) [shown, changedAt] = [text, performance.now()];
     if (process.stderr.isTTY || lag > 0 || performance.now() - changedAt < IDLE_AFTER_MS)
-      bar.show(lag === 0 ? 1 : passedOffsets / (passedOffsets + lag), text);
+      bar.show(lag === 0 ? 1 : passedOffsets / (passedOffsets + lag), text + rate.describe(passedOffsets, lag));
   };
 }
 

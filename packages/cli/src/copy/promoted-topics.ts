@@ -39,7 +39,8 @@ export async function promotedTopics(
 
 function promotedTopic({ sourceName, state, partitions }: MirrorTopicDescription): PromotedTopic {
   const offsets = new Map(partitions.map(({ partition, promotedOffset }) => [partition, promotedOffset]));
-  return { targetTopic: sourceName, offsets: state === 'promoted' ? offsets : undefined };
+  const syncedAt = new Map(partitions.map(({ partition, syncedAt }) => [partition, syncedAt]));
+  return { targetTopic: sourceName, syncedAt, offsets: state === 'promoted' ? offsets : undefined };
 }
 
 /** The client file is not read again, because it may be a pipe. */

@@ -54,7 +54,9 @@ export function resumedCopy(position: Partial<Position>, plan: Partial<Partition
     maxBatchBytes: 1_000_000,
     isStored: true,
     history: new Map([[0, 0]]),
-    sourceEnd: 0,
+    sourceEnd: Number.MAX_SAFE_INTEGER,
+    deleteRetentionMs: 86_400_000,
+    plannedAt: 0,
     position: {
       sourceTopicId: ZERO_UUID,
       targetTopicId: ZERO_UUID,
@@ -65,6 +67,7 @@ export function resumedCopy(position: Partial<Position>, plan: Partial<Partition
       hasRecords: true,
       isShared: false,
       promotionOffset: 0,
+      syncedAt: 0,
       ...position,
     },
     ...plan,
