@@ -218,6 +218,7 @@ describe('BrokerLifecycle', () => {
   test('has left for good, although a second heartbeat was under way', () => {
     const cluster = new BrokerCluster();
     const { broker } = cluster.broker();
+    cluster.heartbeat = () => messages.peer.HeartbeatResponse.create({ fenced: true, shouldShutDown: true });
     broker.leave(() => {});
     broker.lifecycle.sendHeartbeat();
     cluster.run(50);
