@@ -74,7 +74,8 @@ export class Handovers implements HandoverHost, IterationTask {
   onIterationEnd(now: Instant): void {
     this.#logTimeouts();
     for (const [key, requested] of this.#queued) {
-      if (this.#running.size >= RUNNING_MAX) return;
+      // A shutdown has a deadline, so no partition may wait for the slow successor of another.
+      if (this.#running.size >= RUNNING_MAX && !requested.isLeaving) return;
       if (now > requested.until || this.#start(requested)) this.#queued.delete(key);
     }
   }
