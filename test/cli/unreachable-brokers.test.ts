@@ -16,6 +16,7 @@ test('an unreachable advertised address is reported, with the setting to change'
   };
   expect(await run('produce river', 'drop\n')).toEqual(lost);
   expect(await run('consume river')).toEqual(lost);
+  expect(await run('quotas use')).toMatchObject({ code: 1, stderr: expect.stringContaining('broker 1') });
   const { code, stdout } = await run('doctor');
   expect([code, stdout]).toEqual([1, expect.stringContaining('broker 1 advertises 127.0.0.1:1, ')]);
 });

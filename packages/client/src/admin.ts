@@ -93,6 +93,7 @@ import type {
   OwnAccessRequest,
   QuotaChange,
   QuotaUse,
+  QuotaUseOptions,
   Role,
   RoleChange,
   SetUserOptions,
@@ -489,7 +490,7 @@ export class Admin {
    * Returns the current rate and throttle time of each quota in use. Each reachable broker reports up to 1,000 quotas:
    * those that are closest to their limits.
    */
-  quotaUse(options: CallOptions = {}): Promise<QuotaUse[]> {
+  quotaUse(options: QuotaUseOptions = {}): Promise<QuotaUse[]> {
     return this.#security.quotaUse(options);
   }
 

@@ -138,6 +138,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   #closing: Promise<void> | undefined;
   /** True only during a call of `tx.send`. */
   #isTransactional = false;
+  #hasWarned = false;
   readonly #transactions: Transactions | undefined;
 
   /** @internal Applications call {@link Cluster.producer} instead. */
@@ -428,7 +429,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
    * @param options `timeoutMs` limits the wait (default 30 seconds). Records that are still unacknowledged then fail
    *   with REQUEST_TIMED_OUT, and a transaction that is still open is aborted.
    */
-  close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
+  close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     this.#closing ??= this.#close(timeoutMs);
     return this.#closing;
   }
@@ -525,7 +526,10 @@ export class Producer extends EventEmitter<ProducerEvents> {
 
   #deliver({ records, error, topic, partition, baseOffset, appendTime }: Settled): void {
     records.forEach((group, index, token) => {
-      if (group.listener === undefined) return;
+      if (group.listener === undefined) {
+        if (error !== undefined) this.#warnIfUnnoticed(topic, error);
+        return;
+      }
       const offset = (baseOffset < 0 ? baseOffset : baseOffset + index) as Offset;
       const timestamp = appendTime ?? group.timestamp;
       invokeCallback(
@@ -540,6 +544,15 @@ export class Producer extends EventEmitter<ProducerEvents> {
       this.#ports.log?.error({ topic, partition, records: records.length, err: error }, 'records could not be sent');
     if (this.listenerCount('error') === 0) return;
     invokeCallback(() => this.emit('error', error, records.length), error, undefined, undefined);
+  }
+
+  /** `flush` and `close` resolve although records have failed, so nothing else would tell the application. */
+  #warnIfUnnoticed(topic: string, error: MoldauError): void {
+    if (this.#hasWarned || this.#ports.log !== undefined || this.listenerCount('error') > 0) return;
+    this.#hasWarned = true;
+    const advice =
+      "to learn of every such record, listen for the producer's 'error' event or pass a callback to enqueue()";
+    this.#ports.warn?.(`a record for ${topic} was not acknowledged: ${error.message}; ${advice}`);
   }
 
   #initProducerId(): void {

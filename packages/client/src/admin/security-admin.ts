@@ -34,6 +34,7 @@ import type {
   OwnAccessRequest,
   QuotaChange,
   QuotaUse,
+  QuotaUseOptions,
   Role,
   RoleChange,
   SetUserOptions,
@@ -223,8 +224,8 @@ export class SecurityAdmin {
     throwFirstError([response], `the quotas of ${entityText(entity) || 'an empty entity'}`);
   }
 
-  async quotaUse(options: CallOptions): Promise<QuotaUse[]> {
-    checkOptions(options, callOptions);
+  async quotaUse(options: QuotaUseOptions): Promise<QuotaUse[]> {
+    checkOptions(options, { ...callOptions, onOmitted: true });
     const { timeoutMs = this.#parts.timeoutMs, signal } = options;
     const noTopics = { topics: [], topicIds: [], allTopics: false, createMissing: false, internal: false };
     const { brokers } = (await this.#send(methods.Admin.Metadata, noTopics, options, () => [])).response;
@@ -233,7 +234,8 @@ export class SecurityAdmin {
       const atBroker = { timeoutMs, signal, address: addressOf(host, port) };
       const result = await callBroker(this.#parts.brokers, methods.Admin.DescribeQuotaUse, {}, atBroker).catch(
         (error) => {
-          if (!(error instanceof MoldauError)) throw error; // Skip a broker that is unreachable or too old.
+          if (!(error instanceof MoldauError)) throw error;
+          options.onOmitted?.(broker, error);
         },
       );
       throwFirstError(result ? [result.response] : [], 'describing quota usage');

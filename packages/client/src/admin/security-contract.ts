@@ -1,5 +1,12 @@
+import type { MoldauError } from '@moldau/core';
 import type { AccountUse, Acl, NewAcl, Quota, QuotaKey, ScramMechanism } from '@moldau/security';
 import type { CallOptions } from './admin-contract.ts';
+
+/** The options of {@link Admin.quotaUse}. */
+export interface QuotaUseOptions extends CallOptions {
+  /** Called for each active broker that the result leaves out, because it is unreachable or too old. */
+  readonly onOmitted?: (broker: number, error: MoldauError) => void;
+}
 
 /** A user who can authenticate with a password. */
 export interface User {

@@ -118,6 +118,9 @@ export class TransactionAdmin {
     const listed = await this.listTransactions({ ...options, producerIds });
     const ids = listed.map(({ transactionalId }) => transactionalId);
     const described = ids.length === 0 ? [] : await this.describeTransactions(ids, options);
+    // A transaction that its coordinator could not describe may be live.
+    const failure = described.find(({ error }) => error !== undefined && error.error !== 'TRANSACTIONAL_ID_NOT_FOUND');
+    if (failure !== undefined) throw failure.error;
     return open.filter(
       ({ topic, partition, producerId }) =>
         !described.some(

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { Cluster } from '../cluster.ts';
 import { startHarness } from '../testing/client-harness.ts';
 
 test.each([
@@ -13,4 +14,21 @@ test.each([
   const began = world.now;
   await world.settle(producer.close());
   expect(world.now - began).toBeCloseTo(waitMs, -1);
+});
+
+test('records that fail without a callback or a listener cause one warning, because flush and close resolve', async () => {
+  const { world, brokers } = startHarness();
+  const warnings: string[] = [];
+  const cluster = new Cluster(
+    { bootstrap: brokers.bootstrap },
+    { ...world.ports, warn: (text) => warnings.push(text) },
+  );
+  brokers.create('web', 1)[0]!.poison = 'bad';
+  const producer = cluster.producer();
+  producer.enqueue({ topic: 'web', value: 'bad' }, () => {});
+  await world.settle(producer.flush());
+  expect(warnings).toEqual([]);
+  for (const value of ['bad', 'good', 'bad']) producer.enqueue({ topic: 'web', value });
+  await world.settle(producer.close());
+  expect(warnings).toEqual([expect.stringMatching(/^a record for web was not acknowledged.*INVALID_RECORD/)]);
 });

@@ -1,3 +1,5 @@
+import type { QuotaUse } from '@moldau/client';
+import { MoldauError } from '@moldau/core';
 import { entityText } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
@@ -15,8 +17,17 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   await using cluster = await connectCluster(args);
-  const accounts = await cluster.admin.quotaUse();
-  if (args.json) return printJson({ accounts });
+  const omitted = new Map<number, MoldauError>();
+  const accounts = await cluster.admin.quotaUse({ onOmitted: (broker, error) => omitted.set(broker, error) });
+  if (args.json) printJson({ accounts });
+  else printAccounts(accounts);
+  const [cause] = omitted.values();
+  if (cause === undefined) return;
+  const what = `the output lacks ${Array.from(omitted.keys(), (id) => `broker ${id}`).join(', ')}`;
+  throw new MoldauError(cause.error, what, { cause, hint: 'run moldau doctor' });
+}
+
+function printAccounts(accounts: readonly QuotaUse[]): void {
   const rows = accounts.map(({ broker, entity, key, rate, limit, throttleMs }) => [
     broker,
     entityText(entity),
