@@ -1,14 +1,19 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { text, topic } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { moldau } from '../cli/moldau.ts';
+import { until } from '../kit/until.ts';
 
 const LIMIT = 1_048_588;
 
 let cluster: TestCluster;
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, settings: { 'offsets.topic.num.partitions': 1 } });
+  cluster = await startCluster({
+    brokers: 1,
+    settings: { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 },
+  });
 });
 afterAll(() => cluster.stop());
 
@@ -67,4 +72,26 @@ test("run warns of a compacted dead-letter topic, and keeps the handler's error 
     record: { offset: 0 },
   });
   expect((await warning)[0].message).toContain("'keyless.failed' is compacted");
+});
+
+test('a typed topic can be created and receive the dead letters, and a handler learns of its last attempt', async () => {
+  await using client = await cluster.client();
+  const name = 'batches';
+  await client.admin.createTopic({ name });
+  await client.producer().sendMany(['a', 'b'].map((value) => ({ topic: name, value })));
+  const letters = topic(`${name}-typed`, { value: text });
+  await client.admin.createTopic({ ...letters, partitions: 1 });
+  const attempts: string[] = [];
+  void client.consumer({ group: name, topics: [name], from: 'beginning' }).run({
+    transactionalId: name,
+    deadLetterTopic: letters,
+    retries: 1,
+    handleBatch(records, _, { isLastAttempt }) {
+      attempts.push(`${records.map(({ value }) => value).join('')} ${isLastAttempt}`);
+      throw new Error('down');
+    },
+  });
+  await until('both dead letters are committed', async () => (await cluster.records(letters)).length === 2);
+  expect(attempts).toEqual(['ab false', 'a false', 'a true', 'b false', 'b true']);
+  expect((await cluster.records(letters)).map(({ value }) => value)).toEqual(['a', 'b']);
 });

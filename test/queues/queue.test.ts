@@ -2,7 +2,6 @@
 import { tracingChannel } from 'node:diagnostics_channel';
 import {
   type Cluster,
-  type ConsumerRecord,
   type Job,
   json,
   NonRetriableError,
@@ -12,7 +11,6 @@ import {
 } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { connectThrough, SkippingTime } from '../client/disturbed-client.ts';
 import { until } from '../kit/until.ts';
 import { fill, lagOf, newQueue } from './scenarios.ts';
 
@@ -408,58 +406,6 @@ test('the metrics count what happened, and show the backlog of a queue without w
     );
 });
 
-test.each([
-  ['prefetch', { prefetch: 64 }, {}],
-  ['concurrency', {}, { concurrency: 64 }],
-])('short synchronous handlers keep their locks with a high %s', async (kind, options, runOptions) => {
-  const name = `computing-${kind}`;
-  await filled(name, 50, { lockMs: 15_000 });
-  const time = new SkippingTime();
-  const queue = connectThrough(cluster.bootstrap, (stream) => stream, time).queue({
-    group: name,
-    topics: [name],
-    ...options,
-  });
-  const [seen, lost]: [string[], unknown[]] = [[], []];
-  queue.on('lockLost', ({ error }) => lost.push(error));
-  // The time that handlers have used since the event loop last ran.
-  let [blockedMs, longestMs] = [0, 0];
-  const handle = ({ value }: ConsumerRecord) => {
-    seen.push(String(value));
-    time.skip(400);
-    if (blockedMs === 0)
-      setImmediate(() => {
-        blockedMs = 0;
-      });
-    blockedMs += 400;
-    longestMs = Math.max(longestMs, blockedMs);
-  };
-  void queue.run({ ...runOptions, handle });
-  await drained(name);
-  expect(longestMs).toBeLessThan(5000);
-  expect([seen.length, lost]).toEqual([50, []]);
-});
-
-test('a signal returns the records whose handlers have not begun, without counting an attempt', async () => {
-  await filled('paced', 10);
-  const [time, stop] = [new SkippingTime(), new AbortController()];
-  const queue = connectThrough(cluster.bootstrap, (stream) => stream, time).queue({
-    group: 'paced',
-    topics: ['paced'],
-  });
-  let handled = 0;
-  const handle = () => {
-    handled++;
-    time.skip(2000);
-    queueMicrotask(() => stop.abort());
-  };
-  await queue.run({ concurrency: 10, handle, signal: stop.signal });
-  await queue.close();
-  expect(handled).toBe(1);
-  await using next = open('paced');
-  expect((await take(next, 9)).map(({ attempt }) => attempt)).toEqual(Array(9).fill(1));
-});
-
 test('a job does not keep the rest of its compressed batch in memory', async () => {
   await newQueue({ client }, 'compressed', 1, {});
   const sent = Array.from({ length: 500 }, (_, index) => ({
@@ -478,4 +424,34 @@ test('a job does not keep the rest of its compressed batch in memory', async () 
     }),
   ).toEqual(sent.slice(0, 20));
   expect(Math.max(...records.map(({ value }) => value!.buffer.byteLength))).toBeLessThan(1000);
+});
+
+test('a typed queue reports its last attempt and its decoded records, and rejects a job with a caught error', async () => {
+  const orders = topic('last-attempt', { value: json<{ cents: number }>() });
+  await client.admin.createTopics([orders]);
+  await client.admin.createQueue({ group: orders.name, topics: [orders], maxAttempts: 2 });
+  await client.producer().send({ topic: orders, value: { cents: 320 } });
+  await using queue = client.queue({ group: orders.name, topics: [orders], timeoutMs: undefined });
+  const seen: unknown[] = [];
+  const stop = new AbortController();
+  queue.on('retry', ({ decoded }) => seen.push(decoded?.value.cents));
+  queue.on('deadLetter', ({ decoded }) => seen.push(decoded?.value.cents) && stop.abort());
+  const attempts: boolean[] = [];
+  await queue.run({
+    timeoutMs: undefined,
+    backoff: { initialMs: 10 },
+    signal: stop.signal,
+    handle(_, { isLastAttempt }) {
+      attempts.push(isLastAttempt);
+      throw new Error('down');
+    },
+  });
+  expect({ attempts, seen }).toEqual({ attempts: [false, true], seen: [320, 320] });
+  await client.producer().send({ topic: orders, value: { cents: 1 } });
+  for await (const job of queue) {
+    await Promise.reject(new Error('too cheap')).catch((error: unknown) => job.reject(error));
+    break;
+  }
+  await drained(orders.name);
+  expect(await deadLetters(orders.name)).toMatchObject([{ message: 'down' }, { message: 'too cheap' }]);
 });

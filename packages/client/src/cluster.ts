@@ -176,7 +176,7 @@ export class Cluster {
    * connections. Pending admin calls reject. This method itself never rejects.
    * @param options `timeoutMs` limits the wait for the consumers, and again for the producers. It defaults to 30 seconds.
    */
-  async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
+  async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     // Consumers close first, because a handler that is still running may need a producer.
     const readers = [...this.#open].filter((opened) => !(opened instanceof Producer));
     await Promise.all(readers.map((reader) => reader.close({ timeoutMs })));

@@ -35,6 +35,7 @@ import type { OnTaken, RoomOf, Run, RunHost } from './consumer/run-host.ts';
 import {
   type AnyRunOptions,
   type BatchRunOptions,
+  type Checked,
   checkRunOptions,
   type RunOptions,
   type TransactionalRunOptions,
@@ -62,7 +63,7 @@ export interface ConsumerOptions extends ConsumerClientOptions, SubscriptionOpti
    */
   readonly isolation?: ConsumerClientOptions['isolationLevel'];
   /** When it aborts, `for await` loops, polls and `run` end. The consumer stays open, so it can still commit. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Options for a consumer of typed topics. */
@@ -282,12 +283,21 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
   run(options: TransactionalRunOptions<Received>): Promise<void>;
   run(options: BatchRunOptions<Received>): Promise<void>;
   run(options: RunOptions<Received>): Promise<void>;
+  // The compiler reports a wrong option against the last overload, so that one has the options of all kinds.
+  run(
+    options:
+      | ((TransactionalRunOptions<Received> | BatchRunOptions<Received>) & {
+          readonly concurrency?: never;
+          readonly by?: never;
+        })
+      | (RunOptions<Received> & { readonly transactionalId?: never; readonly producer?: never }),
+  ): Promise<void>;
   run(options: AnyRunOptions<Received>): Promise<void> {
     if (this.#running !== undefined || this.#closing.signal.aborted)
       throw usageError('INVALID_REQUEST', `the consumer ${this.#running ? 'is already running' : 'is closed'}`);
-    checkRunOptions(options);
+    const checked = checkRunOptions(options as AnyRunOptions<AnyConsumerRecord>);
     this.#checkNoLoop();
-    const run = this.#newRun(options as AnyRunOptions<AnyConsumerRecord>);
+    const run = this.#newRun(checked);
     const ended = this.#beginLoop();
     this.#running = this.#runHandlers(run).finally(() => {
       this.#running = undefined;
@@ -531,7 +541,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     }
   }
 
-  #newRun(options: AnyRunOptions<AnyConsumerRecord>): Run {
+  #newRun(options: Checked<AnyRunOptions<AnyConsumerRecord>>): Run {
     const { assignment } = this.#machine;
     const maxRecords = this.#parts.configuration['max.poll.records'];
     const host: RunHost = {
@@ -707,7 +717,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    * @param options `timeoutMs` limits the wait (default 30 seconds). Records that are not processed by then are
    *   delivered again.
    */
-  close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
+  close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     this.#closed ??= this.#close(timeoutMs);
     return this.#closed;
   }

@@ -50,7 +50,7 @@ const LEAVE_RESERVE_MS = 1000;
  * ```
  */
 export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
-  extends EventEmitter<QueueEvents>
+  extends EventEmitter<QueueEvents<Received>>
   implements AsyncIterable<Job<Received>>
 {
   readonly #parts: QueueParts;
@@ -198,7 +198,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
    * @param options `timeoutMs` limits the wait (default 30 seconds). The records of handlers that are still running then
    *   are returned, which does not count as an attempt.
    */
-  close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
+  close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     this.#closed ??= this.#close(timeoutMs);
     return this.#closed;
   }

@@ -4,9 +4,9 @@ import type { StartingPoint, TopicPartition } from '../record.ts';
 /** The options that every admin method accepts. */
 export interface CallOptions {
   /** The time limit of the call, including retries. Defaults to `default.api.timeout.ms`. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** Aborts the call, which then rejects with the signal's reason. The cluster may still apply the change. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export const callOptions = { timeoutMs: true, signal: true } as const;
@@ -17,7 +17,7 @@ export interface ChangeOptions extends CallOptions {
   validateOnly?: boolean;
 }
 
-/** A topic to create. */
+/** A topic to create. A typed topic is one too, and `{ ...orders, partitions: 6 }` adds options to it. */
 export interface NewTopic {
   /** The topic name: up to 249 ASCII letters, digits, dots, underscores and hyphens. */
   readonly name: string;

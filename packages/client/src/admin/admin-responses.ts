@@ -1,5 +1,5 @@
 // Converts between the brokers' admin messages and the results and errors of the SDK.
-import { checkOptions, type ErrorCode, Errors, errorInfo, MoldauError, uuidFromBytes } from '@moldau/core';
+import { checkOptions, type ErrorCode, Errors, errorInfo, invalidCall, MoldauError, uuidFromBytes } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import type { TopicPartition } from '../record.ts';
 import {
@@ -8,6 +8,7 @@ import {
   type Permission,
   permissionHint,
 } from '../required-permission.ts';
+import { isTopic } from '../topic/topic.ts';
 import type { NewTopic, TopicResult } from './admin-contract.ts';
 
 /**
@@ -90,7 +91,12 @@ const REPLICAS_MAX = 2 ** 15 - 1;
 
 /** Throws for zero partitions or replicas, because zero in the request would select the default. */
 export function newTopic(topic: NewTopic): Sendable<messages.client.NewTopic> {
-  checkOptions(topic, { name: true, partitions: true, replicationFactor: true, configs: true, assignment: true });
+  const known = { name: true, partitions: true, replicationFactor: true, configs: true, assignment: true } as const;
+  checkOptions(topic, { ...known, ...(isTopic(topic) && { key: true, value: true }) });
+  if (isTopic(topic.name))
+    throw invalidCall(`the \`name\` of topic ${topic.name.name} is a typed topic`, {
+      hint: 'spread it instead: { ...orders, partitions: 6 }',
+    });
   const { name, partitions = -1, replicationFactor = -1, configs = {}, assignment = [] } = topic;
   if (partitions === 0) throw new MoldauError('INVALID_PARTITIONS', `topic ${name} needs at least 1 partition`);
   if (replicationFactor === 0)

@@ -3,7 +3,7 @@ import { type BrokerCallResult, callBroker } from '../cluster/call-broker.ts';
 import type { AdminParts } from './admin-parts.ts';
 
 interface RequestOptions {
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   /** The broker that must handle the request. By default any broker may. */
   readonly address?: string | undefined;

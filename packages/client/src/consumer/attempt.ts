@@ -9,12 +9,14 @@ export interface AttemptWatcher<Work> {
 /** One call of a handler. The signal is created on demand, because that costs more than handling a small record. */
 export class Attempt<Work> implements HandlerContext {
   readonly attempt: number;
+  readonly isLastAttempt: boolean;
   readonly #work: Work;
   #watcher: AttemptWatcher<Work> | undefined;
   #controller: AbortController | undefined;
 
-  constructor(attempt: number, work: Work, watcher: AttemptWatcher<Work>) {
+  constructor(attempt: number, isLastAttempt: boolean, work: Work, watcher: AttemptWatcher<Work>) {
     this.attempt = attempt;
+    this.isLastAttempt = isLastAttempt;
     this.#work = work;
     this.#watcher = watcher;
   }

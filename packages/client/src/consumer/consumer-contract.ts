@@ -7,9 +7,9 @@ import type { GroupPartition } from './group/held-partition.ts';
 /** Options for {@link Consumer.poll}. */
 export interface PollOptions {
   /** How long to wait for records, in milliseconds. By default there is no limit. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** Ends the wait. The poll then resolves with no records. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface AssignedPartition extends GroupPartition {

@@ -11,7 +11,7 @@ import type { TrackedRecord } from './group/unfinished-records.ts';
 import { ParallelRun, type WorkSource } from './parallel-run.ts';
 import { Retrier } from './retrier.ts';
 import type { Run, RunHost } from './run-host.ts';
-import type { RunOptions } from './run-options.ts';
+import type { Checked, RunOptions } from './run-options.ts';
 
 /** A run without transactions: connects the handlers to the consumer's polls and to its group. */
 export class ConsumerRun implements Run {
@@ -23,7 +23,7 @@ export class ConsumerRun implements Run {
   /** The application's signals. `close` has a timeout of its own. */
   readonly #signal: AbortSignal;
 
-  constructor(host: RunHost, options: RunOptions<AnyConsumerRecord>) {
+  constructor(host: RunHost, options: Checked<RunOptions<AnyConsumerRecord>>) {
     const { configuration, decoder, session } = host;
     const { handle, concurrency = 1, by = 'partition', signal } = options;
     this.#host = host;

@@ -15,7 +15,7 @@ export interface StreamOptions {
   /** The number of records that the stream reads ahead. It may buffer up to twice as many. Defaults to 16. */
   readonly highWaterMark?: number;
   /** Ends the stream after the records that it has buffered. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /**
    * Receives the error of a record that cannot be decoded, whose `raw` has the bytes. When it returns or its promise
    * resolves, the record is finished and the stream continues. If it throws, the stream fails with that error. A

@@ -9,7 +9,9 @@ import type { Outcome } from './retrier.ts';
 import { withRecordPosition } from './run-host.ts';
 import type { RunOptions } from './run-options.ts';
 
-export interface ParallelRunOptions extends Required<Pick<RunOptions, 'concurrency' | 'by'>> {
+export interface ParallelRunOptions {
+  readonly concurrency: number;
+  readonly by: NonNullable<RunOptions['by']>;
   /** After an unfinished record no more handlers start, unless its partition is leaving. */
   readonly handle: (record: TrackedRecord) => Promise<Outcome>;
   readonly writeDeadLetter: (failure: RecordFailure) => Promise<'done' | 'unfinished'>;

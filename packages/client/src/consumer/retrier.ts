@@ -68,7 +68,7 @@ export class Retrier<Work> {
   async process(work: Work): Promise<Outcome> {
     const { session } = this.#host;
     for (let attempts = 1; ; attempts++) {
-      const attempt = new Attempt(attempts, work, this);
+      const attempt = new Attempt(attempts, this.#isLast(work, attempts), work, this);
       const call = () => this.#inCallersContext(this.#call, work, attempt);
       let failure: { readonly error: unknown } | undefined;
       try {
@@ -102,6 +102,12 @@ export class Retrier<Work> {
     this.#interruption ??= reason;
     for (const timer of this.#timeouts.values()) timer.cancel();
     this.recheck();
+  }
+
+  /** With a dead-letter topic, a batch that has failed is split and handled again, even without retries. */
+  #isLast(work: Work, attempts: number): boolean {
+    const { retries = 0, deadLetterTopic } = this.#options;
+    return attempts > retries && (deadLetterTopic === undefined || this.#kind.recordsOf(work).length === 1);
   }
 
   #abortIfOver(attempt: Attempt<Work>): void {

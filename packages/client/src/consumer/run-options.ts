@@ -2,7 +2,7 @@ import { checkOptions, MoldauError } from '@moldau/core';
 import { checkSignal } from '../check-signal.ts';
 import type { ProducerOptions } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
-import type { OutgoingRecord, Topic } from '../topic/topic.ts';
+import { isTopic, type OutgoingRecord, type Topic } from '../topic/topic.ts';
 
 /** The second argument of a handler. */
 export interface HandlerContext {
@@ -13,16 +13,18 @@ export interface HandlerContext {
   readonly signal: AbortSignal;
   /** The number of this attempt at the record, starting at 1. It starts again when the record is redelivered. */
   readonly attempt: number;
+  /** Whether the handler is not called again if this attempt fails. */
+  readonly isLastAttempt: boolean;
 }
 
 /** The delays between the attempts at a record. Each is twice as long as the one before. */
 export interface Backoff {
   /** The first delay. Defaults to `retry.backoff.ms` (100). */
-  readonly initialMs?: number;
+  readonly initialMs?: number | undefined;
   /** The longest delay. Defaults to 60,000, or to `initialMs` if that is more. */
-  readonly maxMs?: number;
+  readonly maxMs?: number | undefined;
   /** The fraction by which a delay is lengthened or shortened at random, from 0 to 1. Defaults to 0.2. */
-  readonly jitter?: number;
+  readonly jitter?: number | undefined;
 }
 
 /** The options of {@link Consumer.run} that apply with and without transactions. */
@@ -31,21 +33,22 @@ export interface FailureOptions {
    * How often the handler is called again for a record after it has failed. Defaults to 0. A {@link NonRetriableError}
    * and a record that cannot be decoded are not retried.
    */
-  readonly retries?: number;
+  readonly retries?: number | undefined;
   /** The delays before retries. Without it, they double from `retry.backoff.ms` to `retry.backoff.max.ms`, without jitter. */
-  readonly backoff?: Backoff;
+  readonly backoff?: Backoff | undefined;
   /**
    * Limits each attempt. When it expires, the handler's signal aborts, and the attempt fails with REQUEST_TIMED_OUT.
    * The run waits for the handler to end for as long again, but at most 5 seconds, and then continues without it.
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /**
    * The topic that receives a record after its last retry has failed. It must exist. Without it, `run` rejects with the
    * handler's error, whose `record` property gives the topic, partition and offset, and the record is delivered again.
+   * Of a typed topic only the name is used, because a dead letter has the bytes of its record.
    */
-  readonly deadLetterTopic?: string;
+  readonly deadLetterTopic?: string | Topic | undefined;
   /** Ends the run. Running handlers may finish. A record whose handler fails from then on is delivered again. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Options for {@link Consumer.run}. */
@@ -53,12 +56,12 @@ export interface RunOptions<Received = ConsumerRecord> extends FailureOptions {
   /** Processes one record. The record counts as processed when the function returns, or when its promise resolves. */
   readonly handle: (record: Received, context: HandlerContext) => unknown;
   /** The maximum number of records that are handled at the same time. Defaults to 1. */
-  readonly concurrency?: number;
+  readonly concurrency?: number | undefined;
   /**
    * The unit within which records are handled one after another: each partition, or each key of a partition. With
    * `'key'`, records without a key have no order. Defaults to `'partition'`.
    */
-  readonly by?: 'partition' | 'key';
+  readonly by?: 'partition' | 'key' | undefined;
 }
 
 /** Collects the output of one attempt of a handler in a transactional run. */
@@ -79,7 +82,7 @@ export interface TransactionalOptions extends FailureOptions {
   /** The id of the producer that the run creates. Each process needs its own, and should keep it over restarts. */
   readonly transactionalId: string;
   /** Further options of that producer, such as `compressionType` or `transactionTimeoutMs`. */
-  readonly producer?: Omit<ProducerOptions, 'transactionalId'>;
+  readonly producer?: Omit<ProducerOptions, 'transactionalId'> | undefined;
 }
 
 /** Options for a transactional {@link Consumer.run} that handles one record at a time. */
@@ -102,6 +105,9 @@ export type AnyRunOptions<Received> =
   | TransactionalRunOptions<Received>
   | BatchRunOptions<Received>;
 
+/** The options of a run after `checkRunOptions`, with the dead-letter topic's name in place of a typed topic. */
+export type Checked<Options> = Options & { readonly deadLetterTopic?: string | undefined };
+
 type EveryOption = Partial<RunOptions<never> & BatchRunOptions<never>>;
 
 const known: Record<keyof EveryOption, true> = {
@@ -119,7 +125,7 @@ const known: Record<keyof EveryOption, true> = {
 };
 
 /** Throws INVALID_CONFIG if an option is unknown, has an invalid value, or conflicts with another. */
-export function checkRunOptions(given: AnyRunOptions<never>): void {
+export function checkRunOptions<Options extends AnyRunOptions<never>>(given: Options): Checked<Options> {
   const options = given as EveryOption;
   checkOptions(options, known);
   const { handle, handleBatch, concurrency = 1, by = 'partition', retries = 0, timeoutMs = 1, backoff = {} } = options;
@@ -135,10 +141,12 @@ export function checkRunOptions(given: AnyRunOptions<never>): void {
   if (by !== 'partition' && by !== 'key') throw invalidConfig(`run() with by=${by}`, "use 'partition' or 'key'");
   if (!Number.isFinite(timeoutMs) || timeoutMs <= 0)
     throw invalidConfig(`run() with timeoutMs=${timeoutMs}`, 'use a finite number above 0');
-  if (options.deadLetterTopic !== undefined && typeof options.deadLetterTopic !== 'string')
-    throw invalidConfig('the `deadLetterTopic` option of run()', "pass a topic's name, because dead letters are bytes");
+  const { deadLetterTopic = '' } = options;
+  if (typeof deadLetterTopic !== 'string' && !isTopic(deadLetterTopic))
+    throw invalidConfig('the `deadLetterTopic` option of run()', "pass a topic's name, or a typed topic");
   checkBackoff(backoff);
   checkSignal(options, 'run()');
+  return (isTopic(deadLetterTopic) ? { ...given, deadLetterTopic: deadLetterTopic.name } : given) as Checked<Options>;
 }
 
 function checkTransactionOptions(options: EveryOption): void {

@@ -16,6 +16,7 @@ import { Retrier } from './retrier.ts';
 import { type Run, type RunHost, withRecordPosition } from './run-host.ts';
 import type {
   BatchRunOptions,
+  Checked,
   HandlerContext,
   RunTransaction,
   TransactionalOptions,
@@ -50,7 +51,7 @@ interface Work {
 export class TransactionalRun implements Run {
   readonly #host: RunHost;
   readonly #session: GroupSession;
-  readonly #options: EitherHandlerOptions;
+  readonly #options: Checked<EitherHandlerOptions>;
   readonly #writer: ResultWriter;
   readonly #retrier: Retrier<Work>;
   readonly #size: TransactionSize;
@@ -69,7 +70,7 @@ export class TransactionalRun implements Run {
   /** The number of transactions that have failed in a row. */
   #failures = 0;
 
-  constructor(host: RunHost, producer: Producer, options: EitherHandlerOptions) {
+  constructor(host: RunHost, producer: Producer, options: Checked<EitherHandlerOptions>) {
     const session = host.session!;
     this.#host = host;
     this.#session = session;
@@ -351,6 +352,7 @@ function withTransaction(
   return {
     tx,
     attempt: context.attempt,
+    isLastAttempt: context.isLastAttempt,
     get signal() {
       return context.signal;
     },

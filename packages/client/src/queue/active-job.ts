@@ -4,6 +4,7 @@ import type { ClientPorts } from '../client-ports.ts';
 import { describeFailure } from '../consumer/describe-failure.ts';
 import { isRetriable } from '../consumer/retrier.ts';
 import type { Backoff } from '../consumer/run-options.ts';
+import { andThen } from '../maybe-promise.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { AckType, type Decision } from './acknowledgement.ts';
@@ -33,6 +34,7 @@ export class ActiveJob {
   /** It is created on demand, because that costs more than handling a small record. */
   #controller: AbortController | undefined;
   #abortReason: MoldauError | undefined;
+  #decoded: AnyConsumerRecord | undefined;
   #isLost = false;
   #isSettled = false;
 
@@ -48,6 +50,10 @@ export class ActiveJob {
 
   get attempt(): number {
     return this.#lock.deliveryCount;
+  }
+
+  get isLastAttempt(): boolean {
+    return this.attempt >= this.#host.settings().deliveryCountLimit;
   }
 
   get signal(): AbortSignal {
@@ -71,6 +77,14 @@ export class ActiveJob {
 
   get isSettled(): boolean {
     return this.#isSettled;
+  }
+
+  /** Returns the record for the application. Throws or rejects with a CodecError. */
+  decode(): AnyConsumerRecord | Promise<AnyConsumerRecord> {
+    return andThen(this.#host.decode(this.record), (decoded) => {
+      this.#decoded = decoded;
+      return decoded;
+    });
   }
 
   /** Sets the job's only timer, which ends when the job is settled. */
@@ -108,7 +122,7 @@ export class ActiveJob {
   fail(error: unknown, backoff: Backoff = {}): void {
     const { ports, reporter, settings } = this.#host;
     const { deliveryCountLimit, deadLetterTopic, backoffMs, backoffMaxMs, backoffJitter } = settings();
-    const failure = { record: this.record, error, attempts: this.attempt };
+    const failure = { record: this.record, decoded: this.#decoded, error, attempts: this.attempt };
     const { initialMs = backoffMs || INITIAL_BACKOFF_MS, maxMs = Math.max(backoffMaxMs, initialMs) } = backoff;
     const jitter = backoff.jitter ?? (backoffJitter ? Number(backoffJitter) : undefined);
     const delayMs = backoffDelay({ initialMs, maxMs, jitter }, this.attempt, ports.random);

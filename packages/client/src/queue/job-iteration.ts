@@ -35,7 +35,7 @@ export class JobIteration implements QueueLoop {
   }
 
   start(job: ActiveJob): void {
-    const decoded = async () => this.#host.decode(job.record);
+    const decoded = async () => job.decode();
     let isHandedOver = false;
     const skip = (error: unknown) => {
       if (!job.isSettled) this.#undecodable(job, error);
@@ -79,12 +79,14 @@ export class JobIteration implements QueueLoop {
 class ManualJob implements Job<AnyConsumerRecord> {
   readonly record: AnyConsumerRecord;
   readonly attempt: number;
+  readonly isLastAttempt: boolean;
   readonly #job: ActiveJob;
   #decided: { readonly call: string; readonly outcome: Promise<void> } | undefined;
 
   constructor(job: ActiveJob, record: AnyConsumerRecord) {
     this.record = record;
     this.attempt = job.attempt;
+    this.isLastAttempt = job.isLastAttempt;
     this.#job = job;
   }
 
@@ -94,13 +96,13 @@ class ManualJob implements Job<AnyConsumerRecord> {
 
   readonly ack = (): Promise<void> => this.#decide('ack', { type: AckType.accept });
 
-  readonly release = (options: { readonly delayMs?: number } = {}): Promise<void> => {
+  readonly release = (options: { readonly delayMs?: number | undefined } = {}): Promise<void> => {
     checkOptions(options, { delayMs: true });
     checkDelay(options.delayMs, 'release() with delayMs');
     return this.#decide('release', { type: AckType.release, delayMs: options.delayMs ?? -1 });
   };
 
-  readonly reject = (reason = ''): Promise<void> =>
+  readonly reject = (reason: unknown = ''): Promise<void> =>
     this.#decide('reject', { type: AckType.reject, reason: describeFailure(reason) });
 
   #decide(call: string, decision: Decision): Promise<void> {

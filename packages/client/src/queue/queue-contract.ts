@@ -23,11 +23,11 @@ export interface QueueOptions<From extends string | Topic = string> extends Queu
   /** The topics to read: all by name, or all as {@link topic} defines them. */
   readonly topics: readonly From[];
   /** How many records the worker holds beyond those that it is working on. No other worker gets them. Defaults to 0. */
-  readonly prefetch?: number;
+  readonly prefetch?: number | undefined;
   /** How long a job may take. Until then its lock is renewed, and then the job counts as failed. Defaults to 5 minutes. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** When it aborts, `for await` loops and `run` take no more records and end. The queue stays open. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The second argument of a handler of {@link Queue.run}. */
@@ -36,6 +36,8 @@ export interface JobContext extends HandlerContext {
   readonly signal: AbortSignal;
   /** How often the record has been delivered to any worker of the group, starting at 1. */
   readonly attempt: number;
+  /** Whether the record becomes a dead letter, or is discarded, if this attempt fails. */
+  readonly isLastAttempt: boolean;
 }
 
 /** Options for {@link Queue.run}. */
@@ -43,18 +45,18 @@ export interface QueueRunOptions<Received = ConsumerRecord> {
   /** Processes one record. If it returns or resolves, the record is accepted. If it throws, the record is retried. */
   readonly handle: (record: Received, context: JobContext) => unknown;
   /** The maximum number of records that are handled at the same time. Defaults to 1. */
-  readonly concurrency?: number;
+  readonly concurrency?: number | undefined;
   /** Replaces the queue's `timeoutMs`. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /**
    * The delays before a failed record is delivered again. `initialMs` defaults to the group's `share.retry.backoff.ms`,
    * or to 1,000 if that is 0, `maxMs` to its `share.retry.backoff.max.ms`, and `jitter` to its `share.retry.backoff.jitter`, or to 0.2.
    */
-  readonly backoff?: Backoff;
+  readonly backoff?: Backoff | undefined;
   /** Allows a group without a dead-letter topic, which discards a record after its last attempt. */
-  readonly discardFailed?: boolean;
+  readonly discardFailed?: boolean | undefined;
   /** Ends the run. Running handlers may finish. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /**
@@ -70,23 +72,29 @@ export interface Job<Received = ConsumerRecord> extends JobContext {
    * Lets the group deliver the record again. After its last attempt it becomes a dead letter instead.
    * @param options `delayMs` is at most 12 hours, and defaults to the group's back-off.
    */
-  release(options?: { readonly delayMs?: number }): Promise<void>;
+  release(options?: { readonly delayMs?: number | undefined }): Promise<void>;
   /**
    * Gives up on the record. It becomes a dead letter, or is discarded if the group has no dead-letter topic.
-   * @param reason Goes into a header of the dead letter.
+   * @param reason A text or a caught error. It goes into a header of the dead letter.
    */
-  reject(reason?: string): Promise<void>;
+  reject(reason?: unknown): Promise<void>;
+}
+
+/** A job that has failed. */
+export interface JobFailure<Received = unknown> extends RecordFailure {
+  /** The record as the handler got it, decoded if its topic is typed. Undefined if it could not be decoded. */
+  readonly decoded: Received | undefined;
 }
 
 /** The events that a {@link Queue} emits. A listener that throws is reported as a warning, and stops nothing. */
-export interface QueueEvents {
+export interface QueueEvents<Received = unknown> {
   /** A job has failed, and the group delivers its record again after the delay. */
-  retry: [event: RecordFailure & { readonly delayMs: number }];
+  retry: [event: JobFailure<Received> & { readonly delayMs: number }];
   /**
    * A job has failed for good, and the broker writes its record to the dead-letter topic. `topic` is undefined if the
    * group has none and discards the record.
    */
-  deadLetter: [event: RecordFailure & { readonly topic: string | undefined }];
+  deadLetter: [event: JobFailure<Received> & { readonly topic: string | undefined }];
   /** The lock of a job has expired, or its result could not be stored. The record may be delivered again. */
   lockLost: [event: { readonly record: ConsumerRecord; readonly error: MoldauError }];
   /**

@@ -78,7 +78,7 @@ export function checkDelay(ms: number | undefined, what: string): void {
     throw invalidConfig(`${what}=${ms}`, `use a number from 0 to ${DELAY_MAX_MS}, which is 12 hours`);
 }
 
-function checkTimeout({ timeoutMs = 1 }: { readonly timeoutMs?: number }, call: string): void {
+function checkTimeout({ timeoutMs = 1 }: { readonly timeoutMs?: number | undefined }, call: string): void {
   if (!Number.isFinite(timeoutMs) || timeoutMs <= 0)
     throw invalidConfig(`${call} with timeoutMs=${timeoutMs}`, 'use a finite number above 0');
 }

@@ -1,10 +1,10 @@
 import type { EventEmitter } from 'node:events';
 import type { MoldauError } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
-import { emitToAll, fieldsOf, type RecordFailure } from '../consumer/consumer-reporter.ts';
+import { emitToAll, fieldsOf } from '../consumer/consumer-reporter.ts';
 import { partitionName } from '../consumer/group/held-partition.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
-import type { QueueEvents } from './queue-contract.ts';
+import type { JobFailure, QueueEvents } from './queue-contract.ts';
 
 /** Reports what happens in a queue's worker to its listeners and to the client's logger. */
 export class QueueReporter {
@@ -28,12 +28,12 @@ export class QueueReporter {
     this.#emit('recovered', { durationMs });
   }
 
-  retry(failure: RecordFailure, delayMs: number): void {
+  retry(failure: JobFailure, delayMs: number): void {
     this.#log('warn', { ...fieldsOf(failure), delayMs }, 'a job failed, and will be retried');
     this.#emit('retry', { ...failure, delayMs });
   }
 
-  deadLetter(failure: RecordFailure, topic: string | undefined): void {
+  deadLetter(failure: JobFailure, topic: string | undefined): void {
     if (topic === undefined) this.#log('error', fieldsOf(failure), 'a record was discarded');
     else this.#log('error', { ...fieldsOf(failure), deadLetterTopic: topic }, 'a record became a dead letter');
     this.#emit('deadLetter', { ...failure, topic });

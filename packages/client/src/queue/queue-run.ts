@@ -82,7 +82,7 @@ export class QueueRun implements QueueLoop {
         });
         job.abort(timedOut);
       });
-      const handled = async () => andThen(this.#host.decode(job.record), (record) => handle(record, new Context(job)));
+      const handled = async () => andThen(job.decode(), (record) => handle(record, new Context(job)));
       handled().then(
         () => (timedOut === undefined ? resolve() : reject(timedOut)),
         (error) => reject(timedOut ?? error),
@@ -108,10 +108,12 @@ export class QueueRun implements QueueLoop {
 /** Keeps the methods of a job from its handler. */
 class Context implements JobContext {
   readonly attempt: number;
+  readonly isLastAttempt: boolean;
   readonly #job: ActiveJob;
 
   constructor(job: ActiveJob) {
     this.attempt = job.attempt;
+    this.isLastAttempt = job.isLastAttempt;
     this.#job = job;
   }
 
