@@ -191,6 +191,6 @@ test(
     for (const value of ['b', 'c']) await commit(value);
     expect(await values(client)).toEqual(['a', 'b', 'c']);
     const [described] = await client.admin.describeTransactions(['billing']);
-    expect(described!.producerId).toBeGreaterThan(1_000_000);
+    expect(described!.producerId).toBeGreaterThan(2e13); // A cluster's first ids are lower.
   },
 );

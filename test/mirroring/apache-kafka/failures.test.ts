@@ -44,7 +44,6 @@ test('5 MB/s while Moldau leaders are killed and Kafka restarts', async () => {
 test('a failover after Kafka was killed inside a transaction', async () => {
   const { kafka, cluster, mirror } = await startScenario();
   await createTopics(kafka.bootstrap, [{ name: 'orders', partitions: 1 }]);
-  // The first producer of each cluster gets the id 0.
   await kafka.java([WORKLOAD, 'number', kafka.bootstrap, 'orders', '0', '1000']);
   await kafka.java([WORKLOAD, 'leave-open', kafka.bootstrap, 'orders']);
   await mirror.ok(`create old --source ${kafka.bootstrap} --topics orders --wait`);
@@ -60,9 +59,8 @@ test('a failover after Kafka was killed inside a transaction', async () => {
   const [partition] = await mirror.partitions('old');
   const leader = cluster.nodes.find(({ id }) => id === partition!.leader)!;
   const described = await withClient(leader.client, (client) => client.request('describeProducers', { topics }));
-  expect(described.topics[0]!.partitions[0]!.activeProducers).toContainEqual(
-    expect.objectContaining({ producerId: 0 }),
-  );
+  const ids = described.topics[0]!.partitions[0]!.activeProducers.map(({ producerId }) => producerId);
+  expect(ids.filter((id) => id >= 2 ** 40)).toHaveLength(1);
 });
 
 test('a source that was truncated, was created again, or has an old format stops only those topics', async () => {
