@@ -87,7 +87,13 @@ test.concurrent.each(['groups delete NAME', 'queues delete-offsets NAME --topic 
     await (await queue[Symbol.asyncIterator]().next()).value!.reject('no such address');
     await queue.close();
     const line = command.replaceAll('NAME', name);
-    expect(await run(line)).toMatchObject({ code: 2, stderr: expect.stringContaining('--discard-dead-letters') });
+    const remedy = expect.stringContaining('--discard-dead-letters');
+    expect(
+      await Promise.all([run(line), new HttpClient(cluster.http[0]!).send(`DELETE groups/${name}`)]),
+    ).toMatchObject([
+      { code: 2, stderr: remedy },
+      { status: 409, text: remedy },
+    ]);
     expect(await json(`queues describe ${name}`)).toMatchObject({ archiving: 1 });
     expect(await run(`${line} --discard-dead-letters`)).toMatchObject({ code: 0 });
   },

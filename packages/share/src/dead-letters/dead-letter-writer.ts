@@ -117,7 +117,7 @@ export class DeadLetterWriter implements Expiring {
     const { settings, deadLetters } = this.#owner;
     const { deadLetterTopic } = settings;
     if (this.#isClosed) return;
-    if (deadLetterTopic === '') return this.#finish(failed); // The group no longer keeps failed records.
+    if (deadLetterTopic === '') return this.#discard(failed);
     if (deadLetterTopic === this.#partition.topicName)
       return this.#retry(`the group reads its own dead-letter topic '${deadLetterTopic}'; configure another one`);
     const { batch, count } = this.#encode(failed);
@@ -179,6 +179,15 @@ export class DeadLetterWriter implements Expiring {
     else return this.#retry(error.errorMessage);
     this.#isBusy = false;
     this.run();
+  }
+
+  #discard(records: readonly FailedRecord[]): void {
+    const { logger, groupId } = this.#owner;
+    const { topicName, partition } = this.#partition;
+    logger.warn(
+      `share group '${groupId}' has no dead-letter topic any more, so it discards ${records.length} waiting dead letters for ${topicName}-${partition}`,
+    );
+    this.#finish(records);
   }
 
   #finish(records: readonly FailedRecord[]): void {

@@ -209,3 +209,15 @@ describe.each(Object.entries(deletions))('%s', (_, drop) => {
     expect([drop(cluster), cluster.progress()]).toEqual([Errors.NONE, [-1, -1]]);
   });
 });
+
+test('the broker warns of a compacted dead-letter topic, and of waiting dead letters that it discards', () => {
+  const compacted = withDeadLetters();
+  createTopic(compacted, 4, { [ACCEPTS]: 'true', 'cleanup.policy': 'compact' });
+  reject(compacted);
+  expect(compacted.log.filter((line) => line.includes('only the last dead letter of each key'))).toHaveLength(1);
+  const changed = withDeadLetters();
+  reject(changed, 2);
+  changed.configure({ 'errors.deadletterqueue.topic.name': null });
+  changed.run(3000);
+  expect(changed.log).toContainEqual(expect.stringContaining('discards 2 waiting dead letters'));
+});
