@@ -287,7 +287,10 @@ async function finishLater(
     await using cluster = connectAs(node, user);
     whenAborted(node.closing, () => void cluster.close({ timeoutMs: 0 }));
     const partitions = moves.filter(isDone).map(({ topic, partition }) => ({ topic, partition }));
-    if (partitions.length > 0) await cluster.admin.electLeaders({ partitions });
+    const elections = partitions.length > 0 ? await cluster.admin.electLeaders({ partitions }) : [];
+    const late = elections.filter(({ error }) => error?.error === 'REQUEST_TIMED_OUT').length;
+    if (late > 0)
+      node.logger.warn(`the reassignments ended, but ${late} leaders have not moved; run moldau elect-leaders`);
     await removeThrottle(node, cluster, applied);
   } catch (error) {
     if (!node.closing.aborted)
