@@ -14,6 +14,8 @@ export interface RestartMethod {
   /** Throws a CommandFailure if the node cannot be restarted this way. It is called before any node is restarted. */
   check(node: NodeDescription): void;
   restart(node: NodeDescription): Promise<void>;
+  /** Whether restarting `node` may stop `other` too. */
+  alsoStops(node: NodeDescription, other: NodeDescription): boolean;
 }
 
 /** Restarts the processes of a cluster of `moldau up`. */
@@ -21,6 +23,7 @@ export function restartInDirectory(dir: string): RestartMethod {
   const find = ({ id }: NodeDescription) => namedNode({ dir, id: String(id) });
   return {
     check: (node) => void find(node),
+    alsoStops: () => false,
     async restart(described) {
       const { directory, cluster, node } = find(described);
       markStopped(directory, node.id);
@@ -43,12 +46,18 @@ export function restartByCommand(template: string): RestartMethod {
       if (template.includes('{host}') && !/^[\w[]/.test(peerAddress))
         throw new CommandFailure('rejected', `the host of node ${id} is not known; use {id} in --exec instead`);
     },
-    async restart({ id, peerAddress }) {
+    alsoStops: (node, other) =>
+      !template.includes('{id}') && other.peerAddress !== '' && hostOf(other) === hostOf(node),
+    async restart(node) {
       const command = template.replace(/\{(host|id)\}/g, (_, name) =>
-        name === 'id' ? String(id) : shellWord(splitAddress(peerAddress).host),
+        name === 'id' ? String(node.id) : shellWord(hostOf(node)),
       );
       const [code, signal] = await once(spawn(command, { shell: true, stdio: ['inherit', 2, 2] }), 'exit');
       if (code !== 0) throw new CommandFailure('failed', `${command} ended with ${signal ?? `exit code ${code}`}`);
     },
   };
+}
+
+function hostOf({ peerAddress }: NodeDescription): string {
+  return splitAddress(peerAddress).host;
 }

@@ -1,4 +1,5 @@
 import type { Cluster, NodeDescription } from '@moldau/client';
+import { pushAll } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { formatDuration } from '../terminal/parse-duration.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -18,32 +19,83 @@ export function nextToRoll(nodes: readonly NodeDescription[]): NodeDescription |
   return nodes.toSorted((one, other) => rank(one) - rank(other) || one.id - other.id)[0];
 }
 
-/** Waits for a grant, restarts the node, and waits until it has caught up. Throws a CommandFailure. */
-export async function rollNode(cluster: Cluster, id: number, method: RestartMethod, wait: WaitOptions): Promise<void> {
+/** Why a restart cannot bring the node back or would serve nothing, or undefined. */
+export function reasonToSkip(node: NodeDescription, nodes: readonly NodeDescription[]): string | undefined {
+  if (node.state !== 'down') return undefined;
+  if (node.isLost && node.replicas === 0) return 'it is lost, and has no replicas';
+  const successor = nodes.find((other) => isRunning(other) && other.peerAddress === node.peerAddress);
+  return node.peerAddress === '' ? undefined : successor && `it is down, and node ${successor.id} runs at its address`;
+}
+
+/**
+ * Waits for a grant, restarts the node, and waits until it has caught up. The same holds for every running node that the
+ * restart may stop too. Resolves to the nodes that have restarted. Throws a CommandFailure.
+ */
+export async function rollNode(
+  cluster: Cluster,
+  id: number,
+  method: RestartMethod,
+  wait: WaitOptions,
+): Promise<number[]> {
+  const requested = new Set([id]);
   try {
-    await awaitGrant(cluster, id, wait);
-    await awaitHandover(cluster, id);
-    const before = (await currentNodes(cluster)).get(id);
+    await awaitGrants(cluster, id, requested, method, wait);
+    await Promise.all([...requested].map((each) => awaitHandover(cluster, each)));
+    const nodes = await currentNodes(cluster);
+    const before = nodes.get(id);
     if (before === undefined) throw new CommandFailure('failed', `node ${id} has left the cluster; ${CONTINUE}`);
     const started = performance.now();
     printNotice(`restarting node ${id}`);
     await restartInTime(before, method, wait);
-    await waitFor(() => pendingRestart(cluster, before, started), wait, `repair it, and ${CONTINUE}`);
+    const restarted = new Set([id]);
+    const pending = async (former: NodeDescription) => {
+      // At level 0 a controller without a broker has no registration, so only its uptime shows the restart.
+      const node = (await currentNodes(cluster, former.incarnationId === '')).get(former.id);
+      if (node === undefined || node.state === 'decommissioned') return undefined;
+      if (node.state === 'down') return `node ${node.id} is down`;
+      if (hasRestarted(former, node, started)) restarted.add(node.id);
+      else if (node.id === id) return `node ${id} has not restarted yet`;
+      return node.state === 'active' ? undefined : `node ${node.id} has not caught up yet`;
+    };
+    for (const former of [...requested].flatMap((each) => nodes.get(each) ?? []))
+      await waitFor(() => pending(former), wait, `repair it, and ${CONTINUE}`);
+    for (const each of requested.difference(restarted)) await withdrawRequest(cluster, each);
+    return [...restarted];
   } catch (error) {
-    await withdrawRequest(cluster, id);
+    await Promise.all([...requested].map((each) => withdrawRequest(cluster, each)));
     throw error;
   }
 }
 
-function awaitGrant(cluster: Cluster, id: number, wait: WaitOptions): Promise<void> {
+/** Adds the nodes that the restart may stop too to `requested`, and waits until all of them may stop at once. */
+function awaitGrants(
+  cluster: Cluster,
+  id: number,
+  requested: Set<number>,
+  method: RestartMethod,
+  wait: WaitOptions,
+): Promise<void> {
   const pending = async () => {
-    const { granted, blockers, warnings } = await cluster.admin.requestMaintenance(id, { forRestart: true });
-    if (!granted || blockers.length > 0)
-      return `node ${id} must wait: ${blockers.join('; ') || 'another node is first'}`;
+    const nodes = await currentNodes(cluster);
+    for (const other of nodes.values())
+      if (nodes.has(id) && isRunning(other) && method.alsoStops(nodes.get(id)!, other)) requested.add(other.id);
+    const warnings: string[] = [];
+    for (const each of requested) {
+      const result = await cluster.admin.requestMaintenance(each, { forRestart: true });
+      pushAll(warnings, result.warnings);
+      if (result.granted && result.blockers.length === 0) continue;
+      const why = result.blockers.join('; ') || 'another node is first';
+      if (each === id) return `node ${id} must wait: ${why}`;
+      return `node ${each}, which is on the same host, must wait: ${why}; with {id} in --exec, only node ${id} counts as stopping`;
+    }
     for (const warning of warnings) printNotice(`warning: ${warning}`);
     return undefined;
   };
   return waitFor(pending, wait, CONTINUE);
+}
+
+function isRunning({ state }: NodeDescription): boolean {
+  return state !== 'down' && state !== 'decommissioned';
 }
 
 function restartInTime(
@@ -69,18 +121,9 @@ function restartInTime(
   });
 }
 
-async function pendingRestart(cluster: Cluster, before: NodeDescription, started: number): Promise<string | undefined> {
-  const { id, incarnationId } = before;
-  // At level 0 a controller without a broker has no registration, so only its uptime shows the restart.
-  const node = (await currentNodes(cluster, incarnationId === '')).get(id);
-  if (node === undefined || node.state === 'decommissioned') return undefined;
-  if (node.state === 'down') return `node ${id} is down`;
-  const hasRestarted =
-    incarnationId === ''
-      ? node.uptimeMs >= 0 && node.uptimeMs < performance.now() - started
-      : node.incarnationId !== incarnationId;
-  if (!hasRestarted) return `node ${id} has not restarted yet`;
-  return node.state === 'active' ? undefined : `node ${id} has not caught up yet`;
+function hasRestarted({ incarnationId }: NodeDescription, node: NodeDescription, started: number): boolean {
+  if (incarnationId !== '') return node.incarnationId !== incarnationId;
+  return node.uptimeMs >= 0 && node.uptimeMs < performance.now() - started;
 }
 
 /** A request or grant that is left behind would hold up other nodes until it expires. An operator's own one stays. */

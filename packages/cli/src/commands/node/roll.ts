@@ -4,7 +4,7 @@ import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
 import { restartByCommand, restartInDirectory } from '../../nodes/restart-methods.ts';
-import { nextToRoll, rollNode } from '../../nodes/roll-node.ts';
+import { nextToRoll, reasonToSkip, rollNode } from '../../nodes/roll-node.ts';
 import { RollProgress } from '../../nodes/roll-progress.ts';
 import { parseTimeout } from '../../nodes/watch-nodes.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
@@ -39,7 +39,12 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
 
   await using cluster = await connectOperator(args);
   const { clusterId, nodes } = await cluster.admin.describeNodes();
-  const wanted = selectNodes(nodes, named);
+  const gone = named.length > 0 ? [] : nodes.filter((node) => reasonToSkip(node, nodes) !== undefined);
+  for (const node of gone)
+    printNotice(
+      `skipping node ${node.id}: ${reasonToSkip(node, nodes)}; remove it with moldau node decommission ${node.id}`,
+    );
+  const wanted = selectNodes(nodes, named).filter((node) => !gone.includes(node));
   for (const node of wanted) method.check(node);
   const progress = new RollProgress(clusterId, dir, JSON.stringify([exec, named]), { fromStart });
   const skipped = [...progress.restarted];
@@ -51,14 +56,16 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
   const remaining = () => wanted.filter(({ id }) => !progress.restarted.includes(id));
   for (let next = nextToRoll(remaining()); next !== undefined; next = await nextOf(cluster, remaining())) {
     const started = performance.now();
-    await rollNode(cluster, next.id, method, { timeoutMs, signal: interruption.signal });
+    const ids = await rollNode(cluster, next.id, method, { timeoutMs, signal: interruption.signal });
     const ms = Math.round(performance.now() - started);
-    progress.add(next.id);
-    restarted.push({ id: next.id, ms });
-    if (!json) printLine(`node ${next.id} restarted and caught up in ${formatDuration(ms)}`);
+    for (const id of ids) {
+      progress.add(id);
+      restarted.push({ id, ms });
+      if (!json) printLine(`node ${id} restarted and caught up in ${formatDuration(ms)}`);
+    }
   }
   progress.finish();
-  if (json) printJson({ restarted, skipped });
+  if (json) printJson({ restarted, skipped, gone: gone.map(({ id }) => id) });
 }
 
 function selectNodes(nodes: readonly NodeDescription[], named: readonly number[]): NodeDescription[] {
