@@ -13,6 +13,7 @@ import {
   type ClusterImage,
   cordonReason,
   internedNodes,
+  isInMaintenance,
   mayReceiveReplicas,
   partitionToRecord,
 } from '@moldau/metadata';
@@ -32,7 +33,13 @@ export function apiError(error: ErrorCode, message: string): ApiError {
 /** Creates a placement over the uncordoned brokers. Use one per request, so that its topics see each other's load. */
 export function placementFor(image: ClusterImage, available: Available): ReplicaPlacement {
   return new ReplicaPlacement(
-    uncordonedBrokers(image).map(({ id, rack }) => ({ id, rack, available: available(id), ...image.loadOf(id) })),
+    uncordonedBrokers(image).map(({ id, rack }) => ({
+      id,
+      rack,
+      available: available(id),
+      mayStop: isInMaintenance(image, id),
+      ...image.loadOf(id),
+    })),
   );
 }
 

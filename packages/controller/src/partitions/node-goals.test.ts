@@ -29,6 +29,35 @@ function electUnclean(harness: ControllerHarness): void {
   harness.call('electLeaders', { electionType: 1, topicPartitions: null, timeoutMs: 1_000 });
 }
 
+describe('a broker that may stop at any moment (O10)', () => {
+  function withGrants(...ids: number[]): ControllerHarness {
+    const harness = cluster();
+    const grant = { granted: true, requestedAt: 0 as Offset, durationMs: 60_000, expiresAt: 60_000 as Timestamp };
+    for (const id of ids) setGoals(harness, id, { maintenance: { ...grant, restartOf: undefined } });
+    return harness;
+  }
+  const loads = ({ image }: ControllerHarness) => [1, 2, 3, 4].map((id) => image.loadOf(id as NodeId));
+
+  test.each([
+    [2, [0, 0, 8, 8]],
+    [3, [4, 4, 8, 8]],
+  ])('gets new replicas only if the others are too few for %i, and leads none', (replicationFactor, replicas) => {
+    const harness = withGrants(1, 2);
+    harness.create('web', { numPartitions: 8, replicationFactor });
+    expect(loads(harness)).toMatchObject(
+      replicas.map((replicas, index) => ({ replicas, preferred: index < 2 ? 0 : 4 })),
+    );
+  });
+
+  test('is chosen before a broker that is down', () => {
+    const harness = withGrants(3, 4);
+    harness.kill(1);
+    harness.kill(2);
+    harness.create('web', { numPartitions: 4, replicationFactor: 1 });
+    expect(loads(harness).map(({ replicas }) => replicas)).toEqual([0, 0, 2, 2]);
+  });
+});
+
 describe('a cordoned broker (O1)', () => {
   test('gets no replica of a new topic, and does not count toward its replication factor', () => {
     const harness = cluster();

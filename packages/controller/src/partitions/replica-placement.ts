@@ -1,16 +1,20 @@
-import { minOf, type NodeId } from '@moldau/core';
+import { maxOf, minOf, type NodeId } from '@moldau/core';
 
 export interface PlacementBroker {
   readonly id: NodeId;
   readonly rack: string | undefined;
   /** Whether the broker is unfenced and not shutting down. Other brokers are used only when too few are available. */
   readonly available: boolean;
+  /** Whether the broker has a grant to stop. It ranks below the other available brokers, and above the rest (O10). */
+  readonly mayStop?: boolean;
   /** How many replicas the broker already hosts, and for how many of them it is the preferred leader. */
   readonly replicas: number;
   readonly preferred: number;
 }
 
 interface Candidate extends PlacementBroker {
+  /** Higher is better. Only the brokers with the highest rank count as `available` here. */
+  readonly rank: number;
   /** The broker's rack, or its id if it has no rack. */
   readonly faultDomain: string | NodeId;
   replicas: number;
@@ -38,8 +42,12 @@ export class ReplicaPlacement {
   constructor(brokers: readonly PlacementBroker[]) {
     const sorted = [...brokers].sort((a, b) => a.id - b.id);
     const none = { topicReplicas: 0, topicPreferred: 0, remaining: 0 };
+    const rankOf = ({ available, mayStop }: PlacementBroker) => (available ? 2 - Number(mayStop === true) : 0);
+    const best = maxOf(sorted.map(rankOf), 1);
     this.#brokers = sorted.map((broker) => ({
       ...broker,
+      rank: rankOf(broker),
+      available: rankOf(broker) === best,
       ...none,
       faultDomain: broker.rack ?? broker.id,
       shared: new Map(),
@@ -85,7 +93,7 @@ export class ReplicaPlacement {
         this.#brokers,
         (a, b) =>
           Number(a.remaining === count) - Number(b.remaining === count) ||
-          Number(b.available) - Number(a.available) ||
+          b.rank - a.rank ||
           isFull(a) - isFull(b) ||
           a.topicReplicas + a.remaining - b.topicReplicas - b.remaining ||
           a.replicas + a.remaining - b.replicas - b.remaining ||
@@ -104,7 +112,7 @@ export class ReplicaPlacement {
       lowest(
         mayLead,
         (a, b) =>
-          Number(b.available) - Number(a.available) ||
+          b.rank - a.rank ||
           Number(b.remaining > 0) - Number(a.remaining > 0) ||
           byLeaderships(a, b) ||
           b.replicas + b.remaining - a.replicas - a.remaining,
@@ -114,7 +122,7 @@ export class ReplicaPlacement {
       const next = lowest(
         this.#brokers.filter((broker) => !chosen.includes(broker)),
         (a, b) =>
-          Number(b.available) - Number(a.available) ||
+          b.rank - a.rank ||
           inRackOf(chosen, a) - inRackOf(chosen, b) ||
           b.remaining - a.remaining ||
           byLeaderships(b, a) || // Keep brokers with few leaderships free to lead.
@@ -128,7 +136,7 @@ export class ReplicaPlacement {
       broker.replicas++;
       for (const other of chosen) broker.shared.set(other, (broker.shared.get(other) ?? 0) + 1);
     }
-    const leader = lowest(chosen, (a, b) => Number(b.available) - Number(a.available) || byLeaderships(a, b));
+    const leader = lowest(chosen, (a, b) => b.rank - a.rank || byLeaderships(a, b));
     leader.topicPreferred++;
     leader.preferred++;
     return [leader, ...chosen.filter((broker) => broker !== leader)];
