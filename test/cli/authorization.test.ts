@@ -205,6 +205,18 @@ test('the templates suffice for groups and transactions, because brokers authori
   expect(await reader.admin.listGroups()).toEqual([]);
 });
 
+test('a drain fails if the broker has replicas of topics that the user may not describe', async () => {
+  const allow = { permission: 'allow', principal: 'User:reader', operation: 'describe' } as const;
+  await root.admin.addAcls([{ ...allow, resourceType: 'cluster', resourceName: 'kafka-cluster' }]);
+  const web = (await root.admin.metadata({ topics: ['web'] })).topics[0]!.partitions[0]!;
+  const others = [1, 2, 3].filter((id) => id !== web.leader);
+  await root.admin.alterPartitionReassignments([{ topic: 'web', partition: 0, replicas: [web.leader] }]);
+  const words = ['reassign', 'drain', '--broker', `${others[0]}`, '--config', join(directory, 'reader')];
+  await expect
+    .poll(() => moldau(words, '', cluster.bootstrap), { timeout: 30_000 })
+    .toMatchObject({ code: 1, stderr: expect.stringMatching(/the plan leaves \d+ of the replicas on broker/) });
+});
+
 test('concurrent requests that create one topic cause one line of the audit log', async () => {
   const peers = Array.from({ length: 30 }, () => new Peer('moldau', cluster.bootstrap));
   for (const peer of peers) {

@@ -1,5 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import {
+  type ClusterLayout,
   MIN_THROTTLE_RATE,
   markDrainedBrokers,
   type PlanRequest,
@@ -43,6 +44,22 @@ type ReassignArguments = Pick<Arguments<typeof reassignOptions>, 'execute' | 'wa
 /** Prints the plan, starts it with `--execute`, and awaits it with `--wait`. Resolves to the exit code. */
 export async function runPlan(cluster: Cluster, request: PlanRequest, args: ReassignArguments): Promise<number> {
   const layout = await readLayout(cluster);
+  const exitCode = await runOn(cluster, layout, request, args);
+  const drained = request.kind === 'drain' ? layout.brokers.filter(({ id }) => request.brokers.includes(id)) : [];
+  const unfinished = drained.filter(({ hiddenReplicas }) => hiddenReplicas);
+  for (const { id, hiddenReplicas } of unfinished)
+    printNotice(
+      `moldau: the plan leaves ${hiddenReplicas} of the replicas on broker ${id}, because their topics are new or you may not describe them; run it again as a user with Describe on all topics`,
+    );
+  return unfinished.length > 0 ? Exit.failed : exitCode;
+}
+
+async function runOn(
+  cluster: Cluster,
+  layout: ClusterLayout,
+  request: PlanRequest,
+  args: ReassignArguments,
+): Promise<number> {
   const moves = planRequest(layout, request);
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute) throw new CommandFailure('usage', '--wait requires --execute');

@@ -155,11 +155,12 @@ async function check(
   moves: readonly Pick<Reassignment, 'topic' | 'partition' | 'target'>[],
 ): Promise<void> {
   const brokers = brokersOf(node).map(({ id }) => id);
+  const cordoned = brokers.filter((id) => !mayReceiveReplicas(node.image, id as NodeId));
   const problems: string[] = [];
   await slicerOf(node).each(moves, (move) => {
     const current = node.image.topicNamed(move.topic)?.partitions[move.partition];
     const minInSync = new Map(current && [[move.topic, effectiveMinInsyncReplicas(node.image, move.topic, current)]]);
-    const problem = reassignmentProblem(move, current, { brokers, minInSync });
+    const problem = reassignmentProblem(move, current, { brokers, cordoned, minInSync });
     if (problem !== undefined) problems.push(`${topicPartitionName(move)}: ${problem}`);
   });
   rejectProblems(problems);

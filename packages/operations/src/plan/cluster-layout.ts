@@ -1,4 +1,4 @@
-import { type Cluster, MoldauError } from '@moldau/client';
+import { type Cluster, MoldauError, type NodeDescription } from '@moldau/client';
 import type { CurrentPartition, PlacementBroker } from '@moldau/placement';
 import { HttpError } from '../http-error.ts';
 
@@ -10,31 +10,33 @@ export interface ClusterLayout {
     readonly state: string;
     /** The broker keeps its replicas, but gets no new ones. */
     readonly isCordoned?: boolean;
+    /** How many of its replicas belong to topics that the client may not describe. */
+    readonly hiddenReplicas?: number;
   }[];
   /** The partitions of all topics, including internal ones. */
   readonly partitions: readonly CurrentPartition[];
 }
 
 export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
-  const [{ brokers, topics }, cordoned] = await Promise.all([
+  const [{ brokers, topics }, nodes] = await Promise.all([
     cluster.admin.metadata({ internal: true }),
-    cordonedNodes(cluster),
+    nodesIfVisible(cluster),
   ]);
-  return {
-    brokers: brokers
-      .map((broker) => ({ ...broker, isCordoned: cordoned.includes(broker.id) }))
-      .sort((one, other) => one.id - other.id),
-    partitions: topics.flatMap(({ name: topic, partitions }) =>
-      partitions.map((partition) => ({ topic, ...partition })).sort((one, other) => one.partition - other.partition),
-    ),
+  const partitions = topics.flatMap(({ name: topic, partitions }) =>
+    partitions.map((partition) => ({ topic, ...partition })).sort((one, other) => one.partition - other.partition),
+  );
+  const withNode = (broker: (typeof brokers)[number]) => {
+    const { cordoned = false, replicas = 0 } = nodes.find(({ id }) => id === broker.id) ?? {};
+    const visible = partitions.filter((partition) => partition.replicas.includes(broker.id)).length;
+    return { ...broker, isCordoned: cordoned, hiddenReplicas: Math.max(0, replicas - visible) };
   };
+  return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions };
 }
 
 /** A cluster that does not describe its nodes to this client has none. The controller still rejects a cordoned target. */
-async function cordonedNodes(cluster: Cluster): Promise<number[]> {
+export async function nodesIfVisible(cluster: Cluster): Promise<readonly NodeDescription[]> {
   try {
-    const { nodes } = await cluster.admin.describeNodes({ timeoutMs: 2_000 });
-    return nodes.filter(({ cordoned }) => cordoned).map(({ id }) => id);
+    return (await cluster.admin.describeNodes({ timeoutMs: 2_000 })).nodes;
   } catch (error) {
     if (error instanceof MoldauError) return [];
     throw error;

@@ -17,6 +17,12 @@ test('explains what the controller would reject', () => {
   expect(reassignmentProblem({ topic: 'web', target: [1] }, undefined, rules)).toBe('there is no such partition');
 });
 
+test('a cordoned broker keeps its replica, but gets no new one', () => {
+  const problemWith = (cordoned: number[]) =>
+    reassignmentProblem({ topic: 'web', target: [1, 4] }, current, { ...rules, cordoned });
+  expect([problemWith([1]), problemWith([4])]).toEqual([undefined, expect.stringMatching(/^broker 4 is cordoned/)]);
+});
+
 test('an ongoing reassignment must keep enough in-sync replicas', () => {
   const moving = { replicas: [4, 1, 2], adding: [4], isr: [1, 4] };
   expect(problem([3, 1], moving)).toBe(

@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import type { Reassignment } from '@moldau/placement';
 import { HttpError } from '../http-error.ts';
-import type { ClusterLayout } from './cluster-layout.ts';
+import { type ClusterLayout, nodesIfVisible } from './cluster-layout.ts';
 import { sharesRack } from './shared-rack.ts';
 
 type Partition = { readonly leader: number } & Record<'replicas' | 'isr' | 'elr' | 'adding', readonly number[]>;
@@ -11,6 +11,8 @@ type Partition = { readonly leader: number } & Record<'replicas' | 'isr' | 'elr'
  */
 export interface ReassignmentRules {
   readonly brokers: readonly number[];
+  /** The brokers that get no new replicas. */
+  readonly cordoned?: readonly number[];
   readonly minInSync: ReadonlyMap<string, number>;
 }
 
@@ -24,9 +26,10 @@ export async function validateReassignments(
 ): Promise<string[]> {
   const names = [...new Set(reassignments.map(({ topic }) => topic))];
   if (names.length === 0) return [];
-  const [{ brokers, topics }, described] = await Promise.all([
+  const [{ brokers, topics }, described, nodes] = await Promise.all([
     cluster.admin.metadata({ topics: names }),
     cluster.admin.describeConfigs(names.map((name) => ({ type: 'topic', name }))),
+    nodesIfVisible(cluster),
   ]);
   const minInSync = new Map(
     described.map(({ name, entries }) => [
@@ -34,7 +37,8 @@ export async function validateReassignments(
       Number(entries.find((entry) => entry.name === 'min.insync.replicas')?.value ?? 1),
     ]),
   );
-  const rules = { brokers: brokers.map(({ id }) => id).sort((one, other) => one - other), minInSync };
+  const cordoned = nodes.filter((node) => node.cordoned).map(({ id }) => id);
+  const rules = { brokers: brokers.map(({ id }) => id).sort((one, other) => one - other), cordoned, minInSync };
   const partitions = new Map(
     topics.flatMap(({ name, partitions }) => partitions.map((current) => [`${name}-${current.partition}`, current])),
   );
@@ -75,7 +79,7 @@ export function reassignmentWarnings(
 export function reassignmentProblem(
   { topic, target }: Pick<Reassignment, 'topic' | 'target'>,
   current: Partition | undefined,
-  { brokers, minInSync }: ReassignmentRules,
+  { brokers, cordoned = [], minInSync }: ReassignmentRules,
 ): string | undefined {
   if (current === undefined) return 'there is no such partition';
   if (target.length === 0) return 'it would have no replicas';
@@ -83,6 +87,9 @@ export function reassignmentProblem(
   if (twice !== undefined) return `broker ${twice} is named twice`;
   const unknown = target.find((id) => !brokers.includes(id));
   if (unknown !== undefined) return `there is no broker ${unknown}; the cluster has ${brokers.join(', ')}`;
+  const isNew = (id: number) => !current.replicas.includes(id) || current.adding.includes(id);
+  const closed = target.find((id) => cordoned.includes(id) && isNew(id));
+  if (closed !== undefined) return `broker ${closed} is cordoned or being decommissioned, and gets no new replica`;
   const stay = current.replicas.filter((id) => target.includes(id) || !current.adding.includes(id));
   const members = current.leader < 0 ? current.elr : current.isr;
   const wanted = Math.min(minInSync.get(topic) ?? 1, current.replicas.length - current.adding.length);
