@@ -1,5 +1,6 @@
 // Decommissions real nodes that run in this process.
 import { type Cluster, connect } from '@moldau/client';
+import type { NodeId } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { readAll } from '../chaos/kit/read-all.ts';
 import { until } from '../kit/until.ts';
@@ -87,4 +88,24 @@ test("the only node is replaced by another, and cordoned.log.dirs in a node's fi
   await using successor = await connect({ bootstrap: cluster.client(2) });
   expect(await describeNode(successor, 2)).toMatchObject({ quorumRole: 'leader', replicas: 7 });
   expect(await valuesOf(successor, 'web')).toEqual(['a']);
+});
+
+test('a node that drops its broker role is healthy at once, and its broker goes with its last replica', async () => {
+  await using cluster = await ChangingCluster.create();
+  await using client = await startWithBrokers(cluster, []);
+  await cluster.join(2, 1);
+  await until('node 2 is ready', () => cluster.node(2).isReady);
+  await client.admin.createTopic({ name: 'web', assignment: [[1, 2]] });
+  await cluster.end(2, 'stop');
+  await cluster.join(2, 1, { 'process.roles': 'controller' });
+  await until(
+    'node 2 is a controller only',
+    async () => String((await describeNode(client, 2)).roles) === 'controller',
+  );
+  await reaches(client, 2, 'active');
+  expect(await describeNode(client, 2)).toMatchObject({ hasDroppedBrokerRole: true, replicas: 1 });
+
+  await cluster.join(3, 1, BROKER);
+  await until('broker 2 is unregistered', () => !cluster.node(1).loader.image.brokers.has(2 as NodeId));
+  expect(await describeNode(client, 2)).toMatchObject({ state: 'active', roles: ['controller'], replicas: 0 });
 });

@@ -270,6 +270,7 @@ export const metadataRecordTable = {
     directoryId: uuid({ tag: 1000 }),
     rack: string({ nullable: true, default: null, tag: 1001 }),
     autoJoin: bool({ tag: 1002 }),
+    isDedicated: bool({ tag: 1003 }),
   }),
   ClearElrRecord: defineRecord(28, 0, { topicName: string() }),
   UnregisterControllerRecord: defineRecord(29, 0, { controllerId: int32() }),

@@ -1,6 +1,6 @@
 import type { NodeId, Uuid } from '@moldau/core';
 import type { MetadataRecordOf } from '@moldau/kafka-protocol';
-import type { FeatureRange } from './broker-registration.ts';
+import type { BrokerRegistration, FeatureRange } from './broker-registration.ts';
 import { peerAddress, peerEndpoint } from './peer-address.ts';
 
 type RegisterControllerRecord = MetadataRecordOf<'RegisterControllerRecord'>;
@@ -15,6 +15,8 @@ export interface ControllerRegistration {
   readonly rack: string | undefined;
   /** `controller.quorum.auto.join.enable` of that node. */
   readonly autoJoin: boolean;
+  /** The node lacks the broker role. Earlier versions do not report that. */
+  readonly isDedicated?: true;
   readonly features: readonly FeatureRange[];
 }
 
@@ -26,6 +28,7 @@ export function controllerFromRecord(record: RegisterControllerRecord): Controll
     address: peerAddress({ endpoints: record.endPoints }) ?? '',
     rack: record.rack ?? undefined,
     autoJoin: record.autoJoin,
+    ...(record.isDedicated && { isDedicated: true }),
     features: record.features.map(({ name, minSupportedVersion: min, maxSupportedVersion: max }) => ({
       name,
       min,
@@ -50,5 +53,16 @@ export function controllerToRecord(controller: ControllerRegistration): Register
     directoryId: controller.directoryId,
     rack: controller.rack ?? null,
     autoJoin: controller.autoJoin,
+    isDedicated: controller.isDedicated ?? false,
   };
+}
+
+interface Registrations {
+  readonly brokers: ReadonlyMap<NodeId, BrokerRegistration>;
+  readonly controllers: ReadonlyMap<NodeId, ControllerRegistration>;
+}
+
+/** Whether the node last started as a controller only, and its broker registration is left over. */
+export function hasDroppedBrokerRole({ brokers, controllers }: Registrations, id: NodeId): boolean {
+  return controllers.get(id)?.isDedicated === true && brokers.get(id)?.fenced === true;
 }

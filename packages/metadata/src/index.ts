@@ -10,7 +10,7 @@ export {
 export { ClusterImage, type LogPosition } from './cluster-image.ts';
 export type { CompletedRequest } from './completed-requests.ts';
 export { type ConfigResource, ConfigurationImage, ResourceType } from './configuration-image.ts';
-export { type ControllerRegistration, controllerToRecord } from './controller-registration.ts';
+export { type ControllerRegistration, controllerToRecord, hasDroppedBrokerRole } from './controller-registration.ts';
 export { CORDONED_LOG_DIRS, isCordonedPath, isSamePath, unknownLogDir } from './cordoned-log-dirs.ts';
 export { credentialToRecord, type UserCredential } from './credential-image.ts';
 export { drawRemoteId } from './draw-remote-id.ts';

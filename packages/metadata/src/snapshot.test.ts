@@ -164,6 +164,7 @@ const controller: ControllerRegistration = {
   address: '[::1]:9093',
   rack: 'r2',
   autoJoin: true,
+  isDedicated: true,
   features: [{ name: 'operations.version', min: 0, max: 1 }],
 };
 const quorum: QuorumIdentity = { id: uuid('u'), firstVoters: 4, awaitsFounders: true };

@@ -5,6 +5,7 @@ import type { PartitionControl } from '../partitions/partition-control.ts';
 import { isReassigning, startedReassignment } from '../partitions/reassignment.ts';
 import { validateRemainingReplicas } from '../partitions/reassignment-control.ts';
 import type { PlannedPartition } from './plan.ts';
+import { raiseMinIsr } from './transaction-min-isr.ts';
 
 export type Action = { readonly partition: PlannedPartition } & (
   | { readonly kind: 'reassign' }
@@ -13,6 +14,8 @@ export type Action = { readonly partition: PlannedPartition } & (
   | { readonly kind: 'recreate'; readonly on: NodeId }
   /** Elects the longest remaining log, although it may lack acknowledged records (O2). */
   | { readonly kind: 'give-up' }
+  /** Changes every partition of the topic, so it is the only action of its round. */
+  | { readonly kind: 'raise-min-isr' }
 );
 
 /**
@@ -33,6 +36,7 @@ export function carryOut(
     if (!isUnchanged || seen.has(partition)) return NO_OUTCOME;
     seen.add(partition);
     if (action.kind === 'reassign') return reassign(partition, image, control, now);
+    if (action.kind === 'raise-min-isr') return raiseMinIsr(image);
     if (action.kind === 'recreate') return control.recreate(state, action.on, now);
     if (action.kind === 'give-up') return control.knowsLogEnds(state) ? control.forceLeader(state) : NO_OUTCOME;
     return control.moveLeader(state, action.to, now) ?? NO_OUTCOME;

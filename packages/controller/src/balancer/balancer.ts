@@ -18,6 +18,7 @@ import { scheduleMoves } from './move-slots.ts';
 import { OfflineHealing } from './offline-healing.ts';
 import { Plan } from './plan.ts';
 import { SizeReports } from './size-reports.ts';
+import { outgrowsMinIsr } from './transaction-min-isr.ts';
 
 /**
  * The work of one slice, in the unit of `Steps`. It takes a few milliseconds. Work is counted, not timed, so that the
@@ -158,6 +159,7 @@ export class Balancer implements PeriodicTask {
     const givenUp = yield* replaceLeavingReplicas(plan);
     const recreated = yield* this.#offlineHealing.plan(plan, now);
     yield* restoreRedundancy(plan);
+    const outgrown = outgrowsMinIsr(plan, this.#image);
     yield* relieveFullDisks(plan);
     const reordered = yield* evenOutLoad(plan);
     const { changed, moves, bytesLeft } = yield* scheduleMoves(plan);
@@ -171,7 +173,7 @@ export class Balancer implements PeriodicTask {
     const { waits, blockedPartitions } = plan.waits;
     const counts = { changes: actions.length, bytesLeft, blockedPartitions, pinnedPartitions: plan.pinnedPartitions };
     this.#summary = { isPlanned: true, plannedOffset, moves, waits, ...counts };
-    return actions;
+    return outgrown === undefined ? actions : [{ kind: 'raise-min-isr', partition: outgrown }];
   }
 
   #endRound({ startedAt }: Round, now: Instant): void {

@@ -1,6 +1,7 @@
 import { type Configuration, type Instant, isChosen, MINUTE, type NodeId } from '@moldau/core';
 import {
   type ClusterImage,
+  hasDroppedBrokerRole,
   isDecommissioning,
   isDrained,
   isInMaintenance,
@@ -29,7 +30,7 @@ export interface BrokerCondition {
   /** Whether the broker is unfenced and not shutting down. */
   readonly isUp: boolean;
   readonly isFenced: boolean;
-  /** Whether it has been fenced for `balancer.node.lost.ms`, outside maintenance. */
+  /** Whether it has been fenced for `balancer.node.lost.ms` or has dropped the broker role, outside maintenance. */
   readonly isLost: boolean;
   /** Whether it is lost and has no replica, or runs as a controller only. It then counts as no broker at all (O4). */
   readonly isGone: boolean;
@@ -126,14 +127,15 @@ export class Conditions implements BrokerStates {
     const absentMs = this.#absentMs.get(id) ?? -1;
     const inMaintenance = isInMaintenance(image, id);
     const isOpen = mayReceiveReplicas(image, id) && !isDrained(image, id);
-    const isLost = absentMs >= this.settings.lostMs && !inMaintenance;
+    const hasDroppedRole = hasDroppedBrokerRole(image, id);
+    const isLost = (absentMs >= this.settings.lostMs || hasDroppedRole) && !inMaintenance;
     return {
       id,
       rack,
       isUp: !fenced && !shuttingDown,
       isFenced: fenced,
       isLost,
-      isGone: isLost && image.loadOf(id).replicas === 0,
+      isGone: hasDroppedRole || (isLost && image.loadOf(id).replicas === 0),
       hasObjectStore,
       isInMaintenance: inMaintenance,
       isDecommissioning: isDecommissioning(image, id),
@@ -157,6 +159,7 @@ export function balancerSettings({ configs }: ClusterImage, configuration: Confi
     requiresSizes: nodeSetting(configs, configuration, 'balancer.sizes.required'),
     stallMs: nodeSetting(configs, configuration, 'balancer.move.stall.ms'),
     minReplicas: nodeSetting(configs, configuration, 'balancer.min.replication.factor'),
+    keepsTransactionMinIsr: isChosen(configuration, 'transaction.state.log.min.isr'),
     returnsLeaders: configuration['auto.leader.rebalance.enable'],
   };
 }

@@ -1,5 +1,5 @@
 import { Errors, NO_LEADER, type NodeId } from '@moldau/core';
-import { hasOperations } from '@moldau/metadata';
+import { hasOperations, ResourceType } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
 import { BalancerHarness, GB } from '../testing/balancer-harness.ts';
 
@@ -329,6 +329,26 @@ describe('priority 2', () => {
     harness.start(3);
     harness.run(2_000);
     expect(harness.partition('__consumer_offsets').replicas).toHaveLength(replicas);
+  });
+
+  test.each([
+    [{}, '2'],
+    [{ 'transaction.state.log.min.isr': 1 }, '1'],
+  ])('raises min.insync.replicas of __transaction_state once, with its replicas: %j', (settings, minimum) => {
+    const name = '__transaction_state';
+    const harness = new BalancerHarness(2, settings);
+    const configs = [{ name: 'min.insync.replicas', value: '1' }];
+    harness.create(name, { numPartitions: 4, replicationFactor: 1, configs });
+    const current = () => harness.image.configs.of(ResourceType.TOPIC, name).get('min.insync.replicas');
+    harness.run(2_000);
+    expect(current()).toBe('1');
+    harness.start(3);
+    harness.run(10_000);
+    expect([current(), harness.loads()]).toEqual([minimum, [4, 4, 4]]);
+    const resources = [{ resourceType: ResourceType.TOPIC, resourceName: name, configs }];
+    harness.call('alterConfigs', { resources, validateOnly: false });
+    harness.run(15_000);
+    expect(current()).toBe('1');
   });
 
   test('separates replicas that share a rack when another rack appears', () => {

@@ -1,7 +1,9 @@
 import { type Configuration, type Instant, NO_LEADER, type NodeId, type Uuid } from '@moldau/core';
 import {
   avoidsLeadership,
+  type BrokerRegistration,
   type ClusterImage,
+  hasDroppedBrokerRole,
   isSuperseded,
   type PartitionRegistration,
   peerAddress,
@@ -59,6 +61,19 @@ export class ClusterNodes {
     return this.quorum.voters.some((voter) => voter.id === id);
   }
 
+  /** The node's broker registration, unless that is left over from a role that it has dropped. */
+  brokerOf(id: NodeId): BrokerRegistration | undefined {
+    const broker = this.image.brokers.get(id);
+    // A node that has just taken the role again may register as a broker first.
+    const isLeftOver =
+      hasDroppedBrokerRole(this.image, id) && !this.#options.sessions.isConnected(id, broker!.epoch, this.now);
+    return isLeftOver ? undefined : broker;
+  }
+
+  hasDroppedBrokerRole(id: NodeId): boolean {
+    return this.image.brokers.has(id) && this.brokerOf(id) === undefined;
+  }
+
   /** Whether the node is a broker that may lead and be in an ISR. */
   isActiveBroker(id: NodeId): boolean {
     const broker = this.image.brokers.get(id);
@@ -86,7 +101,7 @@ export class ClusterNodes {
   /** Whether the voter would help to commit the next record. */
   isCaughtUpVoter({ id, lastCaughtUp, logEndOffset }: ReplicaStatus): boolean {
     if (id === this.quorum.leader) return true;
-    const broker = this.image.brokers.get(id);
+    const broker = this.brokerOf(id);
     if (!this.#isRecent(lastCaughtUp) || (broker?.shuttingDown && !broker.fenced)) return false;
     // The last fetch of a voter that has just stopped is still recent, but it lacks the record that fenced its broker.
     return !broker?.fenced || logEndOffset >= this.quorum.highWatermark;
@@ -96,7 +111,7 @@ export class ClusterNodes {
   hasCaughtUp(id: NodeId): boolean {
     const voter = this.quorum.voters.find((one) => one.id === id);
     if (voter !== undefined && !this.isCaughtUpVoter(voter)) return false;
-    if (!this.image.brokers.has(id)) return this.isRunning(id);
+    if (this.brokerOf(id) === undefined) return this.isRunning(id);
     return this.isActiveBroker(id) && this.image.partitionsOn(id).every((partition) => !isBehind(partition, id));
   }
 
@@ -109,14 +124,13 @@ export class ClusterNodes {
   }
 
   incarnationOf(id: NodeId): Uuid | undefined {
-    return (this.image.brokers.get(id) ?? this.image.controllers.get(id))?.incarnationId;
+    return (this.brokerOf(id) ?? this.image.controllers.get(id))?.incarnationId;
   }
 
   peerAddressOf(id: NodeId): string | undefined {
     const prefix = `${id}@`;
     const listed = this.#options.configuration['controller.quorum.voters'].find((voter) => voter.startsWith(prefix));
-    const { brokers, controllers } = this.image;
-    return peerAddress(brokers.get(id)) ?? controllers.get(id)?.address ?? listed?.slice(prefix.length);
+    return peerAddress(this.brokerOf(id)) ?? this.image.controllers.get(id)?.address ?? listed?.slice(prefix.length);
   }
 
   /** The error message for an id that no node has. */

@@ -6,7 +6,7 @@ import type { ClusterNodes } from './cluster-nodes.ts';
 /** The state of a node, without its decommission and restart safety, and without what only the node itself knows. */
 export function describeNode(nodes: ClusterNodes, id: NodeId): messages.client.NodeState {
   const { image } = nodes;
-  const [broker, controller] = [image.brokers.get(id), image.controllers.get(id)];
+  const [broker, controller] = [nodes.brokerOf(id), image.controllers.get(id)];
   const { maintenance, drained } = goalsOf(image, id);
   return messages.client.NodeState.create({
     id,
@@ -15,6 +15,7 @@ export function describeNode(nodes: ClusterNodes, id: NodeId): messages.client.N
     roles: [...(broker ? ['broker'] : []), ...(controller || nodes.isVoter(id) ? ['controller'] : [])],
     quorumRole: quorumRoleOf(nodes, id),
     state: stateOf(nodes, id),
+    hasDroppedBrokerRole: nodes.hasDroppedBrokerRole(id),
     incarnationId: nodes.incarnationOf(id) ?? '',
     replicas: image.loadOf(id).replicas,
     leaders: [...image.partitionsOn(id)].filter(({ leader }) => leader === id).length,
@@ -39,7 +40,7 @@ function quorumRoleOf(nodes: ClusterNodes, id: NodeId): string {
 }
 
 function stateOf(nodes: ClusterNodes, id: NodeId): string {
-  const broker = nodes.image.brokers.get(id);
+  const broker = nodes.brokerOf(id);
   if (!nodes.isMember(id) && goalsOf(nodes.image, id).bannedDirectoryIds.length > 0) return 'decommissioned';
   if (!nodes.isRunning(id)) return 'down';
   if (broker?.shuttingDown) return 'shutting-down';

@@ -8,6 +8,7 @@ import { ClusterNodes, type ClusterNodesOptions } from './cluster-nodes.ts';
 import { leavingNodes } from './decommission-checks.ts';
 import { DecommissionControl, type DecommissionOptions } from './decommission-control.ts';
 import { describeNode } from './describe-node.ts';
+import { emptyFormerBrokers, unregisterFormerBroker } from './former-brokers.ts';
 import { MaintenanceControl, type MaintenanceOptions } from './maintenance-control.ts';
 
 /** The interval at which goals are checked. The progress of voters is in no record, so no replay announces it. */
@@ -51,12 +52,12 @@ export class NodeControl implements PeriodicTask {
   due(): Instant | undefined {
     for (const { decommissioning, maintenance } of this.#options.image.nodeGoals.values())
       if (decommissioning || maintenance !== undefined) return this.#nextCheck;
-    return undefined;
+    return emptyFormerBrokers(this.#options.image).length > 0 ? this.#nextCheck : undefined;
   }
 
   run(now: Instant): Outcome {
     const nodes = this.#nodes(now);
-    const finished = this.#decommissions.step(nodes);
+    const finished = unregisterFormerBroker(nodes) ?? this.#decommissions.step(nodes);
     const outcome = finished.records.length > 0 ? finished : this.#maintenance.step(nodes, now);
     this.#nextCheck = (outcome.records.length > 0 ? now : now + CHECK_MS) as Instant;
     return outcome;
@@ -68,7 +69,7 @@ export class NodeControl implements PeriodicTask {
     const lost = this.#options.balancer.lostBrokers(now);
     const described = nodes.ids().map((id) => ({
       ...describeNode(nodes, id),
-      isLost: lost.includes(id),
+      isLost: lost.includes(id) && !nodes.hasDroppedBrokerRole(id),
       decommission: isDecommissioning(image, id) ? this.#decommissions.progress(nodes, id) : undefined,
       restart: this.#maintenance.safetyOf(nodes, id, now),
     }));

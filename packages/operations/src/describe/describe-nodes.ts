@@ -12,12 +12,21 @@ export function voterNotes({ voterChangeWaitsFor }: Pick<Nodes, 'voterChangeWait
   return voterChangeWaitsFor ? [`a change of the voters waits: ${voterChangeWaitsFor}`] : [];
 }
 
+/** The sentence about a node that has replicas but no longer the broker role. */
+export function roleNotes({ id, hasDroppedBrokerRole }: NodeRow | NodeDescription): string[] {
+  if (!hasDroppedBrokerRole) return [];
+  return [
+    `node ${id} runs without the broker role, so its broker counts as lost until its replicas have moved; see moldau balance, or add the role to process.roles again`,
+  ];
+}
+
 export function nodeRow(node: NodeDescription): NodeRow {
   const { id, roles, quorumRole, state, replicas, leaders, maintenance, restart } = node;
   const { diskTotalBytes: totalBytes, diskUsableBytes: usableBytes } = node;
   const usedPercent = Math.round(100 * (1 - usableBytes / totalBytes));
   return {
     ...{ id, address: node.peerAddress || null, rack: node.rack || null, roles, quorumRole, state },
+    ...(node.hasDroppedBrokerRole && { hasDroppedBrokerRole: true }),
     goals: goalsOf(node),
     ...{ version: node.version || null, replicas, leaders },
     disk: totalBytes > 0 ? { totalBytes, usableBytes, usedPercent } : null,
@@ -30,8 +39,10 @@ export function nodeRow(node: NodeDescription): NodeRow {
 }
 
 /** The sentences that explain a node's row: what its decommission waits for, and why a restart is not safe. */
-export function nodeNotes({ id, decommission, restart }: NodeRow): string[] {
+export function nodeNotes(node: NodeRow): string[] {
+  const { id, decommission, restart } = node;
   return [
+    ...roleNotes(node),
     ...(decommission ? [`node ${id} is being decommissioned: ${decommission.waitsFor}`] : []),
     ...restart.blockers.map((blocker) => `node ${id} must not stop now: ${blocker}`),
     ...restart.warnings.map((warning) => `warning: ${warning}`),

@@ -12,6 +12,8 @@ export interface NodeRow {
   readonly address: string | null;
   readonly rack: string | null;
   readonly roles: readonly string[];
+  /** Set while the node runs without the broker role that it had, and still has replicas. */
+  readonly hasDroppedBrokerRole?: true;
   /** `leader`, `voter`, `standby` or `observer`. */
   readonly quorumRole: string;
   /** `active`, `catching-up`, `shutting-down`, `down` or `decommissioned`. */

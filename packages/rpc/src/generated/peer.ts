@@ -1585,6 +1585,8 @@ export interface NodeAnnouncement {
   rack: string;
   isController: boolean;
   autoJoin: boolean;
+  /** it lacks the broker role */
+  isDedicated: boolean;
 }
 export const NodeAnnouncement = message<NodeAnnouncement>('NodeAnnouncement', [
   [1, 'incarnationId', 'bytes'],
@@ -1592,6 +1594,7 @@ export const NodeAnnouncement = message<NodeAnnouncement>('NodeAnnouncement', [
   [3, 'rack', 'string'],
   [4, 'isController', 'bool'],
   [5, 'autoJoin', 'bool'],
+  [6, 'isDedicated', 'bool'],
 ]);
 
 export interface FeatureLevel {

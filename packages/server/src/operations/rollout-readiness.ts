@@ -1,5 +1,5 @@
 import { NO_LEADER, type NodeId, type Uuid } from '@moldau/core';
-import type { ClusterImage } from '@moldau/metadata';
+import { type ClusterImage, hasDroppedBrokerRole } from '@moldau/metadata';
 
 /**
  * Decides when a rollout may continue with the next node. The result never reverts, because a probe that followed the
@@ -32,6 +32,7 @@ export class RolloutReadiness {
 
   #missingReplicas(): string | undefined {
     const { nodeId } = this.#key;
+    if (hasDroppedBrokerRole(this.#image, nodeId)) return undefined;
     // The target of a move does not count, because the partition does not rely on it yet. An offline replica cannot catch up.
     const behind = [...this.#image.partitionsOn(nodeId)].filter(
       ({ leader, isr, adding, offline }) => leader !== NO_LEADER && ![...isr, ...adding, ...offline].includes(nodeId),

@@ -30,20 +30,21 @@ export function ownAnnouncement(
     autoJoin: configuration['controller.quorum.auto.join.enable'],
     features: featureRanges(ownLevels(configuration)),
     isController: roles.includes('controller'),
+    ...(!roles.includes('broker') && { isDedicated: true }),
   };
 }
 
 export function fetchFields(configuration: Configuration, own: NodeAnnouncement | undefined): FetchFields {
   if (own === undefined) return ownLevels(configuration);
-  const { incarnationId, address, rack = '', autoJoin, isController } = own;
-  const node = { incarnationId: uuidToBytes(incarnationId), address, rack, autoJoin, isController };
+  const { incarnationId, address, rack = '', autoJoin, isController, isDedicated = false } = own;
+  const node = { incarnationId: uuidToBytes(incarnationId), address, rack, autoJoin, isController, isDedicated };
   return { ...ownLevels(configuration), node };
 }
 
 /** Undefined for a node that does not support voter changes. */
 export function announcementIn(fetch: messages.peer.QuorumFetchRequest): NodeAnnouncement | undefined {
   if (fetch.node === undefined || !/^.+:\d{1,5}$/.test(fetch.node.address)) return undefined;
-  const { incarnationId, address, rack, autoJoin, isController } = fetch.node;
+  const { incarnationId, address, rack, autoJoin, isController, isDedicated } = fetch.node;
   return {
     id: fetch.replicaId as NodeId,
     directoryId: uuidFromBytes(fetch.replicaDirectoryId),
@@ -53,6 +54,7 @@ export function announcementIn(fetch: messages.peer.QuorumFetchRequest): NodeAnn
     autoJoin,
     features: featureRanges(fetch),
     isController,
+    ...(isDedicated && { isDedicated }),
   };
 }
 
