@@ -63,6 +63,8 @@ const causes: Readonly<Record<WaitCause, (wait: Wait, reason: string) => string>
   'last-copy': ({ awaited }, reason) => `${reason}, but too few replicas besides ${brokerList(awaited)} are in sync`,
   slot: (_, reason) => `${reason}, and other moves take the slots (balancer.moves.per.broker)`,
   'out-of-sync': ({ awaited }, reason) => `${reason}, and the move completes once ${are(awaited)} in sync`,
+  handover: ({ awaited }, reason) =>
+    `${reason}, and the move completes once ${brokerList(awaited)} has handed over its leadership (leader.handover.timeout.ms)`,
   unsettled: ({ awaited, isBlocked }, reason) =>
     `${reason}, but ${are(awaited)} down, in maintenance or being decommissioned${isBlocked ? '; start or decommission the lost ones' : ''}`,
   delay: ({ reason: code, remaining }, reason) =>

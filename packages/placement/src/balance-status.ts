@@ -32,6 +32,8 @@ export type WaitCause =
   | 'slot'
   /** The copy is complete, but a replica that stays is not in sync (P23). */
   | 'out-of-sync'
+  /** The copy is complete, but the replica that leaves still leads (P29). */
+  | 'handover'
   /** A broker is down, in maintenance or being decommissioned. */
   | 'unsettled'
   /** A broker has joined, left or restarted a short time ago. */

@@ -39,7 +39,10 @@ export function carryOut(
     if (action.kind === 'raise-min-isr') return raiseMinIsr(image);
     if (action.kind === 'recreate') return control.recreate(state, action.on, now);
     if (action.kind === 'give-up') return control.knowsLogEnds(state) ? control.forceLeader(state) : NO_OUTCOME;
-    return control.moveLeader(state, action.to, now) ?? NO_OUTCOME;
+    const elected = control.moveLeader(state, action.to, now);
+    // A handover that is only requested changes nothing, and must not hold up the move of the partition.
+    if (elected === undefined) seen.delete(partition);
+    return elected ?? NO_OUTCOME;
   });
 }
 

@@ -141,7 +141,9 @@ describe('a tiered partition', () => {
     const harness = tiered(1, 2);
     decommission(harness, 1);
     harness.run(3_000);
-    expect(harness.partition().replicas).toEqual([3, 2]);
+    // The brokers of the harness never hand over, so the move starts but does not complete.
+    expect(harness.partition()).toMatchObject({ replicas: [3, 2, 1], adding: [3] });
+    expect(harness.status.waits).toMatchObject([{ cause: 'handover', awaited: [1] }]);
   });
 
   test('names the missing store if there is no such broker', () => {

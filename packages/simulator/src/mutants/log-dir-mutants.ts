@@ -152,9 +152,9 @@ export const logDirMutants: readonly Mutant[] = [
     name: 'a partition is given up although an offline replica may have its records',
     edits: [
       {
-        file: 'controller/src/balancer/healing.ts',
-        from: 'conditions.isUp(id) && !offline.includes(id)',
-        to: 'conditions.isUp(id)',
+        file: 'controller/src/nodes/last-copies.ts',
+        from: 'brokers.isUp(id) && !offline.includes(id)',
+        to: 'brokers.isUp(id)',
       },
     ],
     test: CONTROLLER_TEST,
