@@ -92,7 +92,8 @@ test('a cluster with static voters is frozen, thawed and recovered', TIMEOUT, as
 test('a broker with the newest log carries the quorum until a controller takes over', TIMEOUT, async () => {
   await using nodes = new ConfiguredNodes();
   const controller = await nodes.add(1, { 'process.roles': 'controller' });
-  const seeds = { 'controller.quorum.bootstrap.servers': controller.peer };
+  const seeds = { 'controller.quorum.voters': `1@${controller.peer}` };
+  controller.configure(seeds);
   const brokers = [await nodes.add(2, seeds), await nodes.add(3, seeds)] as const;
   for (const broker of brokers) broker.configure({ 'process.roles': 'broker' });
   await startReady(controller, ...brokers);
@@ -111,8 +112,9 @@ test('a broker with the newest log carries the quorum until a controller takes o
   expect(Date.now() - Number(seconds) * 1000).toBeLessThan(TIMEOUT.timeout);
 
   rmSync(controller.dir, { recursive: true });
-  controller.configure({ 'controller.quorum.bootstrap.servers': brokers.map(({ peer }) => peer).join() });
-  await startReady(controller);
+  // Its voter list names only itself, so without the printed address it would found a second cluster.
+  await controller.start(undefined, /--join \S+\d/.exec(stdout)![0].split(' '));
+  await controller.ready();
   const voters = async () => String((await client.admin.describeQuorum()).voters.map(({ id }) => id));
   await until('the controller is the only voter', async () => (await voters()) === '1');
   expect(await values(client)).toEqual(['a', 'b']);

@@ -73,6 +73,7 @@ import type {
   MaintenanceOptions,
   MaintenanceResult,
   NodesDescription,
+  RecommissionOptions,
 } from './admin/node-contract.ts';
 import { promoteMirror } from './admin/promote-mirror.ts';
 import { QueueAdmin } from './admin/queue-admin.ts';
@@ -255,7 +256,7 @@ export class Admin {
   }
 
   /** Cancels the decommission of nodes, or admits decommissioned ones again. Returns the ids of those that changed. */
-  recommissionNodes(ids: readonly number[], options: CallOptions = {}): Promise<number[]> {
+  recommissionNodes(ids: readonly number[], options: RecommissionOptions = {}): Promise<number[]> {
     return this.#nodes.recommissionNodes(ids, options);
   }
 

@@ -41,7 +41,7 @@ export function supersede(image: ClusterImage, id: NodeId, directoryIds: readonl
 
 /** Tells an operator how to deal with a superseded directory. */
 export function supersededAdvice(id: number): string {
-  return `if its data is not needed, stop it; to go back to it, stop the other node ${id} and run: moldau node recommission ${id}`;
+  return `if its data is not needed, stop it; to go back to it, stop the other node ${id} and run: moldau node recommission ${id} --superseded`;
 }
 
 /** Whether the node holds a grant, and so may stop at any moment. A request that still waits is no grant (O10). */

@@ -7,8 +7,6 @@ import { knownNodes, type LogEndImage } from './recovery/log-contents.ts';
 import { storedRecovery } from './recovery/stored-recovery.ts';
 
 const KEY = 'node/peer-address';
-/** A machine that is gone may drop all packets, and the start of the node that has moved from it waits this long. */
-const TIMEOUT_MS = 1000;
 
 /**
  * Throws if the directory is a copy, and its original still runs at the peer address of the directory's last start
@@ -40,11 +38,13 @@ async function registeredAddress({ identity }: Established, logEndImage: LogEndI
 
 async function runsAt(
   address: string,
-  { identity }: Established,
+  { identity, configuration }: Established,
   ports: CallPorts & Pick<Ports, 'state'>,
 ): Promise<boolean> {
   const request = messages.peer.DiscoverRequest.create({});
-  const { response } = await callPeer(ports, address, methods.Discovery.Discover, request, TIMEOUT_MS);
+  // A machine that is gone may drop all packets. The node that has moved from it waits longer for its session to expire.
+  const timeoutMs = configuration['broker.session.timeout.ms'] / 2;
+  const { response } = await callPeer(ports, address, methods.Discovery.Discover, request, timeoutMs);
   if (response?.clusterId !== identity.clusterId || response.nodeId !== identity.nodeId) return false;
   return response.directoryId === identity.directoryId || storedRecovery(ports.state).isRestored === true;
 }

@@ -112,3 +112,11 @@ test('a replica that may have deleted keys is named with its broker and the reme
     only('problems', 'the replica of prices-3 on broker 2 may have keys that were deleted'),
   );
 });
+
+test('a second process with a node id is a problem that names both addresses', () => {
+  const rival = { id: 2, address: 'former:9093', holderAddress: 'host-2:9093' };
+  const problems = (isSuperseded: boolean) =>
+    find(node(1, {}, { rivals: [{ ...rival, isSuperseded }] }), node(2), node(3)).problems;
+  expect(problems(true)).toEqual([expect.stringMatching(/host-2:9093.*former:9093.*recommission 2 --superseded/)]);
+  expect(problems(false)).toEqual([expect.stringMatching(/host-2:9093.*former:9093.*takes the id/)]);
+});

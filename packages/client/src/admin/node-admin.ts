@@ -10,6 +10,7 @@ import type {
   MaintenanceOptions,
   MaintenanceResult,
   NodesDescription,
+  RecommissionOptions,
   RestartSafety,
 } from './node-contract.ts';
 
@@ -61,9 +62,10 @@ export class NodeAdmin {
     return { nodes: preview.nodes, warnings: [...new Set([...preview.warnings, ...warnings])] };
   }
 
-  async recommissionNodes(nodeIds: readonly number[], options: CallOptions): Promise<number[]> {
-    checkOptions(options, callOptions);
-    return (await callOperation(this.#parts, RecommissionNodes, { nodeIds }, options)).changed;
+  async recommissionNodes(nodeIds: readonly number[], options: RecommissionOptions): Promise<number[]> {
+    checkOptions(options, { ...callOptions, superseded: true });
+    const request = { nodeIds, superseded: options.superseded ?? false };
+    return (await callOperation(this.#parts, RecommissionNodes, request, options)).changed;
   }
 
   async requestMaintenance(nodeId: number, options: MaintenanceOptions): Promise<MaintenanceResult> {

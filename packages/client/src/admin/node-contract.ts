@@ -90,6 +90,12 @@ export interface RestartSafety {
   readonly warnings: readonly string[];
 }
 
+/** The options of {@link Admin.recommissionNodes}. */
+export interface RecommissionOptions extends CallOptions {
+  /** Also admits the directories that were replaced. One of them takes the node's id as soon as no other process has it. */
+  readonly superseded?: boolean;
+}
+
 /** The options of {@link Admin.decommissionNodes}. */
 export interface DecommissionOptions extends ChangeOptions {
   /** Decommissions all nodes other than the given ones. */

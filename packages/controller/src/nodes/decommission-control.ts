@@ -103,7 +103,7 @@ export class DecommissionControl {
   }
 
   recommission(
-    { nodeIds }: messages.client.RecommissionNodesRequest,
+    { nodeIds, superseded }: messages.client.RecommissionNodesRequest,
     nodes: ClusterNodes,
   ): Decision<messages.client.RecommissionNodesResponse> {
     const image = this.#image;
@@ -113,23 +113,22 @@ export class DecommissionControl {
       return respond(
         RecommissionNodesResponse.create({ error: Errors.RESOURCE_NOT_FOUND, message: nodes.unknown(unknown) }),
       );
-    const isOutOfService = (id: NodeId) => {
-      const { decommissioning, drained, bannedDirectoryIds } = goalsOf(image, id);
-      return decommissioning || drained || bannedDirectoryIds.length > 0;
-    };
-    const changed = ids.filter((id) => isOutOfService(id) || goalsOf(image, id).supersededDirectoryIds.length > 0);
+    const changed = ids.filter((id) => {
+      const { decommissioning, drained, bannedDirectoryIds, supersededDirectoryIds } = goalsOf(image, id);
+      const admits = superseded && supersededDirectoryIds.length > 0;
+      return decommissioning || drained || bannedDirectoryIds.length > 0 || admits;
+    });
     const lifted = {
       decommissioning: false,
       dataLossAccepted: false,
       drained: false,
       bannedDirectoryIds: [],
       formerDirectoryIds: [],
+      // A script may recommission all nodes as a routine, which is no consent to the return of a replaced one (R38).
+      ...(superseded && { supersededDirectoryIds: [] }),
     };
     return respond(RecommissionNodesResponse.create({ changed }), {
-      // To cancel a decommission is no consent to the return of a superseded directory (R38).
-      records: changed.map((id) =>
-        changeGoals(image, id, isOutOfService(id) ? lifted : { supersededDirectoryIds: [] }),
-      ),
+      records: changed.map((id) => changeGoals(image, id, lifted)),
       reports: changed.map((id) => report('node recommissioned', id)),
     });
   }

@@ -1,7 +1,15 @@
-import { NO_LEADER, type NodeId, type Timestamp } from '@moldau/core';
-import { decodeSnapshot, encodeSnapshot, hasOperations } from '@moldau/metadata';
+import { NO_LEADER, type NodeId, type Timestamp, type Uuid } from '@moldau/core';
+import type { MetadataRecord } from '@moldau/kafka-protocol';
+import {
+  controllerToRecord,
+  decodeSnapshot,
+  encodeSnapshot,
+  hasOperations,
+  remoteDeletionRecord,
+} from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { ControllerHarness } from '../testing/controller-harness.ts';
+import { recoveryOutcome } from './recovery-control.ts';
 
 type End = readonly [lastEpoch: number, endOffset: number];
 
@@ -144,4 +152,17 @@ test('a partition is intact only if no replica was lost or restored', () => {
   expect([whole.image.recovery!.suspect, restored.image.recovery!.suspect]).toEqual([0, 1]);
   expect(restored.partition().elr).toEqual([1, 2]);
   expect(restored.image.brokers.get(1 as NodeId)!.directoryIds).toEqual([`${'A'.repeat(20)}1A`]);
+});
+
+test("a drill forgets the original's addresses, and leaves its pending deletions to it (R39)", () => {
+  const image = cluster().image.copy();
+  const replay = (record: MetadataRecord) => image.replay(record, { offset: image.endOffset, epoch: image.lastEpoch });
+  const id = 'A'.repeat(21).concat('Q') as Uuid;
+  const controller = { id: 9 as NodeId, directoryId: id, incarnationId: id, address: 'original:9093' };
+  replay(controllerToRecord({ ...controller, rack: undefined, autoJoin: true, features: [] }));
+  replay(remoteDeletionRecord(id, false));
+  const plan = { quorumId: 'recov-drill', time: NOW, chosen: 1, lost: [], survivors: [], isDrill: true };
+  for (const record of recoveryOutcome(image, plan)!.records) replay(record);
+  expect([...image.brokers.values()].map(({ endpoints }) => endpoints)).toEqual([[], [], [], []]);
+  expect([image.controllers.size, image.remote.deletions.size]).toEqual([0, 0]);
 });

@@ -2344,9 +2344,12 @@ export const DecommissionNodesResponse = message<DecommissionNodesResponse>('Dec
 
 export interface RecommissionNodesRequest {
   nodeIds: number[];
+  /** also admit the directories whose place another one has taken */
+  superseded: boolean;
 }
 export const RecommissionNodesRequest = message<RecommissionNodesRequest>('RecommissionNodesRequest', [
   [1, 'nodeIds', 'int32', 'repeated'],
+  [2, 'superseded', 'bool'],
 ]);
 
 export interface RecommissionNodesResponse {

@@ -9,7 +9,9 @@ export function drillStore(store: ObjectStore, owns: (remoteId: string) => boole
   const markers = new Set<string>();
   const check = (key: string) => {
     if (!markers.has(key) && !owns(key.split('/')[1] ?? ''))
-      throw new Error(`a restore drill changes only its own objects, and ${key} is not one of them`);
+      throw Object.assign(new Error(`a restore drill changes only its own objects, and ${key} is not one of them`), {
+        isPermanent: true,
+      });
   };
   return {
     get: (...request) => store.get(...request),

@@ -1,7 +1,8 @@
 import type { Instant } from '@moldau/core';
+import { drillRows, QuorumRecovery, recoveryPeers, restoredRows, surveyNodes } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
 import { PEER_PORT } from './node-options.ts';
-import { ScriptedNodes } from './scripted-nodes.ts';
+import { ScriptedNodes, seeds } from './scripted-nodes.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -68,6 +69,45 @@ test('copies do not start while their originals run', async () => {
   });
   expect(COPIES.filter((name) => nodes.machine(name).incarnation)).toEqual([]);
   expect(nodes.logged).toContainEqual(expect.stringMatching(/^y: .* is a copy of node 2, which runs at b:.*--drill/));
+});
+
+function mark(nodes: ScriptedNodes, name: string, rows: typeof drillRows): Promise<unknown> {
+  return nodes.onMachine(name, ({ state, random }) => new Promise((done) => state.write(rows(state, random), done)));
+}
+
+test('neither does a marked copy, nor one whose version stored no address', async () => {
+  const { nodes } = await copiedCluster();
+  await mark(nodes, 'x', restoredRows);
+  await mark(nodes, 'y', () => [['node/peer-address', undefined]]);
+  for (const name of ['x', 'y']) nodes.start(name, listed(name, COPIES));
+  await nodes.until('both have refused', () => nodes.logged.filter((line) => line.includes('is a copy')).length === 2);
+});
+
+test('a drill never dials the original, also when it restarts, loses a node or gains an empty one', async () => {
+  await expectNoHarm(async (nodes) => {
+    const links = vi.spyOn(nodes.network, 'link');
+    for (const name of ['x', 'y']) await mark(nodes, name, drillRows);
+    nodes.start('y', listed('y', ['a', 'y', 'z']));
+    await nodes.until('it refuses', () => nodes.logged.some((line) => line.includes(`a:${PEER_PORT} of the original`)));
+    for (const name of ['x', 'y']) nodes.start(name, listed(name, COPIES));
+    await nodes.pass(1000);
+    await nodes.onMachine('operator', async (ports) => {
+      const addresses = [`x:${PEER_PORT}`, `y:${PEER_PORT}`];
+      await surveyNodes(ports, { addresses, forBundle: false });
+      await new QuorumRecovery({ addresses, lost: [3], peers: recoveryPeers(ports), random: ports.random }).execute();
+    });
+    await nodes.ready('x', 'y');
+    nodes.start('empty', { 'node.id': 3, ...seeds('x') });
+    await nodes.until('three nodes vote', () => nodes.node('x')!.loader.image.voters!.length === 3);
+    for (const name of ['x', 'y', 'empty']) nodes.machine(name).crash('power');
+    nodes.start('empty', { 'node.id': 3, ...seeds('x') });
+    nodes.start('y', listed('y', COPIES));
+    await nodes.ready('y', 'empty');
+    const ofDrill = links.mock.calls.filter(([from]) => [...COPIES, 'empty', 'operator'].includes(from));
+    expect(ofDrill).toContainEqual(['y', 'empty']);
+    expect(ofDrill.filter(([, to]) => ORIGINALS.includes(to))).toEqual([]);
+    links.mockRestore();
+  });
 });
 
 test('copies that reach their originals only after their start are rejected', async () => {

@@ -50,7 +50,7 @@ test.each(['broker,controller', 'controller'])('a replaced %s returns only with 
   start('new');
   await nodes.ready('new');
   const warnings = nodes.logged.filter((line) => /^b: .*(superseded|rejected)/.test(line));
-  expect(warnings).toEqual([expect.stringContaining('moldau node recommission 2')]);
+  expect(warnings).toEqual([expect.stringContaining('moldau node recommission 2 --superseded')]);
 
   const survey = await nodes.onMachine('client', (ports) =>
     surveyNodes(ports, { addresses: [`a:${PEER_PORT}`], forBundle: false }),
@@ -60,7 +60,9 @@ test.each(['broker,controller', 'controller'])('a replaced %s returns only with 
   ]);
 
   nodes.machine('new').crash('process');
-  expect(await nodes.asClient('a', ({ admin }) => admin.recommissionNodes([2]))).toEqual([2]);
+  const recommission = (superseded: boolean) =>
+    nodes.asClient('a', ({ admin }) => admin.recommissionNodes([2], { superseded }));
+  expect([await recommission(false), await recommission(true)]).toEqual([[], [2]]);
   await nodes.ready('b');
   await voterIsOn('b');
   if (roles.includes('broker')) expect(endOfFormer(nodes)).toBe(1);
@@ -76,7 +78,7 @@ test('two observers with one id do not end the long polls of each other', async 
   start('second');
   await nodes.ready('second');
   // With consent, the former directory waits for the end of the other process.
-  await nodes.asClient('a', ({ admin }) => admin.recommissionNodes([2]));
+  await nodes.asClient('a', ({ admin }) => admin.recommissionNodes([2], { superseded: true }));
   start('first');
   await nodes.pass(4000);
   let messages = 0;

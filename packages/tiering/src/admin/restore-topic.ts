@@ -1,5 +1,5 @@
 import { Errors, errorInfo, maxOf, type TopicConfiguration, topicSettings, type Uuid } from '@moldau/core';
-import { type ClusterImage, drawRemoteId } from '@moldau/metadata';
+import { type ClusterImage, drawRemoteId, isDrill } from '@moldau/metadata';
 import { topicConfiguration } from '@moldau/replication';
 import { type messages, methods } from '@moldau/rpc';
 import { isRemoteId } from '../format/object-keys.ts';
@@ -22,6 +22,11 @@ export async function restoreTopic(
 ): Promise<Partial<messages.client.RestoreTopicResponse>> {
   const { remoteId: sourceId, takeOver, skipDamaged, validateOnly } = request;
   if (!isRemoteId(sourceId)) throw unknownPrefix(sourceId);
+  if (takeOver && isDrill(host.clusterId))
+    throw new RemoteError(
+      'this cluster is a restore drill, which takes over no objects; omit --take-over',
+      Errors.POLICY_VIOLATION,
+    );
   const found = await mapConcurrently(await storedPartitions(store, sourceId), REQUESTS_AT_ONCE, (partition) =>
     findPartition(store, sourceId, partition),
   );

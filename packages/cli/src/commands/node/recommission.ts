@@ -5,18 +5,27 @@ import { printJson, printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...operatorOptions,
+  superseded: {
+    type: 'boolean',
+    default: false,
+    describe:
+      'Also admit the former directories of a node that was replaced. One takes the id when no other process has it',
+  },
   json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
 
 export const help: Help = {
   positionals: { ids: 'The ids of the nodes, such as 4 5 or 0-2' },
-  examples: [['Keep node 4 after all', 'moldau node recommission 4']],
+  examples: [
+    ['Keep node 4 after all', 'moldau node recommission 4'],
+    ['Go back to the former disk of node 2', 'moldau node recommission 2 --superseded'],
+  ],
 };
 
 export async function run(args: Arguments<typeof options, { readonly ids: readonly string[] }>): Promise<void> {
   const ids = parseNodeIds(args.ids);
   await using cluster = await connectOperator(args);
-  const recommissioned = await cluster.admin.recommissionNodes(ids);
+  const recommissioned = await cluster.admin.recommissionNodes(ids, { superseded: args.superseded });
   if (args.json) return printJson({ recommissioned });
   for (const id of ids)
     printLine(`node ${id} is ${recommissioned.includes(id) ? 'recommissioned' : 'already in service'}`);
