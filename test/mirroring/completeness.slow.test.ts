@@ -108,6 +108,19 @@ describe.concurrent('a share group', { timeout: 300_000 }, () => {
     await mirror.ok('promote slow --all');
   });
 
+  it('is named if the source has no start offset for a partition with records', async () => {
+    await createWith('grown', 0);
+    await from.admin.createQueue({ group: 'grown', topics: ['grown'], from: 'end', deadLetterTopic: null });
+    await from.admin.createPartitions('grown', 2);
+    await using producer = from.producer();
+    await producer.send({ topic: 'grown', partition: 1, value: 'job' });
+    const cause = "share group 'grown' has no start offset for grown-1";
+    expect((await createMirror('grown')).stderr).toContain(cause);
+    expect(await mirror.run('promote grown --all')).toMatchObject(failure(cause));
+    const copied = await copy('grown', '--topics grown --groups grown --prefix copied.');
+    expect(copied).toMatchObject({ code: 1, stdout: expect.stringContaining(cause) });
+  });
+
   it('loses its state from before an adoption', async () => {
     await createBacklog('back');
     await to.admin.createTopic({ name: 'back', partitions: 1 });

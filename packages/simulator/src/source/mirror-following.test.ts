@@ -134,6 +134,26 @@ test('a promotion waits for the records and the open transactions of the source,
     expect(await offsetHere(s)).toBe(4);
   }));
 
+test('a promotion waits for a consumer that commits on the source without being a member', () =>
+  runScenario('ids', async (s) => {
+    s.write(s.createSource(PLAIN), ['a', 'b']);
+    commitOnSource(s, 1);
+    await s.createMirror();
+    await groupReaches(s, 1);
+    const late = s.sleep(1000).then(() => commitOnSource(s, 2));
+    const { obstacles } = await s.admin.promoteMirror(MIRROR, { timeoutMs: 1000 });
+    expect(obstacles).toEqual([expect.stringContaining(`group '${GROUP}' still commits offsets`)]);
+    await late;
+  }));
+
+test('a negative retention.bytes of the source means no limit', () =>
+  runScenario('ids', async (s) => {
+    s.createSource(PLAIN, { 'retention.bytes': '-5' });
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    expect(await configsOf(s, PLAIN)).toMatchObject({ 'retention.bytes': '-1' });
+  }));
+
 test("the source's open transaction is not reported as hanging", () =>
   runScenario('ids', async (s) => {
     s.write(s.createSource(PLAIN), ['undecided'], WRITER, true);
