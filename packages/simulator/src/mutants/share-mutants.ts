@@ -106,7 +106,7 @@ export const shareMutants: readonly Mutant[] = [
   mutant(384, 'the crash of a set of suspects takes all of them to the delivery limit', failoverTest,
     states, ' && !isExcused)', ')'),
   mutant(385, "a share-partition's update replaces the one in its slot without including it", logTest,
-    partitionLog, 'if (key.slot !== this.#nextSlot - 1) this.#lastChanged.clear();', 'this.#lastChanged.clear();'),
+    partitionLog, 'markChanged(this.#lastChanged, this.header, value);', ''),
   mutant(386, "a group's dead letters are directed without Read on its topics", { test: 'broker/src/api/share/authorize-dead-letters.test.ts' },
     'broker/src/api/share/authorize-dead-letters.ts', '(topicId) => auth.image.topics.has(topicId)', '() => false'),
 ];

@@ -31,7 +31,7 @@ export class SharePartitionLog {
   header: ShareHeader | undefined;
   readonly #ranges = new OffsetRanges(isSameState);
   #nextSlot = 0;
-  /** The offsets that the updates in the last slot have changed. */
+  /** The offsets that the last update has changed. */
   readonly #lastChanged = new OffsetRanges<true>();
   /** The slots that have a record in the log, and so need a tombstone. */
   readonly #usedSlots = new Set<number>();
@@ -68,7 +68,7 @@ export class SharePartitionLog {
     else this.#usedSlots.add(key.slot);
     // Compaction may have removed the snapshot that this update belongs to. A later snapshot then replaces both.
     if (value === null || this.header === undefined) return;
-    if (key.slot !== this.#nextSlot - 1) this.#lastChanged.clear();
+    this.#lastChanged.clear();
     markChanged(this.#lastChanged, this.header, value);
     this.header = { ...this.header, ...withoutRanges(value) };
     this.#nextSlot = key.slot + 1;
