@@ -3,6 +3,7 @@ import { type Cluster, connect } from '@moldau/client';
 import type { NodeId } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { readAll } from '../chaos/kit/read-all.ts';
+import { moldau } from '../cli/moldau.ts';
 import { until } from '../kit/until.ts';
 import { ChangingCluster } from './changing-cluster.ts';
 
@@ -44,8 +45,13 @@ test('accepted data loss keeps the longest remaining copy, and spares the node t
   await reaches(client, 3, 'down');
 
   await expect(client.admin.decommissionNodes([3, 4])).rejects.toThrow(/last complete copy of web-0/);
-  const unshown = client.admin.decommissionNodes([3, 4], { acceptDataLoss: true, lastCopies: [] });
-  await expect(unshown).rejects.toThrow(/would also give up records of web-0/);
+  const accept = (...words: string[]) =>
+    moldau(['node', 'decommission', '3', '--accept-data-loss', ...words, '--bootstrap', cluster.client(1)]);
+  expect((await accept()).stdout).toMatch(/last complete copy of web-0\n.* --execute --partitions=web-0\n$/);
+  expect(await accept('--execute', '--partitions', 'logs-0')).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/would also give up records of web-0/),
+  });
   const plan = await client.admin.decommissionNodes([3, 4], { acceptDataLoss: true });
   expect(plan.nodes.map(({ lastCopies }) => lastCopies)).toEqual([['web-0'], []]);
   expect(plan.warnings).toEqual([expect.stringMatching(/node 4 is running/)]);

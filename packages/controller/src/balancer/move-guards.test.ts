@@ -110,6 +110,16 @@ describe('a broker that never reports its sizes', () => {
   });
 });
 
+test('the first decommission of an upgraded cluster is checked against the disks too', () => {
+  const harness = new BalancerHarness(2, { 'operations.version.enable': false });
+  harness.assign('web', [1]);
+  harness.diskBytes.set(2, GB);
+  harness.upgrade({ 'operations.version.enable': true });
+  harness.startAll(1, 2);
+  harness.run(1_000);
+  expect(decommission(harness, 1).message).toMatch(/the replicas need 1000 MB/);
+});
+
 test('a lost broker without replicas does not count toward the pause (O4)', () => {
   const harness = new BalancerHarness(3, { 'balancer.mode': 'heal' });
   harness.create('web', { numPartitions: 2 });
