@@ -63,7 +63,11 @@ export function recoveryOutcome(image: ClusterImage, plan: RecoveryPlan | undefi
     recoveryRecord({ quorumId, time, chosen, lost, ...counts, firstProducerId: nextProducerId }),
   ];
   const reports = [
-    warning('the metadata quorum was recovered; the lost nodes must stay off', { quorumId, lost, ...counts }),
+    warning(`the metadata quorum was recovered${plan.isDrill ? ' for a drill' : '; the lost nodes must stay off'}`, {
+      quorumId,
+      lost,
+      ...counts,
+    }),
     ...unclean.map((one) => ({
       ...warning('unclean leader election: acknowledged records may be lost', fieldsOf(one)),
       isUnclean: true,
