@@ -52,7 +52,7 @@ export function verifyParts(freshSeed: string): Part[] {
     part('conformance', `conformance ${transactions} --secure`),
     part('conformance', 'conformance --client quota-tools --quota-seconds 30'),
     part('conformance', 'conformance --client compaction --megabytes 500 --kills 100'),
-    { ...part('handover', 'test:all test/handover/planned-changes'), env: { HANDOVER_ROUNDS: '17' } },
+    { ...part('handover', 'test:all test/handover/planned-changes'), env: { HANDOVER_FULL: '1' } },
     part('mirroring', 'mirroring'),
     part('queues', 'bench queues'),
     part('tiering', 'bench tiering'),

@@ -1,12 +1,15 @@
-// Planned leader changes of every kind on real processes, under continuous writes with acks=1 (P29). Each round makes
-// at least six. `HANDOVER_ROUNDS=17` is the full size, which also holds the pauses to their bound.
+// Planned leader changes of every kind on real processes, under continuous writes with acks=1 (P29).
+// `HANDOVER_FULL=1` makes more than 100 of them, and holds the pauses to their bound. It takes about eight minutes.
 import type { Admin } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { type ConfiguredNode, ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
 import { until } from '../kit/until.ts';
 import { SteadyWrites } from './steady-writes.ts';
 
-const ROUNDS = Number(process.env.HANDOVER_ROUNDS ?? 1);
+const IS_FULL = process.env.HANDOVER_FULL === '1';
+const ROUNDS = IS_FULL ? 5 : 1;
+/** How often a round makes the changes that start no process. */
+const REPEATS = IS_FULL ? 6 : 1;
 const MEDIAN_PAUSE_MAX_MS = 200;
 /** A node that is slow on a loaded machine must not be fenced, because a failover may lose records. */
 const settings = {
@@ -20,7 +23,7 @@ const PAIR = { topic: 'pair', partition: 0 };
 const SINGLE = { topic: 'single', partition: 0 };
 const SPREAD = [0, 1, 2, 3].map((partition) => ({ topic: 'spread', partition }));
 
-test('planned leader changes lose no record with acks=1', { timeout: 180_000 * ROUNDS }, async () => {
+test('planned leader changes lose no record with acks=1', { timeout: 300_000 * ROUNDS }, async () => {
   await using nodes = new ConfiguredNodes();
   const voters = await nodes.voters(settings);
   await startReady(...voters);
@@ -38,7 +41,7 @@ test('planned leader changes lose no record with acks=1', { timeout: 180_000 * R
     const [one, other] = [voters[round % 3]!, voters[(round + 1) % 3]!];
     await reassign(cluster.admin, PAIR, [one.id, other.id]);
     await cluster.admin.electLeaders({ partitions: [PAIR] });
-    for (const [kind, change] of Object.entries(changesOf(cluster.admin, writes, one, other, guest))) {
+    for (const [kind, change] of changesOf(cluster.admin, writes, one, other, guest)) {
       const measured = await writes.measure(change);
       expect(measured.length, `the leader changes of ${kind}`).toBeGreaterThan(0);
       pauses.set(kind, [...(pauses.get(kind) ?? []), ...measured]);
@@ -53,7 +56,9 @@ test('planned leader changes lose no record with acks=1', { timeout: 180_000 * R
   );
   process.stdout.write(`${rows.join('\n')}\n${lost} of ${writes.acknowledged} acknowledged records are lost\n`);
   expect({ lost, failures: writes.failures }).toEqual({ lost: 0, failures: [] });
-  if (ROUNDS > 1) expect(median(all)).toBeLessThan(MEDIAN_PAUSE_MAX_MS);
+  if (!IS_FULL) return;
+  expect(all.length).toBeGreaterThanOrEqual(100);
+  expect(median(all)).toBeLessThan(MEDIAN_PAUSE_MAX_MS);
 });
 
 /** The changes of one round, in order. At its start, `one` leads `pair` and `other` follows. */
@@ -63,10 +68,10 @@ function changesOf(
   one: ConfiguredNode,
   other: ConfiguredNode,
   guest: ConfiguredNode,
-): Record<string, () => Promise<unknown>> {
+): [kind: string, change: () => Promise<unknown>][] {
   const pairIsLedBy = ({ id }: ConfiguredNode) =>
     until(`node ${id} leads`, async () => (await writes.leaders())[0] === id);
-  return {
+  const quick = Object.entries({
     maintenance: async () => {
       await admin.requestMaintenance(one.id);
       await pairIsLedBy(other);
@@ -76,14 +81,18 @@ function changesOf(
       expect(await admin.electLeaders({ partitions: [PAIR] })).toMatchObject([{ error: undefined }]);
       await pairIsLedBy(one);
     },
+    reassignment: async () => reassign(admin, SINGLE, [(await writes.leaders())[1] === one.id ? other.id : one.id]),
+  });
+  const slow = Object.entries({
     shutdown: async () => {
       await one.end('SIGINT');
       await startReady(one);
     },
-    reassignment: async () => reassign(admin, SINGLE, [(await writes.leaders())[1] === one.id ? other.id : one.id]),
-    balancer: async () => {
+    // The balancer waits a minute before it fills a new broker, so the short form does that by hand.
+    [IS_FULL ? 'balancer' : 'reassignment']: async () => {
       await startReady(guest);
-      await until('the balancer has filled the new broker', async () => (await writes.leaders()).includes(guest.id));
+      if (!IS_FULL) await reassign(admin, SINGLE, [guest.id]);
+      await until('the new broker leads', async () => (await writes.leaders()).includes(guest.id));
     },
     decommission: async () => {
       await admin.decommissionNodes([guest.id]);
@@ -92,7 +101,8 @@ function changesOf(
         async () => !(await admin.metadata()).brokers.some(({ id }) => id === guest.id),
       );
     },
-  };
+  });
+  return [...Array.from({ length: REPEATS }, () => quick).flat(), ...slow];
 }
 
 async function reassign(admin: Admin, partition: typeof PAIR, replicas: number[]): Promise<void> {
