@@ -78,7 +78,7 @@ test('the command and the console show who holds a record, and a redrive brings 
 });
 
 test.concurrent.each(['groups delete NAME', 'queues delete-offsets NAME --topic NAME'])(
-  '%s drops waiting dead letters only if it is told to',
+  '%s drops waiting dead letters only with its flag',
   async (command) => {
     const name = `owing-${command.split(' ')[0]}`;
     await create(name);

@@ -1,4 +1,4 @@
-// A broker writes dead letters without an ACL, so whoever directs them must have the permissions.
+// A broker writes dead letters without an ACL, so the principal that directs them must have the permissions.
 import type { Cluster, NewAcl } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';

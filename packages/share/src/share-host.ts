@@ -37,7 +37,7 @@ export interface ShareHost {
 export interface ShareCoordinators {
   /** False until the cluster has `__consumer_offsets`, and so before its first group. */
   exist(): boolean;
-  /** Asks this broker's coordinator for a group's topics. `done` receives undefined if it cannot tell. */
+  /** Queries this broker's coordinator for a group's topics. `done` receives undefined if that fails. */
   topicsOf(groupId: string, done: (topics: readonly TopicId[] | undefined) => void): void;
   /** The broker that coordinates the group, or NO_LEADER. */
   coordinatorOf(groupId: string): NodeId;

@@ -2,7 +2,7 @@ import type { DeadlineScheduler, Instant } from '@moldau/core';
 import type { RequestContext } from './api-handler.ts';
 
 const PAUSE_MS = 100;
-const PATIENCE_MS = 3000;
+const TIMEOUT_MS = 3000;
 
 /**
  * Calls `attempt`, for an obstacle that usually ends within moments. Its `again` schedules another call and returns
@@ -13,7 +13,7 @@ export function retryBriefly(
   context: Pick<RequestContext, 'guard'>,
   attempt: (again: () => boolean) => void,
 ): void {
-  const end = scheduler.now() + PATIENCE_MS;
+  const end = scheduler.now() + TIMEOUT_MS;
   const again = () => {
     if (scheduler.now() >= end) return false;
     scheduler.at((scheduler.now() + PAUSE_MS) as Instant, { expired: context.guard(() => attempt(again)) });

@@ -71,7 +71,7 @@ export async function findMissingPermissions(
   const lines = needed.map(async ([word, operation, resourceType, resourceName]) => {
     const isAllowed = await admin.isAllowed({ operation, resourceType, resourceName }).catch((error: MoldauError) => {
       if (error.error !== 'UNSUPPORTED_VERSION') throw error;
-      return true; // An older broker cannot tell. The redrive then stops at its first denied record.
+      return true; // An older broker lacks the call. The redrive then stops at its first denied record.
     });
     return isAllowed ? [] : [`the redrive needs ${word} on ${resourceType} '${resourceName}'; nothing was sent`];
   });

@@ -1,4 +1,4 @@
-// A broker writes dead letters without an ACL. So whoever directs them needs the permissions to copy them by hand.
+// A broker writes dead letters without an ACL. So directing them needs the permissions to copy them by hand.
 import { groupOwnSettings, parseSetting } from '@moldau/core';
 import { AclResource, type Denial, Operation } from '@moldau/security';
 import { ResourceType } from '../configuration-image.ts';
