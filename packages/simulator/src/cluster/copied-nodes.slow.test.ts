@@ -80,7 +80,7 @@ test('neither does a marked copy, nor one whose version stored no address', asyn
   await mark(nodes, 'x', restoredRows);
   await mark(nodes, 'y', () => [['node/peer-address', undefined]]);
   for (const name of ['x', 'y']) nodes.start(name, listed(name, COPIES));
-  await nodes.until('both have refused', () => nodes.logged.filter((line) => line.includes('is a copy')).length === 2);
+  await nodes.until('both have failed', () => nodes.logged.filter((line) => line.includes('is a copy')).length === 2);
 });
 
 test('a drill never dials the original, also when it restarts, loses a node or gains an empty one', async () => {
@@ -88,7 +88,7 @@ test('a drill never dials the original, also when it restarts, loses a node or g
     const links = vi.spyOn(nodes.network, 'link');
     for (const name of ['x', 'y']) await mark(nodes, name, drillRows);
     nodes.start('y', listed('y', ['a', 'y', 'z']));
-    await nodes.until('it refuses', () => nodes.logged.some((line) => line.includes(`a:${PEER_PORT} of the original`)));
+    await nodes.until('it fails to start', () => nodes.logged.some((line) => line.includes(`a:${PEER_PORT} of the original`)));
     for (const name of ['x', 'y']) nodes.start(name, listed(name, COPIES));
     await nodes.pass(1000);
     await nodes.onMachine('operator', async (ports) => {
