@@ -27,7 +27,7 @@ export function verifyParts(freshSeed: string): Part[] {
   return [
     {
       ...part('tests', 'test:all --testTimeout=3600000'),
-      env: { ...fullCounts, CLI_PROCESSES: '1', CHART_NODES: '1' },
+      env: { ...fullCounts, CLI_PROCESSES: '1', CHART_NODES: '1', DELETED_OBJECTS: '1000000' },
     },
     part('sim', 'sim --seeds 1000 --start 1 --hashes test/simulation/hashes.json'),
     part('sim', `sim --seeds 100 --start ${freshSeed}`),

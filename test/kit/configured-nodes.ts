@@ -60,10 +60,10 @@ export class ConfiguredNode {
   }
 
   /** Resolves when the process has opened its directory and serves its peer port, or has exited. */
-  async start(program = PROGRAM, options: readonly string[] = []): Promise<void> {
+  async start(program = PROGRAM, options: readonly string[] = [], nodeFlags: readonly string[] = []): Promise<void> {
     const output = openSync(`${this.dir}.log`, 'a');
     const before = this.log.length;
-    this.#child = spawn(process.execPath, [program, this.file, ...options], {
+    this.#child = spawn(process.execPath, [...nodeFlags, program, this.file, ...options], {
       env: ENVIRONMENT,
       stdio: ['ignore', output, output],
     });

@@ -64,6 +64,12 @@ test('an operator sees uploads, a missing mount and a corrupt object', async () 
     code: 1,
     stdout: expect.stringContaining(`web-0: ${key} is corrupt`),
   });
+
+  await tiered.cluster.kill(3);
+  expect(await tiered.run('storage status')).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('broker 3 does not respond'),
+  });
 });
 
 test('a new cluster restores a topic for a drill, and purges its prefix afterwards', async () => {

@@ -10,6 +10,7 @@ import { expect, test } from 'vitest';
 import { Scheduler } from '../../packages/simulator/src/kernel/scheduler.ts';
 import { SeededRandom } from '../../packages/simulator/src/kernel/seeded-random.ts';
 import { SimulatedStore } from '../../packages/simulator/src/store/simulated-store.ts';
+import { MemoryS3 } from './kit/memory-s3.ts';
 import { openStore, s3Settings } from './kit/s3-settings.ts';
 import { expectContract } from './kit/store-contract.ts';
 
@@ -47,6 +48,12 @@ test('the simulated store keeps the contract', async () => {
     isDone = true;
   });
   await Promise.all([checked, scheduler.runUntil(60_000, () => isDone)]);
+});
+
+test('the S3 server of the tests keeps the contract', async () => {
+  await using s3 = await MemoryS3.start();
+  await using store = openStore(s3Settings(s3.endpoint));
+  await expectContract(store, 20);
 });
 
 test('a directory keeps the contract, and keeps no empty folders', async () => {

@@ -119,7 +119,7 @@ export interface CheckedPartition {
 
 /** An object that differs from what a manifest says. */
 export interface ObjectProblem {
-  /** No manifest names an `orphan`. That is normal during an upload, and the leader deletes the others by itself. */
+  /** No manifest names an `orphan`. That is normal during an upload, and the leader deletes the others, except those that a take-over did not restore. */
   readonly kind: 'missing' | 'corrupt' | 'orphan';
   /** The object's key, relative to the store's URL. */
   readonly key: string;

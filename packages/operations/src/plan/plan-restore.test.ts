@@ -53,6 +53,17 @@ test('a drill of the prefix that a topic had before a recovery does not stand fo
   expect(summary(planFullRestore([before, stored('2', 'web'), own('web')], TAKE_OVER))).toEqual([[], ['web']]);
 });
 
+test('a repeated take-over succeeds although the topic borrows a prefix with later records, which it names', () => {
+  const backup = stored('1', 'web', { use: 'borrowed', usedBy: 'web', borrowedBy: ['web'], hasLaterRecords: true });
+  for (const taken of [
+    stored('2', 'web', { use: 'inherited', usedBy: 'web' }),
+    own('web', { formerClusterId: 'lost' }),
+  ]) {
+    const plan = planFullRestore([backup, taken], TAKE_OVER);
+    expect([summary(plan), plan.warnings]).toEqual([[[], []], [expect.stringContaining("'web' was restored before")]]);
+  }
+});
+
 test('a topic that another cluster has taken over is restored from that cluster only', () => {
   const topics = [stored('1', 'web', { supersededBy: '2' }), stored('2', 'web', { clusterId: 'second' })];
   expect(summary(planFullRestore(topics, TAKE_OVER))).toEqual([[], ['web']]);

@@ -128,9 +128,10 @@ function decide(
 ): Partial<RestorePlan> {
   const first = namesakes[0]!;
   const { name } = first;
-  const source = namesakes.find(({ use, borrowedBy }) => use === 'inherited' || borrowedBy.includes(name));
-  if (source?.use === 'borrowed' && source.hasLaterRecords && takeOver) {
-    const reason = `this cluster has restored it before, and the store has later records; if that was a drill, delete the topic and repeat the command`;
+  const source =
+    namesakes.find(({ use }) => use === 'inherited') ?? namesakes.find(({ borrowedBy }) => borrowedBy.includes(name));
+  if (source?.use === 'borrowed' && source.hasLaterRecords && takeOver && !wasTakenOver) {
+    const reason = `this cluster has restored it before, and the store has later records; if that was a drill, delete it and repeat the command, or else run ${restoreCommand(source)} --as NAME`;
     return { leftOut: [omit(source, 'TOPIC_ALREADY_EXISTS', reason)] };
   }
   if (source !== undefined || wasTakenOver) {

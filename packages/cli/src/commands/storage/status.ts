@@ -22,6 +22,9 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const status = await cluster.admin.storage.status();
   const { brokers, topics, pendingDeletions } = status;
   const { problems, warnings } = storageFindings(status);
+  for (const { id, state } of brokers)
+    if (state === 'unknown')
+      problems.push(`broker ${id} does not respond, so it is unknown whether it reaches the store`);
   if (args.json) printJson(status);
   else {
     printTable([['broker', 'store', 'state', 'to upload', 'waiting for', 'disk full in'], ...brokers.map(brokerRow)]);
