@@ -1,7 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
 const handover = 'replication/src/leader/handover.ts';
-const scenarios = 'simulator/src/cluster/handover.slow.test.ts';
 
 /** Bugs in planned leader changes. */
 export const handoverMutants: readonly Mutant[] = [
@@ -9,7 +8,7 @@ export const handoverMutants: readonly Mutant[] = [
     id: 470,
     name: 'a leader proposes a successor that has not reached the log end',
     edits: [{ file: handover, from: 'role.position(id) >= this.#goal', to: 'role.position(id) >= 0' }],
-    test: scenarios,
+    test: 'simulator/src/cluster/handover.slow.test.ts',
   },
   {
     id: 471,
@@ -27,6 +26,6 @@ export const handoverMutants: readonly Mutant[] = [
         to: '',
       },
     ],
-    test: scenarios,
+    test: 'controller/src/partitions/wanted-handovers.test.ts',
   },
 ];
