@@ -5,6 +5,8 @@ import { type Outcome, runScenario } from './run-scenario.ts';
 import { scenarios } from './scenarios.ts';
 
 const SEEDS = 1_000_000;
+/** How long the timers of closed clients may take to run out. */
+const EXIT_WITHIN_MS = 10_000;
 
 const { only, quick, rounds, seconds, seed, port } = commandLine('chaos', {
   only: {
@@ -45,4 +47,9 @@ process.stdout.write(
   `${count('passed')} passed, ${count('failed')} failed, ${count('skipped')} skipped, ${count('unknown')} unknown\n`,
 );
 // A run in which every scenario was skipped proves nothing, so it fails.
-process.exit(count('passed') > 0 && count('failed') + count('unknown') === 0 ? 0 : 1);
+if (count('passed') === 0 || count('failed') + count('unknown') > 0) process.exit(1);
+// The scenarios' clients ran in this process, which must now end by itself.
+setTimeout(() => {
+  process.stdout.write(`failed  the process is kept alive by ${process.getActiveResourcesInfo().join(', ')}\n`);
+  process.exit(1);
+}, EXIT_WITHIN_MS).unref();

@@ -1,9 +1,13 @@
 import { existsSync } from 'node:fs';
+import { ConfiguredNodes } from '../kit/configured-nodes.ts';
 import { Skipped } from '../kit/skipped.ts';
+import { checkLeaks, liveSockets } from './kit/leaks.ts';
 import { Machines } from './kit/machines.ts';
 import { RealCluster } from './kit/real-cluster.ts';
 import { ServerProcesses } from './kit/server-processes.ts';
 import { type Scenario, type ScenarioContext, Unknown } from './scenario.ts';
+
+type Cluster = RealCluster | Machines | ServerProcesses | ConfiguredNodes;
 
 const SIGNALS = ['SIGINT', 'SIGTERM'];
 const EXIT_INTERRUPTED = 130;
@@ -24,9 +28,9 @@ export interface Outcome {
 
 /** Runs one scenario and stops its clusters. The files of a failed scenario are kept for inspection. */
 export async function runScenario(scenario: Scenario, { port, ...options }: RunOptions): Promise<Outcome> {
-  const clusters: (RealCluster | Machines | ServerProcesses)[] = [];
+  const clusters: Cluster[] = [];
   let isInterrupted = false;
-  const added = <Made extends RealCluster | Machines | ServerProcesses>(make: () => Made): Made => {
+  const added = <Made extends Cluster>(make: () => Made): Made => {
     if (isInterrupted) throw new Error('interrupted');
     const cluster = make();
     clusters.push(cluster);
@@ -43,6 +47,7 @@ export async function runScenario(scenario: Scenario, { port, ...options }: RunO
     servers(namespaces) {
       return added(() => new ServerProcesses(port, namespaces));
     },
+    nodes: () => added(() => new ConfiguredNodes()),
     log: (line) => void process.stdout.write(`  ${line}\n`),
   };
   const interrupted = async () => {
@@ -53,7 +58,9 @@ export async function runScenario(scenario: Scenario, { port, ...options }: RunO
   for (const signal of SIGNALS) process.on(signal, interrupted);
   let outcome: Outcome;
   try {
+    const liveBefore = liveSockets();
     outcome = { result: 'passed', summary: await scenario.run(context) };
+    await checkLeaks(clusters, liveBefore);
   } catch (error) {
     const { message } = error as Error;
     if (error instanceof Skipped) outcome = { result: 'skipped', summary: message };

@@ -1,3 +1,4 @@
+import type { ConfiguredNodes } from '../kit/configured-nodes.ts';
 import type { Layout } from './kit/machine.ts';
 import type { Machines } from './kit/machines.ts';
 import type { RealCluster, RealClusterOptions } from './kit/real-cluster.ts';
@@ -19,6 +20,8 @@ export interface ScenarioContext {
   machines(settings: readonly string[], layout?: Layout): Machines;
   /** Creates a set of `moldau server` processes, on loopback ports or on this many machines with an address each. */
   servers(namespaces?: number): ServerProcesses;
+  /** Creates a set of nodes that each have a properties file and free ports. */
+  nodes(): ConfiguredNodes;
   /** Prints a line while the scenario runs. */
   log(line: string): void;
 }

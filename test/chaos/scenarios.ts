@@ -24,6 +24,7 @@ import { nodesDecommissioned } from './scenarios/nodes-decommissioned.ts';
 import { nodesRestarted } from './scenarios/nodes-restarted.ts';
 import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
 import { quorumMigrated, quorumMigratedKraft1 } from './scenarios/quorum-migrated.ts';
+import { restartedAtOnce } from './scenarios/restarted-at-once.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
 import { lastBrokerRejects, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
@@ -47,6 +48,7 @@ export const scenarios: readonly Scenario[] = [
   leadersMoved,
   nodeMoved,
   nodesRestarted,
+  restartedAtOnce,
   nodesDecommissioned,
   clusterGrown,
   joinedAcrossMachines,

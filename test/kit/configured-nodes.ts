@@ -113,12 +113,25 @@ export class ConfiguredNodes implements AsyncDisposable {
     return client;
   }
 
+  get pids(): number[] {
+    return this.#nodes.filter(({ isRunning }) => isRunning).map(({ pid }) => pid);
+  }
+
+  async closeClients(): Promise<void> {
+    await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
+  }
+
   /** `KEEP_NODES=1` keeps the directories and the logs. */
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#clients.map((client) => client.close({ timeoutMs: 0 })));
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close({ keep: false });
+  }
+
+  /** Stops all clients and nodes. With `keep`, the directory stays for inspection. */
+  async close({ keep }: { readonly keep: boolean }): Promise<void> {
+    await this.closeClients();
     await this.#killAll();
     process.off('exit', this.#killAll);
-    if (process.env.KEEP_NODES === undefined) rmSync(this.directory, { recursive: true, force: true });
+    if (!keep && process.env.KEEP_NODES === undefined) rmSync(this.directory, { recursive: true, force: true });
   }
 
   #add(id: number, ports: readonly number[]): ConfiguredNode {

@@ -75,6 +75,10 @@ export class Machine {
     return `${this.network.address(this.id)}:${CLIENT_PORT}`;
   }
 
+  get pid(): number | undefined {
+    return this.#process?.pid;
+  }
+
   get isRunning(): boolean {
     return this.#process !== undefined;
   }

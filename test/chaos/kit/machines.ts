@@ -80,9 +80,17 @@ export class Machines {
     return client;
   }
 
+  get pids(): number[] {
+    return this.#all.flatMap(({ pid }) => pid ?? []);
+  }
+
+  async closeClients(): Promise<void> {
+    await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
+  }
+
   /** Stops all clients and nodes. With `keep`, the directory stays for inspection. */
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
-    await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
+    await this.closeClients();
     await Promise.all(this.#all.map((machine) => machine.close()));
     if (keep) this.#smallDisk?.keep();
     else this.#smallDisk?.remove();

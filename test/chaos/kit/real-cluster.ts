@@ -150,9 +150,17 @@ export class RealCluster {
     return readFileSync(`${this.node(id).dir}.log`, 'utf8');
   }
 
+  get pids(): number[] {
+    return this.nodes.flatMap(({ pid }) => pid ?? []);
+  }
+
+  async closeClients(): Promise<void> {
+    await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
+  }
+
   /** Stops all clients and nodes. With `keep`, the directory stays for inspection. */
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
-    await Promise.all(this.#clients.map((client) => client.close({ timeoutMs: 0 })));
+    await this.closeClients();
     await this.killRemaining();
     if (!keep) rmSync(this.directory, { recursive: true, force: true });
   }

@@ -129,9 +129,17 @@ export class ServerProcesses {
       rmSync(path, { recursive: true, force: true });
   }
 
+  get pids(): number[] {
+    return Array.from(this.#running.values(), ({ child }) => child.pid!);
+  }
+
+  async closeClients(): Promise<void> {
+    await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
+  }
+
   /** Stops all clients and nodes. With `keep`, the directory stays for inspection. */
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
-    await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
+    await this.closeClients();
     await this.kill(...this.#running.keys());
     this.#network?.remove();
     if (!keep) rmSync(this.directory, { recursive: true, force: true });

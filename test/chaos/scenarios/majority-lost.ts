@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '@moldau/client';
 import { Errors } from '@moldau/core';
 import { runAsProcess } from '../../cli/moldau.ts';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../../kit/configured-nodes.ts';
+import { type ConfiguredNode, startReady } from '../../kit/configured-nodes.ts';
 import { KafkaConversation } from '../../kit/kafka-conversation.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until } from '../../kit/until.ts';
@@ -23,7 +23,7 @@ const QUICK = { storedBytes: 10e6 };
 export const majorityLost: Scenario = {
   name: 'majority-lost',
   async run(context) {
-    await using nodes = new ConfiguredNodes();
+    const nodes = context.nodes();
     const [survivor, ...lost] = await nodes.voters(SETTINGS);
     await startReady(survivor, ...lost);
     const client = await nodes.connect([survivor]);
@@ -69,7 +69,7 @@ export const majorityLost: Scenario = {
 export const backupsRestored: Scenario = {
   name: 'backups-restored',
   async run(context) {
-    await using nodes = new ConfiguredNodes();
+    const nodes = context.nodes();
     const all = await nodes.voters(SETTINGS);
     await startReady(...all);
     const client = await nodes.connect(all);
