@@ -10,6 +10,8 @@ import {
   producerIdOf,
 } from '@moldau/records';
 
+const MARKER = 'the marker of producer';
+
 /** The latest record of a key, or the latest marker of a producer. */
 interface LastValue {
   readonly offset: Offset;
@@ -37,12 +39,16 @@ export class LastValues {
     }
     if (decodeControlRecord(whole)?.type === 'commit') for (const each of data) this.#take(each);
     this.#open.delete(id);
-    this.#last.set(`the marker of producer ${id}`, { offset: lastOffset(whole), value: undefined });
+    this.#last.set(`${MARKER} ${id}`, { offset: lastOffset(whole), value: undefined });
   }
 
-  /** Describes the first value that `other` lacks or that differs there. */
-  missingIn(other: LastValues): string | undefined {
+  /**
+   * Describes the first value that `other` lacks or that differs there. Markers below `producersFrom` are those of a
+   * mirror's source. A promoted log has forgotten their producers (MI6), so their last marker expires like any other.
+   */
+  missingIn(other: LastValues, producersFrom = 0): string | undefined {
     for (const [key, { offset, value }] of this.#last) {
+      if (offset < producersFrom && key.startsWith(MARKER)) continue;
       const found = other.#last.get(key);
       if (found === undefined ? value === undefined : found.offset === offset && found.value === value) continue;
       return `${key} was last written at offset ${offset}, but its latest offset in this log is ${found?.offset ?? 'none'}`;

@@ -40,7 +40,8 @@ export class NewestValuesStay implements PartitionCheck {
     const batches = storedBatches(machine, directory);
     for (let at = 0; at < batches.length; at += batchBytes(batches, at))
       if (nextOffset(batches, at) <= this.#committedTo) left.add(batches, at);
-    const missing = this.#newest.missingIn(left);
+    const { promotion } = memory.producers;
+    const missing = this.#newest.missingIn(left, promotion && (promotion.producersFrom ?? this.#committedTo));
     return missing && `${directory} of node ${node}: ${missing}`;
   }
 }
