@@ -546,7 +546,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     invokeCallback(() => this.emit('error', error, records.length), error, undefined, undefined);
   }
 
-  /** `flush` and `close` resolve although records have failed, so nothing else would tell the application. */
+  /** `flush` and `close` resolve although records have failed, so nothing else would notify the application. */
   #warnIfUnnoticed(topic: string, error: MoldauError): void {
     if (this.#hasWarned || this.#ports.log !== undefined || this.listenerCount('error') > 0) return;
     this.#hasWarned = true;

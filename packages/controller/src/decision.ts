@@ -22,7 +22,7 @@ export type ControllerEffect<Response> =
     }
   | Report;
 
-/** Asks a broker to hand over leaderships. */
+/** Requests that a broker hand over leaderships. */
 export interface HandOverEffect {
   readonly type: 'hand-over';
   readonly leader: NodeId;

@@ -52,7 +52,7 @@ export async function readShareGroup(
     if (!(error instanceof KafkaClientError) || error.retriable || error.kind === 'closed') throw error;
     return error;
   });
-  // A leader stores the start with the first acknowledgement. Until then, only `earliest` tells where the group began.
+  // A leader stores the start with the first acknowledgement. Until then, only `earliest` shows where the group began.
   const reset = configs instanceof KafkaClientError ? undefined : configs.effective.get('share.auto.offset.reset');
   const unset = all.filter(({ offset }) => offset < 0);
   const logStarts = await listOffsets(client, unset, EARLIEST);

@@ -39,7 +39,7 @@ export function supersede(image: ClusterImage, id: NodeId, directoryIds: readonl
   return [changeGoals(image, id, { supersededDirectoryIds: [...all].slice(-SUPERSEDED_MAX) })];
 }
 
-/** Tells an operator how to deal with a superseded directory. */
+/** The advice for an operator about a superseded directory. */
 export function supersededAdvice(id: number): string {
   return `if its data is not needed, stop it; to go back to it, stop the other node ${id} and run: moldau node recommission ${id} --superseded`;
 }

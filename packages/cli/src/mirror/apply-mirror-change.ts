@@ -27,7 +27,7 @@ export async function applyMirrorChange(args: MirrorArguments, done: string, cha
   if (deleted !== undefined) printNotice(`warning: ${deleted}`);
   const isComplete = await deleteLocalOffsets(cluster, local, plan);
   if (args.wait) await awaitCopy(cluster, name);
-  // A change of the rate or the credentials does not ask for the topics again.
+  // A change of the rate or the credentials does not select the topics again.
   const selectsTopics = args.topics !== undefined || args.exclude !== undefined || adopt || args.wait;
   return isComplete && !(selectsTopics && skipped.length > 0) ? 0 : Exit.failed;
 }

@@ -292,7 +292,7 @@ export class TransactionalRun implements Run {
     return true;
   }
 
-  /** The transaction may still commit, so only the group coordinator can tell where a later run must continue. */
+  /** The transaction may still commit, so only the group coordinator knows where a later run must continue. */
   #giveUpTransaction(): void {
     this.#session.leaveSilently();
     const what = `the outcome of the last transaction of ${this.#options.transactionalId} is unknown, because the run has ended before the brokers responded`;

@@ -11,7 +11,7 @@ export interface HandedOver {
   readonly memberId: string;
   /** The consumer's member epoch, which the coordinator uses for fencing. */
   readonly memberEpoch: number;
-  /** The offset of the next record to read in each partition. `topicId` tells the topic from a later one of its name. */
+  /** The offset of the next record to read in each partition. `topicId` distinguishes the topic from a later one of its name. */
   readonly offsets: readonly (TopicPartition & {
     readonly offset: number;
     readonly leaderEpoch?: number;

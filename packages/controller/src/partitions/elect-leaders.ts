@@ -34,23 +34,24 @@ export function electLeaders(
   }
   const outcomes: Outcome[] = [];
   const waiting: PartitionRegistration[] = [];
-  const asked = new Set(awaited?.map(keyOf));
+  const requested = new Set(awaited?.map(keyOf));
   const elect: Elect = (partition) => {
     const [errorCode, outcome] = electOne(partition, electionType === UNCLEAN, control, now);
     if (outcome === undefined) {
       // The preferred replica has joined the ISR during the wait, after this request had found it unavailable.
-      if (awaited !== undefined && !asked.has(keyOf(partition))) return resultOf(errorCode);
+      if (awaited !== undefined && !requested.has(keyOf(partition))) return resultOf(errorCode);
       waiting.push(partition);
       return { errorCode: Errors.REQUEST_TIMED_OUT, errorMessage: notHandedOver(partition) };
     }
     if (outcome !== NO_OUTCOME) outcomes.push(outcome);
-    const hasHandedOver = errorCode === Errors.ELECTION_NOT_NEEDED && asked.size > 0 && asked.has(keyOf(partition));
+    const hasHandedOver =
+      errorCode === Errors.ELECTION_NOT_NEEDED && requested.size > 0 && requested.has(keyOf(partition));
     return resultOf(hasHandedOver ? Errors.NONE : errorCode);
   };
   const replicaElectionResults =
     topicPartitions === null ? electAll(image, elect) : electNamed(topicPartitions, image, elect);
   if (waiting.length > 0 && awaited === undefined) return afterHandovers(waiting, request);
-  for (const partition of waiting) control.handovers.dropWish(partition);
+  for (const partition of waiting) control.handovers.dropIntent(partition);
   const response = { throttleTimeMs: 0, errorCode: Errors.NONE, replicaElectionResults };
   const { records, reports } = joinAll(outcomes);
   const everywhere = records.length > 0 || awaited !== undefined;

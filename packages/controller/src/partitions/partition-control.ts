@@ -76,14 +76,14 @@ export class PartitionControl {
   /** Moves the leadership to this in-sync replica. Returns undefined if the leader must hand over first (P29). */
   moveLeader(partition: PartitionRegistration, to: NodeId, now: Instant): Outcome | undefined {
     if (!this.handovers.isUsedBy(partition.leader)) return this.electSuccessor(partition, to, now);
-    this.handovers.wish(partition, { to }, now);
+    this.handovers.intend(partition, { to }, now);
     return undefined;
   }
 
-  /** Whether this assignment must wait, because it drops a leader that must hand over first. It is then asked to. */
+  /** Whether this assignment must wait, because it drops a leader that must hand over first. That is then requested. */
   awaitsHandover(partition: PartitionRegistration, { replicas }: Assignment, now: Instant): boolean {
     if (replicas.includes(partition.leader) || !this.handovers.isUsedBy(partition.leader)) return false;
-    this.handovers.wish(partition, { staying: replicas }, now);
+    this.handovers.intend(partition, { staying: replicas }, now);
     return true;
   }
 
@@ -99,7 +99,7 @@ export class PartitionControl {
     return this.resolve(partition, update, this.available, now);
   }
 
-  /** Asks leaders to hand over, and replaces those that cannot. */
+  /** Requests handovers, and replaces the leaders that cannot make one. */
   readonly handoverTask: PeriodicTask = {
     due: () => this.handovers.due(),
     run: (now): Decision => this.handovers.run(now, (partition) => this.electSuccessor(partition, undefined, now)),

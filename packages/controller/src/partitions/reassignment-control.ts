@@ -57,7 +57,7 @@ export function alterPartitionReassignments(
     }),
   }));
   if (waiting.length > 0 && !hasWaited) return afterHandovers(waiting, request);
-  for (const partition of waiting) control.handovers.dropWish(partition);
+  for (const partition of waiting) control.handovers.dropIntent(partition);
   const header = { throttleTimeMs: 0, allowReplicationFactorChange, errorCode: Errors.NONE, errorMessage: null };
   return respond({ ...header, responses }, joinAll(outcomes), { everywhere: true });
 }

@@ -46,7 +46,7 @@ test('a new controller continues a reassignment that waits for its leader, and c
   expect(harness.partition()).toMatchObject({ leader: 2, leaderEpoch: 1, replicas: [3, 2], removing: [] });
 });
 
-test('a controller rejects a successor that it did not ask for', () => {
+test('a controller rejects a successor that it did not request', () => {
   const harness = started();
   reassign(harness, [2, 1, 3]);
   harness.call('electLeaders', { electionType: 0, topicPartitions: null, timeoutMs: 1_000 });
@@ -76,7 +76,7 @@ test('a broker that fails during its shutdown is replaced at once', () => {
   expect(harness.partition()).toMatchObject({ leader: 2, isr: ids(2, 3) });
 });
 
-test('a shutdown asks for many partitions in parts, and moves the rest at its deadline', () => {
+test('a shutdown requests the handover of many partitions in parts, and moves the rest at its deadline', () => {
   const harness = started(2500);
   harness.heartbeat(1, { wantShutDown: true });
   expect(requests(harness).map(({ request }) => request.partitions.length)).toEqual([1000, 1000, 500]);

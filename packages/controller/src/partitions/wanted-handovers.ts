@@ -14,8 +14,8 @@ import { keyOf } from './leaderless-partitions.ts';
 import { inElectionOrder } from './partition-change.ts';
 import { completedReassignment } from './reassignment.ts';
 
-/** How long a wish is pursued. The balancer renews its wishes, and an operator's request fails by then. */
-const WISH_MS = 10 * SECOND;
+/** How long an intent is pursued. The balancer renews its intents, and an operator's request fails by then. */
+const INTENT_MS = 10 * SECOND;
 /** After this time, the remaining leaderships of a broker that shuts down move without a handover. */
 const SHUTDOWN_MS = 2 * SECOND;
 /** The time between two requests for one partition, as a multiple of the time for which one may hold its writes. */
@@ -24,7 +24,7 @@ const RETRY_FACTOR = 4;
 const DECISION_MAX = 1_000;
 
 /** A leader change that the image does not show, so that a controller failover forgets it. */
-export type Wish =
+export type Intent =
   /** This replica should lead, unless it avoids leadership by then. */
   | { readonly to: NodeId }
   /** The leader is about to lose its replica, and one of these should lead. */
@@ -32,8 +32,8 @@ export type Wish =
 
 interface Wanted {
   partition: PartitionRegistration;
-  wish: (Wish & { readonly until: Instant }) | undefined;
-  /** When the leader is asked next. */
+  intent: (Intent & { readonly until: Instant }) | undefined;
+  /** When the leader gets the next request. */
   due: Instant;
   /** Set once the leader is known to shut down. */
   deadline: Instant | undefined;
@@ -47,7 +47,7 @@ export function afterHandovers<Response>(
   partitions: readonly PartitionRegistration[],
   request: { readonly timeoutMs: number },
 ): Decision<Response> {
-  const timeoutMs = request.timeoutMs > 0 ? Math.min(request.timeoutMs * TIMEOUT_SHARE, WISH_MS) : WISH_MS;
+  const timeoutMs = request.timeoutMs > 0 ? Math.min(request.timeoutMs * TIMEOUT_SHARE, INTENT_MS) : INTENT_MS;
   return { records: [], whenCommitted: [{ type: 'await-handovers', partitions, timeoutMs }] };
 }
 
@@ -57,7 +57,7 @@ export function notHandedOver({ leader }: PartitionRegistration): string {
 }
 
 /**
- * The planned leader changes that wait for their leaders (P29). The controller asks each leader to hand over, until that
+ * The planned leader changes that wait for their leaders (P29). The controller sends each leader requests, until that
  * proposes its successor with AlterPartition. This is soft state. Shutdowns and reassignments follow from the image, so
  * a new controller continues them.
  */
@@ -90,26 +90,31 @@ export class WantedHandovers {
     return broker?.shuttingDown === true && !broker.fenced;
   }
 
-  /** Adds a wish, or renews it. */
-  wish(partition: PartitionRegistration, wish: Wish, now: Instant): void {
-    this.#track(partition, now).wish = { ...wish, until: (now + WISH_MS) as Instant };
+  /** Adds an intent, or renews it. */
+  intend(partition: PartitionRegistration, intent: Intent, now: Instant): void {
+    this.#track(partition, now).intent = { ...intent, until: (now + INTENT_MS) as Instant };
   }
 
-  /** Drops the partition's wish. A proposal for it is then rejected. */
-  dropWish(partition: PartitionRegistration): void {
+  /** Drops the partition's intent. A proposal for it is then rejected. */
+  dropIntent(partition: PartitionRegistration): void {
     const wanted = this.#wanted.get(keyOf(partition));
-    if (wanted !== undefined) wanted.wish = undefined;
+    if (wanted !== undefined) wanted.intent = undefined;
   }
 
-  /** Looks at this partition in the next run, unless its leader was asked recently. */
+  /** Looks at this partition in the next run, unless its leader has just had a request. */
   #track(partition: PartitionRegistration, now: Instant): Wanted {
-    const wanted = this.#wanted.get(keyOf(partition)) ?? { partition, wish: undefined, due: now, deadline: undefined };
+    const wanted = this.#wanted.get(keyOf(partition)) ?? {
+      partition,
+      intent: undefined,
+      due: now,
+      deadline: undefined,
+    };
     this.#wanted.set(keyOf(partition), wanted);
     this.#wakeAt(wanted.due);
     return wanted;
   }
 
-  /** Has the leader asked in the next run. */
+  /** Sends the leader a request in the next run. */
   hurry(partition: PartitionRegistration, now: Instant): void {
     this.#track(partition, now).due = now;
     this.#wakeAt(now);
@@ -120,7 +125,7 @@ export class WantedHandovers {
     const key = this.#wanted.size === 0 ? '' : keyOf((after ?? before)!);
     const known = this.#wanted.get(key);
     const isSame = known !== undefined && known.partition.leaderEpoch === after?.leaderEpoch;
-    if (isSame && String(known.partition.replicas) !== String(after.replicas)) known.wish = undefined;
+    if (isSame && String(known.partition.replicas) !== String(after.replicas)) known.intent = undefined;
     if (isSame) known.partition = after;
     else this.#wanted.delete(key);
     if (after !== undefined && (isSame || this.#isRequired(after))) this.hurry(after, now);
@@ -134,16 +139,16 @@ export class WantedHandovers {
         (id) => id !== partition.leader && partition.isr.includes(id) && this.#available(id),
       );
     if (this.#isRequired(partition)) return among((completedReassignment(partition) ?? partition).replicas);
-    const wish = this.#wanted.get(keyOf(partition))?.wish;
-    if (wish === undefined || now >= wish.until) return [];
-    return among('staying' in wish ? wish.staying : [wish.to].filter((id) => !avoids(id)));
+    const intent = this.#wanted.get(keyOf(partition))?.intent;
+    if (intent === undefined || now >= intent.until) return [];
+    return among('staying' in intent ? intent.staying : [intent.to].filter((id) => !avoids(id)));
   }
 
   due(): Instant | undefined {
     return this.#due;
   }
 
-  /** Asks the leaders that are due. `moveAtOnce` makes a required change for which no handover is possible. */
+  /** Calls the leaders that are due. `moveAtOnce` makes a required change for which no handover is possible. */
   run(now: Instant, moveAtOnce: (partition: PartitionRegistration) => Outcome): Decision {
     const outcomes: Outcome[] = [];
     const requests = new Map<NodeId, messages.peer.WantedHandover[]>();

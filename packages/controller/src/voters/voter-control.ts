@@ -86,7 +86,7 @@ export class VoterControl implements PeriodicTask {
       return [
         quorumRecord({ id: this.#quorumId(), firstVoters: founding.voters, awaitsFounders: founding.voters > 1 }),
       ];
-    // Static voters have an id only if a majority of them has founded the cluster without hearing of an older version.
+    // Static voters have an id only if a majority of them has founded the cluster without finding an older version.
     const { quorumId: id, voters } = quorum.status();
     const isNew = id !== undefined && quorumIdOrigin(id) === 'founding';
     return isNew ? [quorumRecord({ id, firstVoters: voters.length, awaitsFounders: false })] : [];

@@ -145,7 +145,7 @@ test('a broker that closes rejects the held writes', () => {
   expect(sent.error).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
 });
 
-test('a leader that is never asked to hand over reminds the controller of its removal', () => {
+test('a leader that never gets a handover request reminds the controller of its removal', () => {
   const { cluster, attempts } = leading();
   cluster.change({ removing: [1 as NodeId] });
   cluster.run(300);

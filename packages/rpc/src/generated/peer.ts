@@ -2367,8 +2367,8 @@ export const Broker = {
   /** A response proves that other nodes can reach the broker, and not only the reverse. */
   Ping: method('/moldau.peer.v1.Broker/Ping', 'unary', PingRequest, PingResponse),
   /**
-   * The controller asks a leader to give up leaderships. The leader proposes each successor with AlterPartition, once
-   * that has reached the log end (P29). Only a broker that announces safeguards.version is asked.
+   * The controller requests that a leader give up leaderships. The leader proposes each successor with AlterPartition, once
+   * that has reached the log end (P29). Only a broker that announces safeguards.version is called.
    */
   HandOver: method('/moldau.peer.v1.Broker/HandOver', 'unary', HandOverRequest, HandOverResponse),
   /**

@@ -157,7 +157,7 @@ test('a socket that is secured only after its attempt was abandoned is closed', 
   await expect.poll(() => replacement.destroyed, { timeout: 10_000 }).toBe(true);
 });
 
-test('a channel that is closed after a refused connection does not dial when its backoff ends', async () => {
+test('a channel that is closed after a failed connection attempt does not dial when its backoff ends', async () => {
   const { port, listener } = await setUp({});
   await once(listener.close(), 'close');
   const dialed = vi.fn();

@@ -31,7 +31,7 @@ export class GrpcConnection {
   #step: SetupStep = 'dns';
   #isEstablished = false;
   #isEncrypted = false;
-  /** The state of the channel does not tell: a pending callback of grpc-js can change it after `close`. */
+  /** The state of the channel is unreliable: a pending callback of grpc-js can change it after `close`. */
   #isClosed = false;
   /**
    * Tracked so that `close` can destroy them: grpc-js leaves a socket open until the server sends its HTTP/2 settings.

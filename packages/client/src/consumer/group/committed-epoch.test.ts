@@ -31,7 +31,7 @@ test('a committed leader epoch that the partition never had delays a member, and
   expect((await world.settle(join().poll()))[0]!.offset).toBe(4);
 });
 
-test('a member notices that the log was truncated below the committed offset while nobody read it', async () => {
+test('a member notices that the log was truncated below the committed offset while no member read it', async () => {
   const { world, brokers, write, join, groups } = await startGroup(1, 100);
   await write(100, 150);
   groups.committed.set('web-0', 150);

@@ -5,7 +5,7 @@ import { type GroupPartition, NO_TOPIC_ID, partitionName } from './held-partitio
 type Named = TopicPartition & { readonly from?: StartingPoint };
 
 /**
- * The partitions of a consumer that commits to a group without joining it. No coordinator tells it their topic ids, so
+ * The partitions of a consumer that commits to a group without joining it. No coordinator sends it their topic ids, so
  * it takes them from the metadata.
  */
 export class NamedPartitions {
