@@ -68,6 +68,8 @@ export const groupRecordTable = {
       copiedInEpoch: int32({ from: 4, default: -1, tag: 1001, ignorable: true }),
       /** A third one, for an offset that was committed here: the leader epoch then, if the partition has had a mirror. */
       committedInEpoch: int32({ from: 4, default: -1, tag: 1002, ignorable: true }),
+      /** A fourth one: `leaderEpoch` comes from the SDK, and so is not lower than that of the record before the offset. */
+      hasExactEpoch: bool({ from: 4, default: false, tag: 1003, ignorable: true }),
     },
   }),
   GroupMetadata: recordKind({
@@ -212,6 +214,8 @@ export const groupRecordTable = {
       ...shareProgress,
       /** Unless it is -1, the state began at a start offset that a mirror copied in this leader epoch of the partition. */
       copiedInEpoch: int32({ default: -1, tag: 0 }),
+      /** The partition's leader epoch at the reset that wrote this snapshot, or -1. */
+      resetInEpoch: int32({ default: -1, tag: 1 }),
     },
   }),
   /** A change since the last snapshot. Each has a slot of its own, so that compaction keeps them all. */

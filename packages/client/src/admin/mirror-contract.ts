@@ -271,7 +271,7 @@ export interface MirrorCut extends TopicPartition {
   readonly cutOffset: number;
   /** The end of the log before the cut. */
   readonly endOffset: number;
-  /** The consumer groups whose offset the cut lowers, so that they get the records that replace the discarded ones. */
+  /** The groups and queues whose offset the cut lowers, so that they get the records that replace the discarded ones. */
   readonly groups: readonly string[];
   /** Why `groups` may be incomplete, or empty. The cut lowers the offsets of all groups anyway. */
   readonly groupsProblem: string;

@@ -1,6 +1,8 @@
-import { MoldauError } from '@moldau/core';
+import { Errors, errorInfo, MoldauError } from '@moldau/core';
+import { methods } from '@moldau/rpc';
 import type { CallOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
+import { CoordinatorCalls } from './coordinator-calls.ts';
 import { GroupAdmin } from './group-admin.ts';
 
 interface TopicOffsets {
@@ -11,7 +13,10 @@ interface TopicOffsets {
 
 const GROUPS_AT_ONCE = 32;
 
-/** Returns the offsets that all consumer groups have in one topic, as far as they can be read. */
+/**
+ * Returns the offsets that all groups have in one topic, as far as they can be read. That of a share group is the first
+ * one that it has never delivered.
+ */
 export async function offsetsOfTopic(parts: AdminParts, topic: string, call: CallOptions): Promise<TopicOffsets> {
   const admin = new GroupAdmin(parts);
   const result: TopicOffsets = { offsets: [], problem: '' };
@@ -20,11 +25,27 @@ export async function offsetsOfTopic(parts: AdminParts, topic: string, call: Cal
     result.problem ||= error.message;
     return [];
   };
-  const groups = (await admin.listGroups(call).catch(failed)).filter(({ type }) => type !== 'share').values();
+  const coordinators = new CoordinatorCalls(parts.ports, parts.brokers, 'groups');
+  const shareOffsets = async (group: string) => {
+    const limits = { timeoutMs: call.timeoutMs ?? parts.timeoutMs, signal: call.signal };
+    const [sent] = await coordinators.send(
+      methods.Queues.Describe,
+      [group],
+      () => ({ group }),
+      (response) => [{ ...response, group }],
+      limits,
+    );
+    const { error, partitions } = sent!.reply;
+    if (error !== Errors.NONE) throw new MoldauError(errorInfo(error).name, `describing queue ${group}`);
+    return partitions.map((each) => ({ ...each, offset: each.endOffset }));
+  };
+  const groups = (await admin.listGroups(call).catch(failed)).values();
   const work = async () => {
-    for (const { group } of groups)
-      for (const each of await admin.groupOffsets(group, call).catch(failed))
+    for (const { group, type } of groups) {
+      const offsets = type === 'share' ? shareOffsets(group) : admin.groupOffsets(group, call);
+      for (const each of await offsets.catch(failed))
         if (each.topic === topic) result.offsets.push({ group, partition: each.partition, offset: each.offset });
+    }
   };
   await Promise.all(Array.from({ length: GROUPS_AT_ONCE }, work));
   return result;

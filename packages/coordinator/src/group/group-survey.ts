@@ -4,6 +4,7 @@ import { belongsToTopic } from './fetch-offsets.ts';
 import type { Group } from './group.ts';
 import type { Groups } from './groups.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
+import { effectiveStates } from './share/copy-share-offsets.ts';
 import { ShareGroup } from './share/share-group.ts';
 import type { StoredShareState } from './share/share-state.ts';
 
@@ -42,7 +43,7 @@ export class GroupSurvey {
   /** The state of each partition of a share group that has a start. It trails the leader's acquisitions by up to 100 ms. */
   shareStates(groupId: string): StoredShareState[] {
     const group = this.#groups.get(groupId);
-    return group instanceof ShareGroup ? [...group.states(), ...group.unopenedStates(this.#image)] : [];
+    return group instanceof ShareGroup ? effectiveStates(this.#image, group) : [];
   }
 
   *topicsOf(groupId: string): Generator<TopicCommits> {

@@ -150,12 +150,14 @@ test('a resync names the groups that have read discarded records, and lowers onl
     await s.faultOf(PLAIN);
     await commit('ahead', 4);
     await commit('behind', 2);
-    const cuts = [{ cutOffset: 2, endOffset: 4, groups: ['ahead'] }];
+    await s.admin.createQueue({ group: 'queue', topics: [PLAIN], from: 'end', deadLetterTopic: null });
+    const cuts = [{ cutOffset: 2, endOffset: 4, groups: ['ahead', 'queue'] }];
     const preview = await s.admin.resyncMirror('back', PLAIN, { validateOnly: true });
     const applied = await s.admin.resyncMirror('back', PLAIN);
     await s.caughtUp(PLAIN);
     expect([await offsetOf('ahead'), await offsetOf('behind')]).toEqual([2, 2]);
     expect([preview, applied]).toMatchObject([cuts, cuts]);
+    expect((await s.admin.describeQueue('queue', { ages: false })).partitions).toMatchObject([{ startOffset: 2 }]);
 
     await commit('behind', 4);
     await s.admin.failOverMirror('back');

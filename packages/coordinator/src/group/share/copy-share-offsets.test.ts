@@ -12,12 +12,21 @@ function setUp() {
     const offsets = [{ topicId, partition: 0, offset, metadata: '', copiedInEpoch: 0 }];
     return harness.call('copyShareOffsets', { groupId: 'g', offsets, isProven: false });
   };
-  const open = () => {
-    const identity = { topicId, partition: 0, stateId: '' as Uuid, leaderEpoch: 5, writerEpoch: 1 };
+  const open = (leaderEpoch = 5) => {
+    const identity = { topicId, partition: 0, stateId: '' as Uuid, leaderEpoch, writerEpoch: 1 };
     const operations = [{ ...identity, open: { resetOffset: 99, resetEpoch: -1, logStartOffset: 0 } }];
     return harness.call('shareState', { groupId: 'g', operations })[0]!.progress?.endOffset;
   };
-  return { harness, topicId, copy, open };
+  const reset = (startOffset: number) => {
+    const topics = [{ topicName: 't', partitions: [{ partitionIndex: 0, startOffset }] }];
+    harness.call('alterShareGroupOffsets', { groupId: 'g', topics });
+  };
+  const cut = (leaderEpoch: number, offset: number) => {
+    const mirror = { ...NEW_MIRROR_PARTITION, cuts: [{ leaderEpoch, offset, isReset: false, time: 1 }] };
+    const partition = { ...harness.image.partition(topicId, 0)!, leaderEpoch, mirror };
+    harness.changeImage([partitionToRecord(partition as never)]);
+  };
+  return { harness, copy, open, reset, cut };
 }
 
 test('a start offset follows the source until a leader opens it', () => {
@@ -31,17 +40,34 @@ test('a start offset follows the source until a leader opens it', () => {
 });
 
 test('a start that was set here stays, and does not count as progress beyond the source', () => {
-  const { harness, copy, open } = setUp();
-  const topics = [{ topicName: 't', partitions: [{ partitionIndex: 0, startOffset: 80 }] }];
-  harness.call('alterShareGroupOffsets', { groupId: 'g', topics });
+  const { copy, open, reset } = setUp();
+  reset(80);
   expect(copy(30)).toMatchObject({ stored: [false], positions: [-1], isInUse: true });
   expect(open()).toBe(80);
 });
 
 test('a cut lowers a copied start', () => {
-  const { harness, topicId, copy, open } = setUp();
+  const { copy, open, cut } = setUp();
   copy(50);
-  const mirror = { ...NEW_MIRROR_PARTITION, cuts: [{ leaderEpoch: 1, offset: 40, isReset: false }] } as never;
-  harness.changeImage([partitionToRecord({ ...harness.image.partition(topicId, 0)!, mirror })]);
+  cut(1, 40);
   expect(open()).toBe(40);
+});
+
+test.each(['copy', 'reset'] as const)('a cut lowers the start of a %s that a leader has only opened', (how) => {
+  const { open, cut, ...setters } = setUp();
+  setters[how](50);
+  expect(open(5)).toBe(50);
+  cut(6, 40);
+  expect(open(6)).toBe(40);
+});
+
+test('a cut lowers an earlier reset, and no later one', () => {
+  const { harness, open, cut, reset } = setUp();
+  reset(50);
+  cut(1, 40);
+  harness.failOver();
+  expect(open(5)).toBe(40);
+  reset(60);
+  harness.failOver();
+  expect([open(5), open(6)]).toEqual([60, 60]);
 });

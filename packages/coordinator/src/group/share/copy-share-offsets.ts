@@ -53,13 +53,30 @@ export function notStored({ request: { offsets } }: GroupInput<'copyOffsets' | '
   return { errorCode: Errors.NONE, stored: offsets.map(() => false), positions: offsets.map(() => NO_OFFSET) };
 }
 
-/** A copied start is lowered like a copied offset, until a leader opens it. From then on its `endEpoch` reveals a cut. */
+/** Where the group stands in each partition that has a start, including those added after its subscription. */
+export function effectiveStates(image: ClusterImage, group: ShareGroup): StoredShareState[] {
+  return [...group.states().map((state) => effectiveState(image, state)), ...group.unopenedStates(image)];
+}
+
+/**
+ * A state's `endEpoch` reveals a cut to the leader. A copied or reset one has none until its first delivery, so it is
+ * lowered like a committed offset: to each cut after the epoch in which it was set or last opened.
+ */
 export function effectiveState(image: ClusterImage, state: StoredShareState): StoredShareState {
   const topic = image.topics.get(state.topicId);
-  if (topic === undefined || !isUntouchedCopy(state)) return state;
-  const copied = { offset: state.endOffset, isCopied: true, copiedInEpoch: state.copiedInEpoch };
-  const offset = effectiveOffset(topic, state.partition, { ...copied, committedInEpoch: NO_EPOCH, commitTimestamp: 0 });
-  return { ...state, startOffset: offset, endOffset: offset };
+  if (topic === undefined || state.endEpoch !== NO_EPOCH) return state;
+  const endOffset = effectiveOffset(topic, state.partition, {
+    offset: state.endOffset,
+    isCopied: isUntouchedCopy(state),
+    copiedInEpoch: state.copiedInEpoch,
+    committedInEpoch: Math.max(state.copiedInEpoch, state.resetInEpoch, state.leaderEpoch),
+    commitTimestamp: 0,
+  });
+  if (endOffset === state.endOffset) return state;
+  const ranges = state.ranges
+    .filter(({ firstOffset }) => firstOffset < endOffset)
+    .map((range) => ({ ...range, lastOffset: Math.min(range.lastOffset, endOffset - 1) }));
+  return { ...state, startOffset: Math.min(state.startOffset, endOffset), endOffset, ranges };
 }
 
 function isUntouchedCopy({ copiedInEpoch, leaderEpoch }: StoredShareState): boolean {

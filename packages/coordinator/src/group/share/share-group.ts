@@ -13,7 +13,7 @@ export type KnownTopic = NonNullable<
 >['initializedTopics'][number];
 
 const UNOPENED = {
-  ...{ stateId: '' as Uuid, leaderEpoch: NO_EPOCH, copiedInEpoch: NO_EPOCH, sequence: 0 },
+  ...{ stateId: '' as Uuid, leaderEpoch: NO_EPOCH, copiedInEpoch: NO_EPOCH, resetInEpoch: NO_EPOCH, sequence: 0 },
   ...{ startOffset: 0, endOffset: 0, endEpoch: NO_EPOCH, ranges: [] },
 };
 

@@ -43,7 +43,8 @@ export function alterShareOffsets(
     ...[...changes.values()].flatMap(({ topicId, partition, startOffset }) => {
       const log = group.partition(topicId, partition);
       if (startOffset < 0) return log?.tombstones() ?? [];
-      const state = { stateId: random.uuid(), leaderEpoch: NO_EPOCH, writerEpoch: 0, sequence: 0 };
+      const resetInEpoch = image.partition(topicId, partition)!.leaderEpoch;
+      const state = { stateId: random.uuid(), leaderEpoch: NO_EPOCH, writerEpoch: 0, sequence: 0, resetInEpoch };
       const endOffset = Math.min(startOffset, Number.MAX_SAFE_INTEGER);
       const value = { ...state, endOffset, endEpoch: NO_EPOCH, ranges: owedDeadLetters(log?.state, endOffset) };
       return groupRecords.make('ShareSnapshot', { groupId, topicId, partition }, value);

@@ -61,6 +61,8 @@ export interface StoredShareState extends ShareProgress {
   readonly leaderEpoch: number;
   /** The leader epoch in which a mirror copied the start offset that this state began with, or -1. */
   readonly copiedInEpoch: number;
+  /** The leader epoch in which the start offset was reset, or -1. A leader that opens the state removes it. */
+  readonly resetInEpoch: number;
   /** The first unfinished offset. */
   readonly startOffset: number;
 }
