@@ -16,8 +16,11 @@ export interface AssignedPartition extends GroupPartition {
   readonly from?: StartingPoint;
   /** The leader epoch that the group committed with its offset, or -1 if there is none. */
   readonly committedEpoch: number;
-  /** Whether `from` is the committed offset. */
-  readonly isFromCommit: boolean;
+  /**
+   * Whether `from` is an offset that the SDK has committed. Some Kafka clients always commit the same epoch, which would
+   * look like a log truncation.
+   */
+  readonly checksEpoch: boolean;
 }
 
 export type ConsumerInput =

@@ -158,10 +158,10 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
    */
   #assign(partitions: readonly AssignedPartition[]): void {
     const until = (this.#now + this.#configuration['request.timeout.ms']) as Instant;
-    for (const { from, committedEpoch: epoch, isFromCommit, ...partition } of partitions) {
+    for (const { from, committedEpoch: epoch, checksEpoch, ...partition } of partitions) {
       this.assignment.add(partition, from);
       this.assignment.get(partition)!.awaitedLeader = { epoch, until };
-      if (isFromCommit) this.assignment.get(partition)!.startsAtCommit(epoch);
+      if (checksEpoch) this.assignment.get(partition)!.startsAtCommit(epoch);
     }
     this.#update();
     if (partitions.length > 0) this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });

@@ -40,6 +40,8 @@ export class FakeGroupCoordinator {
   readonly committed = new Map<string, number>();
   /** The leader epochs of those offsets. */
   readonly committedEpochs = new Map<string, number>();
+  /** The partitions whose last commit came over Kafka's protocol. */
+  readonly committedByOthers = new Set<string>();
   /** The coordinator's broker id. The other brokers respond with NOT_COORDINATOR. */
   coordinator = 1;
   /** The number of commit requests received. */
@@ -74,7 +76,8 @@ export class FakeGroupCoordinator {
             partitions.map((partition) => {
               const offset = this.committed.get(`${topic}-${partition}`) ?? -1;
               const leaderEpoch = this.committedEpochs.get(`${topic}-${partition}`) ?? -1;
-              return CommittedOffset.create({ topic, partition, offset, leaderEpoch });
+              const hasExactEpoch = !this.committedByOthers.has(`${topic}-${partition}`);
+              return CommittedOffset.create({ topic, partition, offset, leaderEpoch, hasExactEpoch });
             }),
           );
           reply({ error: Errors.NONE, offsets });
@@ -147,6 +150,7 @@ export class FakeGroupCoordinator {
       if (!isOwn) return MemberOffsetError.create({ topic, partition, error: Errors.UNKNOWN_MEMBER_ID });
       this.committed.set(name, offset);
       this.committedEpochs.set(name, leaderEpoch);
+      this.committedByOthers.delete(name);
       return [];
     });
     send({ commit, errors });

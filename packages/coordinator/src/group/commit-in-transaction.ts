@@ -16,7 +16,7 @@ const PLAIN_VERSION = { withIds: 10, withNames: 9 };
  * verified that the group's partition of `__consumer_offsets` is part of the transaction.
  */
 export function commitInTransaction(
-  { request, version, caller }: GroupInput<'txnOffsetCommit'>,
+  { request, version, client, caller }: GroupInput<'txnOffsetCommit'>,
   group: Group | undefined,
   ports: GroupPorts,
   at: Moment,
@@ -25,6 +25,7 @@ export function commitInTransaction(
   const plain = {
     request: { ...commit, retentionTimeMs: -1 },
     version: version >= IDS_SINCE ? PLAIN_VERSION.withIds : PLAIN_VERSION.withNames,
+    client,
     caller,
   };
   const decision = commitEach(plain, checkGroup(request, version, group), ports, at);

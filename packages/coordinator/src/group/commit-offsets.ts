@@ -4,7 +4,7 @@ import type { ClusterImage, TopicImage } from '@moldau/metadata';
 import { INT64_MAX } from '@moldau/records';
 import type { Moment } from '../runtime/coordinator-shard.ts';
 import type { Group } from './group.ts';
-import type { GroupDecision, GroupInput } from './group-calls.ts';
+import type { GroupClient, GroupDecision, GroupInput } from './group-calls.ts';
 import type { GroupPorts } from './group-ports.ts';
 import { respond } from './respond.ts';
 
@@ -28,7 +28,7 @@ export function commitOffsets(
 
 /** Each partition succeeds or fails independently. `groupCheck` is the result of the group's membership check. */
 export function commitEach(
-  { request, version, caller }: Pick<GroupInput<'offsetCommit'>, 'request' | 'version' | 'caller'>,
+  { request, version, client, caller }: Omit<GroupInput<'offsetCommit'>, 'type'>,
   groupCheck: GroupCheck,
   { image, configuration }: GroupPorts,
   at: Moment,
@@ -42,7 +42,7 @@ export function commitEach(
     const partitions = topic.partitions.map((partition) => {
       const errorCode = checkPartition(partition, known, version, groupCheck, configuration);
       if (errorCode === Errors.NONE)
-        records.set(`${known!.id}${partition.partitionIndex}`, commitRecord(request, known!, partition, at));
+        records.set(`${known!.id}${partition.partitionIndex}`, commitRecord(request, known!, partition, client, at));
       errors.add(errorCode);
       return { partitionIndex: partition.partitionIndex, errorCode };
     });
@@ -89,9 +89,11 @@ function commitRecord(
   { groupId, retentionTimeMs }: Request,
   topic: TopicImage,
   { partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata }: Partition,
+  { commitsExactEpochs = false }: GroupClient,
   { wall }: Moment,
 ): GroupRecord {
   const { mirror, leaderEpoch } = topic.partitions[partitionIndex]!;
+  const hasExactEpoch = commitsExactEpochs && committedLeaderEpoch >= 0;
   return groupRecords.make(
     'OffsetCommit',
     { group: groupId, topic: topic.name, partition: partitionIndex },
@@ -102,7 +104,7 @@ function commitRecord(
       commitTimestamp: wall,
       // No version of the OffsetCommit record has both `topicId` and `expireTimestamp`.
       ...(retentionTimeMs === -1
-        ? { topicId: topic.id, ...(mirror && { committedInEpoch: leaderEpoch }) }
+        ? { topicId: topic.id, hasExactEpoch, ...(mirror && { committedInEpoch: leaderEpoch }) }
         : { expireTimestamp: Math.min(wall + retentionTimeMs, INT64_MAX) }),
     },
   );

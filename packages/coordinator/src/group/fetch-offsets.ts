@@ -8,7 +8,8 @@ import type { CommittedOffset, OffsetStore } from './offset-store.ts';
 
 type Request = GroupCalls['offsetFetch']['request'];
 type FetchedTopic = GroupCalls['offsetFetch']['response']['topics'][number];
-type FetchedPartition = FetchedTopic['partitions'][number];
+/** Kafka's response has no field `hasExactEpoch`. Only the SDK receives it. */
+type FetchedPartition = FetchedTopic['partitions'][number] & { readonly hasExactEpoch?: boolean };
 
 /** Handles OffsetFetch. A missing group or offset is not an error: the consumer then applies `auto.offset.reset`. */
 export function fetchOffsets(
@@ -48,6 +49,7 @@ function fetchedTopics(request: Request, version: number, offsets: OffsetStore, 
       committedOffset: offset,
       // The epoch belongs to the record before the committed offset, which a cut has discarded.
       committedLeaderEpoch: offset === committed.offset ? leaderEpoch : NO_EPOCH,
+      ...(committed.hasExactEpoch && { hasExactEpoch: true }),
       metadata,
       errorCode: Errors.NONE,
     };

@@ -125,6 +125,8 @@ export interface GroupClient {
   readonly excludesInternalTopics?: boolean | undefined;
   /** True for the SDK, which as a member of a share group is assigned all partitions. */
   readonly readsAllPartitions?: boolean | undefined;
+  /** True for the SDK, which commits the leader epoch of the records it has read. Some clients always commit 0. */
+  readonly commitsExactEpochs?: boolean | undefined;
   /** Whether the client may describe a topic, so that its patterns may match it. Undefined without an authorizer. */
   readonly sees?: ((topic: string) => boolean) | undefined;
 }

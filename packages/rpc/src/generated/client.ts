@@ -1655,6 +1655,8 @@ export interface CommittedOffset {
   /** -1: none */
   offset: number;
   leaderEpoch: number;
+  /** leader_epoch was committed over gRPC; a Kafka client's may be too low to check the log with */
+  hasExactEpoch: boolean;
 }
 export const CommittedOffset = message<CommittedOffset>('CommittedOffset', [
   [1, 'topic', 'string'],
@@ -1662,6 +1664,7 @@ export const CommittedOffset = message<CommittedOffset>('CommittedOffset', [
   [3, 'error', 'int32'],
   [4, 'offset', 'int64'],
   [5, 'leaderEpoch', 'int32'],
+  [6, 'hasExactEpoch', 'bool'],
 ]);
 
 export interface CommittedResponse {

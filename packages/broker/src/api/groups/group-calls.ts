@@ -24,6 +24,7 @@ export function groupCaller({
     reconnectsPromptly: requester.reconnectsPromptly,
     excludesInternalTopics: requester.protocol === 'grpc',
     readsAllPartitions: requester.protocol === 'grpc',
+    commitsExactEpochs: requester.protocol === 'grpc',
   };
   return { version: apiVersion, client };
 }

@@ -63,13 +63,13 @@ class TestMember {
     this.#stream.send(client.MemberRequest.create(request));
   }
 
-  commit(offset: number): void {
+  commit(offset: number, leaderEpoch = -1): void {
     const offsets = this.held.map((partition) => ({
       topicId: uuidToBytes(WEB),
       topic: 'web',
       partition,
       offset,
-      leaderEpoch: -1,
+      leaderEpoch,
     }));
     this.#stream.send(client.MemberRequest.create({ memberEpoch: this.epoch, commit: 1, offsets }));
   }
@@ -332,4 +332,24 @@ describe('when the coordinator fails', () => {
     cluster.run(5_000);
     expect(members(1)).toEqual(['first', 'second']);
   });
+});
+
+test('a committed leader epoch counts as exact only if it came over gRPC', () => {
+  const cluster = clusterWithTopic();
+  const committed = () => {
+    const topics = [{ topicId: uuidToBytes(WEB), topic: 'web', partitions: [0] }];
+    const request = { group: 'readers', memberId: '', memberEpoch: -1, topics };
+    return cluster.broker().call(methods.Membership.Committed, request).offsets;
+  };
+  const member = new TestMember(cluster, 'first');
+  cluster.run(100);
+  member.commit(7, 0);
+  member.leave();
+  cluster.run(100);
+  expect(committed()).toMatchObject([{ topic: 'web', offset: 7, leaderEpoch: 0, hasExactEpoch: true }]);
+
+  const partitions = [{ partitionIndex: 0, committedOffset: 9, committedLeaderEpoch: 0, committedMetadata: '' }];
+  const topics = [{ name: 'web', topicId: WEB, partitions }];
+  cluster.broker().connect().call('offsetCommit', { groupId: 'readers', memberId: '', topics });
+  expect(committed()).toMatchObject([{ offset: 9, leaderEpoch: 0, hasExactEpoch: false }]);
 });

@@ -1,4 +1,4 @@
-import { uuidFromBytes } from '@moldau/core';
+import { Errors, NO_EPOCH, uuidFromBytes } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -10,22 +10,25 @@ export function membershipService(broker: ApiBroker, clients: ClientMethods): Se
   return [
     clients.session(Membership.Member, (client, send) => new MemberStream(broker, client, send)),
     clients.unary(Membership.Committed, ({ group: groupId, memberId, memberEpoch, topics }, client, reply) => {
-      const member = memberId === '' ? {} : { memberId, memberEpoch };
+      const member = memberId === '' ? { memberId: null, memberEpoch: -1 } : { memberId, memberEpoch };
       const requested = topics.map(({ topic: name, topicId, partitions }) => {
         return { name, topicId: uuidFromBytes(topicId), partitionIndexes: partitions };
       });
       const groups = [{ groupId, ...member, topics: requested }];
-      client.call('offsetFetch', { groups, requireStable: true }, ({ groups: [group] }) => {
-        const offsets = group!.topics.flatMap(({ name: topic, partitions }) =>
+      // `call` would drop `hasExactEpoch`, which is no field of Kafka's response.
+      client.callDirect('offsetFetch', { groupId: '', topics: [], groups, requireStable: true }, (response) => {
+        const group = response.groups![0]!;
+        const offsets = group.topics.flatMap(({ name: topic = '', partitions }) =>
           partitions.map((partition) => ({
             topic,
             partition: partition.partitionIndex,
-            error: partition.errorCode,
+            error: partition.errorCode ?? Errors.NONE,
             offset: partition.committedOffset,
-            leaderEpoch: partition.committedLeaderEpoch,
+            leaderEpoch: partition.committedLeaderEpoch ?? NO_EPOCH,
+            hasExactEpoch: 'hasExactEpoch' in partition,
           })),
         );
-        reply({ error: group!.errorCode, offsets });
+        reply({ error: group.errorCode ?? Errors.NONE, offsets });
       });
     }),
   ];

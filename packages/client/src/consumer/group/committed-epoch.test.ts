@@ -51,3 +51,13 @@ test('with auto.offset.reset=none that truncation is an error', async () => {
   await write(20, 30);
   await expect(world.settle(join({ autoOffsetReset: 'none' }).poll())).rejects.toThrow('truncated to offset 10');
 });
+
+test('a stale leader epoch that another client has committed does not rewind the group', async () => {
+  const { world, brokers, write, join, groups } = await startGroup(1, 10);
+  brokers.topics.get('web')!.partitions[0]!.truncate(10, 2);
+  await write(10, 100);
+  groups.committed.set('web-0', 95);
+  groups.committedEpochs.set('web-0', 0);
+  groups.committedByOthers.add('web-0');
+  expect((await world.settle(join().poll()))[0]!.offset).toBe(95);
+});

@@ -385,10 +385,10 @@ export class GroupSession {
       const name = partitionName({ topic, partition });
       const sought = this.#pendingSeeks.get(name);
       const from = sought ?? (committed >= 0 ? { offset: committed } : this.#named.startOf({ topic, partition }));
-      const isFromCommit = sought === undefined && committed >= 0;
+      const checksEpoch = sought === undefined && offsets.get(name)?.hasExactEpoch === true;
       this.#pendingSeeks.delete(name);
       const committedEpoch = offsets.get(name)?.leaderEpoch ?? -1;
-      return { topic, topicId, partition, committedEpoch, isFromCommit, ...(from !== undefined && { from }) };
+      return { topic, topicId, partition, committedEpoch, checksEpoch, ...(from !== undefined && { from }) };
     });
     this.#consumer.handle({ type: 'assign', partitions: assigned });
     await this.#hooks.callUntilSuccess(this.#options.onAssigned, taking);
