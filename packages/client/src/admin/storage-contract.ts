@@ -91,6 +91,8 @@ export interface StoredTopic {
   readonly hasLaterRecords: boolean;
   /** The id of the cluster from which its topic was taken over, or an empty string. */
   readonly formerClusterId: string;
+  /** Whether the prefix has manifests, and none of them can be read. */
+  readonly isDamaged: boolean;
 }
 
 /** The options of {@link StorageAdmin.check}. `timeoutMs` applies to each of its requests. */

@@ -13,6 +13,7 @@ function stored(remoteId: string, name: string, fields: Partial<StoredTopic> = {
     usedBy: '',
     clusterId: 'lost',
     formerClusterId: '',
+    isDamaged: false,
     ...relations,
     ...fields,
   };
@@ -77,4 +78,40 @@ test('a deleted topic and a prefix without manifests are named, and only the for
   expect(plan.warnings).toEqual([expect.stringContaining("'web' was deleted"), expect.stringContaining('prefix 2')]);
   expect(summary(planTopicRestore(topics, 'web', { id: '1' }))).toEqual([['1'], []]);
   expect(summary(planTopicRestore([...topics, stored('3', 'web')], 'web', {}))).toEqual([['3'], []]);
+});
+
+test('a topic that another cluster has taken over is left out also after its old manifests are gone', () => {
+  const old = stored('1', '', { clusterId: '', supersededBy: '2' });
+  const rescued = (fields?: Partial<StoredTopic>) =>
+    stored('2', 'web', { clusterId: 'second', formerClusterId: 'lost', continues: ['1'], ...fields });
+  const plan = planFullRestore([old, rescued(), stored('3', 'zones')], TAKE_OVER);
+  expect([summary(plan), plan.warnings]).toEqual([[['3'], ['web']], []]);
+  expect(plan.leftOut[0]!.reason).toContain('moldau storage restore web --id=2');
+  const drilled = rescued({ use: 'borrowed', usedBy: 'drill', borrowedBy: ['drill'] });
+  expect(summary(planFullRestore([old, drilled], TAKE_OVER))).toEqual([[], ['web']]);
+  for (const fields of [
+    { use: 'inherited', usedBy: 'web' },
+    { use: 'borrowed', usedBy: 'web', borrowedBy: ['web'] },
+    { isDeleted: true },
+  ] satisfies Partial<StoredTopic>[])
+    expect(summary(planFullRestore([old, rescued(fields)], TAKE_OVER))).toEqual([[], []]);
+});
+
+test('a topic that was taken over twice is named, although its first cluster is unknown', () => {
+  const twice = stored('2', 'web', { clusterId: 'third', formerClusterId: 'second' });
+  const plan = planFullRestore([twice, stored('3', 'zones')], TAKE_OVER);
+  expect([summary(plan), plan.warnings]).toEqual([[['3'], []], [expect.stringContaining("'web' of cluster third")]]);
+});
+
+test.each(['', 'borrowed'] as const)("a drill does not hide a prefix without a readable manifest, use '%s'", (use) => {
+  const topics = (isDamaged: boolean) => [
+    stored('1', '', { clusterId: '', use, isDamaged }),
+    stored('2', 'drill', { continues: ['1'] }),
+  ];
+  expect(planFullRestore(topics(true), TAKE_OVER).leftOut).toMatchObject([{ remoteId: '1', error: 'CORRUPT_MESSAGE' }]);
+  for (const plan of [
+    planFullRestore(topics(false), TAKE_OVER),
+    planFullRestore(topics(true), { ...TAKE_OVER, skipDamaged: true }),
+  ])
+    expect([summary(plan), plan.warnings]).toEqual([[['2'], []], [expect.stringContaining('prefix 1')]]);
 });

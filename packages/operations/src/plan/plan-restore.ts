@@ -5,6 +5,7 @@ import { shellWord } from '../text/shell-word.ts';
 
 /** A topic of the store that a restore of all topics does not bring back. */
 export interface LeftOutTopic {
+  /** Empty if the prefix has no readable manifest. */
   readonly name: string;
   readonly remoteId: string;
   /** The name of the error, such as `TOPIC_ALREADY_EXISTS`. */
@@ -27,6 +28,7 @@ export interface RestoreScope {
   /** The id of the lost cluster. It is needed if several have used the store. */
   readonly fromCluster?: string | undefined;
   readonly takeOver?: boolean | undefined;
+  readonly skipDamaged?: boolean | undefined;
 }
 
 /** Plans the restore of one topic. It throws if the name alone does not decide. */
@@ -52,7 +54,7 @@ export function planTopicRestore(
  * restored, is left out, was deleted, or is here already.
  */
 export function planFullRestore(stored: readonly StoredTopic[], scope: RestoreScope): RestorePlan {
-  const { fromCluster, takeOver = false } = scope;
+  const { fromCluster, takeOver = false, skipDamaged = false } = scope;
   const isInScope = (clusterId: string) => fromCluster === undefined || clusterId === fromCluster;
   if (
     !stored.some((topic) => isInScope(topic.clusterId) || isInScope(topic.formerClusterId)) &&
@@ -75,12 +77,14 @@ export function planFullRestore(stored: readonly StoredTopic[], scope: RestoreSc
     },
   );
   const prefixes = ownersFirst(decisions.flatMap(({ prefixes = [] }) => prefixes));
-  const leftOut = decisions.flatMap(({ leftOut = [] }) => leftOut);
-  if (fromCluster === undefined && prefixes.length + leftOut.length > 0) checkOneCluster(inScope);
+  if (fromCluster === undefined && decisions.some(({ prefixes, leftOut }) => prefixes ?? leftOut))
+    checkOneCluster(inScope);
+  const hidden = [...takenOverElsewhere(stored, fromCluster, offered), ...namelessPrefixes(stored, skipDamaged)];
+  const leftOut = [...decisions, ...hidden].flatMap(({ leftOut = [] }) => leftOut);
   const warnings = [
     ...decisions.flatMap(({ warnings = [] }) => warnings),
     ...inScope.filter((topic) => topic.isDeleted && !topic.supersededBy).map(deletionWarning),
-    ...namelessWarnings(stored),
+    ...hidden.flatMap(({ warnings = [] }) => warnings),
     ...(takeOver ? drillWarnings(stored, prefixes) : []),
   ];
   return { prefixes, leftOut, warnings };
@@ -195,15 +199,46 @@ function deletionWarning(topic: StoredTopic): string {
   return `topic '${topic.name}' was deleted, and is not restored; ${restoreCommand(topic)} brings back what is left of it`;
 }
 
-/** Nothing says which cluster has written such a prefix. An interrupted deletion leaves one in an intact store. */
-function namelessWarnings(stored: readonly StoredTopic[]): string[] {
-  const continued = new Set(stored.flatMap(({ continues }) => continues));
-  return stored
-    .filter(({ name, use, remoteId }) => name === '' && use === '' && !continued.has(remoteId))
-    .map(
-      ({ remoteId }) =>
-        `prefix ${remoteId} has objects but no manifest, so it cannot be restored; its topic was deleted, or this is an incomplete copy of the bucket`,
+/**
+ * A take-over deletes the old manifests, so only the new prefix names the topic. It records the last cluster before
+ * it, and no earlier one.
+ */
+function takenOverElsewhere(
+  stored: readonly StoredTopic[],
+  fromCluster: string | undefined,
+  offered: readonly StoredTopic[],
+): Partial<RestorePlan>[] {
+  if (fromCluster === undefined) return [];
+  return stored.flatMap((topic): Partial<RestorePlan> | [] => {
+    const { name, clusterId, formerClusterId } = topic;
+    if (formerClusterId === '' || clusterId === fromCluster || offered.some((each) => each.name === name)) return [];
+    const latest = stored.find(({ remoteId }) => remoteId === topic.supersededBy) ?? topic;
+    const isSettled = [topic, latest].some(
+      ({ use, borrowedBy, isDeleted }) => isDeleted || (use === 'borrowed' ? borrowedBy.includes(name) : use !== ''),
     );
+    if (isSettled) return [];
+    const remedy = `if ${latest.clusterId} is gone too, run ${restoreCommand(latest)} --take-over`;
+    if (formerClusterId === fromCluster)
+      return { leftOut: [omit(latest, 'INVALID_REQUEST', `cluster ${clusterId} has taken it over; ${remedy}`)] };
+    const warning = `topic '${name}' of cluster ${clusterId} is not restored; it was taken over from ${formerClusterId}, which may have had it from ${fromCluster}; ${remedy}`;
+    return stored.some(({ usedBy }) => usedBy === name) ? [] : { warnings: [warning] };
+  });
+}
+
+/** Nothing says which cluster has written such a prefix. An interrupted deletion leaves one without manifests. */
+function namelessPrefixes(stored: readonly StoredTopic[], skipDamaged: boolean): Partial<RestorePlan>[] {
+  return stored
+    .filter(({ name, use, supersededBy }) => name === '' && (use === '' || use === 'borrowed') && !supersededBy)
+    .map((prefix) => {
+      if (prefix.isDamaged && !skipDamaged) {
+        const reason = 'all its manifests are corrupt; put them back, or pass over it with --skip-damaged';
+        return { leftOut: [omit(prefix, 'CORRUPT_MESSAGE', reason)] };
+      }
+      const warning = prefix.isDamaged
+        ? 'has only corrupt manifests, so it cannot be restored'
+        : 'has objects but no manifest, so it cannot be restored; its topic was deleted or taken over, or this is an incomplete copy of the bucket';
+      return { warnings: [`prefix ${prefix.remoteId} ${warning}`] };
+    });
 }
 
 function ambiguity(namesakes: readonly StoredTopic[]): string {

@@ -3001,6 +3001,8 @@ export interface StoredTopic {
   hasLaterRecords: boolean;
   /** of the cluster from which its topic was taken over, or empty */
   formerClusterId: string;
+  /** it has manifests, and all that were found are corrupt */
+  isDamaged: boolean;
 }
 export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [1, 'remoteId', 'string'],
@@ -3017,6 +3019,7 @@ export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [12, 'isDeleted', 'bool'],
   [13, 'hasLaterRecords', 'bool'],
   [14, 'formerClusterId', 'string'],
+  [15, 'isDamaged', 'bool'],
 ]);
 
 export interface ListStoredTopicsResponse {

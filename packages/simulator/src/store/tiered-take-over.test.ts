@@ -199,3 +199,15 @@ test('a listing, a restore, a check and a purge pass a store that rejects one re
     await s.admin.deleteTopics([TOPIC]);
     expect(await storage.purge(lost.remoteId)).toBe(keysWith('topics/').length);
   }));
+
+test('a listing distinguishes a prefix with only corrupt manifests from one that was taken over', async () => {
+  const corrupt = keysWith('/manifests/').map((key) => [key, Buffer.from('corrupt')] as const);
+  await runScenario({ objects: new Map([...lost.objects, ...corrupt]) }, async (s) => {
+    expect(await s.admin.storage.list()).toMatchObject([{ name: '', isDamaged: true, supersededBy: '' }]);
+  });
+  await runScenario({ objects: lost.objects }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true });
+    await s.sleep(20_000);
+    expect((await s.admin.storage.list())[0]).toMatchObject({ name: '', isDamaged: false, supersededBy: s.remoteId });
+  });
+});

@@ -2,12 +2,12 @@ import { maxOf, type Uuid } from '@moldau/core';
 import type { ClusterImage, RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
-import { isRemoteId, TOPICS_PREFIX, topicPrefix } from '../format/object-keys.ts';
+import { isRemoteId, newestManifestsFirst, TOPICS_PREFIX, topicPrefix } from '../format/object-keys.ts';
 import { isDamage } from '../remote-error.ts';
 import { mapConcurrently } from '../slots.ts';
 import { readDeletionMarks } from '../store/deletion-marks.ts';
 import { REQUESTS_AT_ONCE, type RemoteStore } from '../store/remote-store.ts';
-import { newestManifest, readManifest, storedPartitions } from '../store/stored-objects.ts';
+import { manifestKeys, newestManifest, readManifest, storedPartitions } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
 import { factsOf, newestDescription } from './manifest-facts.ts';
 
@@ -47,7 +47,8 @@ async function describePrefix(
   remoteId: Uuid,
   deletedAt = Number.NEGATIVE_INFINITY,
 ): Promise<Prefix | undefined> {
-  const found = await mapConcurrently(await storedPartitions(store, remoteId), REQUESTS_AT_ONCE, async (partition) => {
+  const partitions = await storedPartitions(store, remoteId);
+  const found = await mapConcurrently(partitions, REQUESTS_AT_ONCE, async (partition) => {
     const manifest = await newestManifest(store, remoteId, partition);
     return manifest && { ...factsOf(manifest), ...manifest.summary() };
   });
@@ -59,6 +60,8 @@ async function describePrefix(
   const continues = [...new Set(manifests.flatMap(({ remoteIds }) => remoteIds))].filter((id) => id !== remoteId);
   const inheritedIds = new Set(manifests.flatMap(({ lineage }) => lineage.inheritedIds));
   const isMarked = manifests.length > 0 && manifests.every(({ writtenAt }) => writtenAt <= deletedAt);
+  const isDamaged =
+    manifests.length === 0 && !Number.isFinite(deletedAt) && (await hasManifestKey(store, remoteId, partitions));
   const topic = {
     remoteId,
     name: description?.name ?? '',
@@ -75,6 +78,7 @@ async function describePrefix(
     isDeleted: host.image.remote.deletions.has(remoteId) || (isMarked && !host.image.remote.ownerOf(remoteId)),
     hasLaterRecords: false,
     formerClusterId: manifests.find(({ lineage }) => lineage.formerClusterId)?.lineage.formerClusterId ?? '',
+    isDamaged,
   };
   const earlierIds = new Set([
     ...continues,
@@ -82,6 +86,13 @@ async function describePrefix(
     ...manifests.flatMap(({ lineage }) => lineage.borrowedIds),
   ]);
   return { topic, lastSegments: manifests.flatMap(({ last }) => last ?? []), earlierIds, inheritedIds };
+}
+
+async function hasManifestKey(store: RemoteStore, remoteId: Uuid, partitions: readonly number[]): Promise<boolean> {
+  const keys = await mapConcurrently(partitions, REQUESTS_AT_ONCE, (partition) =>
+    manifestKeys(store, remoteId, partition),
+  );
+  return newestManifestsFirst(keys.flat()).length > 0;
 }
 
 /** Undefined if the prefix has no object. */
@@ -102,6 +113,8 @@ function sumOf(sized: readonly { readonly bytes: number }[]): number {
 /** Another cluster may have been a drill. And after a recovery from backups, the old prefix has later records. */
 async function supersedes(store: RemoteStore, { topic, inheritedIds }: Prefix, earlier: Prefix): Promise<boolean> {
   const { name, clusterId, remoteId } = earlier.topic;
+  // A take-over deletes the manifests that it has replaced.
+  if (name === '') return inheritedIds.has(remoteId);
   if (name !== topic.name || (clusterId !== topic.clusterId && !inheritedIds.has(remoteId))) return false;
   return await reachesAll(earlier, (partition) => newestManifest(store, topic.remoteId as Uuid, partition));
 }

@@ -76,8 +76,8 @@ export async function run(args: Given): Promise<void> {
   if (topics.length > 0) printNotice(NOT_RESTORED);
   if (leftOut.length === 0) return;
   const isRejected = topics.length === 0 && leftOut.every(({ error }) => isRejection(error));
-  const lines = leftOut.map((topic) =>
-    args.all ? `topic '${topic.name}' is left out: ${topic.reason}` : topic.reason,
+  const lines = leftOut.map(({ name, remoteId, reason }) =>
+    args.all ? `${name ? `topic '${name}'` : `prefix ${remoteId}`} is left out: ${reason}` : reason,
   );
   throw new CommandFailure(isRejected ? 'rejected' : 'failed', lines);
 }
