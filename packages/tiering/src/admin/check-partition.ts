@@ -1,13 +1,15 @@
-import { Errors, pushAll, type StoredObject } from '@moldau/core';
+import { Errors, minOf, type Offset, pushAll, type StoredObject } from '@moldau/core';
 import { hasRemoteRecords, ownedIds, type RemotePointer, type RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
+import type { PendingMarker } from '@moldau/storage';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
-import { partKey, segmentFolder, stateKey } from '../format/object-keys.ts';
-import type { Chunk } from '../format/segment-index.ts';
+import { indexKey, partKey, segmentFolder, stateKey } from '../format/object-keys.ts';
+import type { AbortedRange, Chunk } from '../format/segment-index.ts';
 import { CorruptObject, isDamage, MissingObject, RemoteError } from '../remote-error.ts';
 import { readChunks, readIndex, readManifest, readState } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
 import { surveySegments } from './survey-segments.ts';
+import { UnindexedAborts } from './unindexed-aborts.ts';
 
 type Request = messages.client.CheckStoredPartitionRequest;
 type Response = Partial<messages.client.CheckStoredPartitionResponse>;
@@ -68,10 +70,12 @@ async function checkSegments(
     if (full && checked.segments > 0 && clock.now() > endAt) return { ...checked, nextOffset: segment.baseOffset };
     const isSound = !full && !suspects.has(segment.baseOffset);
     const listed = full || isSound ? undefined : await tier.store.list(segmentFolder(segment));
-    const damages = isSound ? [] : await findDamage(tier, segment, listed);
+    const { damages = [], aborts = [] } = isSound ? {} : await findDamage(tier, manifest, segment, listed);
     // Retention may have deleted the segment meanwhile.
-    if (segment.endOffset > (current()?.startOffset ?? Number.POSITIVE_INFINITY))
-      pushAll(checked.problems, damages.map(problemOf));
+    const startOffset = current()?.startOffset ?? Number.POSITIVE_INFINITY;
+    if (segment.endOffset > startOffset) pushAll(checked.problems, damages.map(problemOf));
+    const visible = aborts.filter(({ lastOffset }) => lastOffset > startOffset);
+    if (visible.length > 0) checked.problems.push(problemOf(lackingIndex(segment, visible)));
     checked.segments++;
     checked.bytes += segment.bytes;
   }
@@ -81,28 +85,51 @@ async function checkSegments(
 /** Names the damaged objects of a segment: from this listing if there is one, and otherwise by downloading them. */
 async function findDamage(
   tier: Tier,
+  manifest: Manifest,
   segment: RemoteSegment,
   listed: readonly StoredObject[] | undefined,
-): Promise<Damage[]> {
+): Promise<{ readonly damages: Damage[]; readonly aborts: readonly AbortedRange[] }> {
   const { store, downloadThrottle, lifetime } = tier;
   const index = await readIndex(store, segment).catch(damageOf);
   const hasState = listed?.some(({ key }) => key === stateKey(segment));
   const found: unknown[] = [index, hasState ? undefined : await readState(store, segment).catch(damageOf)];
   const parts = isDamage(index) ? [] : Map.groupBy(index.chunks, ({ partOffset }) => partKey(segment, partOffset));
+  const aborts =
+    listed !== undefined || isDamage(index)
+      ? undefined
+      : new UnindexedAborts(index, await pendingAt(tier, manifest, segment));
   for (const [key, chunks] of parts) {
     if (listed !== undefined) found.push(compareSize(key, chunks, listed));
     else {
       await downloadThrottle.admit(sizeOf(chunks), lifetime);
-      pushAll(
-        found,
-        await readChunks(store, segment, chunks).then(
-          (read) => read.filter(isDamage),
-          (error) => [damageOf(error)],
-        ),
-      );
+      for (const read of await readChunks(store, segment, chunks).catch((error) => [damageOf(error)]))
+        if (isDamage(read)) found.push(read);
+        else aborts?.add(read);
     }
   }
-  return found.filter(isDamage);
+  const damages = found.filter(isDamage);
+  // A damaged chunk may hide the marker between two transactions.
+  return { damages, aborts: damages.length === 0 ? (aborts?.found ?? []) : [] };
+}
+
+/** The transactions that are open where the segment begins. The check of the segment before reports a damaged state. */
+async function pendingAt(
+  { store }: Tier,
+  manifest: Manifest,
+  { baseOffset }: RemoteSegment,
+): Promise<readonly PendingMarker[]> {
+  const previous = manifest.segmentAt((baseOffset - 1) as Offset);
+  const state = previous && (await readState(store, previous).catch(damageOf));
+  return state === undefined || isDamage(state) ? [] : state.markers;
+}
+
+function lackingIndex(segment: RemoteSegment, aborts: readonly AbortedRange[]): CorruptObject {
+  const from = minOf(aborts.map(({ firstOffset }) => firstOffset));
+  const end = aborts.at(-1)!.lastOffset + 1;
+  return new CorruptObject(
+    indexKey(segment),
+    `read_committed consumers receive aborted records from offset ${from} on, because the index lacks ${aborts.length} of the aborted transactions; save the records that you need, and delete those before offset ${end} with kafka-delete-records.sh`,
+  );
 }
 
 function compareSize(key: string, chunks: readonly Chunk[], listed: readonly StoredObject[]): Damage | undefined {
