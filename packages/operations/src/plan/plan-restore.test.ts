@@ -75,7 +75,10 @@ test('a deleted topic and a prefix without manifests are named, and only the for
   const topics = [stored('1', 'web', { isDeleted: true }), stored('2', '', { clusterId: '' })];
   const plan = planFullRestore(topics, TAKE_OVER);
   expect(summary(plan)).toEqual([[], []]);
-  expect(plan.warnings).toEqual([expect.stringContaining("'web' was deleted"), expect.stringContaining('prefix 2')]);
+  expect(plan.warnings).toEqual([
+    expect.stringMatching(/'web' was deleted.* purge 1 --yes/),
+    expect.stringContaining('prefix 2'),
+  ]);
   expect(summary(planTopicRestore(topics, 'web', { id: '1' }))).toEqual([['1'], []]);
   expect(summary(planTopicRestore([...topics, stored('3', 'web')], 'web', {}))).toEqual([['3'], []]);
 });

@@ -196,7 +196,7 @@ function drillWarnings(stored: readonly StoredTopic[], prefixes: readonly Stored
 }
 
 function deletionWarning(topic: StoredTopic): string {
-  return `topic '${topic.name}' was deleted, and is not restored; ${restoreCommand(topic)} brings back what is left of it`;
+  return `topic '${topic.name}' was deleted, and is not restored; ${restoreCommand(topic)} brings back what is left of it, and moldau storage purge ${topic.remoteId} --yes deletes that once no drill needs it`;
 }
 
 /**
