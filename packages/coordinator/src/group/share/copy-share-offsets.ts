@@ -43,7 +43,9 @@ export function copyShareOffsets(
     ...(topics.size > group.topics.size ? [group.topicsRecord(topics.values())] : []),
     ...snapshots,
   ];
-  const isInUse = group.hasMembers || !group.states().every(isUntouchedCopy);
+  // Two mirrors would keep overwriting each other's configs.
+  const mirrors = new Set(topics.keys().map((topicId) => image.mirrors.topic(topicId)?.mirror));
+  const isInUse = group.hasMembers || mirrors.size > 1 || !group.states().every(isUntouchedCopy);
   const reply = { errorCode: Errors.NONE, stored, positions, isInUse };
   return { records, whenCommitted: [{ type: 'response', caller, reply, proven: request.isProven }] };
 }

@@ -12,7 +12,7 @@ import type { GroupDecision, GroupEffect, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
 import { NOTHING, respond } from '../respond.ts';
 import { type AssignedTopic, assignShares, metadataHash, subscriptions } from './assign-shares.ts';
-import { copyShareOffsets, effectiveState, notStored } from './copy-share-offsets.ts';
+import { copyShareOffsets, effectiveStates, notStored } from './copy-share-offsets.ts';
 import { isShareRecord, ShareGroup } from './share-group.ts';
 import { checkShareHeartbeat, checkShareMember, isAssignedAlike, memberAfter, nextEpoch } from './share-heartbeat.ts';
 import { alterShareOffsets, deleteShareOffsets } from './share-offsets.ts';
@@ -79,7 +79,7 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
       case 'describeShareGroup':
         return this.#describe(input);
       case 'shareGroupStates': {
-        const states = (group?.states() ?? []).map((state) => effectiveState(this.#ports.image, state));
+        const states = group === undefined ? [] : effectiveStates(this.#ports.image, group);
         return respond(input.caller, { states, topics: [...(group?.topics.keys() ?? [])] });
       }
       case 'copyShareOffsets':
