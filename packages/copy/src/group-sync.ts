@@ -68,6 +68,7 @@ export class GroupSync {
   readonly #copies: ReadonlyMap<string, PartitionCopy>;
   /** The translations of the last round, so that an idle group costs no reads. */
   #translated = new Map<string, Promise<number>>();
+  readonly #notified = new Set<string>();
 
   /** `copies` has the partitions by their names on the source. */
   constructor(options: CopyOptions, copies: ReadonlyMap<string, PartitionCopy>) {
@@ -133,7 +134,16 @@ export class GroupSync {
     } satisfies OffsetStore;
     const offsets = state.starts.map((start) => ({ ...start, metadata: '' }));
     const result = await this.#sync(group, offsets, store, previous, round);
-    const ofConfigs = await copyShareConfigs(target, group, state.configs, targetTopicOf);
+    const isCopied = (topic: string) => this.#copies.values().some(({ plan }) => plan.target.topic === topic);
+    const notify = (message: string) => {
+      if (!this.#notified.has(message)) this.#options.notify(message);
+      this.#notified.add(message);
+    };
+    const ofConfigs = await copyShareConfigs(
+      { client: target, topicOf: targetTopicOf, isCopied, notify },
+      group,
+      state.configs,
+    );
     const [unknown] = state.unknown;
     return { ...result, problem: result.problem ?? (unknown && unknownStartMessage(group, unknown)) ?? ofConfigs };
   }

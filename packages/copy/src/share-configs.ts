@@ -7,27 +7,49 @@ import {
   type ShareGroupState,
   setGroupConfig,
   shareGroupConfigs,
+  shareStarts,
   topicConfigs,
 } from '@moldau/kafka-client';
 
+export interface ShareTarget {
+  readonly client: KafkaClient;
+  /** Returns undefined for a topic that is not copied. */
+  readonly topicOf: (sourceTopic: string) => string | undefined;
+  readonly isCopied: (targetTopic: string) => boolean;
+  readonly notify: (message: string) => void;
+}
+
+const ISOLATION_LEVEL = 'share.isolation.level';
+/** Only Moldau has the configs that begin with this. */
+const BACKOFF = 'share.retry.backoff.';
+
 /**
- * Gives a share group on the target the configs that it has on the source, unless it has members there. Returns what
- * keeps it from having them, or null. `targetTopicOf` returns undefined for a topic that is not copied.
+ * Gives a share group on the target the configs that it has on the source. Returns what keeps it from having them, or
+ * null. A group with members or other topics there keeps its own, because it may be an unrelated one of the same name.
  */
 export async function copyShareConfigs(
-  target: KafkaClient,
+  { client: target, topicOf, isCopied, notify }: ShareTarget,
   group: string,
   configs: ShareGroupState['configs'],
-  targetTopicOf: (topic: string) => string | undefined,
 ): Promise<string | null> {
   if (configs instanceof KafkaClientError) return `on the source, ${configs.message}`;
   if (configs.portable.size === 0) return null;
   const present = await shareGroupConfigs(target, group);
-  const wanted = new Map(configs.portable);
+  const hasBackoff = present.effective.has(`${BACKOFF}ms`);
+  const wanted = new Map([...configs.portable].filter(([name]) => hasBackoff || !name.startsWith(BACKOFF)));
+  if (wanted.size < configs.portable.size)
+    notify(`the target has no ${BACKOFF}* configs, so share group '${group}' retries there without a delay`);
+  // The copy writes transactions, and the records of its aborted ones must stay hidden.
+  if (present.portable.get(ISOLATION_LEVEL) === 'read_committed') wanted.delete(ISOLATION_LEVEL);
   const original = wanted.get(DEAD_LETTER_TOPIC);
-  if (original) wanted.set(DEAD_LETTER_TOPIC, targetTopicOf(original) ?? original);
+  if (original) wanted.set(DEAD_LETTER_TOPIC, topicOf(original) ?? original);
   const changes = [...wanted].filter(([name, value]) => present.effective.get(name) !== value);
-  if (changes.length > 0 && (await hasShareMembers(target, group))) return 'it has members on the target';
+  if (changes.length > 0) {
+    if (await hasShareMembers(target, group)) return 'it has members on the target';
+    const other = (await shareStarts(target, group)).find(({ topic }) => !isCopied(topic));
+    if (other !== undefined)
+      return `it also reads '${other.topic}' on the target, so it keeps its configs there; on the source it has ${changes.map((change) => change.join('=')).join(', ')}`;
+  }
   let problem: string | null = null;
   for (const [name, value] of changes)
     await setGroupConfig(target, group, name, value).catch((error) => {

@@ -108,6 +108,7 @@ test('every unfinished job is delivered after the move, and after the way back, 
 
   await produceLines(cluster.bootstrap, 'jobs', numbers(100, 110));
   await withClient(cluster.bootstrap, (client) => setGroupConfig(client, 'workers', 'share.delivery.count.limit', '4'));
+  await withClient(cluster.bootstrap, (client) => setGroupConfig(client, 'workers', 'share.retry.backoff.ms', '5000'));
   await step('moldau copy');
   expect((await startsOnKafka('audit')).map(({ offset }) => offset)).toEqual([91, 10, 10]);
   expect(await take(kafka, 'workers', 10)).toEqual(numbers(100, 110));
