@@ -102,23 +102,61 @@ describe.concurrent('a share group', { timeout: 300_000 }, () => {
     await createMirror('slow');
     const cause = /share\.record\.lock\.duration\.ms=500000.*must be at most/;
     expect(await mirror.run('promote slow --all')).toMatchObject(failure(cause));
-    const copied = await copy('slow', '--topics slow --groups slow --prefix copied.');
+    await createBacklog('long', { lockMs: 500_000 });
+    const copied = await copy('long', '--topics long --groups long');
     expect(copied).toMatchObject({ code: 1, stdout: expect.stringMatching(cause) });
     await mirror.ok('alter slow --exclude-groups slow');
     await mirror.ok('promote slow --all');
   });
 
   it('is named if the source has no start offset for a partition with records', async () => {
+    await from.admin.createTopic({ name: 'unset', partitions: 2 });
+    await from.admin.resetQueue('unset', [{ topic: 'unset', partition: 0, offset: 0 }]);
+    await using producer = from.producer();
+    await producer.send({ topic: 'unset', partition: 1, value: 'job' });
+    const cause = "share group 'unset' has no start offset for unset-1";
+    expect((await createMirror('unset')).stderr).toContain(cause);
+    expect(await mirror.run('promote unset --all')).toMatchObject(failure(cause));
+    const copied = await copy('unset', '--topics unset --groups unset --prefix copied.');
+    expect(copied).toMatchObject({ code: 1, stdout: expect.stringContaining(cause) });
+  });
+
+  it('keeps the jobs of a partition that was added while it had no members', async () => {
     await createWith('grown', 0);
     await from.admin.createQueue({ group: 'grown', topics: ['grown'], from: 'end', deadLetterTopic: null });
     await from.admin.createPartitions('grown', 2);
     await using producer = from.producer();
     await producer.send({ topic: 'grown', partition: 1, value: 'job' });
-    const cause = "share group 'grown' has no start offset for grown-1";
-    expect((await createMirror('grown')).stderr).toContain(cause);
-    expect(await mirror.run('promote grown --all')).toMatchObject(failure(cause));
-    const copied = await copy('grown', '--topics grown --groups grown --prefix copied.');
-    expect(copied).toMatchObject({ code: 1, stdout: expect.stringContaining(cause) });
+    await createMirror('grown');
+    await mirror.ok('promote grown --all');
+    expect((await to.admin.describeQueue('grown')).partitions).toMatchObject([{ lag: 0 }, { lag: 1 }]);
+  });
+
+  it('is named at once if the prefix makes the name of its dead-letter topic invalid', async () => {
+    await createBacklog('far');
+    const remedy = /eu\.dlq\.far.*set errors\.deadletterqueue\.topic\.name\.prefix to an empty value/;
+    expect((await createMirror('far', ' --prefix eu.')).stderr).toMatch(remedy);
+    expect(await mirror.run('promote far --all')).toMatchObject(failure(remedy));
+  });
+
+  it('is named if its start was set by hand on the target', async () => {
+    await createBacklog('hand', { deadLetterTopic: null });
+    await createMirror('hand');
+    await until('the group is copied', async () => (await mirror.describe('hand')).groups.length > 0, 60_000, 200);
+    await to.admin.resetQueue('hand', [{ topic: 'hand', partition: 0, offset: 100 }]);
+    expect(await mirror.run('promote hand --all --timeout 0s')).toMatchObject(
+      failure('did not begin at a copied start'),
+    );
+  });
+
+  it('does not get the configs of a namesake from a copy', async () => {
+    await createBacklog('same', { deadLetterTopic: null });
+    await to.admin.createTopic({ name: 'own', partitions: 1 });
+    await to.admin.createQueue({ group: 'same', topics: ['own'], maxAttempts: 9, deadLetterTopic: null });
+    const cause = /also reads 'own' on the target.*share\.delivery\.count\.limit/;
+    const copied = await copy('same', '--topics same --groups same');
+    expect(await to.admin.describeQueue('same')).toMatchObject({ maxAttempts: 9 });
+    expect(copied).toMatchObject({ code: 1, stdout: expect.stringMatching(cause) });
   });
 
   it('loses its state from before an adoption', async () => {
@@ -147,6 +185,19 @@ describe.concurrent('a promotion', { timeout: 300_000 }, () => {
     }
     expect(await mirror.ok('promote busy --all --dry-run')).toBe('would promote busy\n');
     expect((await mirror.describe('busy')).topics).toMatchObject([{ state: 'mirroring' }]);
+  });
+
+  it('waits for the members that read its topics, whether or not they have committed', async () => {
+    await Promise.all([createWith('read.old', 1), createWith('read.new', 1)]);
+    await from.admin.alterGroupOffsets('read', [{ topic: 'read.old', partition: 0, offset: 1 }]);
+    await from.admin.alterConfigs({ type: 'group', name: 'read' }, { set: { 'consumer.session.timeout.ms': '50000' } });
+    expect((await createMirror('read')).stderr).toContain(
+      "consumer.session.timeout.ms=50000 of group 'read' is not copied",
+    );
+    await using consumer = from.consumer({ group: 'read', topics: ['read.new'], from: 'beginning' });
+    await consumer[Symbol.asyncIterator]().next();
+    expect(await mirror.run('promote read read.new --timeout 0s')).toMatchObject(failure('still has members'));
+    await mirror.ok('promote read read.old');
   });
 
   it('fails for a group that is behind its offset on the source here', async () => {

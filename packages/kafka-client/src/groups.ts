@@ -1,5 +1,5 @@
 import { Errors } from '@moldau/core';
-import type { ResponseOf } from '@moldau/kafka-protocol';
+import { type ResponseOf, readSubscription } from '@moldau/kafka-protocol';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError } from './kafka-client-error.ts';
 import type { TopicPartition } from './partition-lists.ts';
@@ -49,18 +49,34 @@ async function listOnEachBroker(client: KafkaClient): Promise<ListedGroup[]> {
 
 /** Returns the number of members of a group of either protocol. An unknown group has none. */
 export async function groupMemberCount(client: KafkaClient, group: string): Promise<number> {
+  return (await topicsOfEachMember(client, group)).length;
+}
+
+/** Returns the topics that a consumer group's members read. Undefined if that is unknown, as during a rebalance. */
+export async function topicsOfMembers(client: KafkaClient, group: string): Promise<Set<string> | undefined> {
+  const members = await topicsOfEachMember(client, group);
+  const known = members.filter((topics) => topics !== undefined);
+  return members.length === 0 || known.length < members.length ? undefined : new Set(known.flat());
+}
+
+async function topicsOfEachMember(client: KafkaClient, group: string): Promise<(readonly string[] | undefined)[]> {
   type Described = { readonly groups: readonly { readonly errorCode: number }[] };
   const errorCodeOf = ({ groups: [found] }: Described) =>
     found?.errorCode === Errors.GROUP_ID_NOT_FOUND || found?.errorCode === Errors.UNSUPPORTED_VERSION
       ? Errors.NONE
       : (found?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR);
   const classic = await client.toGroup(group, 'describeGroups', { groups: [group] }, errorCodeOf);
-  const count = classic.groups[0]!.members.length;
-  if (count > 0 || (await client.coordinator('group', group)).versionOf('consumerGroupDescribe') === undefined)
-    return count;
+  const { members, protocolType } = classic.groups[0]!;
+  if (members.length > 0 || (await client.coordinator('group', group)).versionOf('consumerGroupDescribe') === undefined)
+    return members.map(({ memberMetadata }) =>
+      protocolType === 'consumer' ? readSubscription(memberMetadata)?.topics : undefined,
+    );
   const request = { groupIds: [group], includeAuthorizedOperations: false };
   const { groups } = await client.toGroup(group, 'consumerGroupDescribe', request, errorCodeOf);
-  return groups[0]!.members.length;
+  return groups[0]!.members.map(({ subscribedTopicNames, assignment, targetAssignment }) => [
+    ...subscribedTopicNames,
+    ...[...assignment.topicPartitions, ...targetAssignment.topicPartitions].map(({ topicName }) => topicName),
+  ]);
 }
 
 /** Returns all offsets that a group has committed. Those of an open transaction are not among them. */

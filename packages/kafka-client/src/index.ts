@@ -9,6 +9,7 @@ export {
   isShareGroup,
   type ListedGroup,
   listGroups,
+  topicsOfMembers,
 } from './groups.ts';
 export { type CoordinatorType, KafkaClient } from './kafka-client.ts';
 export { brokerError, KafkaClientError, type KafkaClientErrorKind } from './kafka-client-error.ts';
@@ -18,6 +19,7 @@ export { byLeader, byTopic, type TopicPartition } from './partition-lists.ts';
 export type { KafkaClientPorts, KafkaClientSettings, SaslSettings } from './settings.ts';
 export {
   DEAD_LETTER_TOPIC,
+  ownGroupConfigs,
   readShareGroup,
   type ShareGroupState,
   setGroupConfig,

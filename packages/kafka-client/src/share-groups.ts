@@ -132,6 +132,29 @@ export async function shareGroupConfigs(client: KafkaClient, group: string): Pro
   return { effective, portable };
 }
 
+/** Returns the configs that are set for these groups themselves. It omits a group whose configs the cluster denies. */
+export async function ownGroupConfigs(
+  client: KafkaClient,
+  groups: readonly string[],
+): Promise<{ readonly group: string; readonly name: string; readonly value: string | null }[]> {
+  // Kafka before 4.0 has no group configs, and a broker before 3.7 lacks this API too.
+  if (
+    groups.length === 0 ||
+    (await client.coordinator('group', groups[0]!)).versionOf('consumerGroupDescribe') === undefined
+  )
+    return [];
+  const resources = groups.map((resourceName) => ({
+    resourceType: GROUP_RESOURCE,
+    resourceName,
+    configurationKeys: null,
+  }));
+  return (await client.request('describeConfigs', { resources })).results.flatMap(({ resourceName: group, configs }) =>
+    configs
+      .filter(({ configSource }) => configSource === ConfigSource.GROUP)
+      .map(({ name, value }) => ({ group, name, value })),
+  );
+}
+
 /** Sets one config of a group. It throws the broker's reason if that rejects the value. */
 export async function setGroupConfig(client: KafkaClient, group: string, name: string, value: string): Promise<void> {
   const configs = [{ name, configOperation: SET, value }];

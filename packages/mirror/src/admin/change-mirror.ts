@@ -7,10 +7,11 @@ import {
   KafkaClientError,
   type ListedGroup,
   listOffsets,
+  ownGroupConfigs,
   readShareGroup,
   unknownStartMessage,
 } from '@moldau/kafka-client';
-import { type Mirror, MirrorStart } from '@moldau/metadata';
+import { DEAD_LETTER_TOPIC, type Mirror, MirrorStart, ResourceType } from '@moldau/metadata';
 import { magicOf } from '@moldau/records';
 import { type messages, methods } from '@moldau/rpc';
 import { expected, MirrorError } from '../mirror-error.ts';
@@ -20,7 +21,7 @@ import { fetchOnce } from '../source/source-partitions.ts';
 import { splitSecurity } from '../source/stored-security.ts';
 import { matchingGroups } from '../sync/group-sync.ts';
 import { NameFilter } from '../sync/name-filter.ts';
-import { unreadConfigs } from '../sync/share-configs.ts';
+import { invalidDeadLetterName, unreadConfigs } from '../sync/share-configs.ts';
 import { applyTopics, type PlannedTopic, planTopics, topicProblem } from '../sync/topic-sync.ts';
 
 type Request = messages.client.MirrorChangeRequest;
@@ -65,7 +66,7 @@ export async function changeMirror(host: MirrorHost, action: 'create' | 'alter',
     const planned = await withSourceStarts(client, found);
     if (action === 'create' && planned.length > 0 && planned.every((topic) => topic.action === 'skip'))
       throw new MirrorError(Errors.INVALID_REQUEST, topicProblem(planned[0]!));
-    const { groups, warnings } = await surveySource(client, mirror, planned);
+    const { groups, warnings } = await surveySource(host, client, mirror, planned);
     if (!request.validateOnly) await store(false);
     const topics = request.validateOnly ? planned : await applyTopics(host, mirror, planned);
     const stale = topics.filter((topic) => topic.action === 'keep' && topic.reason !== '').map(topicProblem);
@@ -136,6 +137,7 @@ async function withSourceStarts(client: KafkaClient, planned: readonly PlannedTo
 
 /** Looks for what would keep records or group offsets from being copied. */
 async function surveySource(
+  host: MirrorHost,
   client: KafkaClient,
   mirror: Mirror,
   planned: readonly PlannedTopic[],
@@ -146,20 +148,40 @@ async function surveySource(
   try {
     const listed = await matchingGroups(client, mirror);
     const groups = listed.map(({ groupId }) => groupId);
-    const ofShares = await probeShareGroups(client, listed.filter(isShareGroup), new Set(names));
-    return { groups, warnings: [...warnings, ...unmatched('group', mirror.groups, groups), ...ofShares] };
+    const ofShares = await probeShareGroups(host, client, listed.filter(isShareGroup), planned);
+    const ofConfigs = await probeGroupConfigs(client, listed);
+    return { groups, warnings: [...warnings, ...unmatched('group', mirror.groups, groups), ...ofShares, ...ofConfigs] };
   } catch (error) {
     return { groups: [], warnings: [...warnings, `cannot list the groups: ${expected(error).message}`] };
   }
 }
 
-async function probeShareGroups(client: KafkaClient, groups: readonly ListedGroup[], topics: ReadonlySet<string>) {
+/** The configs of consumer groups are not copied. A source that denies them is no reason for a warning. */
+async function probeGroupConfigs(client: KafkaClient, listed: readonly ListedGroup[]): Promise<string[]> {
+  const groups = listed.filter((group) => !isShareGroup(group)).map(({ groupId }) => groupId);
+  const configs = await ownGroupConfigs(client, groups.slice(0, PROBES_MAX)).catch((error) => void expected(error));
+  return (configs ?? []).map(
+    ({ group, name, value }) => `${name}=${value} of group '${group}' is not copied; set it here if the group needs it`,
+  );
+}
+
+async function probeShareGroups(
+  host: MirrorHost,
+  client: KafkaClient,
+  groups: readonly ListedGroup[],
+  planned: readonly PlannedTopic[],
+) {
+  const topics = new Map(planned.map(({ sourceName, name }) => [sourceName, name]));
   const warnings = await mapConcurrently(groups.slice(0, PROBES_MAX), PROBES_AT_ONCE, async ({ groupId }) => {
     const state = await readShareGroup(client, groupId, (name) => topics.has(name)).catch(expected);
     if (state instanceof MirrorError) return `share group '${groupId}' is not copied: ${state.message}`;
     if (state === undefined) return [];
     const unknown = state.unknown.slice(0, 1).map((partition) => unknownStartMessage(groupId, partition));
-    return state.configs instanceof KafkaClientError ? [...unknown, unreadConfigs(groupId, state.configs)] : unknown;
+    if (state.configs instanceof KafkaClientError) return [...unknown, unreadConfigs(groupId, state.configs)];
+    const letters = state.configs.portable.get(DEAD_LETTER_TOPIC);
+    const isReplaced = host.image.configs.of(ResourceType.GROUP, groupId).has(DEAD_LETTER_TOPIC);
+    const invalid = letters && !isReplaced && invalidDeadLetterName(host, groupId, topics.get(letters) ?? letters);
+    return invalid ? [...unknown, invalid] : unknown;
   });
   return warnings.flat();
 }

@@ -1,7 +1,7 @@
 // Copies the offsets of the source's consumer groups and share groups.
 // Each broker copies those of the groups that it coordinates.
 import type { CopiedOffset, CopyResponse } from '@moldau/coordinator';
-import { type ErrorCode, Errors, errorInfo, pushAll } from '@moldau/core';
+import { type ErrorCode, Errors, errorInfo, NO_OFFSET, pushAll } from '@moldau/core';
 import {
   commitsOffsets,
   committedOffsets,
@@ -14,6 +14,7 @@ import {
   listOffsets,
   readShareGroup,
   type ShareGroupState,
+  topicsOfMembers,
   unknownStartMessage,
 } from '@moldau/kafka-client';
 import type { Mirror } from '@moldau/metadata';
@@ -37,6 +38,8 @@ export interface GroupRoundOptions {
 interface SourceGroup {
   readonly groupId: string;
   readonly hasMembers: boolean;
+  /** The source's topics that the members read, or undefined if that is unknown. */
+  readonly memberTopics: ReadonlySet<string> | undefined;
   readonly offsets: readonly SourceOffset[];
   /** Undefined for a consumer group. */
   readonly share: ShareGroupState | undefined;
@@ -102,7 +105,7 @@ export async function syncGroups(host: MirrorHost, mirror: Mirror, options: Grou
     return [];
   };
   const read = await mapConcurrently(own, GROUPS_AT_ONCE, (group) =>
-    readGroup(client, group, topics).catch(failed(group.groupId)),
+    readGroup(client, group, topics, options.isDecisive).catch(failed(group.groupId)),
   );
   const groups = read.flat();
   const leaders = groups.length === 0 ? () => undefined : await options.leaders();
@@ -117,7 +120,12 @@ export async function syncGroups(host: MirrorHost, mirror: Mirror, options: Grou
 }
 
 /** Returns no group if it reads none of the mirror's topics. */
-async function readGroup(client: KafkaClient, listed: ListedGroup, topics: Round['topics']): Promise<SourceGroup[]> {
+async function readGroup(
+  client: KafkaClient,
+  listed: ListedGroup,
+  topics: Round['topics'],
+  isDecisive: boolean,
+): Promise<SourceGroup[]> {
   const { groupId } = listed;
   const share = isShareGroup(listed) ? await readShareGroup(client, groupId, (name) => topics.has(name)) : undefined;
   const all = isShareGroup(listed) ? (share?.starts ?? []) : await committedOffsets(client, groupId);
@@ -125,16 +133,23 @@ async function readGroup(client: KafkaClient, listed: ListedGroup, topics: Round
     const topic = topics.get(each.topic);
     return topic === undefined ? [] : { metadata: '', ...each, topic };
   });
-  if (offsets.length === 0 && share === undefined) return [];
-  return [{ groupId, hasMembers: await hasMembers(client, listed), offsets, share }];
+  // Members may read a topic without a commit, or have left one in which the group still has offsets.
+  const memberTopics =
+    isDecisive && listed.protocolType === 'consumer' && (await hasMembers(client, listed))
+      ? await topicsOfMembers(client, groupId).catch((error) => void expected(error))
+      : undefined;
+  const isRead = memberTopics?.values().some((name) => topics.has(name)) === true;
+  if (offsets.length === 0 && share === undefined && !isRead) return [];
+  return [{ groupId, hasMembers: await hasMembers(client, listed), memberTopics, offsets, share }];
 }
 
 /** Lowers each offset to the end that all in-sync replicas have, so that it is never above the copied data (MI7). */
 async function storeGroup(round: Round, group: SourceGroup): Promise<GroupReport[]> {
   const { host, topics, leaders, isDecisive } = round;
-  const { groupId, hasMembers: hasSourceMembers, offsets, share } = group;
+  const { groupId, hasMembers, memberTopics, offsets, share } = group;
   const reports = new Map<string, GroupReport>();
-  const reportOf = ({ name: topic }: LocalTopic): GroupReport => {
+  const reportOf = ({ name: topic, sourceName }: LocalTopic): GroupReport => {
+    const hasSourceMembers = memberTopics?.has(sourceName) ?? hasMembers;
     const fields = { group: groupId, topic, hasSourceMembers, isShareGroup: share !== undefined, problems: [] };
     if (!reports.has(topic)) reports.set(topic, messages.peer.MirrorGroupReport.create(fields));
     return reports.get(topic)!;
@@ -160,16 +175,24 @@ async function storeGroup(round: Round, group: SourceGroup): Promise<GroupReport
   });
   const clamped = sent.map((each) => each.clamped);
   const { stored, positions, problems } = await storeOffsets(round, group, clamped);
+  const uncomparable = new Set<GroupReport>();
   for (const [index, { report, isComplete }] of sent.entries())
     if (stored[index]) report[isComplete ? 'copied' : 'behind']++;
     else {
       report.local++;
-      if (positions[index]! < clamped[index]!.offset) report.localBehind++;
+      if (share !== undefined && positions[index] === NO_OFFSET) uncomparable.add(report);
+      else if (positions[index]! < clamped[index]!.offset) report.localBehind++;
     }
   for (const [name, [first]] of Map.groupBy(share?.unknown ?? [], ({ topic }) => topic))
-    reportOf(topics.get(name)!).problems.push(unknownStartMessage(groupId, first!));
+    reportOf(topics.get(name)!).problems.push(`${unknownStartMessage(groupId, first!)} (after a failover, here)`);
+  for (const report of uncomparable) report.problems.push(uncopiedStartMessage(report));
+  for (const name of memberTopics ?? []) if (topics.has(name)) reportOf(topics.get(name)!);
   for (const report of reports.values()) pushAll(report.problems, problems);
   return [...reports.values()];
+}
+
+function uncopiedStartMessage({ group, topic }: GroupReport): string {
+  return `share group '${group}' is in use here and did not begin at a copied start, so it may have skipped records of ${topic}; delete its offsets here`;
 }
 
 /** `problems` are those of a share group's configs. */
