@@ -211,12 +211,29 @@ export class DecommissionControl {
       dataLossAccepted: consents.has(id),
       acceptedLosses: acceptedLossesOf(consents.get(id) ?? []),
     });
-    const { records } = this.#options.gate.outcome(ids.map((id) => changeGoals(this.#image, id, goalOf(id))));
+    const started = ids.map((id) => changeGoals(this.#image, id, goalOf(id)));
+    const { records } = this.#options.gate.outcome([...started, ...this.#widenedConsents(ids, consents)]);
     const reportOf = (id: NodeId): Report =>
       consents.has(id)
         ? { ...report('decommission started: records that only this node has will be lost', id), level: 'warn' }
         : report('decommission started', id);
     return { records, reports: ids.map(reportOf) };
+  }
+
+  /** The operator has given up these partitions, so their replicas on nodes with an earlier consent are given up too. */
+  #widenedConsents(ids: readonly NodeId[], consents: LastCopies): MetadataRecord[] {
+    const image = this.#image;
+    const shown = new Set([...consents.values()].flat());
+    const earlier = [...leavingNodes(image)].filter((id) => !ids.includes(id) && isDataLossAccepted(image, id));
+    return earlier.flatMap((id) => {
+      const goals = goalsOf(image, id);
+      const added = [...shown].filter((state) => state.replicas.includes(id) && !acceptsLoss(goals, state));
+      if (added.length === 0) return [];
+      const acceptedLosses = new Map(goals.acceptedLosses);
+      for (const [topicId, partitions] of acceptedLossesOf(added))
+        acceptedLosses.set(topicId, [...(acceptedLosses.get(topicId) ?? []), ...partitions]);
+      return changeGoals(image, id, { acceptedLosses });
+    });
   }
 }
 

@@ -92,3 +92,17 @@ test('a request is rejected if it would give up a partition that its preview did
   expect([...harness.image.nodeGoals.keys()]).not.toContain(3);
   expect(accept('logs-0', 'web-0').error).toBe(Errors.NONE);
 });
+
+test('two dead nodes that are decommissioned one after the other give up the partition that they share', () => {
+  const harness = new BalancerHarness(4, { 'min.insync.replicas': 1 });
+  harness.assign('web', [2, 3]);
+  harness.kill(2);
+  harness.kill(3);
+  run(harness);
+  for (const id of [2, 3]) {
+    expect(preview(harness, id)).toEqual([id === 2 ? [] : ['web-0']]);
+    harness.operate('DecommissionNodes', { nodeIds: [id], acceptDataLossOf: [id] });
+    run(harness);
+  }
+  expect([2, 3].map((id) => harness.node(id)?.state)).toEqual(['decommissioned', 'decommissioned']);
+});
