@@ -153,7 +153,12 @@ describe('a tiered partition', () => {
     harness.run(3_000);
     // The brokers of the harness never hand over, so the move starts but does not complete.
     expect(harness.partition()).toMatchObject({ replicas: [3, 2, 1], adding: [3] });
-    expect(harness.status.waits).toMatchObject([{ cause: 'handover', awaited: [1] }]);
+    expect(harness.status.waits).toMatchObject([{ cause: 'handover', awaited: [1], isBlocked: false }]);
+    harness.run(40_000);
+    expect(harness.node(1)?.decommission).toMatchObject({
+      isBlocked: true,
+      waitsFor: expect.stringContaining('handed over'),
+    });
   });
 
   test('names the missing store if there is no such broker', () => {

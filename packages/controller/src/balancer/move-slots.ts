@@ -158,7 +158,13 @@ function describeMove(plan: Plan, partition: PlannedPartition, schedule: Schedul
   } else if (copies.length === 0) {
     const awaited = partition.replicas.filter((id) => !state.isr.includes(id as NodeId));
     if (awaited.length === 0 && removing.includes(state.leader))
-      plan.waits.add(partition, { reason, brokers: removing, cause: 'handover', awaited: [state.leader] });
+      plan.waits.add(partition, {
+        reason,
+        brokers: removing,
+        cause: 'handover',
+        awaited: [state.leader],
+        isBlocked: plan.handovers.isStuck(state),
+      });
     else plan.waits.add(partition, { reason, brokers: removing, cause: 'out-of-sync', awaited });
   } else {
     const left = copies.reduce((sum, id) => sum + Math.max(0, (bytes ?? 0) - plan.sizes.ofReplica(id, state)), 0);

@@ -3,6 +3,7 @@ import type { ClusterImage, MoveReason, PartitionRegistration } from '@moldau/me
 import { type PlacedPartition, ReplicaPlacement, type Steps } from '@moldau/placement';
 import { isReassigning, targetReplicas } from '../partitions/reassignment.ts';
 import { validateRemainingReplicas } from '../partitions/reassignment-control.ts';
+import type { WantedHandovers } from '../partitions/wanted-handovers.ts';
 import type { Conditions } from './conditions.ts';
 import type { CopyProgress } from './copy-progress.ts';
 import { MoveGuards } from './move-guards.ts';
@@ -37,12 +38,20 @@ export class Plan {
   readonly planned: PlannedPartition[] = [];
   /** The bytes that each reporting broker will use when all reassignments in progress have completed. */
   readonly projectedBytes = new Map<number, number>();
+  readonly handovers: Pick<WantedHandovers, 'isStuck'>;
   pinnedPartitions = 0;
   readonly #image: ClusterImage;
   /** The targets of the balancer's moves that cannot finish their copies. */
   readonly #failing = new Map<PartitionRegistration, NodeId[]>();
 
-  constructor(image: ClusterImage, conditions: Conditions, sizes: Sizes, progress: CopyProgress) {
+  constructor(
+    image: ClusterImage,
+    conditions: Conditions,
+    sizes: Sizes,
+    progress: CopyProgress,
+    handovers: Plan['handovers'],
+  ) {
+    this.handovers = handovers;
     this.#image = image;
     this.conditions = conditions;
     this.sizes = sizes;

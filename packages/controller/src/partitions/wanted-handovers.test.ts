@@ -1,4 +1,4 @@
-import { Errors, type NodeId } from '@moldau/core';
+import { Errors, type Instant, type NodeId } from '@moldau/core';
 import { supportedFeatures } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import type { HandOverEffect } from '../decision.ts';
@@ -84,4 +84,15 @@ test('a shutdown requests the handover of many partitions in parts, and moves th
   expect(harness.partition().leader).toBe(1);
   harness.advance(1);
   expect(new Set(harness.image.topicNamed('web')!.partitions.map(({ leader }) => leader))).toEqual(new Set([2]));
+});
+
+test('a leader that must go gets longer holds after repeated failures', () => {
+  const harness = started();
+  reassign(harness, [3, 2]);
+  const timeouts: number[] = [];
+  for (let left = 400; left > 0; left--) {
+    for (const { request } of requests(harness)) timeouts.push(request.timeoutMs);
+    harness.now = (harness.now + 100) as Instant;
+  }
+  expect(timeouts).toEqual([500, 500, 1000, 2000, 4000, 4000]);
 });

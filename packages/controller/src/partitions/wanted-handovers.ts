@@ -8,7 +8,6 @@ import {
   SAFEGUARDS_VERSION,
   supportedLevel,
 } from '@moldau/metadata';
-import type { messages } from '@moldau/rpc';
 import { type Decision, type HandOverEffect, joinAll, type Outcome } from '../decision.ts';
 import { keyOf } from './leaderless-partitions.ts';
 import { inElectionOrder } from './partition-change.ts';
@@ -20,6 +19,8 @@ const INTENT_MS = 10 * SECOND;
 const SHUTDOWN_MS = 2 * SECOND;
 /** The time between two requests for one partition, as a multiple of the time for which one may hold its writes. */
 const RETRY_FACTOR = 4;
+/** The multiples of `leader.handover.timeout.ms` for the attempts of a reassignment. The last one is repeated. */
+const TIMEOUT_FACTORS = [1, 1, 2, 4, 8];
 /** The most partitions that one decision covers. */
 const DECISION_MAX = 1_000;
 
@@ -37,6 +38,8 @@ interface Wanted {
   due: Instant;
   /** Set once the leader is known to shut down. */
   deadline: Instant | undefined;
+  /** The requests so far for a reassignment that waits to remove the leader. */
+  attempts: number;
 }
 
 /** The share of a request's timeout that it waits for handovers, so that the results still reach the client. */
@@ -108,6 +111,7 @@ export class WantedHandovers {
       intent: undefined,
       due: now,
       deadline: undefined,
+      attempts: 0,
     };
     this.#wanted.set(keyOf(partition), wanted);
     this.#wakeAt(wanted.due);
@@ -144,6 +148,11 @@ export class WantedHandovers {
     return among('staying' in intent ? intent.staying : [intent.to].filter((id) => !avoids(id)));
   }
 
+  /** Whether a reassignment's handover has failed even with the longest timeout. */
+  isStuck(partition: PartitionRegistration): boolean {
+    return (this.#wanted.get(keyOf(partition))?.attempts ?? 0) > TIMEOUT_FACTORS.length;
+  }
+
   due(): Instant | undefined {
     return this.#due;
   }
@@ -151,8 +160,7 @@ export class WantedHandovers {
   /** Calls the leaders that are due. `moveAtOnce` makes a required change for which no handover is possible. */
   run(now: Instant, moveAtOnce: (partition: PartitionRegistration) => Outcome): Decision {
     const outcomes: Outcome[] = [];
-    const requests = new Map<NodeId, messages.peer.WantedHandover[]>();
-    const timeoutMs = this.#timeoutMs;
+    const calls = new Map<string, HandOverEffect>();
     let left = DECISION_MAX;
     this.#due = undefined;
     for (const [key, wanted] of this.#wanted) {
@@ -170,17 +178,29 @@ export class WantedHandovers {
         if (this.#isRequired(wanted.partition)) outcomes.push(moveAtOnce(wanted.partition));
         continue;
       }
-      if (!requests.has(leader)) requests.set(leader, []);
+      // A slow leader is a usual reason for a decommission, so its writes pause longer rather than keep it forever.
+      const isRemoved = !isLeaving && this.#isRequired(wanted.partition);
+      const factor = isRemoved ? TIMEOUT_FACTORS[Math.min(wanted.attempts++, TIMEOUT_FACTORS.length - 1)]! : 1;
+      const timeoutMs = factor * this.#timeoutMs;
+      const call = calls.get(`${leader}/${factor}`) ?? {
+        type: 'hand-over',
+        leader,
+        request: { partitions: [], timeoutMs },
+      };
+      calls.set(`${leader}/${factor}`, call);
       const epochs = { leaderEpoch, partitionEpoch };
-      requests.get(leader)!.push({ topicId: uuidToBytes(topicId), partition: index, ...epochs, successors, isLeaving });
+      call.request.partitions.push({
+        topicId: uuidToBytes(topicId),
+        partition: index,
+        ...epochs,
+        successors,
+        isLeaving,
+      });
       wanted.due = Math.min(now + (isLeaving ? 1 : RETRY_FACTOR) * timeoutMs, deadline) as Instant;
       this.#wakeAt(wanted.due);
     }
     const { records, reports } = joinAll(outcomes);
-    const calls = Array.from(requests, ([leader, partitions]): HandOverEffect => {
-      return { type: 'hand-over', leader, request: { partitions, timeoutMs } };
-    });
-    return { records, whenCommitted: [...reports, ...calls] };
+    return { records, whenCommitted: [...reports, ...calls.values()] };
   }
 
   /** Whether the image alone calls for another leader: this one shuts down, or a reassignment waits to remove it. */
