@@ -121,8 +121,8 @@ describe('without a permission a client is denied, learns nothing (W11), changes
     .broker.clientServices('CLIENT')
     .map(([path]) => path.replace('/moldau.client.v1.', ''));
 
-  // DescribeFeatures is part of ApiVersions, which needs no permission.
-  const unrestricted = ['Groups/List', 'Transactions/List', 'Admin/DescribeFeatures'];
+  // DescribeFeatures is part of ApiVersions, which needs no permission. CheckOwnAccess reveals only the caller's own.
+  const unrestricted = ['Groups/List', 'Transactions/List', 'Admin/DescribeFeatures', 'Admin/CheckOwnAccess'];
 
   test.each(paths.filter((path) => !unrestricted.includes(path)))('%s', (path) => {
     const method = all.find((one) => one.path === `/moldau.client.v1.${path}`)!;

@@ -73,9 +73,10 @@ describe.each(Object.entries(harms))('a handler that %s fails its request and no
     else expect(client.connection.state).toBe('open');
   });
 
-  // DescribeReplicas has no Kafka API, and so no handler.
+  // These have no Kafka API, and so no handler.
+  const withoutHandler = [methods.Admin.DescribeReplicas.path, methods.Admin.CheckOwnAccess.path];
   const request = Object.values({ ...methods.Data, ...methods.Admin, ...methods.Groups }).filter(
-    ({ path }) => path !== methods.Admin.DescribeReplicas.path,
+    ({ path }) => !withoutHandler.includes(path),
   ) as Method<unknown, object>[];
   test.each(request.map((method) => [method.path, method] as const))('%s over gRPC', (_path, method) => {
     const { transport } = new ScenarioNode(cluster.world, 'client');

@@ -99,7 +99,13 @@ test('settings that leaders and the controller must agree on are cluster-wide on
   const cluster = new ControllerHarness();
   cluster.startAll(1, 2);
   const names = common.map(([name]) => name).filter((name) => !name.startsWith('balancer.'));
-  expect(names).toEqual(['controller.quorum.size', 'role.members', 'log.durability', 'min.insync.replicas']);
+  expect(names).toEqual([
+    'controller.quorum.size',
+    'role.members',
+    'log.durability',
+    'min.insync.replicas',
+    'leader.handover.timeout.ms',
+  ]);
   expect(set(cluster, '', common)).toEqual(common.map(() => Errors.NONE));
   expect(set(cluster, '1', common)).toEqual(common.map(() => Errors.INVALID_CONFIG));
 });
