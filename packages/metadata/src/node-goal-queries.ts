@@ -39,9 +39,12 @@ export function supersede(image: ClusterImage, id: NodeId, directoryIds: readonl
   return [changeGoals(image, id, { supersededDirectoryIds: [...all].slice(-SUPERSEDED_MAX) })];
 }
 
-/** The advice for an operator about a superseded directory. */
-export function supersededAdvice(id: number): string {
-  return `if its data is not needed, stop it; to go back to it, stop the other node ${id} and run: moldau node recommission ${id} --superseded`;
+/** The advice for an operator about a superseded directory. At the address of its successor, no other node runs. */
+export function supersededAdvice(id: number, isAtSameAddress: boolean): string {
+  const command = `moldau node recommission ${id} --superseded (with --as-node FILE if no broker serves clients)`;
+  return isAtSameAddress
+    ? `the node last ran with another directory, as after a start with an unmounted disk; to use this one again, run: ${command}`
+    : `if its data is not needed, stop it; to go back to it, stop the other node ${id} and run: ${command}`;
 }
 
 /** Whether the node holds a grant, and so may stop at any moment. A request that still waits is no grant (O10). */

@@ -117,7 +117,7 @@ function rivals(members: readonly Member[]): string[] {
     .flatMap(({ report }) => report?.rivals ?? [])
     .map(({ id, address, holderAddress, isSuperseded }) =>
       isSuperseded
-        ? `node ${id} is registered at ${holderAddress}, but also runs at ${address} with a superseded directory, which is rejected; ${supersededAdvice(id)}`
+        ? `node ${id} ${address === holderAddress ? '' : `is registered at ${holderAddress}, but also `}runs at ${address} with a superseded directory, which is rejected; ${supersededAdvice(id, address === holderAddress)}`
         : `node ${id} is registered at ${holderAddress}, but also runs at ${address} with another directory, which takes the id when the first process stops; stop the one that you do not want to keep`,
     );
 }

@@ -104,7 +104,7 @@ export class BrokerRegistrationControl {
     if (replaces && isSuperseded(this.#image, id, uuidFromBytes(request.directoryId)))
       return reject(
         Errors.POLICY_VIOLATION,
-        `this directory was superseded by that of node ${id} at ${peerAddress(previous)}, and its data stays untouched; ${supersededAdvice(id)}`,
+        `this directory was superseded by that of node ${id} at ${peerAddress(previous)}, and its data stays untouched; ${supersededAdvice(id, peerAddress(previous) === peerAddress(request))}`,
       );
     const duplicate = previous && this.#duplicateReason(request, previous, sameDisk, now);
     if (duplicate !== undefined) return reject(Errors.DUPLICATE_BROKER_REGISTRATION, duplicate);
