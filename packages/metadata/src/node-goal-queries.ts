@@ -40,7 +40,7 @@ export function supersede(image: ClusterImage, id: NodeId, directoryIds: readonl
 }
 
 /** The advice for an operator about a superseded directory. At the address of its successor, no other node runs. */
-export function supersededAdvice(id: number, isAtSameAddress: boolean): string {
+export function supersededAdvice(id: number, isAtSameAddress = false): string {
   const command = `moldau node recommission ${id} --superseded (with --as-node FILE if no broker serves clients)`;
   return isAtSameAddress
     ? `the node last ran with another directory, as after a start with an unmounted disk; to use this one again, run: ${command}`
