@@ -30,7 +30,7 @@ export function mirrorFindings(mirrors: readonly MirrorRow[]): { problems: strin
     const late = topics.filter(({ lateRecords }) => lateRecords > 0);
     if (late.length > 0)
       problems.push(
-        `the source of mirror ${name} has records in ${namesOf(late)} that were not copied before the promotion: if you have gone back to the source, they are expected, and moldau mirror delete ${name} ends this finding; otherwise stop the producers there, and send their records here`,
+        `the source of mirror ${name} has records in ${namesOf(late)} that were not copied before the promotion: if you have gone back to the source, they are expected and must not be sent here again, and moldau mirror delete ${name} ends this finding; otherwise stop the producers there, and see "Late records" in the runbook`,
       );
     const copying = topics.filter(({ state, faults }) => state === 'mirroring' && faults.length === 0);
     const failing = copying.filter(({ message }) => message !== '');
