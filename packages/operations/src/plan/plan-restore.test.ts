@@ -89,7 +89,7 @@ test('a topic that another cluster has taken over is left out also after its old
     stored('2', 'web', { clusterId: 'second', formerClusterId: 'lost', continues: ['1'], ...fields });
   const plan = planFullRestore([old, rescued(), stored('3', 'zones')], TAKE_OVER);
   expect([summary(plan), plan.warnings]).toEqual([[['3'], ['web']], []]);
-  expect(plan.leftOut[0]!.reason).toContain('moldau storage restore web --id=2');
+  expect(plan.leftOut[0]!.reason).toContain('moldau storage restore --all --take-over --from-cluster=second');
   const drilled = rescued({ use: 'borrowed', usedBy: 'drill', borrowedBy: ['drill'] });
   expect(summary(planFullRestore([old, drilled], TAKE_OVER))).toEqual([[], ['web']]);
   for (const fields of [

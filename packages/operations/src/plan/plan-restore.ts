@@ -217,7 +217,7 @@ function takenOverElsewhere(
       ({ use, borrowedBy, isDeleted }) => isDeleted || (use === 'borrowed' ? borrowedBy.includes(name) : use !== ''),
     );
     if (isSettled) return [];
-    const remedy = `if ${latest.clusterId} is gone too, run ${restoreCommand(latest)} --take-over`;
+    const remedy = `if ${latest.clusterId} is gone too, go on with moldau storage restore --all --take-over --from-cluster=${latest.clusterId}`;
     if (formerClusterId === fromCluster)
       return { leftOut: [omit(latest, 'INVALID_REQUEST', `cluster ${clusterId} has taken it over; ${remedy}`)] };
     const warning = `topic '${name}' of cluster ${clusterId} is not restored; it was taken over from ${formerClusterId}, which may have had it from ${fromCluster}; ${remedy}`;
