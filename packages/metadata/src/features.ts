@@ -28,8 +28,8 @@ export const SHARE_VERSION = 'share.version';
 /** Level 1 allows tiered topics. An older node would take a replica's local part for its whole log. */
 export const REMOTE_STORAGE_VERSION = 'remote.storage.version';
 /**
- * Level 1 allows the records of safeguards that an older node would not enforce. A node that announces this feature
- * also takes part in leader handovers, which need no record and leave the level at 0.
+ * A node that announces this feature takes part in leader handovers, and enforces the safeguards in tagged fields, such
+ * as superseded directories. Older nodes ignore those fields. Only an operator raises the level, to keep such nodes out.
  */
 export const SAFEGUARDS_VERSION = 'safeguards.version';
 export const OPERATIONS_SETTING = 'operations.version.enable';

@@ -1,0 +1,71 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { type Cluster, connect } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
+import { until } from '../kit/until.ts';
+import { unpackFormerVersion } from './former-version.ts';
+
+const options = { skip: process.platform !== 'linux', timeout: 240_000 };
+
+/**
+ * `node` mirrors `orders` from `source`, and has cut it at offset 3 after the group `billing` had committed offset 5.
+ * Its tiered topic `web` has an empty partition, and `web-drill` borrows its prefix. `superseded` is the first directory
+ * of broker 2, and `drill` a marked copy of `node`. An operator has raised `safeguards.version`.
+ */
+function unpack(nodes: ConfiguredNodes): (name: string) => Record<string, string> {
+  const archive = new URL('format-13.tar.gz', import.meta.url).pathname;
+  expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
+  const store = `file://${nodes.directory}/store`;
+  return (name) => ({ 'log.dirs': join(nodes.directory, name), 'remote.log.storage.url': store });
+}
+
+async function values(client: Cluster, topic: string, count: number): Promise<string[]> {
+  const found: string[] = [];
+  for await (const { value } of client.consumer({ topics: [topic], from: 'beginning' }))
+    if (found.push(String(value)) === count) break;
+  return found;
+}
+
+test('format 13 keeps lowered commits, copied queues, lineages and superseded directories', options, async () => {
+  await using nodes = new ConfiguredNodes();
+  const settingsOf = unpack(nodes);
+  const address = '127.34.0.13:19534';
+  const source = await nodes.add(1, {
+    'log.dirs': join(nodes.directory, 'source'),
+    listeners: `PLAINTEXT://${address}`,
+  });
+  const node = await nodes.add(1, settingsOf('node'));
+  await startReady(source, node);
+  await using origin = await connect({ bootstrap: [address] });
+  await origin.producer().send({ topic: 'orders', value: 'today' });
+  const client = await nodes.connect([node]);
+  const { admin } = client;
+  expect((await values(client, 'orders', 8)).join()).toBe(
+    'shared 1,shared 2,shared 3,after 1,after 2,after 3,after 4,today',
+  );
+  expect(await admin.groupOffsets('billing')).toMatchObject([{ topic: 'orders', offset: 3 }]);
+  expect(await admin.describeQueue('copied')).toMatchObject({ partitions: [{ topic: 'orders', startOffset: 0 }] });
+  const [mail] = await admin.describeConfigs([{ type: 'group', name: 'mail' }]);
+  expect(mail!.entries).toContainEqual(expect.objectContaining({ name: 'share.retry.backoff.jitter', value: '0.5' }));
+  for (const topic of ['web', 'web-drill']) expect(await values(client, topic, 1)).toEqual(['committed']);
+  expect(await admin.storage.check({ full: true })).toMatchObject([{ problems: [] }, { problems: [] }]);
+
+  const joining = { 'process.roles': 'broker', 'controller.quorum.bootstrap.servers': node.peer };
+  const superseded = await nodes.add(2, { ...settingsOf('superseded'), ...joining });
+  await superseded.start();
+  await until('the former directory is rejected', () => superseded.log.includes('--superseded'));
+  const drill = await nodes.add(1, settingsOf('drill'));
+  await drill.start();
+  await until('the drill waits for its recovery', () =>
+    /drill-of-.*quorum recover|quorum recover.*drill-of-/s.test(drill.log),
+  );
+});
+
+test('version 0.1.0 rejects a directory once safeguards.version is raised', options, async () => {
+  await using nodes = new ConfiguredNodes();
+  const node = await nodes.add(1, unpack(nodes)('node'));
+  await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 12));
+  await until('the earlier release has exited', () => !node.isRunning);
+  expect(node.log).toContain('with safeguard records, which need a later version of Moldau');
+});
