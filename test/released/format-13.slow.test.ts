@@ -49,7 +49,7 @@ test('format 13 keeps lowered commits, copied queues, lineages and superseded di
   const [mail] = await admin.describeConfigs([{ type: 'group', name: 'mail' }]);
   expect(mail!.entries).toContainEqual(expect.objectContaining({ name: 'share.retry.backoff.jitter', value: '0.5' }));
   for (const topic of ['web', 'web-drill']) expect(await values(client, topic, 1)).toEqual(['committed']);
-  expect(await admin.storage.check({ full: true })).toMatchObject([{ problems: [] }, { problems: [] }]);
+  expect((await admin.storage.check({ full: true })).map(({ problems }) => problems)).toEqual([[], [], [], []]);
 
   const joining = { 'process.roles': 'broker', 'controller.quorum.bootstrap.servers': node.peer };
   const superseded = await nodes.add(2, { ...settingsOf('superseded'), ...joining });

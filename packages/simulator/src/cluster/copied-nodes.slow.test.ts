@@ -88,7 +88,9 @@ test('a drill never dials the original, also when it restarts, loses a node or g
     const links = vi.spyOn(nodes.network, 'link');
     for (const name of ['x', 'y']) await mark(nodes, name, drillRows);
     nodes.start('y', listed('y', ['a', 'y', 'z']));
-    await nodes.until('it fails to start', () => nodes.logged.some((line) => line.includes(`a:${PEER_PORT} of the original`)));
+    await nodes.until('it fails to start', () =>
+      nodes.logged.some((line) => line.includes(`a:${PEER_PORT} of the original`)),
+    );
     for (const name of ['x', 'y']) nodes.start(name, listed(name, COPIES));
     await nodes.pass(1000);
     await nodes.onMachine('operator', async (ports) => {
