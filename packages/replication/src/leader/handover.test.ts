@@ -151,3 +151,14 @@ test('a leader that never gets a handover request reminds the controller of its 
   cluster.run(300);
   expect(attempts.map(successorOf)).toEqual([undefined]);
 });
+
+test('a shutdown holds writes at once, also if an earlier handover still waits for its successor', () => {
+  const { cluster } = leading();
+  cluster.broker(2).log.held = true;
+  cluster.one.send('second', 1);
+  requestHandover(cluster);
+  requestHandover(cluster, { isLeaving: true });
+  const sent = cluster.one.send('third', 1);
+  cluster.run(50);
+  expect(sent).toEqual({});
+});

@@ -76,6 +76,7 @@ export class Handover implements WriteHold, PartitionWatcher, IterationTask, Exp
   /** Acts on the latest request. A proposal that was already made stays as it is. */
   renew(terms: HandoverTerms): void {
     this.#terms = terms;
+    if (terms.isLeaving && this.#phase === 'approaching') this.#startHolding();
     this.partitionChanged();
   }
 
