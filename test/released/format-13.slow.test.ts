@@ -49,7 +49,9 @@ test('format 13 keeps lowered commits, copied queues, lineages and superseded di
   const [mail] = await admin.describeConfigs([{ type: 'group', name: 'mail' }]);
   expect(mail!.entries).toContainEqual(expect.objectContaining({ name: 'share.retry.backoff.jitter', value: '0.5' }));
   for (const topic of ['web', 'web-drill']) expect(await values(client, topic, 1)).toEqual(['committed']);
-  expect((await admin.storage.check({ full: true })).map(({ problems }) => problems)).toEqual([[], [], [], []]);
+  // Superseded manifests had not been swept yet when the node stopped.
+  const checked = await admin.storage.check({ full: true });
+  expect(checked.map(({ problems }) => problems.filter(({ kind }) => kind !== 'orphan'))).toEqual([[], [], [], []]);
 
   const joining = { 'process.roles': 'broker', 'controller.quorum.bootstrap.servers': node.peer };
   const superseded = await nodes.add(2, { ...settingsOf('superseded'), ...joining });
@@ -68,4 +70,16 @@ test('version 0.1.0 rejects a directory once safeguards.version is raised', opti
   await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 12));
   await until('the earlier release has exited', () => !node.isRunning);
   expect(node.log).toContain('with safeguard records, which need a later version of Moldau');
+});
+
+test('an option that version 0.1.0 would ignore fails the call', options, async () => {
+  await using nodes = new ConfiguredNodes();
+  const node = await nodes.add(1, {});
+  await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 12));
+  await node.ready();
+  const { admin } = await nodes.connect([node]);
+  const unsupported = { error: 'UNSUPPORTED_VERSION' };
+  const consent = { allExcept: true, acceptDataLoss: true, lastCopies: ['web-0'] };
+  await expect(admin.decommissionNodes([1], consent)).rejects.toMatchObject(unsupported);
+  await expect(admin.recommissionNodes([1], { superseded: true })).rejects.toMatchObject(unsupported);
 });

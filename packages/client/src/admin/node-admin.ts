@@ -1,4 +1,4 @@
-import { checkOptions } from '@moldau/core';
+import { checkOptions, MoldauError } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
@@ -49,7 +49,17 @@ export class NodeAdmin {
     const send = async (validateOnly: boolean, acceptDataLossOf: readonly number[], partitions = lastCopies) => {
       const shown = partitions && { partitions };
       const request = { nodeIds, allExcept, validateOnly, acceptDataLoss, acceptDataLossOf, shown };
-      const { nodes, warnings } = await callOperation(this.#parts, DecommissionNodes, request, options);
+      const { nodes, warnings, hasCheckedShown } = await callOperation(
+        this.#parts,
+        DecommissionNodes,
+        request,
+        options,
+      );
+      if (validateOnly && lastCopies !== undefined && !hasCheckedShown)
+        throw ignoredByOlderNode(
+          'the list of partitions that may lose records',
+          'omit it to accept every loss on these nodes',
+        );
       return { nodes, warnings };
     };
     if (validateOnly || !acceptDataLoss) return send(validateOnly, []);
@@ -65,7 +75,10 @@ export class NodeAdmin {
   async recommissionNodes(nodeIds: readonly number[], options: RecommissionOptions): Promise<number[]> {
     checkOptions(options, { ...callOptions, superseded: true });
     const request = { nodeIds, superseded: options.superseded ?? false };
-    return (await callOperation(this.#parts, RecommissionNodes, request, options)).changed;
+    const { changed, hasAdmittedSuperseded } = await callOperation(this.#parts, RecommissionNodes, request, options);
+    if (request.superseded && !hasAdmittedSuperseded)
+      throw ignoredByOlderNode('the admission of superseded directories', 'connect to an upgraded node');
+    return changed;
   }
 
   async requestMaintenance(nodeId: number, options: MaintenanceOptions): Promise<MaintenanceResult> {
@@ -85,4 +98,9 @@ export class NodeAdmin {
     const request = { nodeId, end: true, durationMs: 0, isForRestart: false };
     await callOperation(this.#parts, AlterMaintenance, request, options);
   }
+}
+
+function ignoredByOlderNode(what: string, remedy: string): MoldauError {
+  const detail = `the controller or the broker that was called runs version 0.1 and ignores it; upgrade them, or ${remedy}`;
+  return new MoldauError('UNSUPPORTED_VERSION', what, { detail });
 }

@@ -94,6 +94,7 @@ export class DecommissionControl {
     const running = ids.filter((id) => offered.includes(id) && !consenting.includes(id));
     const response = DecommissionNodesResponse.create({
       nodes: ids.map((id) => previewOf(nodes, id, lastCopies.get(id)!)),
+      hasCheckedShown: request.shown !== undefined,
       warnings: [
         ...unknown.map((id) => `node ${id} is to stay, but it is not in the cluster`),
         ...running.map((id) => `node ${id} is running, so --accept-data-loss does not apply to it`),
@@ -127,7 +128,7 @@ export class DecommissionControl {
       // A script may recommission all nodes as a routine, which is no consent to the return of a replaced one (R38).
       ...(superseded && { supersededDirectoryIds: [] }),
     };
-    return respond(RecommissionNodesResponse.create({ changed }), {
+    return respond(RecommissionNodesResponse.create({ changed, hasAdmittedSuperseded: superseded }), {
       records: changed.map((id) => changeGoals(image, id, lifted)),
       reports: changed.map((id) => report('node recommissioned', id)),
     });

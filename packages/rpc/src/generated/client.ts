@@ -2337,12 +2337,15 @@ export interface DecommissionNodesResponse {
   message: string;
   nodes: DecommissionedNode[];
   warnings: string[];
+  /** false if the controller or the relaying broker runs version 0.1, which ignores `shown` */
+  hasCheckedShown: boolean;
 }
 export const DecommissionNodesResponse = message<DecommissionNodesResponse>('DecommissionNodesResponse', [
   [1, 'error', 'int32'],
   [2, 'message', 'string'],
   [3, 'nodes', DecommissionedNode, 'repeated'],
   [4, 'warnings', 'string', 'repeated'],
+  [5, 'hasCheckedShown', 'bool'],
 ]);
 
 export interface RecommissionNodesRequest {
@@ -2360,11 +2363,14 @@ export interface RecommissionNodesResponse {
   message: string;
   /** the nodes that were drained, decommissioned or being decommissioned */
   changed: number[];
+  /** false unless `superseded` has reached a controller that knows it */
+  hasAdmittedSuperseded: boolean;
 }
 export const RecommissionNodesResponse = message<RecommissionNodesResponse>('RecommissionNodesResponse', [
   [1, 'error', 'int32'],
   [2, 'message', 'string'],
   [3, 'changed', 'int32', 'repeated'],
+  [4, 'hasAdmittedSuperseded', 'bool'],
 ]);
 
 export interface AlterMaintenanceRequest {
