@@ -59,9 +59,7 @@ test('format 13 keeps lowered commits, copied queues, lineages and superseded di
   await until('the former directory is rejected', () => superseded.log.includes('--superseded'));
   const drill = await nodes.add(1, settingsOf('drill'));
   await drill.start();
-  await until('the drill waits for its recovery', () =>
-    /drill-of-.*quorum recover|quorum recover.*drill-of-/s.test(drill.log),
-  );
+  await until('the drill waits for its recovery', () => drill.log.includes('a copy for a restore drill'));
 });
 
 test('version 0.1.0 rejects a directory once safeguards.version is raised', options, async () => {
