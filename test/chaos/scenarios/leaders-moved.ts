@@ -33,9 +33,10 @@ export const leadersMoved: Scenario = {
     await cluster.up();
     const client = await cluster.client();
     const brokers = cluster.nodes.map(({ client }) => client);
+    await using open = new AsyncDisposableStack();
     const loads = acks.flatMap((wanted) => [
       new PacedLoad(`sdk-${wanted}`, wanted, bySdk(client, wanted)),
-      new PacedLoad(`kafkajs-${wanted}`, wanted, byKafkaJs(brokers, wanted)),
+      new PacedLoad(`kafkajs-${wanted}`, wanted, byKafkaJs(brokers, wanted, open)),
     ]);
     const topics = loads.map(({ topic }) => topic);
     await client.admin.createTopics(topics.map((name) => ({ name, assignment: [[1, 2, 3]] })));
@@ -84,11 +85,12 @@ function bySdk(client: Cluster, acks: Acks): Send {
   };
 }
 
-function byKafkaJs(brokers: readonly string[], acks: Acks): Send {
+function byKafkaJs(brokers: readonly string[], acks: Acks, open: AsyncDisposableStack): Send {
   const kafka = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING });
   // With acks=0, KafkaJS finds a new leader only when its metadata expires. It reconnects to the same broker otherwise.
   const producer = kafka.producer({ metadataMaxAge: LOSS_WINDOW_MS / 4, retry: { retries: 50 } });
   const connected = producer.connect();
+  open.defer(() => producer.disconnect());
   return async (topic, values) => {
     await connected;
     const messages = values.map((value) => ({ value, partition: 0 }));
