@@ -39,6 +39,8 @@ beforeEach(async () => {
   file = await systemFiles.open(join(directory, 'log'), 'write');
   kernel.calls = [];
   kernel.during = () => {};
+  // On a loaded machine a write would count as slow, and send the next ones to the thread pool.
+  vi.spyOn(performance, 'now').mockReturnValue(performance.now());
 });
 
 afterEach(async () => {
