@@ -63,6 +63,10 @@ export class BackgroundClients {
     this.#operator?.elect(partitions);
   }
 
+  moveLeader(): void {
+    this.#operator?.moveLeader();
+  }
+
   /** After `stop`: describes what is unfinished, or returns undefined. */
   get waitsFor(): string | undefined {
     const group = this.#groups.find(({ waitsFor }) => waitsFor !== undefined);

@@ -50,6 +50,11 @@ export class Operator {
     this.#work('run an unclean election', () => this.#admin.electLeaders({ partitions, unclean: true }));
   }
 
+  /** Reassigns a busy partition and elects the preferred leaders, which usually changes a leader. */
+  moveLeader(): void {
+    this.#work('move a leader', () => this.#reassignBusy().then(() => this.#admin.electLeaders()));
+  }
+
   /** After `stop`: describes the unfinished task, or returns undefined. */
   get waitsFor(): string | undefined {
     return this.#busyWith && `the operator's task '${this.#busyWith}' has not completed`;

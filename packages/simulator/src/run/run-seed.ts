@@ -192,6 +192,7 @@ class Run {
     operations?.stop();
     mirror?.stop();
     await scheduler.runUntil(FAULTS_END + QUIET_MS);
+    if (plan !== undefined) await this.#runUntilHandover(FAULTS_END + QUIET_MS + LONGER_MS);
     const provesEnough = () =>
       this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged &&
       pipeline.hasCopies &&
@@ -220,6 +221,16 @@ class Run {
     const allRead = () => readers.every((users) => users.allRead);
     await scheduler.runUntil(scheduler.now + READING_MS + (remote ? SWEEPING_MS : 0), allRead);
     return allRead() ? undefined : 'the final reads have not finished';
+  }
+
+  /** The random tasks may have included no planned leader change, and then its check would prove nothing. */
+  async #runUntilHandover(end: number): Promise<void> {
+    const { monitor, scheduler } = this.world;
+    const isChecked = () => monitor.checks.some(({ name, compared }) => name.startsWith('P29') && compared > 0);
+    while (scheduler.now < end && !isChecked()) {
+      this.background.moveLeader();
+      await this.#runWithOperator(scheduler.now + ELECTION_MS, () => false);
+    }
   }
 
   /** Runs until `end` or `isDone`. Meanwhile the operator runs unclean elections for partitions that need them. */
