@@ -16,7 +16,7 @@ export class PrefixDeletions {
   readonly #tier: Tier;
   /** When this broker first found each prefix empty or made it so. */
   readonly #emptiedAt = new Map<Uuid, Instant>();
-  /** The prefixes that must wait for a drill, and that this broker has marked as deleted. */
+  /** The prefixes that this broker has marked as deleted. */
   readonly #marked = new Set<Uuid>();
   #isRunning = false;
 
@@ -40,14 +40,15 @@ export class PrefixDeletions {
   /** A prefix that fails is tried again at the next tick. The store has reported the cause. */
   async #run(): Promise<void> {
     const { image } = this.#tier.host;
-    const due = new Set(image.remote.dueDeletions);
-    for (const remoteId of image.remote.deletions.difference(due)) await this.#mark(remoteId).catch(expected);
+    const due = [...image.remote.dueDeletions];
+    // All marks come first, because only a topic's own manifests explain the prefixes that it has inherited.
+    for (const remoteId of [...image.remote.deletions]) await this.#mark(remoteId).catch(expected);
     for (const remoteId of due) await this.#empty(remoteId).catch(expected);
   }
 
   async #mark(remoteId: Uuid): Promise<void> {
     const { host, store, marker } = this.#tier;
-    if (this.#marked.has(remoteId)) return;
+    if (this.#marked.has(remoteId) || this.#emptiedAt.has(remoteId)) return;
     await marker.verify();
     await markDeleted(store, remoteId, host.clock.wall());
     this.#marked.add(remoteId);

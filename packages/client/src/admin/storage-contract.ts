@@ -85,7 +85,7 @@ export interface StoredTopic {
   readonly supersededBy: string;
   /** All topics of this cluster that borrow the prefix. */
   readonly borrowedBy: string[];
-  /** Whether its topic was deleted. A drill, or a recovery of the quorum, can keep the objects of such a topic. */
+  /** Whether its topic was deleted. A drill, a recovery of the quorum or an interrupted deletion can keep the objects of such a topic. */
   readonly isDeleted: boolean;
   /** Whether the topic of this cluster that borrows the prefix under the same name lacks some of its records. */
   readonly hasLaterRecords: boolean;
@@ -93,6 +93,10 @@ export interface StoredTopic {
   readonly formerClusterId: string;
   /** Whether the prefix has manifests, and none of them can be read. */
   readonly isDamaged: boolean;
+  /** The remote ids of the prefixes that its topic has taken over. Version 0.1 did not record them. */
+  readonly inheritedIds: string[];
+  /** The remote ids of the prefixes that its topic only reads from. Version 0.1 did not record them. */
+  readonly borrowedIds: string[];
 }
 
 /** The options of {@link StorageAdmin.check}. `timeoutMs` applies to each of its requests. */

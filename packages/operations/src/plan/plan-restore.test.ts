@@ -14,6 +14,8 @@ function stored(remoteId: string, name: string, fields: Partial<StoredTopic> = {
     clusterId: 'lost',
     formerClusterId: '',
     isDamaged: false,
+    inheritedIds: [],
+    borrowedIds: [],
     ...relations,
     ...fields,
   };
@@ -71,8 +73,8 @@ test('a topic that another cluster has taken over is restored from that cluster 
   expect(summary(planFullRestore(topics, {}))).toEqual([['2'], []]);
 });
 
-test('a deleted topic and a prefix without manifests are named, and only the former can be restored on request', () => {
-  const topics = [stored('1', 'web', { isDeleted: true }), stored('2', '', { clusterId: '' })];
+test('a deleted topic and the rest of an interrupted deletion are named, and only the former can be restored on request', () => {
+  const topics = [stored('1', 'web', { isDeleted: true }), stored('2', '', { clusterId: '', isDeleted: true })];
   const plan = planFullRestore(topics, TAKE_OVER);
   expect(summary(plan)).toEqual([[], []]);
   expect(plan.warnings).toEqual([
@@ -100,21 +102,52 @@ test('a topic that another cluster has taken over is left out also after its old
     expect(summary(planFullRestore([old, rescued(fields)], TAKE_OVER))).toEqual([[], []]);
 });
 
-test('a topic that was taken over twice is named, although its first cluster is unknown', () => {
-  const twice = stored('2', 'web', { clusterId: 'third', formerClusterId: 'second' });
-  const plan = planFullRestore([twice, stored('3', 'zones')], TAKE_OVER);
-  expect([summary(plan), plan.warnings]).toEqual([[['3'], []], [expect.stringContaining("'web' of cluster third")]]);
+test.each([
+  ['twice', { formerClusterId: 'second', inheritedIds: ['0', '1'] }],
+  ['under another name', { inheritedIds: ['1'] }],
+])('a topic that was taken over %s is left out, because it may be one of the lost cluster', (_, fields) => {
+  const taken = stored('2', 'web', { clusterId: 'third', ...fields });
+  const topics = [stored('1', '', { clusterId: '', supersededBy: '2' }), taken, stored('3', 'zones')];
+  const plan = planFullRestore(topics, TAKE_OVER);
+  expect(summary(plan)).toEqual([['3'], ['web']]);
+  expect(plan.leftOut[0]!.reason).toMatch(/--from-cluster=third.*--skip-unknown/);
+  const skipping = planFullRestore(topics, { ...TAKE_OVER, skipUnknown: true });
+  expect([summary(skipping), skipping.warnings]).toEqual([
+    [['3'], []],
+    [expect.stringContaining("'web' of cluster third")],
+  ]);
+  expect(summary(planFullRestore(topics.with(1, { ...taken, use: 'inherited' }), TAKE_OVER))).toEqual([['3'], []]);
+});
+
+test('the only take-over of a topic, between two other clusters, does not concern the lost one', () => {
+  const once = stored('2', 'web', { clusterId: 'third', formerClusterId: 'second', inheritedIds: ['1'] });
+  const plan = planFullRestore([once, stored('3', 'zones')], TAKE_OVER);
+  expect([summary(plan), plan.warnings]).toEqual([[['3'], []], []]);
 });
 
 test.each(['', 'borrowed'] as const)("a drill does not hide a prefix without a readable manifest, use '%s'", (use) => {
   const topics = (isDamaged: boolean) => [
     stored('1', '', { clusterId: '', use, isDamaged }),
-    stored('2', 'drill', { continues: ['1'] }),
+    stored('2', 'drill', { continues: ['1'], borrowedIds: ['1'] }),
   ];
-  expect(planFullRestore(topics(true), TAKE_OVER).leftOut).toMatchObject([{ remoteId: '1', error: 'CORRUPT_MESSAGE' }]);
+  expect(planFullRestore(topics(true), { ...TAKE_OVER, skipUnknown: true }).leftOut).toMatchObject([
+    { remoteId: '1', error: 'CORRUPT_MESSAGE' },
+  ]);
+  expect(planFullRestore(topics(false), TAKE_OVER).leftOut).toMatchObject([
+    { remoteId: '1', reason: expect.stringContaining('--skip-unknown') },
+  ]);
   for (const plan of [
-    planFullRestore(topics(false), TAKE_OVER),
+    planFullRestore(topics(false), { ...TAKE_OVER, skipUnknown: true }),
+    planFullRestore(topics(false), { ...TAKE_OVER, skipDamaged: true }),
     planFullRestore(topics(true), { ...TAKE_OVER, skipDamaged: true }),
   ])
     expect([summary(plan), plan.warnings]).toEqual([[['2'], []], [expect.stringContaining('prefix 1')]]);
+});
+
+test('the prefix that version 0.1 has taken over without a record of it is only a warning, also after the next take-over', () => {
+  const old = stored('1', '', { clusterId: '' });
+  for (const fields of [{}, { formerClusterId: 'earlier', inheritedIds: ['0'], borrowedIds: ['1'] }]) {
+    const plan = planFullRestore([old, stored('2', 'web', { continues: ['1'], ...fields })], TAKE_OVER);
+    expect([summary(plan), plan.warnings]).toEqual([[['2'], []], [expect.stringContaining('prefix 1')]]);
+  }
 });

@@ -29,6 +29,8 @@ export interface RestoreScope {
   readonly fromCluster?: string | undefined;
   readonly takeOver?: boolean | undefined;
   readonly skipDamaged?: boolean | undefined;
+  /** Only warns about the prefixes of which the store does not say whether they belong to the lost cluster. */
+  readonly skipUnknown?: boolean | undefined;
 }
 
 /** Plans the restore of one topic. It throws if the name alone does not decide. */
@@ -54,7 +56,7 @@ export function planTopicRestore(
  * restored, is left out, was deleted, or is here already.
  */
 export function planFullRestore(stored: readonly StoredTopic[], scope: RestoreScope): RestorePlan {
-  const { fromCluster, takeOver = false, skipDamaged = false } = scope;
+  const { fromCluster, takeOver = false } = scope;
   const isInScope = (clusterId: string) => fromCluster === undefined || clusterId === fromCluster;
   if (
     !stored.some((topic) => isInScope(topic.clusterId) || isInScope(topic.formerClusterId)) &&
@@ -79,7 +81,7 @@ export function planFullRestore(stored: readonly StoredTopic[], scope: RestoreSc
   const prefixes = ownersFirst(decisions.flatMap(({ prefixes = [] }) => prefixes));
   if (fromCluster === undefined && decisions.some(({ prefixes, leftOut }) => prefixes ?? leftOut))
     checkOneCluster(inScope);
-  const hidden = [...takenOverElsewhere(stored, fromCluster, offered), ...namelessPrefixes(stored, skipDamaged)];
+  const hidden = [...takenOverElsewhere(stored, scope, offered), ...namelessPrefixes(stored, scope)];
   const leftOut = [...decisions, ...hidden].flatMap(({ leftOut = [] }) => leftOut);
   const warnings = [
     ...decisions.flatMap(({ warnings = [] }) => warnings),
@@ -205,13 +207,14 @@ function deletionWarning(topic: StoredTopic): string {
  */
 function takenOverElsewhere(
   stored: readonly StoredTopic[],
-  fromCluster: string | undefined,
+  { fromCluster, skipUnknown }: RestoreScope,
   offered: readonly StoredTopic[],
 ): Partial<RestorePlan>[] {
   if (fromCluster === undefined) return [];
   return stored.flatMap((topic): Partial<RestorePlan> | [] => {
     const { name, clusterId, formerClusterId } = topic;
-    if (formerClusterId === '' || clusterId === fromCluster || offered.some((each) => each.name === name)) return [];
+    if (name === '' || clusterId === fromCluster || offered.some((each) => each.name === name)) return [];
+    if (formerClusterId !== fromCluster && !hasUnknownOrigin(stored, topic)) return [];
     const latest = stored.find(({ remoteId }) => remoteId === topic.supersededBy) ?? topic;
     const isSettled = [topic, latest].some(
       ({ use, borrowedBy, isDeleted }) => isDeleted || (use === 'borrowed' ? borrowedBy.includes(name) : use !== ''),
@@ -220,24 +223,56 @@ function takenOverElsewhere(
     const remedy = `if ${latest.clusterId} is gone too, go on with moldau storage restore --all --take-over --from-cluster=${latest.clusterId}`;
     if (formerClusterId === fromCluster)
       return { leftOut: [omit(latest, 'INVALID_REQUEST', `cluster ${clusterId} has taken it over; ${remedy}`)] };
-    const warning = `topic '${name}' of cluster ${clusterId} is not restored; it was taken over from ${formerClusterId}, which may have had it from ${fromCluster}; ${remedy}`;
-    return stored.some(({ usedBy }) => usedBy === name) ? [] : { warnings: [warning] };
+    const lostHadName = stored.some(
+      (each) => each.name === name && [each.clusterId, each.formerClusterId].includes(fromCluster),
+    );
+    if (lostHadName) return [];
+    const origin = `the store does not say which cluster had it first, so it may come from ${fromCluster}; ${remedy}`;
+    if (skipUnknown) return { warnings: [`topic '${name}' of cluster ${clusterId} is not restored; ${origin}`] };
+    const reason = `cluster ${clusterId} has taken it over, and ${origin}, or pass over it with --skip-unknown`;
+    return { leftOut: [omit(topic, 'INVALID_REQUEST', reason)] };
   });
 }
 
-/** Nothing says which cluster has written such a prefix. An interrupted deletion leaves one without manifests. */
-function namelessPrefixes(stored: readonly StoredTopic[], skipDamaged: boolean): Partial<RestorePlan>[] {
+/** Whether the topic has taken over a prefix whose cluster neither that prefix nor `formerClusterId` names. */
+function hasUnknownOrigin(stored: readonly StoredTopic[], topic: StoredTopic): boolean {
+  const nameOf = (id: string) => stored.find(({ remoteId }) => remoteId === id)?.name;
+  const unrecorded = topic.continues.filter((id) => nameOf(id) === '' && mayHaveTakenOver(topic, id));
+  const taken = [...new Set([...topic.inheritedIds, ...unrecorded])];
+  const earlier = stored.filter(({ remoteId }) => taken.includes(remoteId));
+  const recorded = [topic, ...earlier].filter(({ formerClusterId }) => formerClusterId !== '');
+  const isLastNamed = earlier.some(({ clusterId }) => clusterId !== '' && clusterId === topic.formerClusterId);
+  return taken.filter((id) => !nameOf(id)).length > recorded.length - Number(isLastNamed);
+}
+
+/** Version 0.1 did not record a take-over, and the next cluster to take the topic over only borrows such a prefix. */
+function mayHaveTakenOver({ continues, borrowedIds, formerClusterId }: StoredTopic, id: string): boolean {
+  return borrowedIds.includes(id) ? formerClusterId !== '' : continues.includes(id);
+}
+
+/** Nothing says which cluster has written such a prefix. Only a deletion or a take-over explains absent manifests. */
+function namelessPrefixes(
+  stored: readonly StoredTopic[],
+  { skipDamaged, skipUnknown }: RestoreScope,
+): Partial<RestorePlan>[] {
   return stored
     .filter(({ name, use, supersededBy }) => name === '' && (use === '' || use === 'borrowed') && !supersededBy)
     .map((prefix) => {
-      if (prefix.isDamaged && !skipDamaged) {
-        const reason = 'all its manifests are corrupt; put them back, or pass over it with --skip-damaged';
-        return { leftOut: [omit(prefix, 'CORRUPT_MESSAGE', reason)] };
-      }
-      const warning = prefix.isDamaged
-        ? 'has only corrupt manifests, so it cannot be restored'
-        : 'has objects but no manifest, so it cannot be restored; its topic was deleted or taken over, or this is an incomplete copy of the bucket';
-      return { warnings: [`prefix ${prefix.remoteId} ${warning}`] };
+      const { remoteId, isDamaged, isDeleted } = prefix;
+      const warn = (text: string) => ({ warnings: [`prefix ${remoteId} ${text}`] });
+      const leaveOut = (reason: string) => ({ leftOut: [omit(prefix, 'CORRUPT_MESSAGE', reason)] });
+      if (isDeleted) return warn(`is the rest of a deleted topic; moldau storage purge ${remoteId} --yes deletes it`);
+      if (isDamaged)
+        return skipDamaged
+          ? warn('has only corrupt manifests, so it cannot be restored')
+          : leaveOut('all its manifests are corrupt; put them back, or pass over it with --skip-damaged');
+      if (skipDamaged || skipUnknown || stored.some((topic) => mayHaveTakenOver(topic, remoteId)))
+        return warn(
+          'has objects but no manifest, so it cannot be restored; its topic was deleted or taken over, or this is an incomplete copy of the bucket',
+        );
+      return leaveOut(
+        'it has objects but no manifest, and nothing says that its topic was deleted; if this is an incomplete copy of the bucket, put the manifests back, or else pass over it with --skip-unknown',
+      );
     });
 }
 

@@ -3001,7 +3001,7 @@ export interface StoredTopic {
   supersededBy: string;
   /** all topics here that borrow it */
   borrowedBy: string[];
-  /** its topic was deleted, but a drill or a recovery of the quorum has kept the objects */
+  /** its topic was deleted, but a drill, a recovery of the quorum or an interruption has kept the objects */
   isDeleted: boolean;
   /** the topic here that borrows it under the same name lacks some of its records */
   hasLaterRecords: boolean;
@@ -3009,6 +3009,10 @@ export interface StoredTopic {
   formerClusterId: string;
   /** it has manifests, and all that were found are corrupt */
   isDamaged: boolean;
+  /** the prefixes that its topic has taken over; version 0.1 did not record them */
+  inheritedIds: string[];
+  /** the prefixes that its topic only reads from; version 0.1 did not record them */
+  borrowedIds: string[];
 }
 export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [1, 'remoteId', 'string'],
@@ -3026,6 +3030,8 @@ export const StoredTopic = message<StoredTopic>('StoredTopic', [
   [13, 'hasLaterRecords', 'bool'],
   [14, 'formerClusterId', 'string'],
   [15, 'isDamaged', 'bool'],
+  [16, 'inheritedIds', 'string', 'repeated'],
+  [17, 'borrowedIds', 'string', 'repeated'],
 ]);
 
 export interface ListStoredTopicsResponse {

@@ -211,3 +211,28 @@ test('a listing distinguishes a prefix with only corrupt manifests from one that
     expect((await s.admin.storage.list())[0]).toMatchObject({ name: '', isDamaged: false, supersededBy: s.remoteId });
   });
 });
+
+test('a listing distinguishes an interrupted deletion from a prefix that has lost its manifests', async () => {
+  await runScenario({ objects: without(keysWith('/manifests/')) }, async (s) => {
+    expect(await s.admin.storage.list()).toMatchObject([{ name: '', isDeleted: false }]);
+  });
+  const interrupted = await runScenario({ objects: lost.objects }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true });
+    await s.sleep(20_000);
+    expect((await s.admin.storage.list())[1]).toMatchObject({ inheritedIds: [lost.remoteId], borrowedIds: [] });
+    s.store.inject(({ operation, key }) => (operation === 'delete' && key.endsWith('.log') ? 'rejected' : undefined));
+    await s.admin.deleteTopics([TOPIC]);
+    await s.until('the manifests are deleted', () => s.keys('/manifests/').length === 0);
+    return s.store.objects;
+  });
+  await runScenario({ objects: interrupted, seed: 3 }, async (s) => {
+    expect(await s.admin.storage.list()).toMatchObject([{ remoteId: lost.remoteId, name: '', isDeleted: true }]);
+  });
+});
+
+test('an interrupted purge leaves a prefix that counts as deleted', () =>
+  runScenario({ objects: lost.objects }, async (s) => {
+    s.store.inject(({ operation, key }) => (operation === 'delete' && key.endsWith('.log') ? 'rejected' : undefined));
+    await expect(s.admin.storage.purge(lost.remoteId)).rejects.toThrow();
+    expect(await s.admin.storage.list()).toMatchObject([{ name: '', isDeleted: true }]);
+  }));

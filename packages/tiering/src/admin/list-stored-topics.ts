@@ -59,7 +59,8 @@ async function describePrefix(
   const description = newestDescription(manifests);
   const continues = [...new Set(manifests.flatMap(({ remoteIds }) => remoteIds))].filter((id) => id !== remoteId);
   const inheritedIds = new Set(manifests.flatMap(({ lineage }) => lineage.inheritedIds));
-  const isMarked = manifests.length > 0 && manifests.every(({ writtenAt }) => writtenAt <= deletedAt);
+  const borrowedIds = new Set(manifests.flatMap(({ lineage }) => lineage.borrowedIds));
+  const isMarked = Number.isFinite(deletedAt) && manifests.every(({ writtenAt }) => writtenAt <= deletedAt);
   const isDamaged =
     manifests.length === 0 && !Number.isFinite(deletedAt) && (await hasManifestKey(store, remoteId, partitions));
   const topic = {
@@ -79,12 +80,10 @@ async function describePrefix(
     hasLaterRecords: false,
     formerClusterId: manifests.find(({ lineage }) => lineage.formerClusterId)?.lineage.formerClusterId ?? '',
     isDamaged,
+    inheritedIds: [...inheritedIds],
+    borrowedIds: [...borrowedIds],
   };
-  const earlierIds = new Set([
-    ...continues,
-    ...inheritedIds,
-    ...manifests.flatMap(({ lineage }) => lineage.borrowedIds),
-  ]);
+  const earlierIds = new Set([...continues, ...inheritedIds, ...borrowedIds]);
   return { topic, lastSegments: manifests.flatMap(({ last }) => last ?? []), earlierIds, inheritedIds };
 }
 

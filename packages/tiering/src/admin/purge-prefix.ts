@@ -2,9 +2,10 @@ import { Errors, type Uuid } from '@moldau/core';
 import { hasRemoteRecords, type RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import { isRemoteId } from '../format/object-keys.ts';
-import { RemoteError } from '../remote-error.ts';
+import { expected, RemoteError } from '../remote-error.ts';
+import { markDeleted } from '../store/deletion-marks.ts';
 import { emptyPrefix } from '../store/empty-prefix.ts';
-import { hasForeignManifest, readManifest } from '../store/stored-objects.ts';
+import { anyNewestManifest, hasForeignManifest, readManifest } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
 import { unknownPrefix } from './restore-topic.ts';
 
@@ -26,6 +27,8 @@ export async function purgePrefix(tier: Tier, remoteId: string): Promise<Partial
   for (const topic of [...host.image.remote.topics.values()])
     if (topic.borrowedIds.includes(remoteId) && (await stillBorrows(tier, topic, remoteId)))
       throw inUse(topic, 'reads from');
+  // A full store must still be emptied.
+  if (await anyNewestManifest(store, remoteId)) await markDeleted(store, remoteId, host.clock.wall()).catch(expected);
   let endAt: number | undefined;
   const emptied = await emptyPrefix(store, remoteId, (deleted) => {
     if (deleted < DELETIONS_MIN) return false;

@@ -5,8 +5,9 @@ import type { RemoteStore } from './remote-store.ts';
 const MARK_TEXT = 'The topic of the prefix with this id was deleted at this time.\n';
 
 /**
- * Records in the store that the topic of a prefix was deleted, although the prefix stays: because a drill borrows it,
- * or because a recovery of the quorum has given it up. A restore of all topics then does not bring the topic back.
+ * Records in the store that the topic of a prefix was deleted. The prefix may stay: because a drill borrows it, a
+ * recovery of the quorum has given it up, or the deletion is interrupted. A restore of all topics then neither brings
+ * the topic back nor misses it.
  */
 export function markDeleted(store: RemoteStore, remoteId: Uuid, at: Timestamp): Promise<void> {
   return store.put(deletionMarkKey(remoteId, Math.floor(at)), Buffer.from(MARK_TEXT));

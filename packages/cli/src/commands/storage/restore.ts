@@ -36,6 +36,11 @@ export const options = {
     default: false,
     describe: 'Restore what is left of a partition with missing objects, instead of failing',
   },
+  'skip-unknown': {
+    type: 'boolean',
+    default: false,
+    describe: 'With --all: only warn about a prefix whose topic or first cluster the store does not name',
+  },
   'dry-run': { type: 'boolean', default: false, describe: 'Show what would be restored' },
   json: { type: 'boolean', default: false, describe: 'Print JSON: { topics, leftOut, warnings }' },
 } as const;
