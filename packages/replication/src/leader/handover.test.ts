@@ -1,4 +1,5 @@
-import { Errors, type NodeId, type ProducerId, type Timestamp, uuidToBytes } from '@moldau/core';
+import { Errors, type NodeId, type ProducerId, type Timestamp, type TopicId, uuidToBytes } from '@moldau/core';
+import { changeToRecord } from '@moldau/metadata';
 import { encodeBatch } from '@moldau/records';
 import type { messages } from '@moldau/rpc';
 import { expect, test } from 'vitest';
@@ -159,6 +160,23 @@ test('a shutdown holds writes at once, also if an earlier handover still waits f
   requestHandover(cluster);
   requestHandover(cluster, { isLeaving: true });
   const sent = cluster.one.send('third', 1);
+  cluster.run(50);
+  expect(sent).toEqual({});
+});
+
+test('a shutdown holds writes at once, also behind requests that wait for their turn', () => {
+  const { cluster } = leading();
+  const { controller } = cluster;
+  const id = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
+  controller.createTopic({ id, name: 'many', replicas: [1, 2], partitions: 501 });
+  const many = () => controller.image.topics.get(id)!.partitions;
+  controller.publish(...many().map((each) => changeToRecord(each, { leader: 1 as NodeId })));
+  cluster.run(10);
+  const wanted = { topicId: uuidToBytes(id), successors: [2], isLeaving: false };
+  const partitions = many().map((each) => ({ ...each, ...wanted }));
+  cluster.one.manager.handovers.request({ partitions, timeoutMs: TIMEOUT_MS });
+  requestHandover(cluster, { isLeaving: true });
+  const sent = cluster.one.send('second', 1);
   cluster.run(50);
   expect(sent).toEqual({});
 });

@@ -75,7 +75,7 @@ export class Handovers implements HandoverHost, IterationTask {
     this.#logTimeouts();
     for (const [key, requested] of this.#queued) {
       // A shutdown has a deadline, so no partition may wait for the slow successor of another.
-      if (this.#running.size >= RUNNING_MAX && !requested.isLeaving) return;
+      if (this.#running.size >= RUNNING_MAX && !requested.isLeaving) continue;
       if (now > requested.until || this.#start(requested)) this.#queued.delete(key);
     }
   }
