@@ -32,9 +32,7 @@ export class ProducerIds {
   }
 
   take(done: Waiter): void {
-    if (this.#end < OWN_PRODUCER_IDS_FROM && this.#options.clock.now() > this.#allocatedAt + LOW_BLOCK_MS)
-      this.#end = 0;
-    if (this.#next < this.#end) return done(Errors.NONE, this.#next++ as ProducerId);
+    if (this.#hasId) return done(Errors.NONE, this.#next++ as ProducerId);
     this.#waiting.push(done);
     this.#allocateBlock();
   }
@@ -50,9 +48,14 @@ export class ProducerIds {
 
   /** Returns an id without waiting. If none is left, returns undefined and requests the next block. */
   tryTake(): ProducerId | undefined {
-    if (this.#next < this.#end) return this.#next++ as ProducerId;
+    if (this.#hasId) return this.#next++ as ProducerId;
     this.#allocateBlock();
     return undefined;
+  }
+
+  get #hasId(): boolean {
+    const isLow = this.#end < OWN_PRODUCER_IDS_FROM;
+    return this.#next < this.#end && !(isLow && this.#options.clock.now() > this.#allocatedAt + LOW_BLOCK_MS);
   }
 
   #allocateBlock(): void {
