@@ -1,5 +1,6 @@
 import { type Instant, MINUTE, MiB, type NodeId, SECOND } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
+import { keyOf } from '../partitions/leaderless-partitions.ts';
 import type { Conditions } from './conditions.ts';
 
 /** How long the balancer avoids a target after it has given up a copy to it. */
@@ -64,8 +65,4 @@ export class CopyProgress {
       if (leader === id) targets.clear();
       else targets.delete(id);
   }
-}
-
-function keyOf({ topicId, partition }: PartitionRegistration): string {
-  return `${topicId}/${partition}`;
 }
