@@ -12,6 +12,7 @@ export { maxOf, minOf, pushAll } from './long-lists.ts';
 export * from './long-strings.ts';
 export { isLoopback } from './loopback.ts';
 export * from './machine.ts';
+export { mapConcurrently } from './map-concurrently.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';
 export { mistakenTime } from './mistaken-time.ts';
 export * from './ports.ts';

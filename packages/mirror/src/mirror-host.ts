@@ -125,18 +125,3 @@ function withPartitions(image: ClusterImage, topic: MirrorTopic): LocalTopic {
   const { name, partitions } = image.topics.get(topic.topicId)!;
   return { ...topic, name, partitions };
 }
-
-/** Runs `work` for all items, `limit` at a time. The results are in the order of the items. */
-export async function mapConcurrently<Item, Result>(
-  items: readonly Item[],
-  limit: number,
-  work: (item: Item) => Promise<Result>,
-): Promise<Result[]> {
-  const results: Result[] = [];
-  const queue = items.entries();
-  const next = async () => {
-    for (const [index, item] of queue) results[index] = await work(item);
-  };
-  await Promise.all(Array.from({ length: Math.min(limit, items.length) }, next));
-  return results;
-}

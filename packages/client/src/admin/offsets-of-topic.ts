@@ -1,4 +1,4 @@
-import { Errors, errorInfo, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, MoldauError, mapConcurrently } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { CallOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
@@ -39,14 +39,11 @@ export async function offsetsOfTopic(parts: AdminParts, topic: string, call: Cal
     if (error !== Errors.NONE) throw new MoldauError(errorInfo(error).name, `describing queue ${group}`);
     return partitions.map((each) => ({ ...each, offset: each.endOffset }));
   };
-  const groups = (await admin.listGroups(call).catch(failed)).values();
-  const work = async () => {
-    for (const { group, type } of groups) {
-      const offsets = type === 'share' ? shareOffsets(group) : admin.groupOffsets(group, call);
-      for (const each of await offsets.catch(failed))
-        if (each.topic === topic) result.offsets.push({ group, partition: each.partition, offset: each.offset });
-    }
-  };
-  await Promise.all(Array.from({ length: GROUPS_AT_ONCE }, work));
+  const groups = await admin.listGroups(call).catch(failed);
+  await mapConcurrently(groups, GROUPS_AT_ONCE, async ({ group, type }) => {
+    const offsets = type === 'share' ? shareOffsets(group) : admin.groupOffsets(group, call);
+    for (const each of await offsets.catch(failed))
+      if (each.topic === topic) result.offsets.push({ group, partition: each.partition, offset: each.offset });
+  });
   return result;
 }

@@ -1,4 +1,4 @@
-import { checkOptions, maxOf } from '@moldau/core';
+import { checkOptions, mapConcurrently, maxOf } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { TopicPartition } from '../record.ts';
 import { callOptions } from './admin-contract.ts';
@@ -71,7 +71,7 @@ export async function verifyPartitions(
 ): Promise<Compared[]> {
   const results: Compared[] = [];
   const total = { done: 0, bytes: 0, hasFailed: false };
-  const verify = async ({ topic, partition }: TopicPartition, index: number) => {
+  const verify = async ([index, { topic, partition }]: [number, TopicPartition]) => {
     const request = { name, topic, partition, tailBytes, verificationId: parts.ports.random.uuid() };
     for (let before = { done: 0, bytes: 0 }; results[index] === undefined && !total.hasFailed; ) {
       const step = await callOperation(parts, methods.Mirrors.VerifyMirrorPartition, request, options);
@@ -84,12 +84,8 @@ export async function verifyPartitions(
       if (isDone) results[index] = { topic, partition, ...result };
     }
   };
-  const queue = partitions.entries();
-  const work = async () => {
-    for (const [index, partition] of queue) await verify(partition, index);
-  };
   try {
-    await Promise.all(Array.from({ length: PARTITIONS_AT_ONCE }, work));
+    await mapConcurrently([...partitions.entries()], PARTITIONS_AT_ONCE, verify);
   } catch (error) {
     total.hasFailed = true;
     throw error;

@@ -1,5 +1,5 @@
 // Creates and alters mirrors. Nothing is stored before this broker has reached every broker of the source.
-import { Errors, type Secret, type Uuid, uuidToBytes } from '@moldau/core';
+import { Errors, mapConcurrently, type Secret, type Uuid, uuidToBytes } from '@moldau/core';
 import {
   EARLIEST,
   isShareGroup,
@@ -15,7 +15,7 @@ import { DEAD_LETTER_TOPIC, type Mirror, MirrorStart, ResourceType } from '@mold
 import { magicOf } from '@moldau/records';
 import { type messages, methods } from '@moldau/rpc';
 import { expected, MirrorError } from '../mirror-error.ts';
-import { callController, findMirror, type MirrorHost, mapConcurrently } from '../mirror-host.ts';
+import { callController, findMirror, type MirrorHost } from '../mirror-host.ts';
 import { PROMPT_TIMEOUTS } from '../source/mirror-sources.ts';
 import { fetchOnce } from '../source/source-partitions.ts';
 import { splitSecurity } from '../source/stored-security.ts';

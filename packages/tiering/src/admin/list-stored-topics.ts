@@ -1,10 +1,9 @@
-import { maxOf, type Uuid } from '@moldau/core';
+import { mapConcurrently, maxOf, type Uuid } from '@moldau/core';
 import type { ClusterImage, RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
 import { isRemoteId, newestManifestsFirst, TOPICS_PREFIX, topicPrefix } from '../format/object-keys.ts';
 import { isDamage } from '../remote-error.ts';
-import { mapConcurrently } from '../slots.ts';
 import { readDeletionMarks } from '../store/deletion-marks.ts';
 import { REQUESTS_AT_ONCE, type RemoteStore } from '../store/remote-store.ts';
 import { manifestKeys, newestManifest, readManifest, storedPartitions } from '../store/stored-objects.ts';

@@ -1,10 +1,17 @@
-import { Errors, errorInfo, maxOf, type TopicConfiguration, topicSettings, type Uuid } from '@moldau/core';
+import {
+  Errors,
+  errorInfo,
+  mapConcurrently,
+  maxOf,
+  type TopicConfiguration,
+  topicSettings,
+  type Uuid,
+} from '@moldau/core';
 import { type ClusterImage, drawRemoteId, isDrill } from '@moldau/metadata';
 import { topicConfiguration } from '@moldau/replication';
 import { type messages, methods } from '@moldau/rpc';
 import { isRemoteId } from '../format/object-keys.ts';
 import { RemoteError } from '../remote-error.ts';
-import { mapConcurrently } from '../slots.ts';
 import { REQUESTS_AT_ONCE } from '../store/remote-store.ts';
 import { storedPartitions } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';

@@ -1,6 +1,5 @@
-import type { Uuid } from '@moldau/core';
+import { mapConcurrently, type Uuid } from '@moldau/core';
 import { deletionMarksPrefix, manifestsPrefix, topicPrefix } from '../format/object-keys.ts';
-import { mapConcurrently } from '../slots.ts';
 import { keysOf, REQUESTS_AT_ONCE, type RemoteStore } from './remote-store.ts';
 import { storedPartitions } from './stored-objects.ts';
 

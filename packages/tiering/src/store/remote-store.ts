@@ -1,7 +1,6 @@
-import { type ByteRange, type ObjectListing, pushAll, type StoredObject } from '@moldau/core';
+import { type ByteRange, mapConcurrently, type ObjectListing, pushAll, type StoredObject } from '@moldau/core';
 import type { Lifetime } from '../lifetime.ts';
 import { MissingObject } from '../remote-error.ts';
-import { mapConcurrently } from '../slots.ts';
 import type { StoreRequest, StoreRequests } from './store-requests.ts';
 
 /** How many requests one operation has in flight. */

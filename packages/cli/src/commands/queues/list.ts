@@ -1,5 +1,5 @@
-import type { MoldauError } from '@moldau/core';
-import { type DescribedQueue, describedQueue } from '@moldau/operations';
+import { type MoldauError, mapConcurrently } from '@moldau/core';
+import { describedQueue } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
@@ -14,25 +14,20 @@ export const help: Help = {
   examples: [['List the queues with their backlogs', 'moldau queues list']],
 };
 
-/** The number of queues that are described at once. */
-const PAGE = 16;
+const QUEUES_AT_ONCE = 16;
 
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const groups = await cluster.admin.listGroups({ types: ['share'] });
-  const queues: DescribedQueue[] = [];
   const errors: MoldauError[] = [];
-  for (let first = 0; first < groups.length; first += PAGE) {
-    const page = groups
-      .slice(first, first + PAGE)
-      .map(({ group }) => cluster.admin.describeQueue(group, { ages: false }));
-    for (const outcome of await Promise.allSettled(page)) {
-      if (outcome.status === 'fulfilled') {
-        queues.push(describedQueue(outcome.value));
-        for (const { error } of outcome.value.partitions) if (error !== undefined) errors.push(error);
-      } else if (outcome.reason.error !== 'GROUP_ID_NOT_FOUND') errors.push(outcome.reason); // else it was just deleted
-    }
-  }
+  const described = await mapConcurrently(groups, QUEUES_AT_ONCE, ({ group }) =>
+    cluster.admin.describeQueue(group, { ages: false }).catch((error: MoldauError) => {
+      if (error.error !== 'GROUP_ID_NOT_FOUND') errors.push(error); // else it was just deleted
+      return [];
+    }),
+  );
+  for (const { partitions } of described.flat()) for (const { error } of partitions) if (error) errors.push(error);
+  const queues = described.flat().map(describedQueue);
   for (const message of new Set(errors.map((error) => error.message))) printNotice(`moldau: ${message}`);
   if (args.json) printJson({ queues });
   else if (queues.length > 0)
