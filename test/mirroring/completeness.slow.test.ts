@@ -232,6 +232,18 @@ describe.concurrent('a promotion', { timeout: 300_000 }, () => {
 });
 
 describe.concurrent('a copy', { timeout: 300_000 }, () => {
+  it('names the configs of a consumer group until the target has them', async () => {
+    await createWith('tuned', 1);
+    await from.admin.alterGroupOffsets('tuned', [{ topic: 'tuned', partition: 0, offset: 1 }]);
+    const change = [{ type: 'group', name: 'tuned' }, { set: { 'consumer.session.timeout.ms': '50000' } }] as const;
+    await from.admin.alterConfigs(...change);
+    const notice = "consumer.session.timeout.ms=50000 of group 'tuned' is not copied";
+    const { code, stderr } = await copy('tuned', '--topics tuned --groups tuned');
+    expect([code, stderr.split(notice).length - 1]).toEqual([0, 1]);
+    await to.admin.alterConfigs(...change);
+    expect((await copy('tuned', '--topics tuned --groups tuned')).stderr).not.toContain(notice);
+  });
+
   it('does not revive a deleted key on the way back', async () => {
     const configs = {
       ...{ 'cleanup.policy': 'compact', 'delete.retention.ms': '100' },

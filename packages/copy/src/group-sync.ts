@@ -4,10 +4,12 @@ import {
   type CommittedOffset,
   commitsOffsets,
   committedOffsets,
+  type GroupConfig,
   isShareGroup,
   KafkaClientError,
   type ListedGroup,
   listGroups,
+  ownGroupConfigs,
   readShareGroup,
   setShareStarts,
   shareStarts,
@@ -69,6 +71,8 @@ export class GroupSync {
   /** The translations of the last round, so that an idle group costs no reads. */
   #translated = new Map<string, Promise<number>>();
   readonly #notified = new Set<string>();
+  /** The consumer groups whose configs have been compared. */
+  readonly #compared = new Set<string>();
 
   /** `copies` has the partitions by their names on the source. */
   constructor(options: CopyOptions, copies: ReadonlyMap<string, PartitionCopy>) {
@@ -94,7 +98,35 @@ export class GroupSync {
       }
     };
     await Promise.all(Array.from({ length: CONCURRENT_GROUPS }, work));
+    const shareGroups = new Set(listed.filter(isShareGroup).map(({ groupId }) => groupId));
+    await this.#nameConfigs(
+      results.map(({ group }) => group).filter((group) => !shareGroups.has(group)),
+      round,
+    );
     return results.sort((a, b) => (a.group < b.group ? -1 : 1));
+  }
+
+  /** The configs of consumer groups are not copied. Each group is compared once, and again in the last round. */
+  async #nameConfigs(synced: readonly string[], { retryMs, isLast }: Round): Promise<void> {
+    const { source, target } = this.#options;
+    const groups = synced.filter((group) => isLast || !this.#compared.has(group));
+    const textOf = ({ group, name, value }: GroupConfig) => `${name}=${value} of group '${group}'`;
+    try {
+      const wanted = await source.retrying(retryMs, () => ownGroupConfigs(source, groups));
+      const configured = [...new Set(wanted.map(({ group }) => group))];
+      const present = new Set((await target.retrying(retryMs, () => ownGroupConfigs(target, configured))).map(textOf));
+      for (const text of new Set(wanted.map(textOf)).difference(present))
+        this.#notifyOnce(`${text} is not copied; set it on the target if the group needs it`);
+      for (const group of groups) this.#compared.add(group);
+    } catch (error) {
+      if (!(error instanceof KafkaClientError) || error.kind === 'closed') throw error;
+      this.#notifyOnce(`the configs of consumer groups are not copied, and cannot be compared: ${error.message}`);
+    }
+  }
+
+  #notifyOnce(message: string): void {
+    if (!this.#notified.has(message)) this.#options.notify(message);
+    this.#notified.add(message);
   }
 
   async #syncOrExplain(listed: ListedGroup, previous: Translations, round: Round): Promise<GroupResult> {
@@ -135,10 +167,7 @@ export class GroupSync {
     const offsets = state.starts.map((start) => ({ ...start, metadata: '' }));
     const result = await this.#sync(group, offsets, store, previous, round);
     const isCopied = (topic: string) => this.#copies.values().some(({ plan }) => plan.target.topic === topic);
-    const notify = (message: string) => {
-      if (!this.#notified.has(message)) this.#options.notify(message);
-      this.#notified.add(message);
-    };
+    const notify = (message: string) => this.#notifyOnce(message);
     const ofConfigs = await copyShareConfigs(
       { client: target, topicOf: targetTopicOf, isCopied, notify },
       group,

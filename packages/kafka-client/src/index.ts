@@ -19,6 +19,7 @@ export { byLeader, byTopic, type TopicPartition } from './partition-lists.ts';
 export type { KafkaClientPorts, KafkaClientSettings, SaslSettings } from './settings.ts';
 export {
   DEAD_LETTER_TOPIC,
+  type GroupConfig,
   ownGroupConfigs,
   readShareGroup,
   type ShareGroupState,

@@ -23,6 +23,12 @@ export interface ShareGroupConfigs {
   readonly portable: ReadonlyMap<string, string>;
 }
 
+export interface GroupConfig {
+  readonly group: string;
+  readonly name: string;
+  readonly value: string | null;
+}
+
 export interface ShareGroupState {
   readonly starts: readonly ShareStart[];
   /** The partitions with records in which the cluster does not reveal where the group stands. */
@@ -133,10 +139,7 @@ export async function shareGroupConfigs(client: KafkaClient, group: string): Pro
 }
 
 /** Returns the configs that are set for these groups themselves. It omits a group whose configs the cluster denies. */
-export async function ownGroupConfigs(
-  client: KafkaClient,
-  groups: readonly string[],
-): Promise<{ readonly group: string; readonly name: string; readonly value: string | null }[]> {
+export async function ownGroupConfigs(client: KafkaClient, groups: readonly string[]): Promise<GroupConfig[]> {
   // Kafka before 4.0 has no group configs, and a broker before 3.7 lacks this API too.
   if (
     groups.length === 0 ||
