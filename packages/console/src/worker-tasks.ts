@@ -11,6 +11,7 @@ export interface Tasks {
     readonly input: {
       readonly brokers: ClusterLayout['brokers'];
       readonly partitions: string;
+      readonly tiering: ClusterLayout['tiering'];
       readonly request: PlanRequest;
     };
     /** `moves` has the JSON of each reassignment. */

@@ -24,6 +24,8 @@ export interface Goal {
   readonly replicationFactor?: number | undefined;
   /** Whether to move additional replicas until all brokers have the same load. */
   readonly even: boolean;
+  /** Whether an eligible broker lacks the object store that the topic needs. */
+  readonly lacksStore?: (broker: number, topic: string) => boolean;
 }
 
 /** A partition's target replicas, and the brokers that gain or lose a replica. */
@@ -51,12 +53,15 @@ export function planReassignment(
       current,
     ]),
   );
-  const placement = new ReplicaPlacement(brokers, placed.keys());
+  const placement = new ReplicaPlacement(brokers, placed.keys(), {
+    canHost: (id, { topic }) => !goal.lacksStore?.(id, topic),
+    isLastResort: () => false,
+  });
   const scope = new Set([...placed].filter(([, current]) => goal.scope(current)).map(([partition]) => partition));
   for (const partition of scope) {
     for (const id of partition.replicas.filter(goal.leave)) vacate(placement, partition, id, goal);
     if (goal.replicationFactor !== undefined)
-      resize(placement, partition, placed.get(partition)!, goal.replicationFactor);
+      resize(placement, partition, placed.get(partition)!, goal.replicationFactor, goal);
   }
   const isNew = (partition: PlacedPartition, id: number) => !placed.get(partition)!.replicas.includes(id);
   runSteps(evenOut(placement, { mayMove: (partition, from) => scope.has(partition) && isNew(partition, from) }));
@@ -88,7 +93,11 @@ function vacate(placement: ReplicaPlacement, partition: PlacedPartition, id: num
   const surplus = partition.replicas.length > (goal.replicationFactor ?? Number.POSITIVE_INFINITY);
   if (surplus) placement.drop(partition, id);
   else
-    placement.replace(partition, id, placement.bestBroker(partition, id) ?? throwTooFewBrokers(placement, partition));
+    placement.replace(
+      partition,
+      id,
+      placement.bestBroker(partition, id) ?? throwTooFewBrokers(placement, partition, goal),
+    );
 }
 
 function resize(
@@ -96,9 +105,10 @@ function resize(
   partition: PlacedPartition,
   current: CurrentPartition,
   factor: number,
+  goal: Goal,
 ): void {
   while (partition.replicas.length < factor)
-    placement.add(partition, placement.bestBroker(partition) ?? throwTooFewBrokers(placement, partition, factor));
+    placement.add(partition, placement.bestBroker(partition) ?? throwTooFewBrokers(placement, partition, goal, factor));
   while (partition.replicas.length > factor) {
     const dispensable = (id: number) => [
       current.isr.includes(id) ? 1 : 0,
@@ -113,10 +123,14 @@ function resize(
 function throwTooFewBrokers(
   placement: ReplicaPlacement,
   { topic, partition, replicas }: PlacedPartition,
+  { lacksStore = () => false }: Goal,
   factor = replicas.length,
 ): never {
-  const eligibleBrokers = placement.eligibleBrokers().sort((one, other) => one - other);
+  const all = placement.eligibleBrokers().sort((one, other) => one - other);
+  const storeless = all.filter((id) => lacksStore(id, topic) && !replicas.includes(id));
+  const eligibleBrokers = all.filter((id) => !storeless.includes(id));
   const who = eligibleBrokers.length === 0 ? 'no broker' : `only these brokers (${eligibleBrokers.join(', ')})`;
   const what = `cannot plan the reassignment: ${topic}-${partition} needs ${factor} replicas and ${who} may take them`;
-  throw new PlacementError(what);
+  const why = `, because the topic is tiered and broker ${storeless.join(', ')} has no remote.log.storage.url`;
+  throw new PlacementError(storeless.length === 0 ? what : what + why);
 }

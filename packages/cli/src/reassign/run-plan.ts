@@ -63,7 +63,7 @@ async function runOn(
   const moves = planRequest(layout, request);
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute) throw new CommandFailure('usage', '--wait requires --execute');
-  for (const note of await validateReassignments(cluster, moves)) printNotice(note);
+  for (const note of await validateReassignments(cluster, moves, layout.tiering)) printNotice(note);
   const say = (line: string) => void (args.json || printLine(line));
   const planned = await plannedRows(cluster, moves);
   const size = sizeOf(planned);

@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import { type NodeId, pushAll } from '@moldau/core';
 import { effectiveMinInsyncReplicas, mayReceiveReplicas, ResourceType } from '@moldau/metadata';
-import type { PlanRequest, ReassignmentResults, ReassignmentRow, Throttle } from '@moldau/operations';
+import type { ClusterLayout, PlanRequest, ReassignmentResults, ReassignmentRow, Throttle } from '@moldau/operations';
 import {
   type AppliedThrottle,
   clearThrottle,
@@ -111,12 +111,20 @@ async function plan(context: RequestContext): Promise<unknown> {
     ...broker,
     isCordoned: !mayReceiveReplicas(node.image, broker.id as NodeId),
   }));
-  const planned = await node.worker.run('plan', { brokers, partitions: partitions.join(), request }, signal);
+  const input = { brokers, partitions: partitions.join(), tiering: tieringOf(node), request };
+  const planned = await node.worker.run('plan', input, signal);
   const moves: Reassignment[] = [];
   await slicer.each(planned.moves, (move) => moves.push(JSON.parse(move)));
   await check(node, moves);
   const reassignments = await inBatches(moves, (part) => plannedRows(cluster, part));
   return longJson(node, { reassignments, notes: planned.notes.length > 0 ? planned.notes : undefined });
+}
+
+function tieringOf({ image }: ConsoleNode): ClusterLayout['tiering'] {
+  return {
+    topics: new Set(image.remote.topics.keys().map((id) => image.topics.get(id)!.name)),
+    storeless: [...image.brokers.values()].filter(({ hasObjectStore }) => !hasObjectStore).map(({ id }) => id),
+  };
 }
 
 const topicNames: Reader<string[]> = (value, name) => list(text)(typeof value === 'string' ? [value] : value, name);
@@ -156,11 +164,12 @@ async function check(
 ): Promise<void> {
   const brokers = brokersOf(node).map(({ id }) => id);
   const cordoned = brokers.filter((id) => !mayReceiveReplicas(node.image, id as NodeId));
+  const tiering = tieringOf(node);
   const problems: string[] = [];
   await slicerOf(node).each(moves, (move) => {
     const current = node.image.topicNamed(move.topic)?.partitions[move.partition];
     const minInSync = new Map(current && [[move.topic, effectiveMinInsyncReplicas(node.image, move.topic, current)]]);
-    const problem = reassignmentProblem(move, current, { brokers, cordoned, minInSync });
+    const problem = reassignmentProblem(move, current, { brokers, cordoned, tiering, minInSync });
     if (problem !== undefined) problems.push(`${topicPartitionName(move)}: ${problem}`);
   });
   rejectProblems(problems);

@@ -31,9 +31,13 @@ export function apiError(error: ErrorCode, message: string): ApiError {
 }
 
 /** Creates a placement over the uncordoned brokers. Use one per request, so that its topics see each other's load. */
-export function placementFor(image: ClusterImage, available: Available): ReplicaPlacement {
+export function placementFor(
+  image: ClusterImage,
+  available: Available,
+  brokers: readonly BrokerRegistration[] = uncordonedBrokers(image),
+): ReplicaPlacement {
   return new ReplicaPlacement(
-    uncordonedBrokers(image).map(({ id, rack }) => ({
+    brokers.map(({ id, rack }) => ({
       id,
       rack,
       available: available(id),
@@ -41,6 +45,36 @@ export function placementFor(image: ClusterImage, available: Available): Replica
       ...image.loadOf(id),
     })),
   );
+}
+
+/** Narrows a request's placement to the brokers with the object store, if the topic is tiered and one lacks it. */
+export function tieredPlacement(
+  placement: ReplicaPlacement,
+  topicId: TopicId,
+  replicationFactor: number,
+  image: ClusterImage,
+  available: Available,
+): ReplicaPlacement | ApiError {
+  const uncordoned = uncordonedBrokers(image);
+  const problem = missingStore(
+    uncordoned.map(({ id }) => id),
+    topicId,
+    image,
+  );
+  if (problem === undefined) return placement;
+  const able = uncordoned.filter(({ hasObjectStore }) => hasObjectStore);
+  return able.length >= replicationFactor && able.some(({ id }) => available(id))
+    ? placementFor(image, available, able)
+    : apiError(Errors.INVALID_REPLICATION_FACTOR, `too few brokers can take the replicas: ${problem}`);
+}
+
+/** Returns why one of these brokers cannot get a replica of the topic, if that is tiered. */
+export function missingStore(ids: readonly number[], topicId: TopicId, image: ClusterImage): string | undefined {
+  if (!image.remote.topics.has(topicId)) return undefined;
+  const id = ids.find((each) => !image.brokers.get(each as NodeId)?.hasObjectStore);
+  return id === undefined
+    ? undefined
+    : `broker ${id} has no remote.log.storage.url, which a replica of a tiered topic needs; set it and restart the broker`;
 }
 
 function uncordonedBrokers(image: ClusterImage): BrokerRegistration[] {

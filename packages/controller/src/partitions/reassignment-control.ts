@@ -8,7 +8,7 @@ import {
   type TopicImage,
 } from '@moldau/metadata';
 import { type Decision, joinAll, type Outcome, respond } from '../decision.ts';
-import { type ApiError, apiError, validateReplicas } from './assignments.ts';
+import { type ApiError, apiError, missingStore, validateReplicas } from './assignments.ts';
 import type { PartitionControl } from './partition-control.ts';
 import {
   type Assignment,
@@ -96,9 +96,14 @@ function assignmentFor(
     return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such partition to reassign');
   if (target === null && !isReassigning(partition))
     return apiError(Errors.NO_REASSIGNMENT_IN_PROGRESS, 'the partition has no reassignment in progress');
-  const failure = target === null ? undefined : validateReplicas(target, image, originalReplicas(partition));
+  const original = originalReplicas(partition);
+  const added = target?.filter((id) => !original.includes(id)) ?? [];
+  const failure =
+    target === null
+      ? undefined
+      : (validateReplicas(target, image, original) ?? missingStore(added, partition.topicId, image));
   if (failure !== undefined) return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, failure);
-  const { length } = originalReplicas(partition);
+  const { length } = original;
   if (target !== null && target.length !== length && !mayChangeFactor)
     return apiError(
       Errors.INVALID_REPLICATION_FACTOR,

@@ -17,8 +17,10 @@ import type { TieredTopics } from '../remote/tiered-topics.ts';
 import {
   type ApiError,
   apiError,
+  missingStore,
   newPartition,
   placementFor,
+  tieredPlacement,
   validateAssignment,
   validateReplicationFactor,
 } from './assignments.ts';
@@ -268,11 +270,17 @@ export class TopicControl {
         Errors.INVALID_REPLICA_ASSIGNMENT,
         `the request adds ${added} partitions, but assigns replicas to ${assignments.length}`,
       );
+    const suitable = assignments
+      ? placement
+      : tieredPlacement(placement, topic.id, replicationFactor, this.#image, this.#available);
+    if ('error' in suitable) return suitable;
     const placed = assignments
       ? (validateAssignment(assignments, replicationFactor, this.#image, this.#available) ??
         (assignments as readonly NodeId[][]))
-      : this.#place(added, replicationFactor, placement, existing);
+      : this.#place(added, replicationFactor, suitable, existing);
     if ('error' in placed) return placed;
+    const unfit = missingStore(placed.flat(), topic.id, this.#image);
+    if (unfit !== undefined) return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, unfit);
     const pinned = assignments !== undefined && hasOperations(this.#image);
     const epoch = firstLeaderEpoch(this.#image, topic.id);
     return placed.map((replicas, i) =>

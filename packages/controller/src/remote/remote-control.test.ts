@@ -210,3 +210,29 @@ test('a snapshot restores the store id, the topics, their pointers and the pendi
   expect([...restored.remote.pointers()]).toMatchObject([{ endOffset: 5, manifestCrc: 0xffff_fffe }]);
   expect([restored.remote.storeId, restored.remote.deletions.size]).toEqual([id(5), 1]);
 });
+
+test('a broker without the store gets no replica of a tiered topic by a reassignment or an added partition', () => {
+  const cluster = new Tiering();
+  cluster.createWith(ON);
+  cluster.startWith(4, false);
+  const reassign = (replicas: number[]) => {
+    const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
+    const request = { timeoutMs: 1000, withoutPin: false, allowReplicationFactorChange: true, topics };
+    return cluster.call('alterPartitionReassignments', request).responses[0]!.partitions[0]!;
+  };
+  const grow = (count: number, assignments: { brokerIds: number[] }[] | null) => {
+    const request = { topics: [{ name: 'web', count, assignments }], timeoutMs: 1000, validateOnly: false };
+    return cluster.call('createPartitions', request).results[0]!;
+  };
+  const partitions = () => cluster.image.topicNamed('web')!.partitions;
+  const rejected = {
+    errorCode: Errors.INVALID_REPLICA_ASSIGNMENT,
+    errorMessage: expect.stringContaining('broker 4 has no remote.log.storage.url'),
+  };
+  expect(reassign([1, 2, 4])).toMatchObject(rejected);
+  expect(grow(partitions().length + 1, [{ brokerIds: [1, 2, 4] }])).toMatchObject(rejected);
+  expect(grow(8, null).errorCode).toBe(Errors.NONE);
+  expect(partitions().filter(({ replicas }) => replicas.some((id) => id === 4))).toEqual([]);
+  cluster.startWith(4, true);
+  expect(reassign([1, 2, 4]).errorCode).toBe(Errors.NONE);
+});

@@ -15,12 +15,24 @@ export interface ClusterLayout {
   }[];
   /** The partitions of all topics, including internal ones. */
   readonly partitions: readonly CurrentPartition[];
+  readonly tiering?: Tiering | undefined;
+}
+
+/** The tiered topics, and the brokers that get no replica of them because they have no object store. */
+export interface Tiering {
+  readonly topics: ReadonlySet<string>;
+  readonly storeless: readonly number[];
+}
+
+export function lacksStore(tiering: Tiering | undefined, broker: number, topic: string): boolean {
+  return tiering?.topics.has(topic) === true && tiering.storeless.includes(broker);
 }
 
 export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
-  const [{ brokers, topics }, nodes] = await Promise.all([
+  const [{ brokers, topics }, nodes, tiering] = await Promise.all([
     cluster.admin.metadata({ internal: true }),
     nodesIfVisible(cluster),
+    tieringIfVisible(cluster),
   ]);
   const partitions = topics.flatMap(({ name: topic, partitions }) =>
     partitions.map((partition) => ({ topic, ...partition })).sort((one, other) => one.partition - other.partition),
@@ -30,7 +42,19 @@ export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
     const visible = partitions.filter((partition) => partition.replicas.includes(broker.id)).length;
     return { ...broker, isCordoned: cordoned, hiddenReplicas: Math.max(0, replicas - visible) };
   };
-  return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions };
+  return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions, tiering };
+}
+
+/** An older broker, or one that denies the request, reveals nothing. The controller still rejects a target without the store. */
+async function tieringIfVisible(cluster: Cluster): Promise<Tiering | undefined> {
+  try {
+    const { brokers, topics } = await cluster.admin.storage.status({ timeoutMs: 10_000 });
+    const storeless = brokers.filter(({ state }) => state === 'unconfigured').map(({ id }) => id);
+    return { topics: new Set(topics.map(({ name }) => name)), storeless };
+  } catch (error) {
+    if (error instanceof MoldauError) return undefined;
+    throw error;
+  }
 }
 
 /** A cluster that does not describe its nodes to this client has none. The controller still rejects a cordoned target. */

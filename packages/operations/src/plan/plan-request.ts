@@ -6,7 +6,7 @@ import {
   reassignmentTo,
 } from '@moldau/placement';
 import { HttpError } from '../http-error.ts';
-import { type ClusterLayout, checkBrokers, placementBrokers } from './cluster-layout.ts';
+import { type ClusterLayout, checkBrokers, lacksStore, placementBrokers } from './cluster-layout.ts';
 import type { Assignment } from './parse-assignments.ts';
 
 /** What the operator wants a reassignment plan to achieve. Undefined `brokers` means all active brokers. */
@@ -39,22 +39,24 @@ function plan(layout: ClusterLayout, request: PlanRequest): Reassignment[] {
   const { brokers } = request;
   checkBrokers(brokers ?? [], layout);
   const isNamed = (id: number) => brokers?.includes(id) ?? true;
+  const rules = { lacksStore: (id: number, topic: string) => lacksStore(layout.tiering, id, topic) };
   switch (request.kind) {
     case 'drain': {
       const places = placementBrokers(layout, (id) => !isNamed(id));
       const scope = ({ replicas }: CurrentPartition) => replicas.some(isNamed);
-      return planReassignment(layout.partitions, places, { scope, leave: isNamed, even: false });
+      return planReassignment(layout.partitions, places, { ...rules, scope, leave: isNamed, even: false });
     }
     case 'balance': {
       const places = placementBrokers(layout, isNamed);
       const leave = (id: number) =>
         !isNamed(id) || !layout.brokers.some((broker) => broker.id === id && broker.state === 'active');
-      return planReassignment(layout.partitions, places, { scope: () => true, leave, even: true });
+      return planReassignment(layout.partitions, places, { ...rules, scope: () => true, leave, even: true });
     }
     case 'topics': {
       const names = new Set(request.topics);
       const isPlanned = ({ topic }: CurrentPartition) => names.has(topic);
       return planReassignment(layout.partitions.filter(isPlanned), placementBrokers(layout, isNamed, isPlanned), {
+        ...rules,
         scope: () => true,
         leave: (id) => !isNamed(id),
         replicationFactor: request.replicationFactor,

@@ -30,3 +30,13 @@ test('an ongoing reassignment must keep enough in-sync replicas', () => {
   );
   expect(problem([3, 1], { ...moving, isr: [1, 2, 4] })).toBeUndefined();
 });
+
+test('a broker without the object store keeps its replica of a tiered topic, but gets no new one', () => {
+  const problemWith = (topic: string, storeless: number[]) =>
+    reassignmentProblem({ topic, target: [1, 4] }, current, {
+      ...rules,
+      tiering: { topics: new Set(['web']), storeless },
+    });
+  expect([problemWith('web', [1]), problemWith('local', [4])]).toEqual([undefined, undefined]);
+  expect(problemWith('web', [4])).toMatch(/^broker 4 has no remote.log.storage.url/);
+});

@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import type { Reassignment } from '@moldau/placement';
 import { HttpError } from '../http-error.ts';
-import { type ClusterLayout, nodesIfVisible } from './cluster-layout.ts';
+import { type ClusterLayout, lacksStore, nodesIfVisible, type Tiering } from './cluster-layout.ts';
 import { sharesRack } from './shared-rack.ts';
 
 type Partition = { readonly leader: number } & Record<'replicas' | 'isr' | 'elr' | 'adding', readonly number[]>;
@@ -13,6 +13,7 @@ export interface ReassignmentRules {
   readonly brokers: readonly number[];
   /** The brokers that get no new replicas. */
   readonly cordoned?: readonly number[];
+  readonly tiering?: Tiering | undefined;
   readonly minInSync: ReadonlyMap<string, number>;
 }
 
@@ -23,6 +24,7 @@ export interface ReassignmentRules {
 export async function validateReassignments(
   cluster: Cluster,
   reassignments: readonly Reassignment[],
+  tiering?: Tiering,
 ): Promise<string[]> {
   const names = [...new Set(reassignments.map(({ topic }) => topic))];
   if (names.length === 0) return [];
@@ -38,7 +40,12 @@ export async function validateReassignments(
     ]),
   );
   const cordoned = nodes.filter((node) => node.cordoned).map(({ id }) => id);
-  const rules = { brokers: brokers.map(({ id }) => id).sort((one, other) => one - other), cordoned, minInSync };
+  const rules = {
+    brokers: brokers.map(({ id }) => id).sort((one, other) => one - other),
+    cordoned,
+    tiering,
+    minInSync,
+  };
   const partitions = new Map(
     topics.flatMap(({ name, partitions }) => partitions.map((current) => [`${name}-${current.partition}`, current])),
   );
@@ -79,7 +86,7 @@ export function reassignmentWarnings(
 export function reassignmentProblem(
   { topic, target }: Pick<Reassignment, 'topic' | 'target'>,
   current: Partition | undefined,
-  { brokers, cordoned = [], minInSync }: ReassignmentRules,
+  { brokers, cordoned = [], tiering, minInSync }: ReassignmentRules,
 ): string | undefined {
   if (current === undefined) return 'there is no such partition';
   if (target.length === 0) return 'it would have no replicas';
@@ -90,6 +97,9 @@ export function reassignmentProblem(
   const isNew = (id: number) => !current.replicas.includes(id) || current.adding.includes(id);
   const closed = target.find((id) => cordoned.includes(id) && isNew(id));
   if (closed !== undefined) return `broker ${closed} is cordoned or being decommissioned, and gets no new replica`;
+  const storeless = target.find((id) => lacksStore(tiering, id, topic) && isNew(id));
+  if (storeless !== undefined)
+    return `broker ${storeless} has no remote.log.storage.url, which a replica of a tiered topic needs`;
   const stay = current.replicas.filter((id) => target.includes(id) || !current.adding.includes(id));
   const members = current.leader < 0 ? current.elr : current.isr;
   const wanted = Math.min(minInSync.get(topic) ?? 1, current.replicas.length - current.adding.length);
