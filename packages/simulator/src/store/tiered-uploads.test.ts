@@ -1,8 +1,8 @@
 import { Errors, type Offset } from '@moldau/core';
 import { baseOffset } from '@moldau/records';
 import type { Log } from '@moldau/storage';
-import { expect, test } from 'vitest';
-import { runScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { expect, test, vi } from 'vitest';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
 
 test('a PUT that fails is repeated alone, so a segment of many parts passes a store that rejects some', () =>
   runScenario({}, async (s) => {
@@ -89,6 +89,55 @@ test('an upload starts again if a compaction replaces its batches, whose index w
     await s.swept();
     expect(s.keys('.log')).toHaveLength(1);
     expect(s.keys()).not.toContain(firstPart());
+  }));
+
+/** The values that a `read_committed` consumer receives, up to the value `last`. */
+async function committedValues(s: TieredScenario, last: string): Promise<string[]> {
+  await using consumer = s.cluster.consumer({ topics: [TOPIC], from: 'beginning', isolation: 'read_committed' });
+  const values: string[] = [];
+  for await (const { value } of consumer) {
+    values.push(String(value));
+    if (String(value) === last) break;
+  }
+  return values;
+}
+
+const slowCleaner = {
+  'log.cleaner.backoff.ms': 200,
+  'log.cleaner.io.max.bytes.per.second': 200,
+  'remote.log.storage.request.timeout.ms': 60_000,
+};
+
+test('aborted records stay hidden if a compacted topic becomes tiered during a cleaning pass', () =>
+  runScenario({ isUnchecked: true, settings: slowCleaner }, async (s) => {
+    await s.create({ 'cleanup.policy': 'compact', 'remote.storage.enable': 'false', 'local.retention.bytes': '-2' });
+    const producer = s.cluster.producer({ transactionalId: 'shop' });
+    const committed = Array.from({ length: 7 }, (_, round) => `committed ${round}`);
+    for (const [round, value] of committed.entries()) {
+      const aborted = producer.transaction(async (transaction) => {
+        await transaction.send({ ...WEB, key: `aborted ${round}`, value: `aborted ${round}` });
+        throw new Error('canceled');
+      });
+      await expect(aborted).rejects.toThrow('canceled');
+      await producer.transaction((transaction) => transaction.send({ ...WEB, key: value, value }));
+    }
+    expect(await committedValues(s, committed.at(-1)!)).toEqual(committed);
+
+    const log = s.leader.log as unknown as Log;
+    using beginCopy = vi.spyOn(log.cleanup, 'beginCopy');
+    await s.set({ 'max.compaction.lag.ms': '500' });
+    await s.until('the pass copies the segment', () => beginCopy.mock.calls.length > 0);
+    const put = Promise.withResolvers<void>();
+    s.store.inject(({ key }) => (key.endsWith('.log') ? put.promise : undefined));
+    await s.set({ 'cleanup.policy': 'delete', 'remote.storage.enable': 'true', 'local.retention.bytes': '0' });
+    await s.until('the upload has begun', () => s.store.requests.some(({ key }) => key.endsWith('.log')));
+    expect(log.cleaned.cleanedTo).toBe(0);
+    await s.sleep(30_000); // The rest of the pass would take about 11 s.
+    put.resolve();
+    await s.offloaded();
+    expect(await committedValues(s, committed.at(-1)!)).toEqual(committed);
+    await s.swept();
+    expect(await s.admin.storage.check({ full: true })).toMatchObject([{ problems: [] }]);
   }));
 
 test('a topic with the gaps of an earlier compaction is uploaded, moved and read', () =>
