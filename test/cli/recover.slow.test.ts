@@ -113,6 +113,7 @@ test('a broker with the newest log carries the quorum until a controller takes o
 
   rmSync(controller.dir, { recursive: true });
   // Its voter list names only itself, so without the printed address it would found a second cluster.
+  expect(stdout).toMatch(/start empty nodes .*--join \S+\d/s);
   await controller.start(undefined, /--join \S+\d/.exec(stdout)![0].split(' '));
   await controller.ready();
   const voters = async () => String((await client.admin.describeQuorum()).voters.map(({ id }) => id));

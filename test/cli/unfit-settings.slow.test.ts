@@ -81,8 +81,9 @@ describe('settings that differ from those of the first start', { timeout: 90_000
 
   test('the node logs a min.insync.replicas that has no effect, and doctor names it', async () => {
     const warning = 'the static min.insync.replicas=3 has no effect, because the cluster has recorded 2';
-    await vi.waitUntil(() => cluster.warnings.some((each) => each.startsWith(warning)), { timeout: 60_000 });
-    expect((await moldau(['doctor'], '', cluster.address(1))).stdout).toContain(`warning: on node 3, ${warning}`);
+    const doctor = async () => (await moldau(['doctor'], '', cluster.address(1))).stdout;
+    await expect.poll(doctor, { timeout: 60_000, interval: 1000 }).toContain(`warning: on node 3, ${warning}`);
+    await expect.poll(() => cluster.warnings, { timeout: 20_000 }).toContainEqual(expect.stringContaining(warning));
   });
 
   test('--as-node rejects the id of another cluster', async () => {

@@ -462,8 +462,26 @@ describe('when the topic is created again before the offsets of its last records
     expect(await newOutputs()).toEqual(fresh);
   });
 
+  test('the next run skips no record of the new topic', async () => {
+    const { consumer, join, recreate, newOutputs, options, copy } = await startRecreating();
+    const stop = new AbortController();
+    await consumer.run({
+      ...options,
+      signal: stop.signal,
+      handle: async (record, { tx }) => {
+        copy(tx, record);
+        if (String(record.value) !== '7') return;
+        await recreate();
+        stop.abort();
+      },
+    });
+    await consumer.close();
+    void join().run({ ...options, handle: (record, { tx }) => copy(tx, record) });
+    expect(await newOutputs()).toEqual(fresh);
+  });
+
   test('tx.commit aborts the transaction, and the loop continues with all of the new topic', async () => {
-    const { client, consumer, recreate, newOutputs, options, output } = await startRecreating();
+    const { name, client, consumer, recreate, newOutputs, committed, options, output } = await startRecreating();
     const producer = client.producer({ transactionalId: options.transactionalId });
     const errors: Error[] = [];
     for await (const records of consumer.batches()) {
@@ -474,9 +492,11 @@ describe('when the topic is created again before the offsets of its last records
           tx.commit(consumer, records);
         })
         .catch((error) => errors.push(error));
-      if (String(records.at(-1)!.value) === fresh.at(-1) && (await consumer.committed(records))[0] === 12) break;
+      if (String(records.at(-1)!.value) === fresh.at(-1) && (await committed()) === 12) break;
     }
     expect(errors[0]).toMatchObject({ error: 'TRANSACTION_ABORTABLE', message: expect.stringContaining('deleted') });
     expect(await newOutputs()).toEqual(fresh);
+    const partition = { topic: name, partition: 0 };
+    expect(await consumer.committed([partition, partition])).toEqual([12, 12]);
   });
 });

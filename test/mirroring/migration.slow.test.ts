@@ -82,7 +82,7 @@ test.concurrent('a planned migration keeps records, configs and group offsets', 
   await send(from, 'orders', 0, ['late', 'later']);
   await expect.poll(() => metricSum(target.http, 'moldau_mirror_late_records', 'orders'), SOON).toBe(2);
   expect((await moldau(['doctor'], '', target.bootstrap)).stdout).toMatch(
-    /orders that were not copied before .* gone back to the source, they are expected/,
+    /orders that were not copied before .* gone back to the source, they are expected and must not be sent here again/,
   );
   await mirror.ok('delete old');
   expect(await metricSum(target.http, 'moldau_mirror_late_records')).toBe(0);

@@ -104,12 +104,10 @@ test('a node that drops its broker role is healthy at once, and its broker goes 
   await client.admin.createTopic({ name: 'web', assignment: [[1, 2]] });
   await cluster.end(2, 'stop');
   await cluster.join(2, 1, { 'process.roles': 'controller' });
-  await until(
-    'node 2 is a controller only',
-    async () => String((await describeNode(client, 2)).roles) === 'controller',
-  );
-  await reaches(client, 2, 'active');
-  expect(await describeNode(client, 2)).toMatchObject({ hasDroppedBrokerRole: true, replicas: 1 });
+  await until('node 2 is ready again', () => cluster.node(2).isReady);
+  await expect
+    .poll(() => describeNode(client, 2), { timeout: 45_000 })
+    .toMatchObject({ roles: ['controller'], state: 'active', hasDroppedBrokerRole: true, replicas: 1 });
 
   await cluster.join(3, 1, BROKER);
   await until('broker 2 is unregistered', () => !cluster.node(1).loader.image.brokers.has(2 as NodeId));

@@ -23,6 +23,7 @@ describe('a move to a disk that is too small (O5)', () => {
     harness.silent.add(3);
     harness.failOver();
     harness.run(12_000);
+    expect(harness.started).toBe(0);
     expect(harness.status.waits).toContainEqual(
       expect.objectContaining({ reason, cause: 'sizes', awaited: [3], isBlocked: false }),
     );

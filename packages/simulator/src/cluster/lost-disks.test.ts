@@ -151,10 +151,14 @@ test('a cluster whose third founder starts late rises to level 1, with a balance
   await nodes.pass(6000);
   const { image } = nodes.node('a')!.loader;
   expect(hasOperations(image)).toBe(false);
-  expect(nodes.logged).toContainEqual(expect.stringMatching(/neither heals .* has not heard from node 3/));
+  const loggedWhileWaiting = [...nodes.logged];
   nodes.start('c', listed('c'));
-  await nodes.until('the voters are recorded', () => image.voters?.length === 3);
+  await nodes.ready('c');
+  await nodes.pass(6000);
+  expect(hasOperations(image)).toBe(true);
+  expect(image.voters).toHaveLength(3);
   expect((await nodes.asClient('a', ({ admin }) => admin.describeBalancer())).mode).toBe('full');
+  expect(loggedWhileWaiting).toContainEqual(expect.stringMatching(/neither heals .* has not heard from node 3/));
 });
 
 test('an upgraded cluster stays at level 0 when all its voters run', async () => {

@@ -128,6 +128,10 @@ test('a broker sweeps a few partitions at a time', () =>
   runScenario({}, async (s) => {
     await s.create();
     await s.admin.createPartitions(TOPIC, 12);
+    const records = Array.from({ length: 12 }, (_, partition) => ({ topic: TOPIC, partition, value: 'x' }));
+    await s.cluster.producer().sendMany(records);
+    await s.until('every partition has a remote segment', () => s.keys('.log').length === 12);
+    await s.swept();
     await restart(s);
     const swept = new Set<string>();
     let [running, most] = [0, 0];
