@@ -21,6 +21,7 @@ import type { Findings } from './quorum-findings.ts';
 import { securityFindings } from './security-findings.ts';
 import { settingsFindings } from './settings-findings.ts';
 import { singleReplicaFindings } from './single-replicas.ts';
+import { transactionMinIsrFindings } from './transaction-min-isr.ts';
 import { unmatchableFindings } from './unmatchable-findings.ts';
 
 /** The timeout of each check. It is long enough for a controller election to finish. */
@@ -52,18 +53,9 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   pushAll(findings, storage.problems);
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
   const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, TIMEOUT_MS)));
-  const open = securityFindings(
-    examined.filter((broker) => broker !== undefined),
-    new Date(),
-  );
-  pushAll(
-    findings,
-    settingsFindings(
-      examined.filter((broker) => broker !== undefined),
-      brokers.length,
-      names,
-    ),
-  );
+  const responding = examined.filter((broker) => broker !== undefined);
+  const open = securityFindings(responding, new Date());
+  pushAll(findings, settingsFindings(responding, brokers.length, names));
   const unseen = reached.filter((_, index) => examined[index] === undefined).map(({ id }) => id);
   if (unseen.length > 0)
     open.push(
@@ -80,10 +72,8 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
     ...open,
     ...unmatchable,
     ...singleReplicaFindings({ brokers, topics }),
-    ...noEffectFindings(
-      examined.filter((broker) => broker !== undefined),
-      features,
-    ),
+    ...(await transactionMinIsrFindings(cluster, topics, responding, TIMEOUT_MS)),
+    ...noEffectFindings(responding, features),
   ];
   return { problems: findings, warnings };
 }
