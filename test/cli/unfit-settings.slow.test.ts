@@ -1,6 +1,9 @@
+import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { NodeCluster } from '../kit/node-cluster.ts';
@@ -73,8 +76,16 @@ test('nodes that disagree on log.durability acknowledge with a full ISR, and rep
   expect(code).toBe(1);
 }, 90_000);
 
+async function listAsNode(peerAddress: string, clusterId: string) {
+  const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const file = join(directory, 'server.properties');
+  await writeFile(file, `peer.listener=${peerAddress}\ncluster.id=${clusterId}\n`);
+  return await moldau(['node', 'list', '--as-node', file]);
+}
+
 describe('settings that differ from those of the first start', { timeout: 90_000 }, async () => {
-  const cluster = await NodeCluster.create();
+  const cluster = await NodeCluster.create({ 'transaction.state.log.num.partitions': 1 });
   afterAll(() => cluster[Symbol.asyncDispose]());
   await cluster.start([1, 2]);
   await cluster.start([3], { 'min.insync.replicas': 3 });
@@ -87,13 +98,7 @@ describe('settings that differ from those of the first start', { timeout: 90_000
   });
 
   test('--as-node rejects the id of another cluster', async () => {
-    const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
-    onTestFinished(() => rm(directory, { recursive: true }));
-    const file = join(directory, 'server.properties');
-    const list = async (clusterId: string) => {
-      await writeFile(file, `peer.listener=${cluster.peerAddress(1)}\ncluster.id=${clusterId}\n`);
-      return await moldau(['node', 'list', '--as-node', file]);
-    };
+    const list = (clusterId: string) => listAsNode(cluster.peerAddress(1), clusterId);
     expect(await list('AAAAAAAAAAAAAAAAAAAAQQ')).toMatchObject({
       code: 0,
       stdout: expect.stringMatching(/ \d+\.\d+\.\d+[+ ]/),
@@ -102,5 +107,37 @@ describe('settings that differ from those of the first start', { timeout: 90_000
       code: 2,
       stderr: expect.stringContaining('belongs to cluster AAAAAAAAAAAAAAAAAAAAQQ, but cluster.id is'),
     });
+  });
+
+  test('--as-node checks the id of a node that responds only later', async () => {
+    const [host, port] = cluster.peerAddress(1).split(':');
+    let connections = 0;
+    await using proxy = createServer((socket) => {
+      if (connections++ === 0) return void socket.destroy();
+      pipeline(socket, connect(Number(port), host), socket, () => {});
+    }).listen(0, '127.0.0.1');
+    await once(proxy, 'listening');
+    const list = (clusterId: string) => {
+      connections = 0;
+      return listAsNode(`127.0.0.1:${(proxy.address() as AddressInfo).port}`, clusterId);
+    };
+    expect(await list('AAAAAAAAAAAAAAAAAAAAQQ')).toMatchObject({ code: 0 });
+    expect(await list('AAAAAAAAAAAAAAAAAAAAQg')).toMatchObject({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining('belongs to cluster AAAAAAAAAAAAAAAAAAAAQQ, but cluster.id is'),
+    });
+  });
+
+  test('doctor names min.insync.replicas=1 on three replicas of __transaction_state, with a remedy that works', async () => {
+    const run = (words: string) => moldau(words.split(' '), '', cluster.address(1));
+    const client = await cluster.client([1, 2, 3]);
+    await client.producer({ transactionalId: 'billing' }).transaction(() => {});
+    expect((await run('configs alter topic __transaction_state --set min.insync.replicas=1')).code).toBe(0);
+    const finding = /^warning: __transaction_state has .* min.insync.replicas=1.*; run moldau (.*)$/m;
+    const { stdout } = await run('doctor');
+    expect(stdout).toMatch(finding);
+    expect((await run(finding.exec(stdout)![1]!)).code).toBe(0);
+    expect((await run('doctor')).stdout).not.toMatch(finding);
   });
 });

@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import type { Logger } from '@moldau/core';
+import type { Logger, Transport } from '@moldau/core';
 import type { PeerAccess } from '@moldau/server/io';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -58,26 +58,31 @@ export async function connectOperator(args: OperatorArguments): Promise<Cluster>
       "--as-node takes the address and credentials from the node's file; omit the other connection options",
     );
   const [{ Cluster }, access] = await Promise.all([import('@moldau/client'), openAsNode(args.asNode)]);
-  await checkClusterId(access).catch((error) => {
+  const transport = await checkedTransport(access).catch((error) => {
     access.close();
     throw error;
   });
-  return new Cluster({ bootstrap: access.knownAddresses, defaultApiTimeoutMs: TIMEOUT_MS }, access, access.close);
+  const { clock, timers, random, knownAddresses: bootstrap } = access;
+  return new Cluster(
+    { bootstrap, defaultApiTimeoutMs: TIMEOUT_MS },
+    { transport, clock, timers, random },
+    access.close,
+  );
 }
 
-/** A node with these settings would not start in a cluster of another id, so a command must not act there either. */
-async function checkClusterId(access: PeerAccess): Promise<void> {
+/**
+ * A node with these settings would not start in a cluster of another id, so a command must not act there either. A node
+ * that is silent now is checked before it gets its first request.
+ */
+async function checkedTransport(access: PeerAccess): Promise<Transport> {
   const given = access.configuration['cluster.id'];
-  if (!given) return;
-  const { callPeer } = await import('@moldau/server');
-  const { methods } = await import('@moldau/rpc');
+  if (!given) return access.transport;
+  const { OneClusterTransport } = await import('./one-cluster-transport.ts');
+  const transport = new OneClusterTransport(access, given);
   const check = async (address: string) => {
-    const { response } = await callPeer(access, address, methods.Discovery.Discover, { hasNews: false }, DISCOVER_MS);
-    if (response?.isMember && response.clusterId !== given)
-      throw new CommandFailure(
-        'rejected',
-        `the node at ${address} belongs to cluster ${response.clusterId}, but cluster.id is ${given}; the id of a cluster cannot change, so correct cluster.id or the addresses`,
-      );
+    const { conflict } = await transport.check(address, DISCOVER_MS);
+    if (conflict !== undefined) throw new CommandFailure('rejected', conflict);
   };
   await Promise.all(access.knownAddresses.map(check));
+  return transport;
 }
