@@ -352,7 +352,7 @@ export class Broker implements ApiBroker {
       ...groupsService(this, clients),
       ...membershipService(this, clients),
       ...queuesService(this, clients, () => this.#newestBroker),
-      ...transactionsService(clients),
+      ...transactionsService(this, clients),
     ];
     return withHistoryPaths(served, this.recoveryId);
   }

@@ -50,7 +50,8 @@ function startBrokers() {
       }),
       unary(Groups.List, () => {
         const error = broker === state.coordinator ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
-        return { error, groups: Array.from(state.groups, (group) => ListedGroup.create({ group })) };
+        const groups = Array.from(state.groups, (group) => ListedGroup.create({ group }));
+        return messages.client.ListGroupsResponse.create({ error, groups });
       }),
       unary(Admin.Metadata, () => ({
         clusterId: 'fake',

@@ -19,7 +19,7 @@ export async function listGroups(
     options,
     async (atCoordinator) => {
       const { response } = await callBroker(brokers, methods.Groups.List, request, atCoordinator);
-      return { error: response.error, items: response.groups };
+      return { ...response, items: response.groups };
     },
   );
   // While a coordinator changes, the old and the new one may both report a group.

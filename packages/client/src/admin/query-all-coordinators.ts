@@ -9,6 +9,9 @@ import { type CoordinatorCallOptions, type CoordinatorCalls, isUnreachable } fro
 interface PartialList<Item> {
   readonly error: number;
   readonly items: readonly Item[];
+  /** The number of partitions of the topic. It is -1 if the broker knows no such topic, and 0 from an older broker. */
+  readonly partitionCount: number;
+  readonly listedPartitions: readonly number[];
 }
 
 /**
@@ -22,18 +25,14 @@ export async function queryAllCoordinators<Item>(
   options: CoordinatorCallOptions,
   query: (options: CoordinatorCallOptions & { readonly address: string }) => Promise<PartialList<Item>>,
 ): Promise<Item[]> {
-  let listed: readonly (readonly Item[])[] = [];
+  let listed: readonly PartialList<Item>[] = [];
   let failure: MoldauError | undefined;
   const queryOne = async (address: string | undefined, timeoutMs: number) => {
     try {
-      if (address === undefined)
-        throw new MoldauError(
-          'COORDINATOR_NOT_AVAILABLE',
-          `cannot query all coordinators, because a partition of ${topic} has no leader`,
-        );
-      const { error, items } = await query({ ...options, address, timeoutMs });
-      failure ??= errorOf(error, `the coordinator for ${topic} at ${address}`);
-      return items;
+      if (address === undefined) throw leaderless(topic);
+      const list = await query({ ...options, address, timeoutMs });
+      failure ??= errorOf(list.error, `the coordinator for ${topic} at ${address}`);
+      return [list];
     } catch (error) {
       if (!isUnreachable(error) && !(error instanceof MoldauError && error.error === 'COORDINATOR_NOT_AVAILABLE'))
         throw error;
@@ -44,11 +43,26 @@ export async function queryAllCoordinators<Item>(
   await coordinators.repeat(options, async (remainingMs) => {
     failure = undefined;
     const addresses = await coordinatorAddresses(brokers, topic, { ...options, timeoutMs: remainingMs });
-    listed = await Promise.all(addresses.map((address) => queryOne(address, remainingMs)));
+    listed = (await Promise.all(addresses.map((address) => queryOne(address, remainingMs)))).flat();
+    if (missesPartition(listed)) failure ??= leaderless(topic);
     return failure === undefined;
   });
   if (failure !== undefined) throw failure;
-  return listed.flat();
+  return listed.flatMap(({ items }) => items);
+}
+
+function leaderless(topic: string): MoldauError {
+  return new MoldauError(
+    'COORDINATOR_NOT_AVAILABLE',
+    `cannot query all coordinators, because a partition of ${topic} has no leader`,
+  );
+}
+
+/** An older broker does not say what it has listed, so it may have covered the rest. */
+function missesPartition(lists: readonly PartialList<unknown>[]): boolean {
+  if (lists.some(({ partitionCount }) => partitionCount === 0)) return false;
+  const covered = new Set(lists.flatMap(({ listedPartitions }) => listedPartitions));
+  return lists.some(({ partitionCount }) => partitionCount > covered.size);
 }
 
 /**
@@ -67,7 +81,7 @@ async function coordinatorAddresses(
   // A client that may not describe the topic cannot find the coordinators, so it queries every broker.
   if (topic.error === Errors.TOPIC_AUTHORIZATION_FAILED) {
     const running = response.brokers.filter(({ state, port }) => state !== 'fenced' && port > 0);
-    return running.map(({ host, port }) => addressOf(host, port));
+    return running.length === 0 ? [undefined] : running.map(({ host, port }) => addressOf(host, port));
   }
   const leaders = new Set(topic.partitions.map(({ leader }) => leader));
   return Array.from(leaders, (leader) => {

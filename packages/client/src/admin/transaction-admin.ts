@@ -43,7 +43,7 @@ export class TransactionAdmin {
       limits,
       async (atCoordinator) => {
         const { response } = await callBroker(brokers, methods.Transactions.List, request, atCoordinator);
-        return { error: response.error, items: response.transactions };
+        return { ...response, items: response.transactions };
       },
     );
     const byId = new Map(listed.map((transaction) => [transaction.transactionalId, transaction]));

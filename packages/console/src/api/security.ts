@@ -173,9 +173,10 @@ async function setRole({ node, cluster, params, body }: RequestContext): Promise
 }
 
 async function listQuotas({ node, cluster }: RequestContext): Promise<QuotaList> {
+  const silent: number[] = [];
   const [quotas, accounts] = await Promise.all([
     cluster.admin.listQuotas(),
-    cluster.admin.quotaUse({ timeoutMs: FAN_OUT_TIMEOUT_MS }),
+    cluster.admin.quotaUse({ timeoutMs: FAN_OUT_TIMEOUT_MS, onOmitted: (broker) => silent.push(broker) }),
   ]);
   const byEntity = new Map(
     quotas.map((quota) => [entityKey(quota.entity), { ...quota, use: {} as Record<string, number> }]),
@@ -186,7 +187,7 @@ async function listQuotas({ node, cluster }: RequestContext): Promise<QuotaList>
       .find((each) => each?.limits[key] !== undefined);
     if (quota !== undefined) quota.use[key] = Math.max(quota.use[key] ?? 0, rate);
   });
-  return { quotas: [...byEntity.values()] };
+  return { quotas: [...byEntity.values()], silent: silent.sort((one, other) => one - other) };
 }
 
 /** Returns the quota entities that may apply to a client, in Kafka's order: the exact one, then those with defaults. */

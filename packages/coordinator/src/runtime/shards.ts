@@ -74,6 +74,16 @@ export class Shards<Input, Entry, Reply extends object> {
     return [...this.#hosts].flatMap(([partition, host]) => (host.isServing ? partition : []));
   }
 
+  /** Call this before a request to all shards. The result then says which partitions have served all along. */
+  watchCoverage(): () => { readonly partitionCount: number; readonly listedPartitions: number[] } {
+    const { image, topicName } = this.#options;
+    const before = [...this.#hosts].filter(([, host]) => host.isServing);
+    return () => ({
+      partitionCount: image.topicNamed(topicName)?.partitions.length ?? -1,
+      listedPartitions: before.flatMap(([partition, host]) => (this.#hosts.get(partition) === host ? partition : [])),
+    });
+  }
+
   /** The number of shards that are not serving yet. */
   get loading(): number {
     return [...this.#hosts.values()].filter((host) => !host.isServing).length;

@@ -81,6 +81,8 @@ export interface QuotaRow {
 /** The response to `GET quotas`. */
 export interface QuotaList {
   readonly quotas: readonly QuotaRow[];
+  /** The brokers that did not respond, so that `use` does not include their clients. */
+  readonly silent: readonly number[];
 }
 
 /** The body of `PATCH quotas`. */

@@ -1312,10 +1312,16 @@ export const ListedGroup = message<ListedGroup>('ListedGroup', [
 export interface ListGroupsResponse {
   error: number;
   groups: ListedGroup[];
+  /** of __consumer_offsets; -1: it does not exist; 0: an older broker */
+  partitionCount: number;
+  /** those that this list covers */
+  listedPartitions: number[];
 }
 export const ListGroupsResponse = message<ListGroupsResponse>('ListGroupsResponse', [
   [1, 'error', 'int32'],
   [2, 'groups', ListedGroup, 'repeated'],
+  [3, 'partitionCount', 'int32'],
+  [4, 'listedPartitions', 'int32', 'repeated'],
 ]);
 
 export interface DescribeGroupsRequest {
@@ -3286,10 +3292,16 @@ export const ListedTransaction = message<ListedTransaction>('ListedTransaction',
 export interface ListTransactionsResponse {
   error: number;
   transactions: ListedTransaction[];
+  /** of __transaction_state; -1: it does not exist; 0: an older broker */
+  partitionCount: number;
+  /** those that this list covers */
+  listedPartitions: number[];
 }
 export const ListTransactionsResponse = message<ListTransactionsResponse>('ListTransactionsResponse', [
   [1, 'error', 'int32'],
   [2, 'transactions', ListedTransaction, 'repeated'],
+  [3, 'partitionCount', 'int32'],
+  [4, 'listedPartitions', 'int32', 'repeated'],
 ]);
 
 export interface DescribeTransactionsRequest {

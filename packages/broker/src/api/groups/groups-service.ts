@@ -29,11 +29,12 @@ export function groupsService(broker: ApiBroker, clients: ClientMethods): Served
       else findCoordinators(broker, client, KeyType.GROUP, groups, findOthers);
     }),
     clients.unary(Groups.List, ({ states, types }, client, reply) => {
+      const coverage = broker.groups.shards.watchCoverage();
       client.call('listGroups', { statesFilter: states, typesFilter: types }, ({ errorCode, groups }) => {
         const listed = groups.map(({ groupId, groupType, groupState, protocolType }) => {
           return { group: groupId, type: groupType, state: groupState, protocolType };
         });
-        reply({ error: errorCode, groups: listed });
+        reply({ error: errorCode, groups: listed, ...coverage() });
       });
     }),
     clients.unary(Groups.Describe, ({ groups }, client, reply) => {

@@ -1,11 +1,12 @@
 import { Errors, uuidFromBytes } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
+import type { ApiBroker } from '../api-broker.ts';
 
 const NO_MEMBER = { memberId: '', generationIdOrMemberEpoch: -1 };
 
 /** The gRPC service `moldau.client.v1.Transactions`. Each method translates to a Kafka API. */
-export function transactionsService(clients: ClientMethods): ServedMethod[] {
+export function transactionsService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Transactions } = methods;
   return [
     clients.unary(
@@ -41,20 +42,21 @@ export function transactionsService(clients: ClientMethods): ServedMethod[] {
         reply({ error, producerId, producerEpoch }),
       );
     }),
-    ...queries(clients),
+    ...queries(broker, clients),
     ...partitionMethods(clients),
   ];
 }
 
-function queries(clients: ClientMethods): ServedMethod[] {
+function queries(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Transactions } = methods;
   return [
     clients.unary(Transactions.List, ({ states, producerIds, longerThanMs }, client, reply) => {
       const durationFilter = longerThanMs > 0 ? longerThanMs : -1;
       const requested = { stateFilters: states, producerIdFilters: producerIds, durationFilter };
+      const coverage = broker.transactions.coordinator.shards.watchCoverage();
       client.call('listTransactions', requested, ({ errorCode, transactionStates }) => {
         const transactions = transactionStates.map(({ transactionState: state, ...rest }) => ({ ...rest, state }));
-        reply({ error: errorCode, transactions });
+        reply({ error: errorCode, transactions, ...coverage() });
       });
     }),
     clients.unary(Transactions.Describe, ({ transactionalIds }, client, reply) => {

@@ -5,6 +5,7 @@ import { rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Choice, Field, useForm } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
+import { Silent } from '../../parts/silent.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { may } from '../../session.ts';
@@ -82,6 +83,7 @@ export function Quotas() {
           )}
         </div>
       </div>
+      <Silent nodes={result.value?.silent} things="rates" />
       <Loaded result={result} what="the quotas">
         {() => (
           <Table
