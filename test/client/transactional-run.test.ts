@@ -10,58 +10,23 @@ import {
   topic,
 } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { methods } from '../../packages/rpc/src/index.ts';
 import { until } from '../kit/until.ts';
 import { connectThrough } from './disturbed-client.ts';
+import { INPUT, type PipelineOptions, startPipeline } from './pipeline.ts';
 
-const INPUT = ['0', '1', '2', '3', '4', '5', '6', '7'];
 const without = (...values: string[]) => INPUT.filter((value) => !values.includes(value));
 const never = () => new Promise<void>(() => {});
 
 let cluster: TestCluster;
-let pipelines = 0;
 beforeAll(async () => {
   const settings = { 'group.consumer.stream.grace.ms': 100, 'offsets.topic.num.partitions': 1 };
   cluster = await startCluster({ brokers: 1, settings: { ...settings, 'transaction.state.log.num.partitions': 1 } });
 });
 afterAll(() => cluster.stop());
 
-/** Automatic commits are frequent, so that they would pass an unfinished record if they could. */
-async function start({ input = INPUT as (string | Buffer)[], partitions = 1, configs = {} } = {}) {
-  const name = `run-${++pipelines}`;
-  const client = await cluster.client({ autoCommitIntervalMs: 10 });
-  onTestFinished(() => client.close({ timeoutMs: 200 }));
-  const [output, letters] = [`${name}-out`, `${name}-failed`];
-  await client.admin.createTopics([
-    { name, partitions },
-    { name: output, configs },
-    { name: letters, configs },
-  ]);
-  await client
-    .producer()
-    .sendMany(input.map((value, index) => ({ topic: name, partition: index % partitions, value })));
-  const subscription = { group: name, from: 'beginning' } as const;
-  const join = (own: Partial<ConsumerOptions> = {}, of = client) =>
-    of.consumer({ ...subscription, topics: [name], ...own });
-  const copy = (tx: RunTransaction, ...records: ConsumerRecord[]) => {
-    for (const { value } of records) tx.send({ topic: output, value });
-  };
-  const committed = async () => (await client.admin.groupOffsets(name)).reduce((sum, { offset }) => sum + offset, 0);
-  /** The committed output and dead letters, once the group has committed this many records. */
-  const results = async (count = input.length) => {
-    await until(`${count} records are committed`, async () => (await committed()) >= count, 30_000);
-    await until('no transaction is open', async () => {
-      const open = (await client.admin.listTransactions()).filter(({ state }) => /Ongoing|Prepare/.test(state));
-      return !open.some(({ transactionalId }) => transactionalId.startsWith(`${name}/`));
-    });
-    expect(await committed()).toBe(count);
-    const read = async (from: string) => (await cluster.records(from)).map(({ value }) => String(value));
-    return await Promise.all([read(output), read(letters)]);
-  };
-  const options = { transactionalId: `${name}/1`, deadLetterTopic: letters };
-  return { name, client, output, letters, subscription, join, copy, committed, results, options };
-}
+const start = (options?: PipelineOptions) => startPipeline(cluster, options);
 
 describe.each(['handle', 'handleBatch'])('with %s', (kind) => {
   /** Adapts one function to either kind of handler. */
