@@ -177,6 +177,7 @@ describe.concurrent('a promotion', { timeout: 300_000 }, () => {
     await createWith('busy', 10);
     await commit(from, 'busy', 0);
     await createMirror('busy');
+    await until('the offset is copied', async () => (await to.admin.groupOffsets('busy')).length > 0);
     {
       await using consumer = from.consumer({ group: 'busy', topics: ['busy'] });
       await consumer[Symbol.asyncIterator]().next();
